@@ -42,6 +42,12 @@ type Settings struct {
 	ApprovalsDir string `json:"approvalsDir,omitempty"`
 	// Fetch allows downloads of remote charts and git sources.
 	Fetch *bool `json:"fetch,omitempty"`
+	// FetchAllow are further hosts that downloads may contact.
+	FetchAllow []string `json:"fetchAllow,omitempty"`
+	// MachineKinds are in-house kinds, as Kind.group, that a controller turns into machines.
+	MachineKinds []string `json:"machineKinds,omitempty"`
+	// Lookup are files with the objects that answer Helm's lookup, relative to the settings.
+	Lookup []string `json:"lookup,omitempty"`
 	// Unrelated are globs of units and charts that make no machines.
 	Unrelated []string `json:"unrelated,omitempty"`
 	// Set are the values of placeholders such as ${NAME}, by name; SetFrom are files
