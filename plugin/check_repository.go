@@ -29,6 +29,8 @@ type repositoryOptions struct {
 	client *fetch.Client
 	// baseHosts are the hosts that the base uses, which a change may use too.
 	baseHosts sync.Map
+	// settingsHosts is the setting fetchAllow of the base.
+	settingsHosts []string
 }
 
 func (o *repositoryOptions) addFlags(fs *pflag.FlagSet) {
@@ -54,7 +56,7 @@ func (o *repositoryOptions) noteBaseURL(url string) {
 
 func (o *repositoryOptions) allowed(host string) bool {
 	_, used := o.baseHosts.Load(host)
-	return used || slices.ContainsFunc(strings.Split(strings.Join(o.fetchAllow, ","), ","), func(glob string) bool {
+	return used || slices.ContainsFunc(strings.Split(strings.Join(slices.Concat(o.fetchAllow, o.settingsHosts), ","), ","), func(glob string) bool {
 		if strings.Contains(glob, "://") {
 			glob = fetch.Host(glob)
 		}
@@ -77,6 +79,7 @@ func (o *checkOptions) pipelineOptions(ctx context.Context) (pipeline.Options, e
 			return options, fmt.Errorf("--unrelated %q is not a valid glob: close its brackets and braces", glob)
 		}
 	}
+	r.settingsHosts = settings.FetchAllow
 	config := fetch.Options{Enabled: r.fetch, Allowed: r.allowed, Local: map[string]string{}}
 	if settings.Fetch != nil && (r.flags == nil || !r.flags.Changed("fetch")) {
 		config.Enabled = *settings.Fetch

@@ -72,12 +72,12 @@ func Load(name, dir string) (*Loaded, error) {
 func find(dir string) string {
 	names := []string{}
 	for at, up := dir, ""; ; at, up = filepath.Dir(at), filepath.Join("..", up) {
-		names = append(names, filepath.Join(up, FileName))
+		names = append(names, filepath.Join(up, FileName), filepath.Join(up, ".rollout-pin.yml"))
 		if _, err := os.Lstat(filepath.Join(at, ".git")); err == nil {
 			break
 		}
 		if at == filepath.Dir(at) {
-			names = names[:1]
+			names = names[:2]
 			break
 		}
 	}
