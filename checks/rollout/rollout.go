@@ -79,6 +79,9 @@ type Rollout struct {
 	UnderWay bool `json:"-"`
 	// Beside is true for what a changed class does to a Cluster whose own change is refused.
 	Beside bool `json:"-"`
+	// Upgrade identifies the controller changes that may replace the machines, so that an
+	// approval covers these changes and no others. It is empty if there are none.
+	Upgrade string `json:"-"`
 	// Allowed is the reason that somebody gave for it where rollouts need one.
 	Allowed string `json:"allowed,omitempty"`
 }
