@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot"
@@ -135,7 +136,7 @@ func (o *checkOptions) assessScope(ctx context.Context, change *pipeline.Change,
 func (e *evaluation) placeholders(scope *pipeline.Scope) checks.Result {
 	configures := len(e.desired.List(nodepool.NodePoolKind, "")) > 0
 	return checks.Placeholders(lists.Filter(e.desired.All(), func(o *checks.Object) bool {
-		return len(o.Placeholders) > 0 && e.reports(o) && (manifest.Describes(o.GroupKind()) || configures && o.GroupKind() == manifest.ConfigMap && scope.Used(o))
+		return len(o.Placeholders) > 0 && e.reports(o) && (kinds.Describes(o.GroupKind()) || configures && o.GroupKind() == manifest.ConfigMap && scope.Used(o))
 	}))
 }
 
@@ -146,7 +147,7 @@ func (e *evaluation) dropUnnamed() (out checks.Result) {
 		i := slices.IndexFunc(o.Placeholders, func(p checks.Placeholder) bool {
 			return p.Use == checks.Named && (p.Field == "metadata.name" || p.Field == "metadata.namespace")
 		})
-		if i < 0 || holds(e.base, o) || !manifest.Describes(o.GroupKind()) {
+		if i < 0 || holds(e.base, o) || !kinds.Describes(o.GroupKind()) {
 			return false
 		}
 		p := o.Placeholders[i]

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
@@ -58,7 +59,7 @@ func (o *snapshotOptions) storable(objects []*checks.Object) *checks.Snapshot {
 	}
 	b, seen := checks.NewBuilder(), map[checks.Reference]*checks.Object{}
 	for _, object := range objects {
-		if other := seen[object.Reference()]; other != nil && manifest.Describes(object.GroupKind()) && !manifest.Equal(other, object) {
+		if other := seen[object.Reference()]; other != nil && kinds.Describes(object.GroupKind()) && !manifest.Equal(other, object) {
 			fmt.Fprintln(o.ErrOut, report.Clean(o.check.maskSecrets(fmt.Sprintf(
 				"warning: %s %s/%s is defined more than once, and the snapshot holds one definition; name the manifests of one management cluster", object.Kind, object.Namespace, object.Name))))
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -43,7 +44,7 @@ func (o *Outcome) compareOpaque(stored bool) {
 }
 
 func (o *Outcome) findUnstable() {
-	if !manifest.OwnsMachines(o.GroupKind) && o.GroupKind != manifest.ClusterClass {
+	if !kinds.OwnsMachines(o.GroupKind) && o.GroupKind != manifest.ClusterClass {
 		return
 	}
 	for _, field := range o.Head[0].Opaque {

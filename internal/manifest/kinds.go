@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 )
 
 // Kinds that the pipeline looks at.
@@ -26,8 +27,8 @@ var (
 
 // API groups.
 const (
-	ClusterAPI = "cluster.x-k8s.io"
-	HyperShift = "hypershift.openshift.io"
+	ClusterAPI = kinds.ClusterAPI
+	HyperShift = kinds.HyperShift
 	FluxSource = "source.toolkit.fluxcd.io"
 )
 
@@ -75,19 +76,6 @@ func MakesSecret(gk checks.GroupKind) bool {
 	return gk == checks.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"} || gk == checks.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
 }
 
-// Describes reports whether objects of the kind describe clusters or machines.
-func Describes(gk checks.GroupKind) bool {
-	role, provider := strings.CutSuffix(gk.Group, "."+ClusterAPI)
-	return gk.Group == ClusterAPI || gk.Group == HyperShift ||
-		provider && slices.Contains([]string{"infrastructure", "bootstrap", "controlplane", "exp", "exp.infrastructure"}, role)
-}
-
-// OwnsMachines reports whether deleting an object of the kind deletes machines.
-func OwnsMachines(gk checks.GroupKind) bool {
-	return Describes(gk) && (strings.HasSuffix(gk.Kind, "ControlPlane") ||
-		slices.Contains([]string{"Cluster", "MachineDeployment", "MachinePool", "MachineSet", "Machine", "HostedCluster", "NodePool"}, gk.Kind))
-}
-
 // Content says which sorts of objects a file or a unit may hold. It decides what is
 // rendered first, never whether a changed unit is rendered.
 type Content uint8
@@ -116,7 +104,7 @@ func ContentOf(gk checks.GroupKind) Content {
 		return Values
 	case gk == Cluster:
 		return Clusters
-	case Describes(gk):
+	case kinds.Describes(gk), kinds.RoleOf(gk) == kinds.Product:
 		return Machines
 	}
 	return 0
@@ -133,10 +121,10 @@ func Mentioned(text string) Content {
 	if strings.Contains(text, ConfigMap.Kind) || strings.Contains(text, Secret.Kind) {
 		c |= Values
 	}
-	if strings.Contains(text, ClusterAPI+"/v") || strings.Contains(text, HyperShift+"/v") {
+	if kinds.Mentioned(text) {
 		c |= Clusters
-		kinds := kindField.FindAllStringSubmatch(text, -1)
-		if len(kinds) == 0 || slices.ContainsFunc(kinds, func(m []string) bool { return m[1] != Cluster.Kind }) {
+		names := kindField.FindAllStringSubmatch(text, -1)
+		if len(names) == 0 || slices.ContainsFunc(names, func(m []string) bool { return m[1] != Cluster.Kind }) {
 			c |= Machines
 		}
 	}

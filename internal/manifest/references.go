@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 )
 
 // References lists the objects on which the machines of o depend directly.
 func References(o *checks.Object) []checks.Reference {
-	if !Describes(o.GroupKind()) {
+	if !kinds.Describes(o.GroupKind()) {
 		return nil
 	}
 	var out []checks.Reference
@@ -26,7 +27,7 @@ func References(o *checks.Object) []checks.Reference {
 			// HyperShift's references do not say their kind.
 			add(ConfigMap, v.Find("name"))
 			add(Secret, v.Find("name"))
-		case v.Find("kind").Exists() && Describes(checks.RefKind(v)):
+		case v.Find("kind").Exists() && kinds.Describes(checks.RefKind(v)):
 			add(checks.RefKind(v), v.Find("name"))
 		}
 		for _, field := range v.Fields() {

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
@@ -132,12 +133,7 @@ func applied(o *checks.Object) bool {
 	_, ofPool := o.Annotation(manifest.HyperShift + "/nodePool")
 	_, ofCluster := o.Annotation(manifest.HyperShift + "/cluster")
 	_, malformed := render.Malformed(o)
-	return !owned && !ofPool && !ofCluster && !malformed && (o.Rendered() || isPool(o.GroupKind()))
-}
-
-// isPool reports whether objects of the kind get a verdict when they are deleted.
-func isPool(gk checks.GroupKind) bool {
-	return manifest.OwnsMachines(gk) && gk.Kind != "Machine" && gk.Kind != "MachineSet"
+	return !owned && !ofPool && !ofCluster && !malformed && (o.Rendered() || kinds.HasVerdict(o.GroupKind()))
 }
 
 // Whole reports whether what the base lacks does not exist.

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
@@ -73,7 +74,7 @@ func (c *Change) contested(groups [][]*apply.Outcome) (keys []target.Key, ambigu
 		}
 	}
 	for _, group := range groups {
-		if ref := group[0].Reference; len(group) > 1 && (manifest.Describes(ref.GroupKind) || used[ref]) {
+		if ref := group[0].Reference; len(group) > 1 && (kinds.Describes(ref.GroupKind) || used[ref]) {
 			keys = append(keys, lists.Map(group, func(o *apply.Outcome) target.Key { return o.Target })...)
 			ambiguous[ref] = len(lists.Filter(group, selected)) > 1
 		}
@@ -95,7 +96,7 @@ func visible(group []*apply.Outcome, key target.Key, home func(target.Key) targe
 	if len(group) == 1 {
 		return group[0]
 	}
-	if key != (target.Key{}) || manifest.OwnsMachines(group[0].GroupKind) {
+	if key != (target.Key{}) || kinds.OwnsMachines(group[0].GroupKind) {
 		return nil
 	}
 	// Outside of every environment any copy may be meant, and the rules say so if one changes.

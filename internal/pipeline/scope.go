@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
@@ -81,7 +82,7 @@ func (s *Scope) narrow() {
 		return o.Desired
 	})
 	if base := s.change.base; base != nil && base.Plain != nil {
-		objects = append(objects, lists.Filter(base.Plain.All(), func(o *checks.Object) bool { return isPool(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass })...)
+		objects = append(objects, lists.Filter(base.Plain.All(), func(o *checks.Object) bool { return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass })...)
 	}
 	s.deps = manifest.NewDependencies(objects)
 	s.affected = s.deps.Users(refs((*apply.Outcome).Changes)...)
@@ -92,7 +93,7 @@ func (s *Scope) narrow() {
 		}
 	}
 	for ref := range s.deps.Used(refs(func(o *apply.Outcome) bool { return s.affected[o.Reference] && o.GroupKind == manifest.Cluster })...) {
-		s.affected[ref] = s.affected[ref] || manifest.OwnsMachines(ref.GroupKind)
+		s.affected[ref] = s.affected[ref] || kinds.OwnsMachines(ref.GroupKind)
 	}
 	named := refs(selected)
 	users, used := s.deps.Users(named...), s.deps.Used(named...)
@@ -123,16 +124,16 @@ func (s *Scope) build(several bool) {
 			continue
 		}
 		now, old := o.Desired, o.Old
-		if !manifest.Describes(o.GroupKind) && o.GroupKind != manifest.ConfigMap && o.GroupKind != manifest.Secret {
+		if !kinds.Describes(o.GroupKind) && o.GroupKind != manifest.ConfigMap && o.GroupKind != manifest.Secret {
 			now, old = now[:min(1, len(now))], old[:min(1, len(old))] // no rule reads a second one
 		}
 		switch {
 		case !leaves(o):
-		case isPool(o.GroupKind) && o.Group != manifest.HyperShift && !s.silent[o.Reference]:
+		case kinds.HasVerdict(o.GroupKind) && o.Group != manifest.HyperShift && !s.silent[o.Reference]:
 			s.Removed, old = append(s.Removed, old[0]), nil
-		case isPool(o.GroupKind) && o.GroupKind != manifest.HostedCluster:
+		case kinds.HasVerdict(o.GroupKind) && o.GroupKind != manifest.HostedCluster:
 			old = nil
-		case o.GroupKind == manifest.ClusterClass || manifest.Describes(o.GroupKind) && strings.HasSuffix(o.Kind, "Template"):
+		case o.GroupKind == manifest.ClusterClass || kinds.Describes(o.GroupKind) && strings.HasSuffix(o.Kind, "Template"):
 			s.Gone = append(s.Gone, old[0])
 		}
 		for _, object := range now {
@@ -151,7 +152,7 @@ func (s *Scope) build(several bool) {
 	s.Desired = desired.Snapshot()
 	if stored := s.change.base; stored != nil && stored.Plain != nil {
 		s.Base = stored.Plain.Without(func(o *checks.Object) bool {
-			return isPool(o.GroupKind()) && o.GroupKind() != manifest.HostedCluster && leaves(s.outcomes[o.Reference()])
+			return kinds.HasVerdict(o.GroupKind()) && o.GroupKind() != manifest.HostedCluster && leaves(s.outcomes[o.Reference()])
 		})
 	} else if stored != nil {
 		s.Base = base.Snapshot()

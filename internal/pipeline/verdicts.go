@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
@@ -119,7 +120,7 @@ func (a amender) object(o *apply.Outcome, selects func(*checks.Object) bool) {
 		a.Findings = append(a.Findings, delivery.Unstable(objects[0], o.Unstable.Field, o.Unstable.Reason))
 	}
 	switch deleted := o.Action >= apply.MayDelete; {
-	case o.Action == apply.Keep && isPool(o.GroupKind):
+	case o.Action == apply.Keep && kinds.HasVerdict(o.GroupKind):
 		a.Notes = append(a.Notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+".")
 	case deleted && o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
 		a.NodePools = append(a.NodePools, nodepools.Change{Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed, Machines: objects[0].Find("spec", "replicas").Count()})
@@ -135,7 +136,7 @@ func (a amender) deletesUnlisted(o *apply.Outcome) bool {
 			return pool.GroupKind == manifest.NodePool && a.deps.Used(pool.Reference)[o.Reference]
 		})
 	}
-	return manifest.OwnsMachines(o.GroupKind) && !isPool(o.GroupKind)
+	return kinds.OwnsMachines(o.GroupKind) && !kinds.HasVerdict(o.GroupKind)
 }
 
 // verdict amends the answer about a pool, which the object own describes. It returns the

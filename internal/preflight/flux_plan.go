@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -90,7 +91,7 @@ func (r *Reconciliation) warnings(units []*render.Unit, desired *checks.Snapshot
 		warnings = append(warnings, r.Warning)
 	}
 	for _, u := range units {
-		if !slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return manifest.Describes(o.GroupKind()) }) {
+		if !slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.Describes(o.GroupKind()) }) {
 			continue
 		}
 		def := u.Definition.Object

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -90,7 +91,7 @@ func listPools(ctx context.Context, cluster *source.Cluster) ([]*checks.Object, 
 	var listings []source.Listing
 	seen := map[string]bool{}
 	for _, r := range source.CheckResources() {
-		wanted := r.Name == "*" || r.GroupKind() == manifest.ClusterClass || manifest.OwnsMachines(r.GroupKind()) && r.Kind != "Machine"
+		wanted := r.Name == "*" || r.GroupKind() == manifest.ClusterClass || kinds.OwnsMachines(r.GroupKind()) && r.Kind != "Machine"
 		if r.List && wanted && !seen[r.String()] {
 			r.Metadata, r.Primary, r.Optional, seen[r.String()] = true, true, true, true
 			listings = append(listings, source.Listing{Resource: r})

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
@@ -134,6 +135,12 @@ type Gap struct {
 	Harmless bool
 	// Excluded is true if --ignore or --unrelated names the part.
 	Excluded bool
+	// Bounded is true if the part is known to hold nothing machine-related and no unit,
+	// except that a pool may refer to what Holds lists: ConfigMaps, Secrets and Namespaces.
+	Bounded bool
+	Holds   []kinds.Link
+	// Uses are the objects that the part may read, beside those that Digest covers.
+	Uses []kinds.Link
 	// Err is the cause, for errors.Is.
 	Err error
 }

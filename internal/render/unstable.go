@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
@@ -58,7 +59,7 @@ func (out *output) markDifferences(others []*checks.Object, mark Opaque) {
 		})
 		others = slices.Delete(others, i, i+1)
 	}
-	if i := slices.IndexFunc(others, func(o *checks.Object) bool { return manifest.Describes(o.GroupKind()) }); i >= 0 {
+	if i := slices.IndexFunc(others, func(o *checks.Object) bool { return kinds.Describes(o.GroupKind()) }); i >= 0 {
 		out.gaps = append(out.gaps, Gap{Reason: "whether it makes a " + others[i].Kind + " " + mark.Reason, How: reviewIt, Latent: true})
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
@@ -65,7 +66,7 @@ func installations(units []*Unit) []string {
 
 // telling yields the names that show which cluster a unit belongs to.
 func telling(u *Unit) []*render.Object {
-	objects := lists.Filter(u.Objects, func(o *render.Object) bool { return manifest.Describes(o.GroupKind()) })
+	objects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.Describes(o.GroupKind()) })
 	if u.Definition != nil && u.seed() == u && u.Kind != manifest.HelmRelease.Kind {
 		objects = append(objects, u.Definition)
 	}

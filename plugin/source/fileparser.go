@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
@@ -125,7 +126,7 @@ func (p *fileParser) take(f *manifest.File, name string, index int, d document) 
 	f.Stats.Add(c.out.stats)
 	for _, o := range c.out.objects {
 		f.Objects, f.Content = append(f.Objects, o), f.Content|manifest.ContentOf(o.GroupKind())
-		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && manifest.Describes(checks.GroupKind{Group: group}) {
+		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && kinds.Describes(checks.GroupKind{Group: group}) {
 			f.Content |= manifest.Machines
 		}
 	}

@@ -1,0 +1,42 @@
+package kinds
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// auxiliaryGroups hold nothing but auxiliary kinds.
+var auxiliaryGroups = map[string]string{
+	"addons." + ClusterAPI:                       "an add-on",
+	"ipam." + ClusterAPI:                         "an IP pool",
+	"operator." + ClusterAPI:                     "a controller",
+	"clusterctl." + ClusterAPI:                   "a controller",
+	"runtime." + ClusterAPI:                      "a controller",
+	"bootstrap.aws.infrastructure." + ClusterAPI: "an identity",
+}
+
+// auxiliaryKinds are matched by how their names end.
+var auxiliaryKinds = []struct{ suffix, purpose string }{
+	{"MachineHealthCheck", "a health check"},
+	{"RemediationTemplate", "a health check"},
+	{"MachineDrainRule", "a drain rule"},
+	{"Identity", "an identity"},
+	{"ProviderServiceAccount", "an identity"},
+	{"RoleConfig", "an identity"},
+	{"IPPool", "an IP pool"},
+}
+
+// Purpose says what an auxiliary kind is for, such as "a health check". It is empty for
+// all other kinds.
+func Purpose(gk checks.GroupKind) string {
+	if !InAPI(gk.Group) {
+		return ""
+	}
+	for _, k := range auxiliaryKinds {
+		if strings.HasSuffix(gk.Kind, k.suffix) {
+			return k.purpose
+		}
+	}
+	return auxiliaryGroups[gk.Group]
+}

@@ -1,0 +1,119 @@
+// Package kinds says what an object has to do with machines. Every other package asks
+// here, so that reading, rendering and the gate agree.
+package kinds
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// API groups.
+const (
+	ClusterAPI = "cluster.x-k8s.io"
+	HyperShift = "hypershift.openshift.io"
+)
+
+// Role is what objects of a kind are to machines.
+type Role int
+
+// The roles.
+const (
+	// Unrelated kinds have no bearing on machines.
+	Unrelated Role = iota
+	// Cluster is a Cluster or a HostedCluster.
+	Cluster
+	// Class is a ClusterClass.
+	Class
+	// ControlPlane may be hosted, and then has no machines of its own.
+	ControlPlane
+	// Pool is a MachineDeployment, MachinePool or NodePool.
+	Pool
+	// Machine is a Machine or MachineSet, which a pool normally creates.
+	Machine
+	// Template is what machines or clusters are created from.
+	Template
+	// BootstrapConfig holds the data that a machine boots with.
+	BootstrapConfig
+	// InfrastructureCluster is the network and load balancer of a Cluster.
+	InfrastructureCluster
+	// InfrastructurePool is the group of instances behind a MachinePool.
+	InfrastructurePool
+	// Auxiliary kinds serve clusters without describing their machines: see Purpose.
+	Auxiliary
+	// Unclassified is any other kind of Cluster API, a provider or HyperShift.
+	Unclassified
+	// Product kinds are turned into objects of Cluster API by a controller: see Manager.
+	Product
+	// NodeManager kinds manage nodes without Cluster API: see Manager.
+	NodeManager
+)
+
+// RoleOf classifies a kind. The contracts of Cluster API fix how a provider's kinds end.
+func RoleOf(gk checks.GroupKind) Role {
+	if !InAPI(gk.Group) {
+		return foreignRole(gk)
+	}
+	if role, listed := coreRoles[gk]; listed {
+		return role
+	}
+	switch {
+	case Purpose(gk) != "":
+		return Auxiliary
+	case strings.HasSuffix(gk.Kind, "Template"):
+		return Template
+	case strings.HasSuffix(gk.Kind, "ControlPlane"):
+		return ControlPlane
+	case strings.HasSuffix(gk.Kind, "MachinePool"):
+		return InfrastructurePool
+	case strings.HasSuffix(gk.Kind, "Cluster"):
+		return InfrastructureCluster
+	case strings.HasPrefix(gk.Group, "bootstrap."):
+		return BootstrapConfig
+	}
+	return Unclassified
+}
+
+var coreRoles = map[checks.GroupKind]Role{
+	{Group: ClusterAPI, Kind: "Cluster"}:              Cluster,
+	{Group: ClusterAPI, Kind: "ClusterClass"}:         Class,
+	{Group: ClusterAPI, Kind: "MachineDeployment"}:    Pool,
+	{Group: ClusterAPI, Kind: "MachinePool"}:          Pool,
+	{Group: "exp." + ClusterAPI, Kind: "MachinePool"}: Pool,
+	{Group: ClusterAPI, Kind: "MachineSet"}:           Machine,
+	{Group: ClusterAPI, Kind: "Machine"}:              Machine,
+	{Group: HyperShift, Kind: "HostedCluster"}:        Cluster,
+	{Group: HyperShift, Kind: "NodePool"}:             Pool,
+}
+
+// InAPI reports whether a group is HyperShift's, Cluster API's or a provider's.
+func InAPI(group string) bool {
+	return group == ClusterAPI || group == HyperShift || strings.HasSuffix(group, "."+ClusterAPI)
+}
+
+// Describes reports whether a kind is in an API group that describes clusters or machines.
+func Describes(gk checks.GroupKind) bool {
+	return InAPI(gk.Group) && auxiliaryGroups[gk.Group] == ""
+}
+
+// IsControlPlane reports whether a kind is a control plane, with or without machines.
+func IsControlPlane(gk checks.GroupKind) bool { return RoleOf(gk) == ControlPlane }
+
+// IsTemplate reports whether machines or clusters are created from objects of the kind.
+func IsTemplate(gk checks.GroupKind) bool { return RoleOf(gk) == Template }
+
+// HasVerdict reports whether the rules answer for objects of the kind themselves: pools,
+// control planes and clusters.
+func HasVerdict(gk checks.GroupKind) bool {
+	return slices.Contains([]Role{Cluster, ControlPlane, Pool}, RoleOf(gk))
+}
+
+// OwnsMachines reports whether Machines are deleted with an object of the kind.
+func OwnsMachines(gk checks.GroupKind) bool { return HasVerdict(gk) || RoleOf(gk) == Machine }
+
+// MachineRelated reports whether an object is machine-related by its kind or its content.
+// Others become so when a pool, or a unit that is not rendered, refers to them.
+func MachineRelated(o *checks.Object) bool {
+	return InAPI(o.Group()) || RoleOf(o.GroupKind()) == Product || Embeds(o)
+}

@@ -1,0 +1,78 @@
+package kinds
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+func object(t *testing.T, text string) *checks.Object {
+	t.Helper()
+	var document yaml.Node
+	require.NoError(t, yaml.Unmarshal([]byte(text), &document))
+	return checks.NewObject(document.Content[0], checks.Origin{})
+}
+
+func TestRoleOf(t *testing.T) {
+	const infrastructure = "infrastructure." + ClusterAPI
+	for _, c := range []struct {
+		group, kind string
+		want        Role
+	}{
+		{ClusterAPI, "Cluster", Cluster},
+		{HyperShift, "HostedCluster", Cluster},
+		{ClusterAPI, "ClusterClass", Class},
+		{HyperShift, "NodePool", Pool},
+		{ClusterAPI, "MachinePool", Pool},
+		{ClusterAPI, "MachineSet", Machine},
+		{"controlplane." + ClusterAPI, "TalosControlPlane", ControlPlane},
+		{infrastructure, "AzureManagedControlPlane", ControlPlane},
+		{"vmware." + infrastructure, "VSphereClusterTemplate", Template},
+		{"bootstrap." + ClusterAPI, "KubeadmConfig", BootstrapConfig},
+		{infrastructure, "AzureCluster", InfrastructureCluster},
+		{infrastructure, "AWSMachinePool", InfrastructurePool},
+		{infrastructure, "AWSClusterRoleIdentity", Auxiliary},
+		{infrastructure, "Metal3RemediationTemplate", Auxiliary},
+		{"addons." + ClusterAPI, "ClusterResourceSet", Auxiliary},
+		{infrastructure, "HetznerBareMetalHost", Unclassified},
+		{"apps.cozystack.io", "Kubernetes", Product},
+		{"apps.cozystack.io", "Postgres", Unrelated},
+		{"karpenter.sh", "NodePool", NodeManager},
+		{"eks.aws.upbound.io", "NodeGroup", NodeManager},
+		{"s3.aws.upbound.io", "Bucket", Unrelated},
+		{"postgresql.cnpg.io", "Cluster", Unrelated},
+		{"multicluster.x-k8s.io", "ServiceExport", Unrelated},
+	} {
+		require.Equal(t, c.want, RoleOf(checks.GroupKind{Group: c.group, Kind: c.kind}), "%s.%s", c.kind, c.group)
+	}
+}
+
+func TestEmbeds(t *testing.T) {
+	const pool = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, spec: {replicas: 1}}`
+	for text, want := range map[string]bool{
+		`{kind: Template, objects: [` + pool + `]}`:                                                                       true,
+		`{kind: ConfigMap, data: {pool: "` + pool + `"}}`:                                                                 true,
+		`{kind: Job, metadata: {annotations: {applied: "` + pool + `"}}}`:                                                 false,
+		`{kind: CustomResourceDefinition, spec: {example: ` + pool + `}}`:                                                 false,
+		`{kind: ClusterRole, rules: [{apiGroups: [cluster.x-k8s.io], resources: [machines]}]}`:                            false,
+		`{kind: Backup, spec: {target: {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, name: a}}}`:                  false,
+		`{kind: Policy, spec: {of: {apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineHealthCheck, spec: {maxAge: 1}}}}`: false,
+	} {
+		require.Equal(t, want, Embeds(object(t, text)), text)
+	}
+}
+
+func TestLinks(t *testing.T) {
+	for text, want := range map[string][]Link{
+		`{inputsFrom: [{selector: {matchLabels: {a: b}}}], dependsOn: [{kind: HelmRelease, name: a}]}`: {{Kind: "ResourceSetInputProvider"}},
+		`{helm: {valuesFrom: [{configMapKeyRef: {name: a}}]}}`:                                         {{Kind: "ConfigMap", Name: "a"}},
+		`{pools: [{machineConfigRef: {kind: VMConfig, name: w}}]}`:                                     {{Kind: "VMConfig", Name: "w"}},
+		`{compositeTypeRef: {apiVersion: example.com/v1, kind: XFarm}}`:                                {{Group: "example.com"}},
+		`{schema: {kind: Farm}}`: {{Group: "kro.run", Kind: "Farm"}},
+	} {
+		require.Equal(t, want, Links(object(t, text).Value), text)
+	}
+}

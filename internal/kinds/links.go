@@ -1,0 +1,69 @@
+package kinds
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// Link names the objects that a configuration reads. An empty field matches anything, so a
+// selector stands for every object of its kind.
+type Link struct{ Group, Kind, Name string }
+
+// HasKind reports whether the link may name objects of a kind.
+func (l Link) HasKind(gk checks.GroupKind) bool {
+	return matches(l.Group, gk.Group) && matches(l.Kind, gk.Kind)
+}
+
+// Names reports whether the link may name an object. The namespace is left aside, since
+// tools disagree on its default.
+func (l Link) Names(ref checks.Reference) bool {
+	return l.HasKind(ref.GroupKind) && matches(l.Name, ref.Name)
+}
+
+func matches(wanted, is string) bool { return wanted == "" || wanted == is }
+
+// linkKinds are the fields whose references do not say their kind.
+var linkKinds = map[string]string{
+	"configMapKeyRef": "ConfigMap",
+	"secretKeyRef":    "Secret",
+	"inputsFrom":      "ResourceSetInputProvider",
+}
+
+// orderingFields name objects that are waited for, and not read.
+var orderingFields = []string{"dependsOn", "dependencies", "healthChecks"}
+
+// Links lists what the configuration of a tool that is not rendered refers to, and the kinds
+// that it defines.
+func Links(config checks.Value) []Link {
+	return slices.Concat(definedKinds(config), references("", config))
+}
+
+// definedKinds reads a Crossplane Composition or a kro ResourceGraphDefinition.
+func definedKinds(spec checks.Value) []Link {
+	if group := checks.RefKind(spec.Find("compositeTypeRef")).Group; group != "" {
+		return []Link{{Group: group}} // a claim has another kind in the same group
+	}
+	if schema := spec.Find("schema"); schema.Find("kind").Text() != "" {
+		return []Link{{Group: cmp.Or(schema.Find("group").Text(), "kro.run"), Kind: schema.Find("kind").Text()}}
+	}
+	return nil
+}
+
+func references(field string, v checks.Value) []Link {
+	var out []Link
+	kind, name := cmp.Or(v.Find("kind").Text(), linkKinds[field]), v.Find("name").Text()
+	if kind != "" && (name != "" || v.Find("selector").Exists()) {
+		out = append(out, Link{Group: checks.RefKind(v).Group, Kind: kind, Name: name})
+	}
+	for key, inner := range v.Fields() {
+		if !slices.Contains(orderingFields, key) {
+			out = append(out, references(key, inner)...)
+		}
+	}
+	for _, item := range v.Items() {
+		out = append(out, references(field, item)...)
+	}
+	return out
+}

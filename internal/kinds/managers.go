@@ -1,0 +1,68 @@
+package kinds
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// manager is a controller outside of Cluster API and HyperShift whose objects decide about nodes.
+type manager struct {
+	name string
+	role Role
+	// group may begin with a dot, and then stands for every group that ends in it.
+	group string
+	// kinds is empty if all kinds of the group count.
+	kinds []string
+}
+
+var crossplanePools = []string{"NodeGroup", "NodePool", "KubernetesClusterNodePool"}
+
+var managers = []manager{
+	{"Azimuth", Product, "azimuth.stackhpc.com", []string{"Cluster", "ClusterTemplate"}},
+	{"Cozystack", Product, "apps.cozystack.io", []string{"Kubernetes", "KubernetesNodes"}},
+	{"EKS Anywhere", Product, "anywhere.eks.amazonaws.com", nil},
+	{"k0rdent", Product, "k0rdent.mirantis.com", []string{"ClusterDeployment", "ClusterTemplate"}},
+	{"Rancher", Product, "provisioning.cattle.io", []string{"Cluster"}},
+	{"Rancher", Product, "rke.cattle.io", []string{"RKEControlPlane", "RKECluster"}},
+	{"Rancher", Product, "rke-machine-config.cattle.io", nil},
+	{"Tanzu", Product, "run.tanzu.vmware.com", []string{"TanzuKubernetesCluster"}},
+
+	{"Crossplane", NodeManager, ".crossplane.io", crossplanePools},
+	{"Crossplane", NodeManager, ".upbound.io", crossplanePools},
+	{"Gardener", NodeManager, "core.gardener.cloud", []string{"Shoot"}},
+	{"Hive", NodeManager, "hive.openshift.io", []string{"ClusterDeployment", "ClusterPool", "MachinePool"}},
+	{"Karpenter", NodeManager, "karpenter.sh", nil},
+	{"Karpenter", NodeManager, "karpenter.k8s.aws", nil},
+	{"Karpenter", NodeManager, "karpenter.k8s.gcp", nil},
+	{"Karpenter", NodeManager, "karpenter.azure.com", nil},
+	{"Karpenter", NodeManager, "karpenter." + HyperShift, nil},
+	{"Karpenter", NodeManager, "eks.amazonaws.com", []string{"NodeClass"}},
+	{"the Machine Config Operator", NodeManager, "machineconfiguration.openshift.io", nil},
+	{"the OpenShift Machine API", NodeManager, "machine.openshift.io", nil},
+}
+
+func (m manager) manages(gk checks.GroupKind) bool {
+	if len(m.kinds) > 0 && !slices.Contains(m.kinds, gk.Kind) {
+		return false
+	}
+	if strings.HasPrefix(m.group, ".") {
+		return strings.HasSuffix(gk.Group, m.group)
+	}
+	return gk.Group == m.group
+}
+
+func managerOf(gk checks.GroupKind) manager {
+	for _, m := range managers {
+		if m.manages(gk) {
+			return m
+		}
+	}
+	return manager{}
+}
+
+func foreignRole(gk checks.GroupKind) Role { return managerOf(gk).role }
+
+// Manager names the controller of a Product or NodeManager kind, and is empty for others.
+func Manager(gk checks.GroupKind) string { return managerOf(gk).name }
