@@ -27,11 +27,14 @@ const (
 	module        = "github.com/rollout-pin/kubectl-rollout-pin"
 	root          = "../.."
 	firstRelease  = "12d69e932cfc6ce421ddc3620bc5674510f3e428"
-	latestRelease = "7a12dc353243e3cc01139685633c9c512dc3bab4"
+	secondRelease = "7a12dc353243e3cc01139685633c9c512dc3bab4"
+	latestRelease = "da6a74ea92577673ceb656b40b30e2914a57c1de"
 )
 
 func TestGoAPI(t *testing.T) {
-	require.Empty(t, incompatibleChanges(t, latestRelease))
+	for _, release := range []string{secondRelease, latestRelease} {
+		require.Empty(t, incompatibleChanges(t, release), release)
+	}
 }
 
 // The second release broke part of the first one's API. The list must not grow.
@@ -80,7 +83,7 @@ func publicPackages(t *testing.T, release string) []string {
 	t.Helper()
 	var dirs []string
 	for file := range strings.FieldsSeq(output(t, "git", "ls-tree", "-r", "--name-only", release, "checks", "plugin")) {
-		if strings.HasSuffix(file, ".go") && !strings.HasSuffix(file, "_test.go") && !strings.Contains(file, "/testdata/") {
+		if strings.HasSuffix(file, ".go") && !strings.HasSuffix(file, "_test.go") && !strings.Contains(file, "/testdata/") && !strings.Contains(file, "/internal/") {
 			dirs = append(dirs, path.Dir(file))
 		}
 	}

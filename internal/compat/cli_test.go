@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,7 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
-var releases = []string{"12d69e9", "7a12dc3"}
+var releases = []string{"12d69e9", "7a12dc3", "da6a74e"}
 
 type result struct {
 	code           int
@@ -47,7 +48,29 @@ func enter(t *testing.T, dirs ...string) {
 		require.NoError(t, os.CopyFS(work, os.DirFS(dir)))
 	}
 	t.Chdir(work)
-	t.Setenv("KUBECONFIG", filepath.Join(work, "none"))
+}
+
+// enterCase changes into a copy of a case. One with the folders before and after becomes
+// a repository, in which the first is committed and the second is the work tree.
+func enterCase(t *testing.T, dir string) {
+	t.Helper()
+	dir, err := filepath.Abs(dir)
+	require.NoError(t, err)
+	if _, err := os.Stat(filepath.Join(dir, "before")); err != nil {
+		enter(t, dir)
+		return
+	}
+	git := func(args ...string) {
+		out, err := exec.Command("git", args...).CombinedOutput()
+		require.NoError(t, err, "%s", out)
+	}
+	enter(t, filepath.Join(dir, "before"))
+	git("init", "-q", "-b", "main")
+	git("add", "-A", "-f")
+	git("commit", "-qm", "before")
+	git("rm", "-rq", ".")
+	require.NoError(t, os.CopyFS(".", os.DirFS(filepath.Join(dir, "after"))))
+	git("add", "-A", "-f")
 }
 
 func TestCommandsAndFlags(t *testing.T) {
@@ -82,18 +105,21 @@ func TestRuleIDs(t *testing.T) {
 // Together the runs in json-runs.txt print every field of json-fields.txt. If a corrected
 // answer no longer has a field, add a run that does.
 func TestJSONFields(t *testing.T) {
-	printed := map[string]bool{}
-	for _, line := range lines(t, "testdata/7a12dc3/json-runs.txt") {
-		dir, args, _ := strings.Cut(line, " ")
-		t.Run(dir, func(t *testing.T) {
-			enter(t, filepath.Join(root, "testdata", "cases", dir))
-			got := run(t, args)
-			var report any
-			require.NoError(t, json.Unmarshal([]byte(got.stdout), &report), got.stderr)
-			collectFields(printed, strings.Fields(args)[0], report)
-		})
+	for _, release := range releases[1:] {
+		printed := map[string]bool{}
+		for _, line := range lines(t, filepath.Join("testdata", release, "json-runs.txt")) {
+			dir, args, _ := strings.Cut(line, " ")
+			t.Run(release+"/"+dir, func(t *testing.T) {
+				enterCase(t, filepath.Join(root, "testdata", "cases", dir))
+				got := run(t, args)
+				var report any
+				require.NoError(t, json.Unmarshal([]byte(got.stdout), &report), got.stderr)
+				collectFields(printed, strings.Fields(args)[0], report)
+			})
+		}
+		recorded := lines(t, filepath.Join("testdata", release, "json-fields.txt"))
+		assert.Empty(t, slices.DeleteFunc(recorded, func(field string) bool { return printed[field] }), release)
 	}
-	assert.Empty(t, slices.DeleteFunc(lines(t, "testdata/7a12dc3/json-fields.txt"), func(field string) bool { return printed[field] }))
 }
 
 func collectFields(into map[string]bool, path string, value any) {

@@ -32,8 +32,12 @@ func TestStoredFiles(t *testing.T) {
 
 // The fingerprint of a gate finding includes the wording of its cause.
 func TestBaselineOfTheGate(t *testing.T) {
-	enter(t, "testdata/input", "testdata/7a12dc3")
-	expect(t, 0, "check -f shop-rolls.yaml --base shop.yaml --no-rollout --baseline baseline-gate.yaml")
+	for _, release := range releases[1:] {
+		t.Run(release, func(t *testing.T) {
+			enter(t, "testdata/input", "testdata/"+release)
+			expect(t, 0, "check -f shop-rolls.yaml --base shop.yaml --no-rollout --baseline baseline-gate.yaml")
+		})
+	}
 }
 
 func TestMountedSnapshotOfFirstRelease(t *testing.T) {
