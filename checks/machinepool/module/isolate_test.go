@@ -1,0 +1,3 @@
+package module
+
+import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

@@ -1,0 +1,5 @@
+package isolate
+
+const HomeVariable = homeVariable
+
+var RunsTests = runsTests
