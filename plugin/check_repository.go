@@ -24,6 +24,7 @@ import (
 type repositoryOptions struct {
 	fetch, prune, changedOnly              bool
 	fetchAllow, sources, unrelated, values []string
+	cluster                                clusterOptions
 
 	flags  *pflag.FlagSet
 	client *fetch.Client
@@ -107,8 +108,12 @@ func (o *checkOptions) pipelineOptions(ctx context.Context) (pipeline.Options, e
 // valuesAt reads the --values files of a revision, "" for the work tree. A file that git
 // does not track holds for both sides.
 func (o *repositoryOptions) valuesAt(ctx context.Context, ref string) ([]render.File, error) {
+	return filesAt(ctx, ref, "--values", o.values)
+}
+
+func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.File, error) {
 	var files []render.File
-	for _, name := range o.values {
+	for _, name := range names {
 		text, err := source.ReadFile(ctx, ref, name)
 		if ref != "" && err != nil {
 			if err = nil; !source.Tracked(ctx, name) {
@@ -116,7 +121,7 @@ func (o *repositoryOptions) valuesAt(ctx context.Context, ref string) ([]render.
 			}
 		}
 		if err != nil {
-			return nil, fmt.Errorf("--values: %w", err)
+			return nil, fmt.Errorf("%s: %w", flag, err)
 		}
 		files = append(files, render.File{Name: filepath.ToSlash(filepath.Clean(name)), Text: text})
 	}

@@ -51,6 +51,15 @@ func (c *Chart) File(name string) ([]byte, bool) {
 	return nil, false
 }
 
+// FileNames lists the paths that File finds.
+func (c *Chart) FileNames() []string {
+	names := make([]string, len(c.root.Raw))
+	for i, f := range c.root.Raw {
+		names[i] = f.Name
+	}
+	return names
+}
+
 // Archive packages the chart with its dependencies. The same files give the same bytes.
 func (c *Chart) Archive() ([]byte, error) {
 	var out bytes.Buffer

@@ -75,6 +75,8 @@ type Input struct {
 	Secret    func(name, value string) bool
 	// Values are the values files for charts that no unit names.
 	Values []File
+	// Lookup are dumps of the objects that Helm's `lookup` finds.
+	Lookup []File
 	// NoteURL, if set, is given the URL of each source before it is read. It is called
 	// concurrently.
 	NoteURL func(string)

@@ -23,7 +23,7 @@ type Row struct {
 // the order of the documentation.
 func (l *Loaded) Effective() []Row {
 	return []Row{
-		l.row("checks", len(l.Checks) > 0, l.Checks, allowed["checks"]),
+		l.row("checks", len(l.Checks) > 0, l.Checks, defaultChecks),
 		l.row("base", l.Base != nil, l.baseText(), nil),
 		l.row("profile", l.Profile != "", l.Profile, "caep"),
 		l.row("featureGates", len(l.FeatureGates) > 0, l.FeatureGates, map[string]bool{}),
@@ -43,6 +43,8 @@ func (l *Loaded) Effective() []Row {
 		l.row("requireComplete", l.RequireComplete != nil, deref(l.RequireComplete), false),
 		l.row("emit", l.Emit != "", l.Emit, "items"),
 		l.row("stamp", l.Stamp != nil, deref(l.Stamp), false),
+		l.row("prune", l.Prune != nil, deref(l.Prune), false),
+		l.row("modules", len(l.Modules) > 0, l.Modules, []string{}),
 		l.row("renderPin", l.RenderPin != nil, renderPinText(l.RenderPin), nil),
 		l.row("baseline", l.Baseline != "", l.Path(l.Baseline), nil),
 		l.row("ignorePaths", len(l.IgnorePaths) > 0, l.IgnorePaths, []string{}),

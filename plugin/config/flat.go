@@ -25,7 +25,7 @@ func FromConfigMap(data *yaml.Node, file string) (*Loaded, error) {
 // unflatten gives a flat value the shape that its setting has.
 func unflatten(key, value *yaml.Node) (k, v *yaml.Node) {
 	switch key.Value {
-	case "checks", "ignorePaths", "setFrom", "unrelated", "fetchAllow", "machineKinds", "lookup":
+	case "checks", "modules", "ignorePaths", "setFrom", "unrelated", "fetchAllow", "machineKinds", "lookup":
 		return key, list(value)
 	case "base":
 		return key, mapping(value, "files", list(value))
@@ -36,7 +36,7 @@ func unflatten(key, value *yaml.Node) (k, v *yaml.Node) {
 			out.Content = append(out.Content, scalar(value, strings.TrimSpace(name)), scalar(value, strings.TrimSpace(is)))
 		}
 		return key, out
-	case "requireComplete", "stamp", "maxMinorSkew", "noRollout", "maxMachines", "requireApproval", "fetch":
+	case "requireComplete", "stamp", "prune", "maxMinorSkew", "noRollout", "maxMachines", "requireApproval", "fetch":
 		return key, scalar(value, value.Value)
 	}
 	return key, value

@@ -4,6 +4,8 @@
 package config
 
 import (
+	"slices"
+
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
@@ -21,8 +23,8 @@ const FileName = ".rollout-pin.yaml"
 // Settings are the choices of a project. A zero field was not set; flags win
 // over settings.
 type Settings struct {
-	// Checks limits which groups the function evaluates: topology, machinepool,
-	// nodepool, render. Empty means all.
+	// Checks are the groups that the function evaluates. Empty means topology,
+	// machinepool, nodepool and render; explain and lint run only when listed.
 	Checks []string `json:"checks,omitempty"`
 	// Base is the other side of comparisons.
 	Base *Base `json:"base,omitempty"`
@@ -62,6 +64,10 @@ type Settings struct {
 	Emit string `json:"emit,omitempty"`
 	// Stamp makes the function mark the objects that it checked.
 	Stamp *bool `json:"stamp,omitempty"`
+	// Prune makes the function treat what only the base has as deleted.
+	Prune *bool `json:"prune,omitempty"`
+	// Modules are the folders that the function's lint group checks.
+	Modules []string `json:"modules,omitempty"`
 	// RenderPin is a RenderPin object, or the name of the file that holds one.
 	RenderPin *yaml.Node `json:"renderPin,omitempty"`
 	// Baseline is the file of accepted findings, relative to the settings.
@@ -79,9 +85,20 @@ type Base struct {
 	Files   []string     `json:"files,omitempty"`
 }
 
+// defaultChecks are the groups that the function evaluates when none is listed.
+var defaultChecks = []string{"topology", "machinepool", "nodepool", "render"}
+
+// Evaluates reports whether the function evaluates a group of checks.
+func (s *Settings) Evaluates(group string) bool {
+	if len(s.Checks) == 0 {
+		return slices.Contains(defaultChecks, group)
+	}
+	return slices.Contains(s.Checks, group)
+}
+
 // allowed lists the words that a setting may have.
 var allowed = map[string][]string{
-	"checks":  {"topology", "machinepool", "nodepool", "render"},
+	"checks":  {"topology", "machinepool", "nodepool", "render", "explain", "lint"},
 	"profile": {"caep", "draft-impl", "released"},
 	"failOn":  {"error", "warning", "info", "never"},
 	"emit":    {"items", "none"},
