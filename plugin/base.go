@@ -5,13 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os/exec"
 	"slices"
-	"strings"
 
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -109,7 +108,7 @@ func (o *baseOptions) load(ctx context.Context, in *inputOptions, opts source.Op
 
 // suggestRef adds a hint to the error about a --base that is no file but a revision.
 func (o *baseOptions) suggestRef(ctx context.Context, err error) error {
-	if len(o.bases) == 1 && errors.Is(err, fs.ErrNotExist) && revision(ctx, o.bases[0]) != "" {
+	if len(o.bases) == 1 && errors.Is(err, fs.ErrNotExist) && (git.Repository{}).Commit(ctx, o.bases[0]) != "" {
 		return fmt.Errorf("%w, but it is a git revision: did you mean --base-ref %s?", err, o.bases[0])
 	}
 	return err
@@ -137,7 +136,7 @@ func (o *baseOptions) loadLive(ctx context.Context, in *inputOptions, desired *c
 		return s, err
 	}
 	ways := "--base FILE, or --base none if nothing exists yet"
-	if ref := mainBranch(ctx); ref != "" && !slices.Contains(in.filenames, "-") {
+	if ref := usualBase(ctx, in); ref != "" {
 		ways = "--base-ref " + ref + ", " + ways
 	}
 	if errors.Is(err, errNoCluster) {
@@ -146,31 +145,21 @@ func (o *baseOptions) loadLive(ctx context.Context, in *inputOptions, desired *c
 	return nil, fmt.Errorf("%w\nto compare without a cluster, use %s", err, ways)
 }
 
-// mainBranch names the branch that changes are usually compared with, "" when the
-// working directory is in no repository that has one.
-func mainBranch(ctx context.Context) string {
-	for _, ref := range []string{"origin/HEAD", "origin/main", "origin/master"} {
-		if name := revision(ctx, ref); name != "" {
-			return name
-		}
-	}
-	return ""
-}
-
-// revision is the short name of a branch or tag, "" when the repository around the
-// working directory does not have it.
-func revision(ctx context.Context, ref string) string {
-	if strings.HasPrefix(ref, "-") {
+// usualBase names the revision that the input is usually compared with, "" if it has none.
+func usualBase(ctx context.Context, in *inputOptions) string {
+	if slices.Contains(in.filenames, "-") {
 		return ""
 	}
-	return gitText(ctx, "rev-parse", "--verify", "--quiet", "--abbrev-ref", ref)
-}
-
-// gitText is what git says about the working directory, "" when it fails.
-func gitText(ctx context.Context, args ...string) string {
-	out, err := exec.CommandContext(ctx, "git", args...).Output()
+	dir, err := source.Repository(ctx, append(slices.Clone(in.filenames), in.kustomize)[0])
 	if err != nil {
 		return ""
 	}
-	return strings.TrimSpace(string(out))
+	repository := git.Repository{Dir: dir}
+	if branch := repository.DefaultBranch(ctx); branch != "" {
+		return branch
+	}
+	if repository.Commit(ctx, "HEAD") != "" {
+		return "HEAD"
+	}
+	return ""
 }

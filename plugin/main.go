@@ -14,6 +14,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -40,9 +41,13 @@ func Main(ctx context.Context, argv []string, in io.Reader, out, errOut io.Write
 		args = append([]string{cobra.ShellCompRequestCmd}, args...)
 	}
 	root.SetArgs(args)
+	ctx, done := revision.RequireContent(ctx)
+	defer done()
 	err := root.ExecuteContext(ctx)
 	var exit exitError
 	switch {
+	case errors.Is(context.Cause(ctx), revision.ErrNotCloned):
+		err = context.Cause(ctx)
 	case err == nil:
 		return exitOK
 	case errors.As(err, &exit):

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -102,7 +103,7 @@ func (o *snapshotOptions) Run(ctx context.Context) error {
 		return errors.New("the input has no Cluster API or HyperShift objects")
 	}
 	if o.revision == "HEAD" {
-		o.revision = gitText(ctx, "rev-parse", "HEAD")
+		o.revision = git.Repository{}.Commit(ctx, "HEAD")
 	}
 	if o.output == "json" {
 		return o.writeJSON(s)

@@ -59,7 +59,9 @@ type Options struct {
 func Find(t *revision.Tree, store *manifest.Store, o Options) ([]Candidate, checks.ReadStats) {
 	w := walker{tree: t, store: store, skip: o.Skip, seen: map[string]bool{}}
 	for _, name := range o.Paths {
-		if t.IsDir(name) {
+		if t.IsSubmodule(name) {
+			w.add(Candidate{Kind: Submodule, File: name})
+		} else if t.IsDir(name) {
 			w.folder(name)
 		} else if t.IsFile(name) {
 			w.add(Candidate{Kind: Manifests, File: name})

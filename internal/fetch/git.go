@@ -1,17 +1,15 @@
 package fetch
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 type revision struct{ gitDir, commit string }
@@ -42,13 +40,13 @@ func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit strin
 
 func (c *Client) localRevision(ctx context.Context, local string, r request) (revision, error) {
 	// Naming the git directory stops git from finding a repository that merely contains the folder.
-	gitDir, err := git(ctx, filepath.Join(local, ".git"), "rev-parse", "--absolute-git-dir")
+	gitDir, err := git.RunIn(ctx, filepath.Join(local, ".git"), "rev-parse", "--absolute-git-dir")
 	if err != nil {
-		if gitDir, err = git(ctx, local, "rev-parse", "--absolute-git-dir"); err != nil {
+		if gitDir, err = git.RunIn(ctx, local, "rev-parse", "--absolute-git-dir"); err != nil {
 			return revision{}, fmt.Errorf("--source needs a git clone: %w", err)
 		}
 	}
-	listing, err := git(ctx, gitDir, "show-ref", "--head", "--dereference")
+	listing, err := git.RunIn(ctx, gitDir, "show-ref", "--head", "--dereference")
 	if err != nil {
 		return revision{}, fmt.Errorf("the local copy %s has no commits: %w", local, err)
 	}
@@ -64,7 +62,7 @@ func (c *Client) localRevision(ctx context.Context, local string, r request) (re
 }
 
 func (c *Client) hasCommit(ctx context.Context, commit string) bool {
-	_, err := git(ctx, c.cache.gitDir(commit), "rev-list", "--objects", "--quiet", "--max-count=1", commit, "--")
+	_, err := git.RunIn(ctx, c.cache.gitDir(commit), "rev-list", "--objects", "--quiet", "--max-count=1", commit, "--")
 	return err == nil
 }
 
@@ -99,7 +97,7 @@ func fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error
 	if len(commit) == 64 {
 		format = "sha256"
 	}
-	if _, err := git(ctx, gitDir, "init", "--bare", "--template=", "--object-format="+format); err != nil {
+	if _, err := git.RunIn(ctx, gitDir, "init", "--bare", "--template=", "--object-format="+format); err != nil {
 		return "", err
 	}
 	fetch := []string{"fetch", "--quiet", "--no-tags", "--no-write-fetch-head", "--no-auto-gc", "--no-recurse-submodules"}
@@ -114,7 +112,7 @@ func fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error
 }
 
 func findCommit(ctx context.Context, gitDir, id string) (string, error) {
-	commit, err := git(ctx, gitDir, "rev-parse", "--verify", id+"^{commit}")
+	commit, err := git.RunIn(ctx, gitDir, "rev-parse", "--verify", id+"^{commit}")
 	if err != nil {
 		return "", cmp.Or(ctx.Err(), errNoSuchRef)
 	}
@@ -125,7 +123,7 @@ func findCommit(ctx context.Context, gitDir, id string) (string, error) {
 // hosts, so it follows none; the usual one, GitLab's to the name with ".git", is tried directly.
 func gitRemote(ctx context.Context, gitDir string, command []string, url string, refspecs ...string) (string, error) {
 	run := func(url string) (string, error) {
-		return git(ctx, gitDir, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs)...)
+		return git.RunIn(ctx, gitDir, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs)...)
 	}
 	out, err := run(url)
 	if err == nil || !strings.Contains(err.Error(), "returned error: 30") {
@@ -137,43 +135,4 @@ func gitRemote(ctx context.Context, gitDir string, command []string, url string,
 		}
 	}
 	return "", errors.New("the server redirects to another URL; use that URL, or give a clone with --source URL=PATH")
-}
-
-// repositoryVariables point git at the user's repository when this program runs in a git hook.
-var repositoryVariables = []string{
-	"GIT_DIR", "GIT_WORK_TREE", "GIT_COMMON_DIR", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY",
-	"GIT_ALTERNATE_OBJECT_DIRECTORIES", "GIT_QUARANTINE_PATH", "GIT_SHALLOW_FILE", "GIT_NAMESPACE",
-}
-
-func git(ctx context.Context, gitDir string, args ...string) (string, error) {
-	cmd := exec.CommandContext(ctx, "git", append([]string{"--git-dir=" + gitDir, "-c", "core.hooksPath=" + os.DevNull}, args...)...)
-	cmd.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool {
-		name, _, _ := strings.Cut(variable, "=")
-		// Traces can contain credentials.
-		return slices.Contains(repositoryVariables, name) || strings.HasPrefix(name, "GIT_TRACE") || name == "GIT_CURL_VERBOSE"
-	})
-	cmd.Env = append(cmd.Env, "LC_ALL=C", "GIT_TERMINAL_PROMPT=0", "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=https:http:ssh:git",
-		"GIT_HTTP_LOW_SPEED_LIMIT=1", "GIT_HTTP_LOW_SPEED_TIME=60")
-	cmd.WaitDelay = time.Second
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	out, err := cmd.Output()
-	if err != nil && !errors.Is(err, exec.ErrWaitDelay) {
-		return "", cmp.Or(ctx.Err(), gitError(err, stderr.String()))
-	}
-	return strings.TrimSpace(string(out)), nil
-}
-
-// gitError leaves out what the server wrote, which may echo the request's credentials.
-func gitError(err error, stderr string) error {
-	if strings.Contains(stderr, "terminal prompts disabled") || strings.Contains(stderr, "Authentication failed") {
-		return errors.New("the server denied access; check the URL, and give git a credential helper for this host")
-	}
-	for line := range strings.Lines(stderr) {
-		line = strings.TrimSpace(line)
-		if label, _, _ := strings.Cut(strings.ToLower(line), ":"); !slices.Contains([]string{"", "remote", "warning", "hint"}, label) {
-			return errors.New(strings.TrimPrefix(line, "fatal: "))
-		}
-	}
-	return fmt.Errorf("git: %w", err)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
 )
 
@@ -52,7 +53,7 @@ func assertRevision(t *testing.T, c *Client, url, ref, want string) {
 	t.Helper()
 	gitDir, commit, err := c.Git(t.Context(), url, ref)
 	if assert.NoError(t, err) {
-		text, err := git(t.Context(), gitDir, "show", commit+":file")
+		text, err := git.RunIn(t.Context(), gitDir, "show", commit+":file")
 		assert.NoError(t, err)
 		assert.Equal(t, want, text, ref)
 	}

@@ -1,16 +1,13 @@
 package pipeline
 
 import (
-	"cmp"
 	"context"
-	"errors"
-	"os"
+	"path"
+	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -20,71 +17,59 @@ import (
 // Load reads and renders one side. Input that needs no rendering is only streamed, so
 // dumps of any size stay cheap.
 func Load(ctx context.Context, o Options, in Input) (*Side, error) {
-	names, plain, needed := []string{in.Kustomize}, (*checks.Snapshot)(nil), true
-	var streamErr error
-	if in.Kustomize == "" {
-		plain, needed, streamErr = in.Stream(ctx)
-		names = lists.Filter(in.Filenames, func(name string) bool { return !isPipe(name) })
-		if len(in.Filenames) == 1 && !errors.Is(streamErr, tree.ErrLimit) && ctx.Err() == nil && (needed || streamErr != nil || definesUnits(plain)) {
-			if side, err := loadPiped(ctx, o, in); side != nil || err != nil {
-				return side, err
-			}
-		}
-		if needed && len(names) == 0 && in.Variables != nil {
-			return nil, errors.New("the piped archive has kustomizations or charts, which are rendered only from standard input up to 32 MiB: save it, and name the file")
-		}
-		// A chart's template may come before its Chart.yaml in an archive.
-		retry := len(names) == len(in.Filenames) && !slices.ContainsFunc(names, func(name string) bool { return !revision.IsArchive(name) })
-		if streamErr != nil && (!retry || errors.Is(streamErr, tree.ErrLimit)) {
-			return nil, streamErr
-		}
-		needed = needed || plain != nil && in.Variables != nil && definesUnits(plain)
-	}
-	if streamErr == nil && !needed && !(in.Context && mayBeDelivered(ctx, names)) {
-		return &Side{Plain: plain}, nil
-	}
-	side, err := load(ctx, o, in, names)
-	if err != nil {
-		return nil, cmp.Or(streamErr, err)
-	}
-	if !needed && !slices.ContainsFunc(side.Selected(), func(u *render.Unit) bool { return u.Kind != string(discover.Manifests) }) {
-		return &Side{Plain: plain}, streamErr
-	}
-	pipes := lists.Filter(in.Filenames, isPipe)
-	if archive, err := loadPiped(ctx, o, in); err != nil {
-		return nil, err
-	} else if archive != nil {
-		side.Graphs, pipes = append(side.Graphs, archive.Graphs...), lists.Filter(pipes, func(name string) bool { return name != "-" })
-	}
-	if len(pipes) > 0 {
-		piped, err := fromObjects(ctx, o, lists.Filter(plain.Every(), func(object *checks.Object) bool {
-			return slices.ContainsFunc(pipes, func(name string) bool { return strings.HasPrefix(object.Origin.File, name) })
-		}))
+	if in.Kustomize != "" {
+		side, err := load(ctx, o, in, inputs{paths: []string{in.Kustomize}})
 		if err != nil {
 			return nil, err
 		}
-		if side.Graphs = append(side.Graphs, piped.Graphs...); len(names) == 0 {
-			piped.Graphs[0].Stats = plain.Stats()
-		}
+		return side, side.Render(isSelected)
 	}
-	return side, side.Render(func(u *render.Unit) bool { return u.Selected })
-}
 
-// loadPiped renders an archive on standard input. It returns nil for any other input.
-func loadPiped(ctx context.Context, o Options, in Input) (*Side, error) {
-	if in.Piped == nil {
-		return nil, nil
-	}
-	content, _ := revision.Archive(in.Piped()) // the stream reports what is wrong with it
-	if content == nil || len(content.Files(".")) == 0 {
-		return nil, nil
-	}
-	side := new(Side)
-	if err := side.add(ctx, o.Renderer(), in.unpacked(content, "-")); err != nil {
+	streamed, err := in.Stream(ctx)
+	if err != nil {
 		return nil, err
 	}
-	return side, side.Render(func(*render.Unit) bool { return true })
+	named, err := streamed.classify()
+	if err != nil {
+		return nil, err
+	}
+	plain := &Side{Plain: streamed.Objects}
+	needsRendering := streamed.Unrendered
+	if in.Variables != nil && definesUnits(streamed.Objects) {
+		needsRendering = true
+	}
+	if !needsRendering {
+		if err := firstFault(named.archives); err != nil {
+			return nil, err
+		}
+		if !in.Context || !mayBeDelivered(ctx, named.paths) {
+			return plain, nil
+		}
+	}
+
+	side, err := load(ctx, o, in, named)
+	if err != nil {
+		return nil, err
+	}
+	if !needsRendering && !slices.ContainsFunc(side.Selected(), isRendered) {
+		return plain, nil // nothing around the named folders delivers them
+	}
+	if len(named.streams) > 0 {
+		piped, err := fromObjects(ctx, o, streamed.objectsOf(named.streams...))
+		if err != nil {
+			return nil, err
+		}
+		if len(side.Graphs) == 0 {
+			piped.Graphs[0].Stats = streamed.Objects.Stats()
+		}
+		side.Graphs = append(side.Graphs, piped.Graphs...)
+	}
+	return side, side.Render(isSelected)
 }
+
+func isSelected(u *render.Unit) bool { return u.Selected }
+
+func isRendered(u *render.Unit) bool { return u.Kind != string(discover.Manifests) }
 
 // FromSnapshot makes a side of objects that belong to no repository.
 func FromSnapshot(ctx context.Context, o Options, s *checks.Snapshot) (*Side, error) {
@@ -103,17 +88,15 @@ func fromObjects(ctx context.Context, o Options, objects []*checks.Object) (*Sid
 	return side, side.Render(func(*render.Unit) bool { return true })
 }
 
-func isPipe(name string) bool {
-	info, err := os.Stat(name)
-	return name == "-" || err == nil && !info.IsDir() && !info.Mode().IsRegular()
-}
-
-// definesUnits reports whether manifests deliver others. A dump has those already.
+// definesUnits reports whether manifests deliver others.
 func definesUnits(s *checks.Snapshot) bool {
 	kinds := lists.Filter(s.Kinds(), manifest.DefinesUnit)
-	return len(kinds) > 0 && slices.ContainsFunc(s.Every(kinds...), func(o *checks.Object) bool {
-		return manifest.IsUnit(o) && !o.Find("metadata", "resourceVersion").Exists()
-	})
+	return len(kinds) > 0 && slices.ContainsFunc(s.Every(kinds...), deliversOthers)
+}
+
+// deliversOthers is false for a unit in a dump, which has the delivered objects already.
+func deliversOthers(o *checks.Object) bool {
+	return manifest.IsUnit(o) && !o.Find("metadata", "resourceVersion").Exists()
 }
 
 // mayBeDelivered reports whether a named folder is a tracked part of a larger repository.
@@ -128,37 +111,40 @@ func mayBeDelivered(ctx context.Context, names []string) bool {
 	})
 }
 
-func load(ctx context.Context, o Options, in Input, names []string) (*Side, error) {
-	locations, err := locate(names)
+func load(ctx context.Context, o Options, in Input, named inputs) (*Side, error) {
+	side := new(Side)
+	for _, archive := range named.archives {
+		content, err := archive.unpack()
+		if err != nil {
+			return nil, manifest.Errorf(checks.Position{File: archive.Name}, "%v", err)
+		}
+		if err := side.add(ctx, o.Renderer(), in.unpacked(content, path.Clean(filepath.ToSlash(archive.Name)))); err != nil {
+			return nil, err
+		}
+	}
+	locations, err := locate(named.paths)
 	if err != nil {
 		return nil, err
 	}
-	side := new(Side)
 	for _, l := range locations {
-		t := revision.Directory(l.top)
-		if err := l.expand(t); err != nil {
+		if err := l.expand(revision.Directory(l.top)); err != nil {
 			return nil, err
 		}
 		if in.Kustomize != "" && !isDir(in.Kustomize) {
 			return nil, manifest.Errorf(checks.Position{File: in.Kustomize}, "not a directory")
 		}
-		for _, p := range l.takeArchives() {
-			archive, err := in.archive(t, p)
-			if err == nil {
-				err = side.add(ctx, o.Renderer(), archive)
-			}
-			if err != nil {
-				return nil, err
-			}
-		}
-		if len(l.named) == 0 {
-			continue
-		}
-		if err := side.add(ctx, l.renderer(ctx, o), l.input(in, l.current(ctx, in))); err != nil {
+		if err := side.add(ctx, l.renderer(ctx, o), l.describe(in, l.current(ctx, in))); err != nil {
 			return nil, err
 		}
 	}
 	return side, nil
+}
+
+func (s *Source) unpack() (*revision.Tree, error) {
+	if s.Form == PipedArchive {
+		return revision.Archive(s.Data)
+	}
+	return revision.ArchiveFile(s.Name)
 }
 
 // current is the location as it is on disk. Around the named paths, what git ignores is left out.

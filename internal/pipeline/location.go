@@ -118,8 +118,18 @@ func isDir(name string) bool {
 	return err == nil && info.IsDir()
 }
 
-// input describes a tree of this location to the renderer.
+// input describes one of two revisions to the renderer. A submodule that is not checked out
+// is a unit wherever it lies, and is selected as soon as another unit looks into it.
 func (l *location) input(in Input, t *revision.Tree) render.Input {
+	out := l.describe(in, t)
+	out.Paths = append(out.Paths, slices.DeleteFunc(t.Submodules(), out.Ignored)...)
+	named := out.Selected
+	out.Selected = func(name string) bool { return t.Needed(name) || named(name) }
+	return out
+}
+
+// describe describes a tree of this location to the renderer.
+func (l *location) describe(in Input, t *revision.Tree) render.Input {
 	typed := map[string]string{}
 	for _, p := range l.named {
 		typed[p.inside] = p.typed
@@ -195,9 +205,18 @@ func (l *location) renderer(ctx context.Context, o Options) *render.Renderer {
 
 // takeArchives removes the named archives, each of which is a revision of its own.
 func (l *location) takeArchives() []namedPath {
-	archive := func(p namedPath) bool { return revision.IsArchive(p.inside) && !isDir(p.typed) }
-	archives := lists.Filter(l.named, archive)
-	l.named = slices.DeleteFunc(l.named, archive)
+	var archives, others []namedPath
+	for _, p := range l.named {
+		switch {
+		case isDir(p.typed):
+			others = append(others, p)
+		case revision.IsArchive(p.inside), revision.HoldsArchive(p.typed):
+			archives = append(archives, p)
+		default:
+			others = append(others, p)
+		}
+	}
+	l.named = others
 	return archives
 }
 

@@ -3,8 +3,6 @@
 package pipeline
 
 import (
-	"context"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
@@ -28,11 +26,8 @@ type Input struct {
 	Values []render.File
 	// NoteURL is that of render.Input.
 	NoteURL func(string)
-	// Stream reads the files as plain manifests, without holding their text. Unrendered
-	// is true if it met a kustomization or a chart.
-	Stream func(context.Context) (s *checks.Snapshot, unrendered bool, err error)
-	// Piped, if set, returns the archive that Stream read from standard input, if it kept one.
-	Piped func() []byte
+	// Stream reads Filenames.
+	Stream StreamFunc
 	// Check returns an error for a named file that cannot be meant.
 	Check func(name string) error
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
@@ -128,10 +129,7 @@ func (g *Graph) open(src gitSource, url, probe string) (*origin, error) {
 var pinned = regexp.MustCompile(`^([0-9a-f]{40,64}$|v?\d+\.\d+\.\d|semver:|refs/tags/)`)
 
 func (g *Graph) commit(dir, ref string) *revision.Tree {
-	return g.commits.Get([2]string{dir, ref}, func() *revision.Tree {
-		t, _ := revision.Commit(g.ctx, dir, ref) // without it the revision is unknown
-		return t
-	})
+	return g.commits.Get([2]string{dir, ref}, func() *revision.Tree { return revision.OptionalCommit(g.ctx, dir, ref) })
 }
 
 // rootOf finds the folder from which a path exists on either side.
@@ -180,6 +178,9 @@ func (r *recipe) folder(s *origin, name string) (dir string, ok bool) {
 	g, dir := r.graph, s.path(name)
 	r.names = append(r.names, dir)
 	r.ignored = r.ignored || s.own && g.Ignored(dir)
+	if kustomize.File(s.tree, dir) == "" {
+		s.tree.NeedAll(dir) // a chart, or a folder that the controller scans
+	}
 	// A base that lacks a folder which the change adds had no objects there.
 	if ok = s.tree.Exists(dir); !ok && (g.Prefix == "" || s.label != "" || g.Other == nil || !g.Other.Exists(dir)) {
 		r.depend(dir)

@@ -3,12 +3,14 @@ package revision
 import (
 	"archive/tar"
 	"archive/zip"
+	"bufio"
 	"bytes"
 	"compress/gzip"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"os"
 	"path"
 	"slices"
 	"strings"
@@ -19,6 +21,8 @@ const (
 	MaxArchiveBytes = 256 << 20
 	MaxArchiveFiles = 200_000
 )
+
+var errArchiveTooLarge = fmt.Errorf("it holds more than %d MiB or %d files; unpack it and name the folder", MaxArchiveBytes>>20, MaxArchiveFiles)
 
 // FromFiles presents files in memory, by path.
 func FromFiles(files map[string][]byte) *Tree {
@@ -34,6 +38,43 @@ func IsArchive(name string) bool {
 	return slices.ContainsFunc([]string{".tar", ".tar.gz", ".tgz", ".zip"}, func(suffix string) bool {
 		return strings.HasSuffix(strings.ToLower(name), suffix)
 	})
+}
+
+// HoldsArchive reports whether a regular file on disk begins like a tar or zip archive.
+func HoldsArchive(name string) bool {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	in := bufio.NewReader(f)
+	head, _ := in.Peek(4) // a shorter file is no archive
+	if string(head) == "PK\x03\x04" {
+		return true
+	}
+	var content io.Reader = in
+	if bytes.HasPrefix(head, []byte{0x1f, 0x8b}) {
+		if content, err = gzip.NewReader(in); err != nil {
+			return false
+		}
+	}
+	_, err = tar.NewReader(content).Next()
+	return err == nil
+}
+
+// ArchiveFile is Archive for a file on disk.
+func ArchiveFile(name string) (*Tree, error) {
+	if info, err := os.Stat(name); err == nil && info.Size() > MaxFileBytes {
+		return nil, fmt.Errorf("cannot unpack the archive: %w", errArchiveTooLarge)
+	}
+	data, err := os.ReadFile(name)
+	if err != nil {
+		return nil, errors.Unwrap(err)
+	}
+	return Archive(data)
 }
 
 // Archive presents a zip archive or a tar archive, which may be gzipped.
@@ -100,7 +141,7 @@ func (u *unpacker) zip(data []byte) error {
 
 func (u *unpacker) count(size int64) error {
 	if u.members++; size < 0 || size > MaxArchiveBytes-u.total || u.members > MaxArchiveFiles {
-		return fmt.Errorf("it holds more than %d MiB or %d files; unpack it and name the folder", MaxArchiveBytes>>20, MaxArchiveFiles)
+		return errArchiveTooLarge
 	}
 	u.total += size
 	return nil

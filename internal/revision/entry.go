@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -34,6 +35,10 @@ type entry struct {
 	id       string
 	children []*entry
 	err      error
+
+	// submodules is set in the root, and needed in each of them.
+	submodules []*entry
+	needed     atomic.Bool
 }
 
 func (e *entry) Name() string               { return e.name }
@@ -111,6 +116,7 @@ func (x index) add(name string, mode fs.FileMode, id string, read func(*entry) (
 func (x index) tree() *Tree {
 	dirs := index{}
 	dirs.add(".", fs.ModeDir, "", nil)
+	root := dirs["."]
 	var attach func(*entry)
 	attach = func(e *entry) {
 		dir := path.Dir(e.path)
@@ -122,8 +128,12 @@ func (x index) tree() *Tree {
 	}
 	for _, e := range x {
 		attach(e)
+		if e.mode == Submodule {
+			root.submodules = append(root.submodules, e)
+		}
 	}
-	return &Tree{root: dirs["."]}
+	slices.SortFunc(root.submodules, func(a, b *entry) int { return strings.Compare(a.path, b.path) })
+	return &Tree{root: root}
 }
 
 type openFile struct {

@@ -5,62 +5,58 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
-	"os"
-	"os/exec"
-	"slices"
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 // Git runs git in dir and returns its output without the final newline.
 func Git(ctx context.Context, dir string, args ...string) (string, error) {
-	cmd := gitCommand(ctx, dir, args...)
-	var out, stderr strings.Builder
-	cmd.Stdout, cmd.Stderr = &out, &stderr
-	err := cmd.Run()
-	if errors.Is(err, exec.ErrNotFound) {
-		return "", errors.New("a git revision needs the git program, which is not in PATH")
-	}
-	if message, _, _ := strings.Cut(stderr.String(), "\n"); err != nil && message != "" {
-		return "", errors.New(message)
-	}
-	return strings.TrimRight(out.String(), "\n"), err
+	return git.Run(ctx, dir, args...)
 }
 
-func gitCommand(ctx context.Context, dir string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, "git", args...)
-	cmd.Dir = dir
-	// Git hooks set these, and they may name another repository than that of dir.
-	cmd.Env = slices.DeleteFunc(os.Environ(), func(v string) bool {
-		name, _, _ := strings.Cut(v, "=")
-		return slices.Contains([]string{"GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_PREFIX"}, name)
-	})
-	// Reading opens no connection, not even in a partial clone.
-	cmd.Env = append(cmd.Env, "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=file", "GIT_TERMINAL_PROMPT=0", "LC_ALL=C")
-	return cmd
+// ErrNotCloned means that a revision lists a file whose content the clone does not hold.
+var ErrNotCloned = errors.New("this clone lacks the content of the file")
+
+type cancelKey struct{}
+
+// RequireContent returns a context that ends when a file of a Commit is read that the clone
+// lacks, with an ErrNotCloned as its cause. Many readers take a file that they cannot read as
+// broken or absent, which here would be a wrong statement about the base.
+func RequireContent(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	return context.WithValue(ctx, cancelKey{}, cancel), func() { cancel(nil) }
 }
 
 // blobs reads objects through one `git cat-file`, which ends with the context.
 type blobs struct {
 	ctx context.Context
 	dir string
+	// required, if set, is the revision to which RequireContent applies.
+	required string
 
 	mu  sync.Mutex
 	in  io.Writer
 	out *bufio.Reader
+	// stop ends the process.
+	stop context.CancelFunc
 }
 
 func (b *blobs) start() error {
-	cmd := gitCommand(b.ctx, b.dir, "cat-file", "--batch")
+	ctx, stop := context.WithCancel(b.ctx)
+	cmd := git.Command(ctx, b.dir, "cat-file", "--batch")
 	in, inErr := cmd.StdinPipe()
 	out, outErr := cmd.StdoutPipe()
 	if err := cmp.Or(inErr, outErr, cmd.Start()); err != nil {
+		stop()
 		return err
 	}
-	b.in, b.out = in, bufio.NewReader(out)
-	context.AfterFunc(b.ctx, func() { _ = cmd.Wait() }) // it was killed
+	b.in, b.out, b.stop = in, bufio.NewReader(out), stop
+	context.AfterFunc(ctx, func() { _ = cmd.Wait() }) // it was killed
 	return nil
 }
 
@@ -79,7 +75,9 @@ func (b *blobs) read(e *entry) ([]byte, error) {
 	_, digits, _ := strings.Cut(strings.TrimSpace(header), " blob ")
 	size, err := strconv.Atoi(digits)
 	if err != nil {
-		return nil, errors.New("the repository does not hold this file; a partial clone has to fetch it first")
+		b.stop()
+		b.in = nil
+		return nil, cmp.Or(b.ctx.Err(), b.missing(e))
 	}
 	if size > MaxFileBytes {
 		_, err = b.out.Discard(size + 1)
@@ -88,4 +86,15 @@ func (b *blobs) read(e *entry) ([]byte, error) {
 	data := make([]byte, size+1) // a newline follows
 	_, err = io.ReadFull(b.out, data)
 	return data[:size], err
+}
+
+func (b *blobs) missing(e *entry) error {
+	if b.required == "" {
+		return fmt.Errorf("%w: check it out, or clone without --filter", ErrNotCloned)
+	}
+	err := fmt.Errorf("%w: in a partial clone, run `git diff --stat %s` to download the files that differ, or clone without --filter", ErrNotCloned, b.required)
+	if cancel, ok := b.ctx.Value(cancelKey{}).(context.CancelCauseFunc); ok {
+		cancel(fmt.Errorf("%s:%s: %w", b.required, e.path, err))
+	}
+	return err
 }

@@ -3,12 +3,13 @@ package revision
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"io/fs"
 	"iter"
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 var gitModes = map[string]fs.FileMode{"120000": fs.ModeSymlink, "160000": Submodule}
@@ -16,20 +17,30 @@ var gitModes = map[string]fs.FileMode{"120000": fs.ModeSymlink, "160000": Submod
 // Commit presents a revision of the repository at dir. It can be read until ctx ends.
 func Commit(ctx context.Context, dir, ref string) (*Tree, error) {
 	x := index{}
-	if err := x.addCommit(ctx, dir, ref, ""); err != nil {
-		return nil, cmp.Or(ctx.Err(), fmt.Errorf("the repository has no revision %q; a shallow clone has to fetch it first", ref))
+	if err := x.addCommit(ctx, dir, ref, "", ref); err != nil {
+		return nil, cmp.Or(ctx.Err(), git.Repository{Dir: dir}.Unreadable(ctx, ref))
 	}
 	return x.tree(), nil
 }
 
-func (x index) addCommit(ctx context.Context, dir, ref, prefix string) error {
+// OptionalCommit is Commit for a revision that the run can do without. It returns nil if the
+// repository lacks it, and RequireContent does not apply.
+func OptionalCommit(ctx context.Context, dir, ref string) *Tree {
+	x := index{}
+	if x.addCommit(ctx, dir, ref, "", "") != nil {
+		return nil
+	}
+	return x.tree()
+}
+
+func (x index) addCommit(ctx context.Context, dir, ref, prefix, required string) error {
 	out, err := Git(ctx, dir, "ls-tree", "-r", "-z", "--full-tree", "--end-of-options", ref)
-	read := (&blobs{ctx: ctx, dir: dir}).read
+	read := (&blobs{ctx: ctx, dir: dir, required: required}).read
 	for record := range records(out) {
 		head, name, _ := strings.Cut(record, "\t")
 		fields := strings.Fields(head) // mode, type, id
 		mode, id := gitModes[fields[0]], fields[2]
-		if mode == Submodule && checkedOut(dir, name) && x.addCommit(ctx, filepath.Join(dir, name), id, prefix+name+"/") == nil {
+		if mode == Submodule && checkedOut(dir, name) && x.addCommit(ctx, filepath.Join(dir, name), id, prefix+name+"/", required) == nil {
 			continue
 		}
 		x.add(prefix+name, mode, id, read)

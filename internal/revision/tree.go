@@ -71,6 +71,7 @@ func (t *Tree) find(name string, links int) (*entry, error) {
 	for rest := name; rest != "" && rest != "."; {
 		var part string
 		part, rest, _ = strings.Cut(rest, "/")
+		at.lookInto()
 		if at = at.child(part); at == nil || t.hidden(at) {
 			return nil, fs.ErrNotExist
 		}
@@ -103,7 +104,7 @@ func (t *Tree) Resolve(name string) (string, error) {
 
 // IsDir reports whether name is a folder.
 func (t *Tree) IsDir(name string) bool {
-	e, err := t.find(name, 0)
+	e, err := t.findFolder(name)
 	return err == nil && e.IsDir()
 }
 
@@ -152,7 +153,7 @@ func (t *Tree) ReadFile(name string) (data []byte, err error) {
 
 // ReadDir implements fs.ReadDirFS.
 func (t *Tree) ReadDir(name string) ([]fs.DirEntry, error) {
-	e, err := t.find(name, 0)
+	e, err := t.findFolder(name)
 	if err == nil && !e.IsDir() {
 		err = fs.ErrInvalid
 	}
@@ -180,7 +181,7 @@ func (t *Tree) Open(name string) (fs.File, error) {
 // follow links below dir.
 func (t *Tree) Files(dir string) []string {
 	var out []string
-	if e, err := t.find(dir, 0); err == nil {
+	if e, err := t.findFolder(dir); err == nil {
 		e.walk(func(e *entry) {
 			if !t.hidden(e) {
 				out = append(out, e.path)

@@ -13,10 +13,12 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 // tar reads the members of an archive as they come.
 func (r *reader) tar(ctx context.Context, e entry, in stream) error {
+	e.noteArchive()
 	tr := tar.NewReader(in)
 	for {
 		h, err := tr.Next()
@@ -43,6 +45,7 @@ func (r *reader) tar(ctx context.Context, e entry, in stream) error {
 // zip reads the members of an archive in the order of its directory, which is
 // at its end: what cannot be read at any place is read into memory.
 func (r *reader) zip(ctx context.Context, e entry, in stream) error {
+	e.noteArchive()
 	at, size, err := r.seekable(in)
 	if err != nil {
 		return err
@@ -65,6 +68,13 @@ func (r *reader) zip(ctx context.Context, e entry, in stream) error {
 		}
 	}
 	return nil
+}
+
+// noteArchive records that a named input is an archive.
+func (e entry) noteArchive() {
+	if e.named && e.source != nil {
+		e.source.Form = pipeline.ArchiveFile
+	}
 }
 
 // seekable is a stream as something that can be read at any place.
@@ -90,12 +100,21 @@ func (r *reader) member(ctx context.Context, e entry, name string, open func() (
 	switch {
 	case path.IsAbs(clean) || clean == ".." || strings.HasPrefix(clean, "../"):
 		return errors.New("an archive entry has a path outside the archive")
-	case !readable(clean) || hiddenPath(clean) || ignored(r.Ignore, clean):
+	case hiddenPath(clean) || ignored(r.Ignore, clean):
 		r.skipped++
 		return nil
 	}
-	r.unrendered = r.unrendered || e.named && discover.IsMarker(clean)
-	m := entry{name: e.name + "!/" + clean, called: clean, level: e.level}
+	if e.named && discover.IsMarker(clean) { // not every marker is named like a manifest
+		r.unrendered = true
+		if e.source != nil {
+			e.source.Unrendered = true
+		}
+	}
+	if !readable(clean) {
+		r.skipped++
+		return nil
+	}
+	m := entry{name: e.name + "!/" + clean, called: clean, level: e.level, source: e.source}
 	return r.open(ctx, m, open, pack)
 }
 

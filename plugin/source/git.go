@@ -1,7 +1,6 @@
 package source
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io/fs"
@@ -10,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
@@ -42,7 +42,7 @@ func (r *revisions) at(ctx context.Context, name string) (*revision.Tree, string
 }
 
 // MergeBase finds the commit that A...B stands for: the last one that both have, which a
-// branch is compared with. Any other revision is returned as it is.
+// branch is compared with. B must be checked out. Any other revision is returned as it is.
 func MergeBase(ctx context.Context, near, ref string) (string, error) {
 	a, b, between := strings.Cut(ref, "...")
 	if !between {
@@ -52,9 +52,9 @@ func MergeBase(ctx context.Context, near, ref string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	out, err := revision.Git(ctx, dir, "merge-base", "--end-of-options", cmp.Or(a, "HEAD"), cmp.Or(b, "HEAD"))
+	out, err := git.Repository{Dir: dir}.MergeBase(ctx, a, b)
 	if err != nil {
-		return "", fmt.Errorf("no merge base found for %q; a shallow clone has to fetch it first", ref)
+		return "", err
 	}
 	return out[:min(len(out), 12)], nil
 }

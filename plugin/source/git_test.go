@@ -124,7 +124,7 @@ func TestRevisionOfAKustomization(t *testing.T) {
 func TestRevisionErrors(t *testing.T) {
 	dir := repository(t, map[string]string{"a.yaml": configMap("a"), "big.yaml": "a: " + strings.Repeat("x", 1000), "broken.yaml": "a: [\n"})
 	for name, test := range map[string]struct{ ref, file, want string }{
-		"no such revision":     {"nowhere", "a.yaml", `a.yaml: the repository has no revision "nowhere"; a shallow clone has to fetch it first`},
+		"no such revision":     {"nowhere", "a.yaml", `a.yaml: the repository has no revision "nowhere"; the default branch is main`},
 		"an option":            {"--all", "a.yaml", `no revision "--all"`},
 		"outside a repository": {"main", filepath.Join(t.TempDir(), "a.yaml"), "is not in a readable git repository"},
 		"standard input":       {"main", "-", "standard input: has no revisions"},
@@ -148,5 +148,5 @@ func TestRevisionWithAMissingObject(t *testing.T) {
 	id := strings.TrimSpace(string(out))
 	require.NoError(t, os.Remove(filepath.Join(dir, ".git", "objects", id[:2], id[2:])))
 	_, err = at(t, "main", "a.yaml")
-	require.ErrorContains(t, err, "main:a.yaml: the repository does not hold this file")
+	require.ErrorContains(t, err, "main:a.yaml: this clone lacks the content of the file")
 }

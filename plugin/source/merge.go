@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 // merger takes what the line yields, in the order of the input, and hands the
@@ -17,8 +18,9 @@ type merger struct {
 	problem func(*Error)
 	// beside is the first error about a text that mentions nothing wanted.
 	beside error
-	// unrendered is that of the reader.
+	// unrendered and sources are those of the reader.
 	unrendered bool
+	sources    []*pipeline.Source
 
 	documents int
 	stats     checks.ReadStats
@@ -106,9 +108,13 @@ func (m *merger) part(j *part) error {
 }
 
 // failed records the first problem of a tolerated file; one of any other file
-// ends the run.
+// ends the run, unless its archive may yet be rendered.
 func (m *merger) failed(f *file, err error) error {
 	err = fileError(f.name, err)
+	if f.archive != nil && !f.tolerated && !errors.Is(err, ErrLimit) {
+		f.archive.Fault, f.broken = cmp.Or(f.archive.Fault, err), true
+		return nil
+	}
 	var e *Error
 	if !f.tolerated || !errors.As(err, &e) {
 		return err

@@ -1,36 +1,81 @@
 package source
 
 import (
-	"bufio"
 	"bytes"
+	"context"
 	"io"
-	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
-// pipedArchive reads standard input, and keeps a small archive in case it has to be rendered.
-type pipedArchive struct {
-	in   *bufio.Reader
-	once sync.Once
-	// data is nil unless it is the whole archive.
-	data []byte
-	rest io.Reader
+// recording keeps what came from a pipe, which cannot be read twice: manifests in case their
+// placeholders get values, and an archive in case it has to be rendered.
+type recording struct {
+	data     bytes.Buffer
+	overflow bool
 }
 
-const maxPipedArchive = 32 << 20
+// maxRecordedText is more than manifests are, and less than a large dump.
+const maxRecordedText = 8 << 20
 
-// Read implements io.Reader.
-func (p *pipedArchive) Read(into []byte) (int, error) {
-	p.once.Do(func() {
-		p.rest = p.in
-		if head, _ := p.in.Peek(512); sniff(head, stdin) == formatText { // reading reports an error
-			return
-		}
-		data, err := io.ReadAll(io.LimitReader(p.in, maxPipedArchive))
-		if p.rest = io.MultiReader(bytes.NewReader(data), p.in); err == nil && len(data) < maxPipedArchive {
-			p.data = data
-		}
-	})
-	return p.rest.Read(into)
+// Write implements io.Writer.
+func (r *recording) Write(p []byte) (int, error) {
+	if r.overflow {
+		return len(p), nil
+	}
+	r.data.Write(p)
+	if r.data.Len() > maxRecordedText && r.data.Len() > r.limit() {
+		r.data, r.overflow = bytes.Buffer{}, true
+	}
+	return len(p), nil
 }
 
-func (p *pipedArchive) archive() []byte { return p.data }
+func (r *recording) limit() int {
+	if sniff(r.data.Bytes()[:512], stdin).archive() {
+		return pipeline.MaxPipedArchive
+	}
+	return maxRecordedText
+}
+
+// recordings are those of all pipes, by name.
+type recordings map[string]*recording
+
+// replayable reports whether there are pipes, and all of them can be read again.
+func (all recordings) replayable() bool {
+	for _, r := range all {
+		if r.overflow {
+			return false
+		}
+	}
+	return len(all) > 0
+}
+
+// pipe reads standard input or a named pipe, or its recording if it was read before.
+func (r *reader) pipe(ctx context.Context, e entry, open func() (io.ReadCloser, error)) error {
+	kept, replay := r.recordings[e.name]
+	err := r.open(ctx, e, func() (io.ReadCloser, error) {
+		if replay {
+			return io.NopCloser(bytes.NewReader(kept.data.Bytes())), nil
+		}
+		in := pump(ctx, open)
+		if r.recordings == nil {
+			return in, nil
+		}
+		kept = new(recording)
+		r.recordings[e.name] = kept
+		return struct {
+			io.Reader
+			io.Closer
+		}{io.TeeReader(in, kept), in}, nil
+	}, nil)
+
+	switch source := e.source; {
+	case source.Form != pipeline.ArchiveFile || kept == nil:
+		source.Form = pipeline.Pipe
+	case kept.overflow:
+		source.Form = pipeline.LargePipedArchive
+	default:
+		source.Form, source.Data = pipeline.PipedArchive, kept.data.Bytes()
+	}
+	return err
+}

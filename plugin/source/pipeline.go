@@ -1,7 +1,6 @@
 package source
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"context"
@@ -26,14 +25,9 @@ func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 		o.Kinds = withDelivery(wanted)
 	}
 	options := pipeline.Options{Parse: newFileParser(withDelivery(o.Kinds), o.Limits), Namespace: o.Namespace}
-	var piped func() []byte
-	if o.Variables != nil && o.Stdin != nil && slices.Contains(o.Filenames, stdin) {
-		kept := &pipedArchive{in: bufio.NewReader(o.Stdin)}
-		o.Stdin, piped = kept, kept.archive
-	}
 	in := pipeline.Input{
 		Filenames: o.Filenames, Kustomize: o.Kustomize, Recursive: o.Recursive, Context: o.Follow,
-		Ignored: func(name string) bool { return ignored(o.Ignore, name) }, Stream: o.stream, Piped: piped, Check: refusePatch,
+		Ignored: func(name string) bool { return ignored(o.Ignore, name) }, Stream: o.stream, Check: refusePatch,
 	}
 	if v := o.Variables; v != nil {
 		// Rendering adds secrets while it reads them, so it reads a copy.
@@ -84,9 +78,9 @@ func (o Options) side(ctx context.Context) (*pipeline.Side, error) {
 		return pipeline.Load(ctx, options, in)
 	}
 	if o.Kustomize == "" {
-		s, unrendered, err := in.Stream(ctx)
-		if err != nil || !unrendered && (o.Variables == nil || !slices.ContainsFunc(s.Kinds(), manifest.DefinesUnit)) {
-			return &pipeline.Side{Plain: s}, err
+		s, err := in.Stream(ctx)
+		if err != nil || !s.Unrendered && (o.Variables == nil || !slices.ContainsFunc(s.Objects.Kinds(), manifest.DefinesUnit)) {
+			return &pipeline.Side{Plain: s.Objects}, err
 		}
 	}
 	both, err := pipeline.LoadRevisions(ctx, options, in, in, o.Revision)

@@ -13,6 +13,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 // reader walks over the input, cuts it into documents and sends them down the
@@ -30,6 +31,8 @@ type reader struct {
 	spare          []*bufio.Reader
 	// unrendered is set when a folder or archive has a kustomization or a chart.
 	unrendered bool
+	// sources say what each named input is.
+	sources []*pipeline.Source
 }
 
 // entry is one thing to read: a file, or a member of an archive.
@@ -43,6 +46,16 @@ type entry struct {
 	named bool
 	// level counts the archives around it.
 	level int
+	// source is the named input that it is, or that it is a member of. It is nil below a
+	// directory and at a revision.
+	source *pipeline.Source
+}
+
+// newSource makes the entry of a named input.
+func (r *reader) newSource(name, called string) entry {
+	source := &pipeline.Source{Name: filepath.ToSlash(name)}
+	r.sources = append(r.sources, source)
+	return entry{name: name, called: called, named: true, source: source}
 }
 
 func (r *reader) read(ctx context.Context) error {
@@ -72,9 +85,10 @@ func (r *reader) path(ctx context.Context, name string) error {
 	case err != nil:
 		return r.fail(ctx, entry{name: name, named: true}, err)
 	case info.IsDir():
+		r.newSource(name, name)
 		return r.directory(ctx, name)
 	}
-	e := entry{name: name, called: name, named: true}
+	e := r.newSource(name, name)
 	if err := refusePatch(name); err != nil && r.cut {
 		return r.fail(ctx, e, err)
 	}
@@ -82,26 +96,16 @@ func (r *reader) path(ctx context.Context, name string) error {
 	if info.Mode().IsRegular() {
 		return r.open(ctx, e, open, nil)
 	}
-	return r.open(ctx, e, func() (io.ReadCloser, error) { return pump(ctx, open), nil }, nil)
+	return r.pipe(ctx, e, open)
 }
 
 func (r *reader) standardInput(ctx context.Context) error {
-	e := entry{name: stdin, named: true}
+	e := r.newSource(stdin, "")
 	if r.stdinRead {
 		return r.fail(ctx, e, errors.New("named twice: it can be read only once"))
 	}
 	r.stdinRead = true
-	open := func() (io.ReadCloser, error) { return io.NopCloser(r.Stdin), nil }
-	return r.open(ctx, e, func() (io.ReadCloser, error) {
-		in := pump(ctx, open)
-		if r.typed == nil {
-			return in, nil
-		}
-		return struct {
-			io.Reader
-			io.Closer
-		}{io.TeeReader(in, r.typed), in}, nil
-	}, nil)
+	return r.pipe(ctx, e, func() (io.ReadCloser, error) { return io.NopCloser(r.Stdin), nil })
 }
 
 // glob reads what matches, as if each were named.
@@ -136,7 +140,11 @@ func (r *reader) fail(ctx context.Context, e entry, err error) error {
 }
 
 func (r *reader) file(e entry) *file {
-	return &file{name: filepath.ToSlash(e.name), tolerated: r.Tolerant && !e.named, found: !e.named && (!r.Tolerant || r.Revision != "")}
+	f := &file{name: filepath.ToSlash(e.name), tolerated: r.Tolerant && !e.named, found: !e.named && (!r.Tolerant || r.Revision != "")}
+	if r.cut && !e.named {
+		f.archive = e.source
+	}
+	return f
 }
 
 // open reads an entry, out of an archive if pack is given.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 // inFlight bounds the bytes of text between the reader and the snapshot.
@@ -26,6 +27,8 @@ type file struct {
 	found bool
 	// rendered text has no lines in any file.
 	rendered bool
+	// archive is set for a member of a named archive that may be rendered.
+	archive *pipeline.Source
 	// The rest belongs to the merger: the documents so far, and whether a
 	// problem is recorded.
 	documents int

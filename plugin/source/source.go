@@ -3,7 +3,6 @@
 package source
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -12,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 // Options say what to read and how.
@@ -52,8 +52,8 @@ type Options struct {
 	// Limits bound what the input may cost.
 	Limits Limits
 
-	// typed, unless nil, keeps what comes from standard input.
-	typed *memo
+	// recordings, unless nil, keep what comes from pipes.
+	recordings recordings
 }
 
 // Load reads everything that the options name. The first thing in input order
@@ -68,36 +68,19 @@ func Load(ctx context.Context, o Options) (*checks.Snapshot, error) {
 
 // stream reads the files as plain manifests. It leaves out folders that have to be
 // rendered, and reports whether there are any.
-func (o Options) stream(ctx context.Context) (s *checks.Snapshot, unrendered bool, err error) {
+func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 	if o.Variables == nil {
 		return loadOnce(ctx, o)
 	}
-	o.Variables, o.typed = o.Variables.forStream(), new(memo)
-	if s, unrendered, err = loadOnce(ctx, o); err != nil || o.typed.full || o.typed.Len() == 0 || !o.Variables.assume(s) {
-		return s, unrendered, err
+	o.Variables, o.recordings = o.Variables.forStream(), recordings{}
+	streamed, err := loadOnce(ctx, o)
+	if err != nil || !o.recordings.replayable() || !o.Variables.assume(streamed.Objects) {
+		return streamed, err
 	}
-	o.typed, o.Stdin = nil, bytes.NewReader(o.typed.Bytes())
 	return loadOnce(ctx, o)
 }
 
-// memo keeps what came from standard input, unless it is more than manifests are.
-type memo struct {
-	bytes.Buffer
-	full bool
-}
-
-const memoSize = 8 << 20
-
-// Write implements io.Writer.
-func (m *memo) Write(p []byte) (int, error) {
-	if m.full = m.full || m.Len()+len(p) > memoSize; m.full {
-		m.Buffer = bytes.Buffer{}
-		return len(p), nil
-	}
-	return m.Buffer.Write(p)
-}
-
-func loadOnce(ctx context.Context, o Options) (*checks.Snapshot, bool, error) {
+func loadOnce(ctx context.Context, o Options) (pipeline.Streamed, error) {
 	if o.Kinds != nil {
 		o.Kinds = askedOnce(o.Kinds)
 	}
@@ -114,14 +97,19 @@ func loadOnce(ctx context.Context, o Options) (*checks.Snapshot, bool, error) {
 		},
 	}
 	if err := read(ctx, o, m, true); err != nil {
-		return nil, false, err
+		for _, source := range m.sources {
+			if source.Fault != nil && !source.Unrendered {
+				return pipeline.Streamed{}, source.Fault // it came first
+			}
+		}
+		return pipeline.Streamed{}, err
 	}
 	b.Count(m.stats)
 	s := b.Snapshot()
 	if s.Objects() == 0 && m.beside != nil && !o.Tolerant && !m.unrendered {
-		return nil, false, m.beside // a gate that gets nothing but this must not open
+		return pipeline.Streamed{}, m.beside // a gate that gets nothing but this must not open
 	}
-	return s, m.unrendered, nil
+	return pipeline.Streamed{Objects: s, Unrendered: m.unrendered, Sources: m.sources}, nil
 }
 
 // read runs the reader of the options against a merger. Objects says that
@@ -134,7 +122,9 @@ func read(ctx context.Context, o Options, m *merger, objects bool) error {
 		m.parser.drop, m.parser.excess = unwanted(o.Kinds), trimText
 	}
 	r := &reader{Options: o, line: newLine(m.parser, o.Workers), cut: objects}
-	if err := r.line.run(ctx, r.read, m.take); err != nil {
+	err := r.line.run(ctx, r.read, m.take)
+	m.sources = r.sources
+	if err != nil {
 		return err
 	}
 	m.stats.SkippedFiles += r.skipped

@@ -1,0 +1,190 @@
+package git
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Repository answers questions about the revisions of the repository around a folder.
+type Repository struct{ Dir string }
+
+// text is git's answer, "" if it fails.
+func (r Repository) text(ctx context.Context, args ...string) string {
+	out, _ := Run(ctx, r.Dir, args...)
+	return out
+}
+
+// Commit returns the id of the commit that ref names, "" if there is none.
+func (r Repository) Commit(ctx context.Context, ref string) string {
+	if ref == "" || strings.HasPrefix(ref, "-") {
+		return ""
+	}
+	return r.text(ctx, "rev-parse", "--verify", "--quiet", ref+"^{commit}")
+}
+
+func (r Repository) has(ctx context.Context, ref string) bool { return r.Commit(ctx, ref) != "" }
+
+// Shallow reports whether the clone lacks older commits.
+func (r Repository) Shallow(ctx context.Context) bool {
+	return r.text(ctx, "rev-parse", "--is-shallow-repository") == "true"
+}
+
+// Remotes lists the names of the remotes, origin first.
+func (r Repository) Remotes(ctx context.Context) []string {
+	names := strings.Fields(r.text(ctx, "remote"))
+	if i := slices.Index(names, "origin"); i > 0 {
+		names[0], names[i] = names[i], names[0]
+	}
+	return names
+}
+
+// DefaultBranch names the branch that changes are usually compared with: that of a remote,
+// or else a local one. It is "" if there is no such branch.
+func (r Repository) DefaultBranch(ctx context.Context) string {
+	usual := []string{"main", "master", "trunk", "develop"}
+	var candidates []string
+	for _, remote := range r.Remotes(ctx) {
+		candidates = append(candidates, r.text(ctx, "symbolic-ref", "--quiet", "--short", "refs/remotes/"+remote+"/HEAD"))
+		for _, name := range usual {
+			candidates = append(candidates, remote+"/"+name)
+		}
+	}
+	candidates = append(candidates, r.text(ctx, "config", "init.defaultBranch"))
+	branches := strings.Fields(r.text(ctx, "for-each-ref", "--format=%(refname:lstrip=2)", "refs/heads", "refs/remotes"))
+	for _, name := range append(candidates, usual...) {
+		if slices.Contains(branches, name) {
+			return name
+		}
+	}
+	if len(branches) == 1 {
+		return branches[0]
+	}
+	return ""
+}
+
+// MergeBase returns the commit at which the work tree's branch left another. from and to
+// are the two sides of "from...to".
+func (r Repository) MergeBase(ctx context.Context, from, to string) (string, error) {
+	from, to = cmp.Or(from, "HEAD"), cmp.Or(to, "HEAD")
+	commit, err := Run(ctx, r.Dir, "merge-base", "--end-of-options", from, to)
+	if err != nil {
+		return "", r.noMergeBase(ctx, from, to)
+	}
+	// Only the work tree is ever compared with the base, so it must hold the commits of to.
+	if to != "HEAD" && r.text(ctx, "rev-list", "--count", "--end-of-options", to, "^HEAD") != "0" {
+		return "", fmt.Errorf("%[1]s is not checked out, and only the work tree is compared with the base: check out %[1]s, or use %[2]s...HEAD", to, otherThanHead(from, to))
+	}
+	return commit, nil
+}
+
+func otherThanHead(from, to string) string {
+	if from == "HEAD" {
+		return to
+	}
+	return from
+}
+
+func (r Repository) noMergeBase(ctx context.Context, from, to string) error {
+	for _, ref := range []string{from, to} {
+		if !r.has(ctx, ref) {
+			return r.Unreadable(ctx, ref)
+		}
+	}
+	if r.Shallow(ctx) {
+		return fmt.Errorf("this shallow clone lacks the merge base of %s and %s: %s", from, to, unshallow)
+	}
+	return fmt.Errorf("%[1]s and %[2]s have no commit in common: use --base-ref %[1]s to compare with its last commit", from, to)
+}
+
+const unshallow = "run `git fetch --unshallow`, or clone with full history (fetch-depth: 0, GIT_DEPTH: 0)"
+
+// Unreadable explains why the files of a revision cannot be listed, and what to do.
+func (r Repository) Unreadable(ctx context.Context, ref string) error {
+	if _, err := Run(ctx, r.Dir, "rev-parse", "--git-dir"); err != nil {
+		return err
+	}
+	if r.has(ctx, ref) {
+		return fmt.Errorf("this clone lacks the files of %[1]s: in a partial clone, run `git diff --stat %[1]s` to download them, or clone without --filter", ref)
+	}
+	return fmt.Errorf("the repository has no revision %q%s", ref, r.whyMissing(ctx, ref))
+}
+
+func (r Repository) whyMissing(ctx context.Context, ref string) string {
+	if from, to, isRange := strings.Cut(ref, ".."); isRange {
+		return fmt.Sprintf(": that is a range; use %s...%s, with three dots, for the merge base", cmp.Or(from, "HEAD"), cmp.Or(strings.TrimPrefix(to, "."), "HEAD"))
+	}
+	if r.text(ctx, "rev-list", "--max-count=1", "--all") == "" {
+		return ": it has no commits yet; use --base none"
+	}
+	name := ref
+	if i := strings.IndexAny(ref, "~^"); i > 0 {
+		name = ref[:i]
+	}
+	if name != ref && r.has(ctx, name) {
+		return r.whyNoAncestor(ctx, name)
+	}
+
+	remotes := r.Remotes(ctx)
+	remote, branch, _ := strings.Cut(name, "/")
+	if !slices.Contains(remotes, remote) {
+		if remote == "origin" || remote == "upstream" {
+			return ": it has no remote " + remote + r.suggestDefault(ctx)
+		}
+		remote, branch = "", name
+	}
+	for _, similar := range similarNames(remote, branch, remotes) {
+		if r.has(ctx, similar) {
+			return ": did you mean " + similar + ref[len(name):] + "?"
+		}
+	}
+	switch {
+	case remote != "":
+		return fmt.Sprintf(": if the branch exists, run `git fetch %[1]s %[2]s:refs/remotes/%[1]s/%[2]s`", remote, branch) + r.suggestDefault(ctx)
+	case r.Shallow(ctx):
+		return ": a shallow clone has to fetch it first"
+	}
+	return r.suggestDefault(ctx)
+}
+
+func (r Repository) whyNoAncestor(ctx context.Context, name string) string {
+	switch {
+	case r.Shallow(ctx):
+		return ": this shallow clone ends before it; " + unshallow
+	case !r.has(ctx, name+"^"):
+		return ": " + name + " is the first commit; use --base none"
+	}
+	return ": " + name + " has no such ancestor"
+}
+
+// similarNames lists what may have been meant by a branch. remote is "" for a local one.
+func similarNames(remote, branch string, remotes []string) []string {
+	branches := []string{branch}
+	switch branch {
+	case "main":
+		branches = append(branches, "master")
+	case "master":
+		branches = append(branches, "main")
+	}
+	var names []string
+	for _, name := range branches {
+		if remote != "" {
+			names = append(names, remote+"/"+name)
+			continue
+		}
+		names = append(names, name)
+		for _, other := range remotes {
+			names = append(names, other+"/"+name)
+		}
+	}
+	return names
+}
+
+func (r Repository) suggestDefault(ctx context.Context) string {
+	if name := r.DefaultBranch(ctx); name != "" {
+		return "; the default branch is " + name
+	}
+	return ""
+}

@@ -1,0 +1,108 @@
+package pipeline
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+)
+
+// MaxPipedArchive is the size of the largest archive that is kept from a pipe for rendering.
+const MaxPipedArchive = 32 << 20
+
+// Form is what a named input turned out to be. Its content decides, not its name.
+type Form int
+
+// The forms of an input.
+const (
+	// Path is a folder, or a file of manifests.
+	Path Form = iota
+	// ArchiveFile is a tar or zip archive on disk.
+	ArchiveFile
+	// Pipe is standard input or a named pipe with manifests. It cannot be read again.
+	Pipe
+	// PipedArchive is an archive from a pipe, whose bytes were kept.
+	PipedArchive
+	// LargePipedArchive is an archive from a pipe that exceeds MaxPipedArchive.
+	LargePipedArchive
+)
+
+// Source is one named input, or one match of a glob.
+type Source struct {
+	Name string
+	Form Form
+	// Data is the content of a PipedArchive.
+	Data []byte
+	// Unrendered is true for an archive with a kustomization or a chart.
+	Unrendered bool
+	// Fault is the first member of an archive that is no valid manifest. That is an error only
+	// if the archive is not rendered: the member may be the template of a chart.
+	Fault error
+}
+
+// Streamed is the input, read as plain manifests.
+type Streamed struct {
+	Objects *checks.Snapshot
+	// Unrendered is true if a folder or an archive has a kustomization or a chart.
+	Unrendered bool
+	Sources    []*Source
+}
+
+// StreamFunc reads the files as plain manifests, without holding their text.
+type StreamFunc func(context.Context) (Streamed, error)
+
+// inputs are the sources by the way in which they are rendered.
+type inputs struct {
+	// paths are read again from disk.
+	paths []string
+	// archives are revisions of their own.
+	archives []*Source
+	// streams are known only by the objects that they gave.
+	streams []*Source
+}
+
+// classify gives each source its one way of being rendered, or refuses it.
+func (s Streamed) classify() (inputs, error) {
+	var out inputs
+	for _, source := range s.Sources {
+		switch source.Form {
+		case Path:
+			out.paths = append(out.paths, source.Name)
+		case ArchiveFile, PipedArchive:
+			out.archives = append(out.archives, source)
+		case LargePipedArchive:
+			if source.Unrendered || slices.ContainsFunc(s.objectsOf(source), deliversOthers) {
+				return out, manifest.Errorf(checks.Position{File: source.Name},
+					"the archive has to be rendered, and the limit for that is %d MiB from a pipe: save it, and name the file", MaxPipedArchive>>20)
+			}
+			out.streams = append(out.streams, source)
+		case Pipe:
+			out.streams = append(out.streams, source)
+		default:
+			return out, errors.New(source.Name + ": unknown form of input")
+		}
+	}
+	return out, firstFault(out.streams)
+}
+
+func firstFault(sources []*Source) error {
+	for _, source := range sources {
+		if source.Fault != nil {
+			return source.Fault
+		}
+	}
+	return nil
+}
+
+// objectsOf lists the objects that came from some pipes.
+func (s Streamed) objectsOf(pipes ...*Source) []*checks.Object {
+	return lists.Filter(s.Objects.Every(), func(o *checks.Object) bool {
+		return slices.ContainsFunc(pipes, func(pipe *Source) bool {
+			return o.Origin.File == pipe.Name || strings.HasPrefix(o.Origin.File, pipe.Name+"!/")
+		})
+	})
+}
