@@ -1,8 +1,6 @@
 package revision
 
 import (
-	"crypto/sha1"
-	"encoding/hex"
 	"fmt"
 	"io"
 	"io/fs"
@@ -97,10 +95,7 @@ func (e *entry) contentID() string {
 		}
 		e.id = "unreadable"
 		if data, err := e.read(e); err == nil {
-			sum := sha1.New()
-			fmt.Fprintf(sum, "blob %d\x00", len(data))
-			sum.Write(data)
-			e.id = hex.EncodeToString(sum.Sum(nil))
+			e.id = blobID(data)
 		}
 	})
 	return e.id

@@ -58,7 +58,7 @@ func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error)
 	disk := Directory(top)
 	for _, name := range include {
 		if e, err := disk.find(name, 0); err == nil {
-			e.walk(func(e *entry) { x[e.path] = e })
+			e.walk(func(e *entry) { x[e.path] = cmp.Or(x[e.path], e) })
 		}
 	}
 	return x.tree(), nil
@@ -68,7 +68,7 @@ func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error)
 func (x index) addWorkTree(ctx context.Context, top, prefix string) error {
 	dir := filepath.Join(top, prefix)
 	out, err := Git(ctx, dir, "ls-files", "-z", "-v", "--stage", "--modified", "--others", "--exclude-standard")
-	disk, stored := diskReader(top), (&blobs{ctx: ctx, dir: dir}).read
+	disk, stored := &checkout{ctx: ctx, dir: dir, prefix: prefix, disk: diskReader(top)}, (&blobs{ctx: ctx, dir: dir}).read
 	for record := range records(out) {
 		status, name, mode, id := record[0], strings.TrimSuffix(record[2:], "/"), fs.FileMode(0), ""
 		if status != '?' {
@@ -78,7 +78,7 @@ func (x index) addWorkTree(ctx context.Context, top, prefix string) error {
 			mode, id = gitModes[fields[0]], fields[1]
 		}
 		if status == 'H' && mode != Submodule {
-			x.add(prefix+name, mode, id, disk)
+			x.add(prefix+name, mode, id, disk.unchanged)
 			continue
 		}
 		delete(x, prefix+name)
@@ -88,7 +88,7 @@ func (x index) addWorkTree(ctx context.Context, top, prefix string) error {
 		case mode == Submodule, status == 'S' && missing != nil: // S: outside of a sparse checkout
 			x.add(prefix+name, mode, id, stored)
 		case missing == nil && info.Mode().Type()&^fs.ModeSymlink == 0:
-			x.add(prefix+name, info.Mode().Type(), "", disk)
+			x.add(prefix+name, info.Mode().Type(), "", disk.edited)
 		}
 	}
 	return err
