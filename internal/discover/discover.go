@@ -145,7 +145,7 @@ func (w *walker) folder(dir string) {
 	listing := own != "" && w.store.File(w.tree, own).Document().Find("resources").Exists()
 	for _, e := range entries {
 		switch name := path.Join(dir, e.Name()); {
-		case hidden(e), w.skip(name), chart && slices.Contains(chartFolders, e.Name()):
+		case Hidden(e.Name()), w.skip(name), chart && slices.Contains(chartFolders, e.Name()):
 			w.stats.SkippedFiles++
 		case e.Type() == fs.ModeSymlink:
 			w.links = append(w.links, name)
@@ -180,8 +180,12 @@ var (
 	deliveryFolders = []string{".argo", ".argocd", ".flux", ".fluxcd", ".gitops"}
 )
 
-func hidden(e fs.DirEntry) bool {
-	return strings.HasPrefix(e.Name(), ".") && !slices.Contains(deliveryFolders, e.Name())
+// Hidden reports whether a file or folder of this name is left out when a folder is searched.
+func Hidden(name string) bool {
+	if name == "." || name == ".." {
+		return false
+	}
+	return strings.HasPrefix(name, ".") && !slices.Contains(deliveryFolders, name)
 }
 
 func (w *walker) generatesPools(name string) bool {

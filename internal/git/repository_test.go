@@ -1,19 +1,18 @@
 package git
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"
 )
 
 // repository runs git commands in a new repository on the branch master.
 func repository(t *testing.T, commands ...string) Repository {
-	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
-	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 	r := Repository{Dir: t.TempDir()}
 	run(t, r, append([]string{"init -q -b master"}, commands...)...)
 	return r
@@ -21,7 +20,7 @@ func repository(t *testing.T, commands ...string) Repository {
 
 func run(t *testing.T, r Repository, commands ...string) {
 	for _, command := range commands {
-		_, err := Run(t.Context(), r.Dir, strings.Fields("-c user.name=test -c user.email=test@example.com "+command)...)
+		_, err := Run(t.Context(), r.Dir, strings.Fields(command)...)
 		require.NoError(t, err, command)
 	}
 }

@@ -118,4 +118,6 @@ func (r *reader) member(ctx context.Context, e entry, name string, open func() (
 	return r.open(ctx, m, open, pack)
 }
 
-func hiddenPath(name string) bool { return slices.ContainsFunc(strings.Split(name, "/"), hidden) }
+func hiddenPath(name string) bool {
+	return slices.ContainsFunc(strings.Split(name, "/"), discover.Hidden)
+}

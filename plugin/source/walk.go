@@ -101,7 +101,7 @@ func (w *walker) dir(dir string) {
 	for _, d := range list {
 		name := path.Join(dir, d.Name())
 		switch {
-		case hidden(d.Name()), ignored(w.ignore, name):
+		case discover.Hidden(d.Name()), ignored(w.ignore, name):
 			w.skipped++
 		case d.IsDir():
 			if w.recursive {
@@ -165,8 +165,6 @@ func (w *walker) known(info fs.FileInfo, paths []string) bool {
 
 // readable reports whether a file below a directory is read.
 func readable(name string) bool { return manifestName(name) || archiveName(name) }
-
-func hidden(name string) bool { return strings.HasPrefix(name, ".") && name != "." && name != ".." }
 
 // ignored reports whether a path, or a directory above it, matches a glob.
 func ignored(globs []string, name string) bool {
