@@ -47,7 +47,8 @@ func (p *Pinned) UnmarshalYAML(decode func(any) error) error {
 		return err
 	}
 	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped}
-	if stored.Version.Decode(&p.Version) == nil {
+	// Decoding would cut a version such as 1.10 down to the integer 1.
+	if stored.Version.ShortTag() != "!!float" && stored.Version.Decode(&p.Version) == nil {
 		return nil
 	}
 	v, err := ParseVersion(stored.Version.Value)

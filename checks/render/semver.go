@@ -6,18 +6,19 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/blang/semver/v4"
+	"github.com/Masterminds/semver/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 )
 
-// ParseVersion reads an integer or a three-part semantic version, which may start with "v".
+// ParseVersion reads an integer, or a semantic version as Helm reads that of a chart: it may
+// start with "v", and leave out the minor and patch numbers.
 func ParseVersion(text string) (Version, error) {
 	text = strings.TrimSpace(text)
 	if number, err := strconv.ParseInt(text, 10, 64); err == nil && text[0] != '+' {
 		return Version{Number: number}, nil
 	}
-	if _, err := semver.Parse(strings.TrimPrefix(text, "v")); err != nil {
+	if _, err := semver.NewVersion(text); err != nil {
 		return Version{}, errors.New("the value is neither an integer nor a semantic version such as 1.2.3")
 	}
 	return Version{Semantic: text}, nil
@@ -45,7 +46,7 @@ func (v Version) compareTo(base Version) int {
 	case v.Semantic == "" || base.Semantic == "":
 		return 1
 	}
-	a, _ := semver.ParseTolerant(v.Semantic) // ParseVersion has checked both
-	b, _ := semver.ParseTolerant(base.Semantic)
+	a, _ := semver.NewVersion(v.Semantic) // ParseVersion has checked both
+	b, _ := semver.NewVersion(base.Semantic)
 	return a.Compare(b)
 }
