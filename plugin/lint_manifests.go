@@ -21,11 +21,17 @@ func (o *lintOptions) manifests(ctx context.Context, doc *report.Lint) (*checks.
 	if err != nil {
 		return nil, err
 	}
+	hasPools := slices.ContainsFunc(snapshot.Kinds(), poolKind)
+	unread, err := o.unreadModules(hasPools)
+	if err != nil {
+		return nil, err
+	}
+	doc.Result.Merge(checks.Result{NotEvaluated: unread})
 	doc.Result.Merge(manifest.Evaluate(&manifest.Input{New: snapshot, Clock: o.clock, ClockKnown: o.now != ""}))
 	doc.Result.Merge(checks.Result{Findings: checks.DuplicateKeys(snapshot.All())})
 	doc.Result.Findings = checks.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
 	doc.Result.Merge(checks.Placeholders(snapshot.All()))
-	if !slices.ContainsFunc(snapshot.Kinds(), poolKind) {
+	if !hasPools {
 		doc.Result.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"}}})
 	}
 	stats := snapshot.Stats()
