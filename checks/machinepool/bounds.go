@@ -26,6 +26,9 @@ type bounds struct {
 	loose []flow.Setting
 }
 
+// unpinned reports limits that must hold a fixed pool at its size, and do not.
+func (b bounds) unpinned() bool { return b.needed && b.exist && b.pinned == flow.No }
+
 func (in *Input) boundsOf(sink *flow.Node) bounds {
 	view := in.flows().In(sampledMode)
 	group := view.Node(sink.Address())
@@ -49,18 +52,32 @@ func unset(settings []flow.Setting) bool {
 	return !slices.ContainsFunc(settings, func(s flow.Setting) bool { return !s.Unset })
 }
 
+// boundArguments returns the pair of arguments that a resource uses for its limits,
+// nil for a type without any.
+func boundArguments(n *flow.Node) *provider.Bounds {
+	if n.Row() == nil || n.Row().Bounds == nil {
+		return nil
+	}
+	limits := n.Row().Bounds
+	if limits.Or != nil && !unset(n.Settings(limits.Or.Max)) {
+		return limits.Or
+	}
+	return limits
+}
+
 // addBounds judges the limits that one resource has.
 func (in *Input) addBounds(b *bounds, n *flow.Node) {
-	if n.Row() == nil || n.Row().Bounds == nil {
+	limits := boundArguments(n)
+	if limits == nil {
 		return
 	}
-	low, high := n.Settings(n.Row().Bounds.Min), n.Settings(n.Row().Bounds.Max)
+	low, high := n.Settings(limits.Min), n.Settings(limits.Max)
 	if len(low) == 0 || len(high) == 0 {
 		return
 	}
 	b.exist = true
 	pinned := flow.Yes
-	if n.Ignores(n.Row().Bounds.Min) || n.Ignores(n.Row().Bounds.Max) {
+	if n.Ignores(limits.Min) || n.Ignores(limits.Max) {
 		pinned = flow.No
 	}
 	for _, s := range append(low, high...) {
@@ -87,7 +104,8 @@ func (in *Input) pinned(n *flow.Node, s flow.Setting) flow.Certainty {
 	}
 	view := in.flows().OfIn(contract.Replicas, fixedMode)
 	same := view.Node(n.Address())
-	for _, other := range slices.Concat(same.Settings(n.Row().Bounds.Min), same.Settings(n.Row().Bounds.Max)) {
+	limits := boundArguments(n)
+	for _, other := range slices.Concat(same.Settings(limits.Min), same.Settings(limits.Max)) {
 		if other.Attribute == s.Attribute && view.Of(other.Taint, contract.Replicas) == flow.No {
 			return flow.No
 		}

@@ -80,11 +80,17 @@ func starts() []string {
 // sampleSize is a number of replicas that no module writes by chance.
 const sampleSize = 73
 
+// The limits of var.autoscaling in scaledMode.
+const (
+	scaledMin = 2
+	scaledMax = 7
+)
+
 // modes are the values of inputs in each mode.
 var modes = sync.OnceValue(func() map[string]map[string]cty.Value {
 	out := map[string]map[string]cty.Value{
 		fixedMode:   {contract.Autoscaling: autoscaling(false, cty.Zero, cty.Zero)},
-		scaledMode:  {contract.Autoscaling: autoscaling(true, cty.NumberIntVal(2), cty.NumberIntVal(7))},
+		scaledMode:  {contract.Autoscaling: autoscaling(true, cty.NumberIntVal(scaledMin), cty.NumberIntVal(scaledMax))},
 		idleMode:    {contract.Autoscaling: autoscaling(true, cty.Zero, cty.NumberIntVal(7))},
 		emptyMode:   {contract.Autoscaling: autoscaling(true, cty.Zero, cty.Zero)},
 		sampledMode: {contract.Autoscaling: autoscaling(false, cty.Zero, cty.Zero), contract.Replicas: cty.NumberIntVal(sampleSize)},

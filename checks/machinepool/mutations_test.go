@@ -258,7 +258,7 @@ func TestMutationsOfAWS(t *testing.T) {
 		{name: "desired count not ignored", old: "    ignore_changes = [desired_capacity]\n", new: "", want: []string{"warning pool/autoscaling-ignore-changes"}},
 		{
 			name: "desired count not ignored where no domain is asked for", old: "    ignore_changes = [desired_capacity]\n", new: "",
-			also: []string{"resource \"aws_autoscaling_group\" \"g\" {\n", "resource \"aws_autoscaling_group\" \"g\" {\n  count = length(var.failure_domains) == 0 ? 1 : 0\n"},
+			also: []string{"resource \"aws_autoscaling_group\" \"g\" {\n", "resource \"aws_autoscaling_group\" \"g\" {\n  count = length(var.failure_domains) == 0 ? 1 : 0\n", "g.name\n", "g[0].name\n"},
 			want: []string{"warning pool/autoscaling-ignore-changes"},
 		},
 		{
@@ -268,7 +268,7 @@ func TestMutationsOfAWS(t *testing.T) {
 		},
 		{
 			name: "another argument ignored", old: "[desired_capacity]", new: "[max_size]",
-			want: []string{"warning pool/autoscaling-ignore-changes"},
+			want: []string{"warning pool/autoscaling-bounds", "warning pool/autoscaling-ignore-changes"},
 		},
 		{name: "everything of the group ignored", old: "[desired_capacity]", new: "all", want: []string{"error pool/version-no-roll", "warning pool/min-max-pin"}},
 		{name: "labels of one format not refused", old: `var.bootstrap_format == "cloud-config" || length(local.labels) == 0`, new: "true", want: []string{"error pool/labels-not-rendered"}},
@@ -282,7 +282,7 @@ func TestMutationsOfAWS(t *testing.T) {
 		{name: "largest size open", old: "var.autoscaling.enabled ? var.autoscaling.max : var.replicas", new: "100", want: []string{"warning pool/min-max-pin"}},
 		{
 			name: "limits always replicas", old: "var.autoscaling.enabled ? var.autoscaling.min : var.replicas", new: "var.replicas",
-			want: []string{"warning pool/replicas-feedback"},
+			want: []string{"warning pool/autoscaling-bounds", "warning pool/replicas-feedback"},
 		},
 		{
 			name: "limits the wrong way round", old: "var.autoscaling.enabled ? var.autoscaling.max : var.replicas", new: "var.autoscaling.enabled ? var.replicas : var.autoscaling.max",

@@ -144,7 +144,7 @@ func poolMinMaxPin() Rule {
 		},
 		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
 			b := in.boundsOf(sink)
-			if b.needed && b.exist && b.pinned == flow.No {
+			if b.unpinned() {
 				out.Report(in.boundsFinding(sink, b))
 			}
 		}),

@@ -52,6 +52,8 @@ func poolBootstrapStale() Rule {
 			}
 			lost, open := in.lacks(sink, contract.BootstrapData)
 			switch {
+			case lost != nil && lost.Stuck == "" && inService(sink):
+				// The service joins nodes that are given no payload.
 			case lost != nil:
 				out.Report(staleFinding(sink, lost))
 			case open:

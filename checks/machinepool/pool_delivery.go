@@ -54,6 +54,11 @@ func (l *lacking) inFormat() string {
 // is known of may reach them too.
 func (in *Input) delivery(view *flow.View, sink *flow.Node, input string) flow.Delivery {
 	group := view.Node(sink.Address())
+	if input == contract.NodeLabels && inService(group) {
+		if c := view.Of(group.Argument(group.Row().Service.NodeLabels), input); c != flow.No {
+			return flow.Delivery{Certainty: c}
+		}
+	}
 	d := view.Delivers(group, input)
 	if d.Certainty != flow.No {
 		return d

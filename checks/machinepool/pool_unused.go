@@ -47,6 +47,9 @@ func unusedRule(id string, severity checks.Severity, input, title, harm, fails s
 			if v == nil || !native(in.Module) || in.used(input) {
 				return
 			}
+			if input == contract.BootstrapData && in.onlyServicePools() {
+				return // the service joins the nodes
+			}
 			f := found(v.Block.DefRange(), "var."+input, "var.%s is not used by any resource: %s", input, harm)
 			out.Report(cure(f, "use the input, or reject it with a precondition", nil))
 		},

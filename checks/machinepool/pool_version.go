@@ -29,9 +29,10 @@ func poolVersionNoRoll() Rule {
 			if in.Module.Variable(contract.Version) == nil {
 				return
 			}
-			switch c := in.rollsOn(in.flows().Of(contract.Version), sink); {
+			switch c := in.rollsOn(in.upgrades(sink), sink); {
 			case c == flow.Maybe || c == flow.No && sink.Trust() != flow.Yes:
 				in.skipSink(sink, contract.Version, out)
+			case c == flow.No && in.skipUpgraders(sink, out):
 			case c == flow.No && !in.skipCommands(contract.Version, out):
 				f := found(sink.Resource().Block.DefRange(), sink.Address(),
 					"a change to var.%s replaces no instance of %s: an upgrade of the pool never completes", contract.Version, sink.Address())
@@ -39,6 +40,25 @@ func poolVersionNoRoll() Rule {
 			}
 		}),
 	}
+}
+
+// skipUpgraders tells which resources of unknown types give the version to a node pool
+// of a managed service, as an azapi_update_resource can. told is false without any.
+func (in *Input) skipUpgraders(sink *flow.Node, out *checks.Sink) (told bool) {
+	if !inService(sink) {
+		return false
+	}
+	view := in.flows().Free()
+	for _, n := range in.resources() {
+		if n.Known() || view.Of(n.Argument("*"), contract.Version) == flow.No {
+			continue
+		}
+		if slices.Contains(n.Behind(), sink) {
+			out.Skip(unknownType(n))
+			told = true
+		}
+	}
+	return told
 }
 
 // rollsOn is how certain a change of the version replaces the members of a
@@ -132,6 +152,9 @@ func poolVersionSuffixLost() Rule {
 			Fails:  checks.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = local.release")},
 		},
 		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+			if inService(sink) {
+				return // its versions have no distribution suffix
+			}
 			view := in.flows().Of(contract.Version)
 			if in.rollsOn(view, sink) != flow.Yes || in.rollsOn(in.suffixes(), sink) != flow.No {
 				return

@@ -41,6 +41,20 @@ func (in *Input) resources() []*flow.Node {
 // isGroup reports native groups among the sinks.
 func isGroup(n *flow.Node) bool { return n.Kind() == provider.Group }
 
+// inService reports node pools of a managed Kubernetes service.
+func inService(n *flow.Node) bool { return n.Known() && n.Row().Service != nil }
+
+// onlyServicePools reports a module whose every sink is a node pool of a managed service.
+func (in *Input) onlyServicePools() bool {
+	sinks := in.sinks()
+	for _, n := range sinks {
+		if !inService(n) {
+			return false
+		}
+	}
+	return len(sinks) > 0
+}
+
 // eachSink makes a rule body from one about a group or counted machine. Without
 // one the rule cannot be judged, unless the module manages nothing native.
 func eachSink(check func(in *Input, sink *flow.Node, out *checks.Sink)) func(*Input, *checks.Sink) {

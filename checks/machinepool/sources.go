@@ -100,3 +100,18 @@ func (in *Input) lookups() *flow.View {
 
 // suffixes follows a change of the version's suffix alone.
 func (in *Input) suffixes() *flow.View { return in.flows().Following("suffix", suffixChange) }
+
+// minorChange is an upgrade to the next minor release.
+var minorChange = flow.Source{
+	Name:  contract.Version,
+	Pairs: [][2]cty.Value{{cty.StringVal("v1.31.4"), cty.StringVal("v1.32.1")}},
+}
+
+// upgrades follows the smallest change of the version that must roll a sink. A
+// managed service may take the minor release only, as EKS does.
+func (in *Input) upgrades(sink *flow.Node) *flow.View {
+	if inService(sink) {
+		return in.flows().Following("minor", minorChange)
+	}
+	return in.flows().Of(contract.Version)
+}

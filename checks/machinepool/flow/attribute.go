@@ -18,7 +18,7 @@ func (n *Node) attribute(name string) *Value {
 		return n.instance.circle(n.resource.Block.Body)
 	}
 	n.attributes[name] = nil
-	read := *n.readAttribute(name).via(n.instance.trace(), func() Step {
+	read := *n.readAttribute(name).under(n.moving(name)).via(n.instance.trace(), func() Step {
 		return Step{Text: n.address + "." + name, Range: n.resource.Block.DefRange()}
 	})
 	if n.resource.Mode != module.DataRead || n.readsBack() == nil {

@@ -18,6 +18,8 @@
 //     resource is replaced;
 //   - write-only: such an argument counts only together with its version;
 //   - read back: a data source that looks at a resource of the module repeats it;
+//   - resolved version: "$Latest" follows the template's newest version where the
+//     cloud stores the number;
 //   - depends_on of a data source: it is read again, after the apply, when
 //     something that it depends on changes.
 //

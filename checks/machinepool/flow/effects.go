@@ -56,7 +56,7 @@ func (n *Node) effect(e provider.Effect) Taint {
 	var t Taint
 	more, complete := n.listed(e.Listed)
 	for _, path := range slices.Concat(e.Arguments, more) {
-		t = join(t, n.Argument(path))
+		t = join(t, join(n.resolved(path), n.Argument(path)))
 	}
 	if !complete {
 		t = join(t, n.update(nil).limit(Maybe))

@@ -19,6 +19,8 @@ func (n *Node) followsVersion(l provider.LaunchReference, target *Node) (c Certa
 	if v := p.settled(); v.IsWhollyKnown() {
 		text := textOf(v)
 		switch {
+		case l.Resolved && n.holdsBack(l.Version):
+			return No, n.address + "." + l.Version + " is under ignore_changes", n.ignoredRange()
 		case slices.Contains(l.Latest, text):
 			return Yes, "", at
 		case slices.Contains(l.Moving, text):

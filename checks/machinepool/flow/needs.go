@@ -113,3 +113,6 @@ func (n *Node) listed(path string) (out []string, complete bool) {
 	}
 	return out, complete
 }
+
+// Meets is how certain the resource meets a need of the table.
+func (n *Node) Meets(need provider.Need) Certainty { return n.need(need) }

@@ -80,8 +80,12 @@ type Row struct {
 	Size *Size `yaml:"size"`
 	// Bounds are the arguments for the smallest and the largest size.
 	Bounds *Bounds `yaml:"bounds"`
-	// Target is the argument of a scaler that names its group.
+	// Target is the argument of a scaler or scaling policy that names its group.
 	Target string `yaml:"target"`
+	// Scaling is what a group needs to scale by itself.
+	Scaling *Scaling `yaml:"scaling"`
+	// Service is set for the node pools of a managed Kubernetes service.
+	Service *Service `yaml:"service"`
 	// Launches tell where a group names what it starts machines with.
 	Launches []LaunchReference `yaml:"launches"`
 	// Payloads are the arguments that hold user data.
@@ -102,6 +106,42 @@ type Row struct {
 	Renders *Renders `yaml:"renders"`
 	// Reads is true for data sources whose result follows their arguments.
 	Reads bool `yaml:"reads"`
+	// Moves lists the ways in which attributes change although no argument does.
+	Moves []Move `yaml:"moves"`
+}
+
+// Scaling is what a group needs to scale by itself: a resource that targets it,
+// or a setting of its own.
+type Scaling struct {
+	// By names the resource type or the setting in messages.
+	By string `yaml:"by"`
+	// AnyOf are settings of the group, each of which switches scaling on.
+	AnyOf []Need `yaml:"anyOf"`
+}
+
+// Service describes a node pool of a managed Kubernetes service. The service
+// joins the nodes, so they need no payload, and it may choose their patch release.
+type Service struct {
+	// NodeLabels is the argument that labels the Nodes.
+	NodeLabels string `yaml:"nodeLabels"`
+}
+
+// Move is one way in which attributes change although no argument does. All of
+// its conditions must hold.
+type Move struct {
+	// What names the value in messages: "the newest image".
+	What       string   `yaml:"what"`
+	Attributes []string `yaml:"attributes"`
+	Needs      []Need   `yaml:"needs"`
+	// With is an argument that must be set. If Containing is not empty, its text
+	// must also contain one of those strings.
+	With       string   `yaml:"with"`
+	Containing []string `yaml:"containing"`
+	// Without is an argument that selects one fixed result when it is set.
+	Without string `yaml:"without"`
+	// ExactFilters are names of filter blocks that select one fixed result unless
+	// their values have a wildcard.
+	ExactFilters []string `yaml:"exactFilters"`
 }
 
 // Effect is what a change of some arguments does, if all needs hold.
@@ -177,6 +217,8 @@ type Size struct {
 type Bounds struct {
 	Min string `yaml:"min"`
 	Max string `yaml:"max"`
+	// Or is another pair of arguments that may be used instead.
+	Or *Bounds `yaml:"or"`
 }
 
 // LaunchReference is how a group names a launch resource.
@@ -197,6 +239,9 @@ type LaunchReference struct {
 	// Moves is the argument of the launch resource that lets the default
 	// version follow the newest.
 	Moves string `yaml:"moves"`
+	// Resolved is true if the cloud stores the number behind a value of Latest or
+	// Moving. Every apply then updates the group to the version of that moment.
+	Resolved bool `yaml:"resolved"`
 }
 
 // Encoding is how an argument wants its text.

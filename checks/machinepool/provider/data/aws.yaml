@@ -18,6 +18,7 @@ resources:
   named: {argument: name, prefix: name_prefix}
   size: {argument: desired_capacity, computed: true}
   bounds: {min: min_size, max: max_size}
+  scaling: {by: an aws_autoscaling_policy}
   waits: {argument: wait_for_capacity_timeout, off: "0", default: 10m, zero: true}
   tags: [tag, tags]
   launches:
@@ -140,19 +141,31 @@ resources:
   tags: [tags]
 
 - type: aws_eks_node_group
-  source: 5.14.0 internal/service/eks/node_group.go
+  source: 6.0.0 internal/service/eks/node_group.go
   kind: group
-  unverified: true
+  service: {nodeLabels: labels}
+  named: {argument: node_group_name, prefix: node_group_name_prefix}
   size: {argument: scaling_config.desired_size}
   bounds: {min: scaling_config.min_size, max: scaling_config.max_size}
+  scaling: {by: an aws_autoscaling_policy}
   replaces:
   - arguments: [node_group_name, node_group_name_prefix, cluster_name, subnet_ids, ami_type, node_role_arn, disk_size, instance_types, remote_access, capacity_type, launch_template.id, launch_template.name]
+  launches:
+  - arguments: [launch_template.id, launch_template.name]
+    version: launch_template.version
+    latest: [$Latest]
+    moving: [$Default]
+    latestAttribute: latest_version
+    movingAttribute: default_version
+    moves: update_default_version
+    resolved: true
   rolls:
   - {arguments: [launch_template.version, version, release_version], name: node group update}
   tags: [tags]
 
 - type: aws_autoscaling_policy
   source: 5.14.0 internal/service/autoscaling/policy.go
+  target: autoscaling_group_name
 - type: aws_autoscaling_schedule
   source: 5.14.0 internal/service/autoscaling/schedule.go
   kind: scaler
@@ -227,13 +240,39 @@ resources:
 data:
 - type: aws_ami
   source: 5.14.0 internal/service/ec2/ec2_ami_data_source.go
-  same: [aws_ami_ids]
   reads: true
   images: [filter.values, name_regex]
+  moves:
+  - what: the newest image
+    attributes: [id, image_id, arn, name, description, creation_date, image_location, root_snapshot_id]
+    needs:
+    - {argument: most_recent, in: ["true"], default: "false"}
+    exactFilters: [name, image-id]
+- type: aws_ami_ids
+  source: 5.14.0 internal/service/ec2/ec2_ami_ids_data_source.go
+  reads: true
+  images: [filter.values, name_regex]
+  moves:
+  - {what: the newest image, attributes: [ids], exactFilters: [name, image-id]}
 - type: aws_ssm_parameter
   source: 5.14.0 internal/service/ssm/parameter_data_source.go
   reads: true
   images: [name]
+  moves:
+  - what: the newest image
+    attributes: [value, insecure_value, version]
+    with: name
+    containing: [/recommended, /latest/, -latest/, /current/]
+- type: aws_availability_zones
+  source: 5.14.0 internal/service/ec2/ec2_availability_zones_data_source.go
+  reads: true
+  moves:
+  - {what: the list of zones, attributes: [names, zone_ids], exactFilters: [zone-name, zone-id]}
+- type: aws_subnets
+  source: 5.14.0 internal/service/ec2/vpc_subnets_data_source.go
+  reads: true
+  moves:
+  - {what: the list of subnets, attributes: [ids], exactFilters: [subnet-id]}
 - type: aws_instances
   source: 5.14.0 internal/service/ec2/ec2_instances_data_source.go
   reads: true
@@ -249,5 +288,5 @@ data:
   reads: true
 - type: aws_region
   source: 5.14.0 internal/service
-  same: [aws_caller_identity, aws_partition, aws_availability_zones, aws_subnet, aws_subnets, aws_vpc, aws_security_group, aws_security_groups, aws_iam_policy_document, aws_iam_instance_profile]
+  same: [aws_caller_identity, aws_partition, aws_subnet, aws_vpc, aws_security_group, aws_security_groups, aws_iam_policy_document, aws_iam_instance_profile]
   reads: true

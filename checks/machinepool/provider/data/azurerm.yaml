@@ -49,6 +49,7 @@ resources:
     unverified: true
   mayReplace: [additional_capabilities, rolling_upgrade_policy, gallery_application, spot_restore, single_placement_group, os_disk, data_disk, network_interface]
   size: {argument: instances}
+  scaling: {by: an azurerm_monitor_autoscale_setting}
   payloads:
   - {argument: custom_data, encoding: base64}
   - {argument: user_data, encoding: base64}
@@ -93,6 +94,7 @@ resources:
   source: 5.2.0 internal/services/compute/orchestrated_virtual_machine_scale_set_resource.go
   kind: group
   size: {argument: instances, computed: true}
+  scaling: {by: an azurerm_monitor_autoscale_setting}
   replaces:
   - arguments:
     - name
@@ -152,13 +154,56 @@ resources:
 - type: azurerm_kubernetes_cluster_node_pool
   source: 5.2.0 internal/services/containers/kubernetes_cluster_node_pool_resource.go
   kind: group
-  unverified: true
+  service: {nodeLabels: node_labels}
   size: {argument: node_count, computed: true}
   bounds: {min: min_count, max: max_count}
+  scaling:
+    by: auto_scaling_enabled
+    anyOf:
+    - {argument: auto_scaling_enabled, in: ["true"], default: "false"}
+    - {argument: enable_auto_scaling, in: ["true"], default: "false"}
   replaces:
-  - arguments: [name, kubernetes_cluster_id]
+  - arguments:
+    - name
+    - kubernetes_cluster_id
+    - host_group_id
+    - capacity_reservation_group_id
+    - eviction_policy
+    - gpu_instance
+    - gpu_driver
+    - node_public_ip_prefix_id
+    - os_type
+    - priority
+    - proximity_placement_group_id
+    - spot_max_price
+    - windows_profile
+  - arguments: [node_taints]
+    needs: [{until: 3}]
+    unverified: true
+  mayReplace: [os_sku, upgrade_settings.drain_timeout_in_minutes, upgrade_settings.undrainable_node_behavior]
   rolls:
-  - {arguments: [orchestrator_version, vm_size], name: node pool upgrade}
+  - {arguments: [orchestrator_version], name: node pool upgrade}
+  # The provider deletes the pool and creates it again, with a temporary pool in
+  # between. The two enable_ arguments are the names of version 3.
+  - name: rotation of the node pool
+    arguments:
+    - fips_enabled
+    - host_encryption_enabled
+    - enable_host_encryption
+    - kubelet_config
+    - kubelet_disk_type
+    - linux_os_config
+    - max_pods
+    - node_public_ip_enabled
+    - enable_node_public_ip
+    - os_disk_size_gb
+    - os_disk_type
+    - pod_subnet_id
+    - snapshot_id
+    - ultra_ssd_enabled
+    - vm_size
+    - vnet_subnet_id
+    - zones
   tags: [tags]
 
 - type: azurerm_storage_blob
@@ -188,10 +233,17 @@ data:
   source: 5.2.0 internal/services/compute/image_data_source.go
   reads: true
   images: [name, name_regex]
+  moves:
+  - {what: the newest image, attributes: [id, name], with: name_regex}
 - type: azurerm_shared_image_version
   source: 5.2.0 internal/services/compute/shared_image_version_data_source.go
   reads: true
   images: [name, image_name]
+  moves:
+  - what: the newest image
+    attributes: [id, managed_image_id]
+    needs:
+    - {argument: name, in: [latest, recent]}
 - type: azurerm_shared_image
   source: 5.2.0 internal/services/compute/shared_image_data_source.go
   reads: true
@@ -200,6 +252,13 @@ data:
   source: 5.2.0 internal/services/compute/platform_image_data_source.go
   reads: true
   images: [sku, version]
+  moves:
+  - {what: the newest image, attributes: [id, version], without: version}
+- type: azurerm_kubernetes_service_versions
+  source: 5.2.0 internal/services/containers/kubernetes_service_versions_data_source.go
+  reads: true
+  moves:
+  - {what: the newest Kubernetes release, attributes: [latest_version, default_version, versions]}
 - type: azurerm_virtual_machine_scale_set
   source: 5.2.0 internal/services/compute/virtual_machine_scale_set_data_source.go
   reads: true

@@ -17,10 +17,17 @@ resources:
   - arguments: ["*"]
 - type: time_static
   source: time 0.14.0 internal/provider
-  same: [time_rotating, time_sleep, time_offset]
+  same: [time_sleep, time_offset]
   replaces:
   - arguments: [triggers]
   mayReplace: ["*"]
+- type: time_rotating
+  source: time 0.14.0 internal/provider
+  replaces:
+  - arguments: [triggers]
+  mayReplace: ["*"]
+  moves:
+  - {what: a rotating timestamp, attributes: [id, rfc3339, rotation_rfc3339, unix]}
 - type: tls_private_key
   source: tls 4.2.1 internal/provider/resource_private_key.go
   replaces:

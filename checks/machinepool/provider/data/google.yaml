@@ -18,6 +18,7 @@ resources:
   # Only the regional group is replaced for its description.
   mayReplace: [description, resource_policies.workload_policy, params]
   size: {argument: target_size, computed: true}
+  scaling: {by: a google_compute_region_autoscaler or google_compute_autoscaler}
   waits: {argument: wait_for_instances, off: "false", default: "false"}
   updates:
   - attributes: [fingerprint, status]
@@ -111,13 +112,76 @@ resources:
 - type: google_container_node_pool
   source: 8.0.0 google/services/container/resource_container_node_pool.go
   kind: group
-  unverified: true
-  size: {argument: node_count}
-  bounds: {min: autoscaling.min_node_count, max: autoscaling.max_node_count}
+  service: {nodeLabels: node_config.labels}
+  named: {argument: name, prefix: name_prefix}
+  size: {argument: node_count, computed: true}
+  bounds:
+    min: autoscaling.min_node_count
+    max: autoscaling.max_node_count
+    or: {min: autoscaling.total_min_node_count, max: autoscaling.total_max_node_count}
+  scaling:
+    by: an autoscaling block
+    anyOf: [{block: autoscaling}]
   replaces:
-  - arguments: [name, name_prefix, cluster, location, project, initial_node_count, max_pods_per_node, placement_policy]
+  - arguments:
+    - name
+    - name_prefix
+    - cluster
+    - location
+    - project
+    - initial_node_count
+    - max_pods_per_node
+    - placement_policy
+    - queued_provisioning
+    - network_config.pod_range
+    - node_config.boot_disk_kms_key
+    - node_config.ephemeral_storage_local_ssd_config
+    - node_config.guest_accelerator
+    - node_config.local_nvme_ssd_block_config
+    - node_config.local_ssd_count
+    - node_config.metadata
+    - node_config.min_cpu_platform
+    - node_config.oauth_scopes
+    - node_config.preemptible
+    - node_config.reservation_affinity
+    - node_config.secondary_boot_disks
+    - node_config.service_account
+    - node_config.shielded_instance_config
+    - node_config.spot
+  # These are updated on running nodes, but replaced the pool in early releases.
+  - arguments: [node_config.labels, node_config.tags]
+    needs: [{until: 4}]
+    unverified: true
+  - arguments: [node_config.taint]
+    needs: [{until: 5}]
+    unverified: true
   rolls:
-  - {arguments: [version, node_config], name: node pool upgrade}
+  - arguments: [version, node_config.machine_type, node_config.disk_type, node_config.disk_size_gb, node_config.image_type]
+    name: node pool upgrade
+  # Whether GKE recreates nodes for these is not in the provider's source.
+  - name: node pool update
+    unverified: true
+    arguments:
+    - network_config
+    - node_config.advanced_machine_features
+    - node_config.boot_disk
+    - node_config.confidential_nodes
+    - node_config.containerd_config
+    - node_config.fast_socket
+    - node_config.flex_start
+    - node_config.gcfs_config
+    - node_config.gvnic
+    - node_config.kubelet_config
+    - node_config.linux_node_config
+    - node_config.logging_variant
+    - node_config.max_run_duration
+    - node_config.node_group
+    - node_config.resource_labels
+    - node_config.sandbox_config
+    - node_config.sole_tenant_config
+    - node_config.storage_pools
+    - node_config.windows_node_config
+    - node_config.workload_metadata_config
 
 - type: google_storage_bucket_object
   source: 8.0.0 google/services/storage/resource_storage_bucket_object.go
@@ -163,10 +227,18 @@ data:
   source: 8.0.0 google/services/compute/data_source_google_compute_image.go
   reads: true
   images: [name, family, filter]
+  moves:
+  - {what: the newest image, attributes: [id, self_link, name, image_id], with: family}
+  - what: the newest image
+    attributes: [id, self_link, name, image_id]
+    needs:
+    - {argument: most_recent, in: ["true"], default: "false"}
 - type: google_compute_images
   source: 8.0.0 google/services/compute/data_source_google_compute_images.go
   reads: true
   images: [filter]
+  moves:
+  - {what: the list of images, attributes: [images]}
 - type: google_compute_region_instance_group
   source: 8.0.0 google/services/compute/data_source_google_compute_region_instance_group.go
   same: [google_compute_instance_group]
@@ -179,5 +251,16 @@ data:
   reads: true
 - type: google_compute_zones
   source: 8.0.0 google/services/compute
-  same: [google_project, google_client_config, google_compute_subnetwork, google_compute_network, google_compute_regions]
+  reads: true
+  moves:
+  - {what: the list of zones, attributes: [names]}
+- type: google_container_engine_versions
+  source: 8.0.0 google/services/container/data_source_google_container_engine_versions.go
+  reads: true
+  moves:
+  - what: the newest Kubernetes release
+    attributes: [latest_node_version, latest_master_version, valid_node_versions, valid_master_versions, default_cluster_version, release_channel_default_version, release_channel_latest_version]
+- type: google_project
+  source: 8.0.0 google/services/compute
+  same: [google_client_config, google_compute_subnetwork, google_compute_network, google_compute_regions]
   reads: true

@@ -19,3 +19,9 @@ data:
   same: [hcloud_images]
   reads: true
   images: [name, with_selector]
+  moves:
+  - what: the newest image
+    attributes: [id]
+    needs:
+    - {argument: most_recent, in: ["true"], default: "false"}
+    with: with_selector

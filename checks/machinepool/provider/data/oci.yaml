@@ -15,6 +15,7 @@ resources:
   replaces:
   - arguments: [placement_configurations.compute_cluster_id]
   size: {argument: size}
+  scaling: {by: an oci_autoscaling_auto_scaling_configuration}
   updates:
   - attributes: [actual_size, state]
   launches:
@@ -78,6 +79,13 @@ data:
   source: 8.28.0 internal/service/core/core_images_data_source.go
   reads: true
   images: [display_name, operating_system_version, filter.values]
+  moves:
+  - {what: the newest image, attributes: [images], without: display_name}
+- type: oci_identity_availability_domains
+  source: 8.28.0 internal/service/identity
+  reads: true
+  moves:
+  - {what: the list of availability domains, attributes: [availability_domains]}
 - type: oci_core_instance_pool_instances
   source: 8.28.0 internal/service/core/core_instance_pool_instances_data_source.go
   reads: true
@@ -95,5 +103,5 @@ data:
     live: [PROVISIONING, RUNNING, STARTING, STOPPING, STOPPED]
 - type: oci_core_instance_pool
   source: 8.28.0 internal/service/core
-  same: [oci_core_instance, oci_core_instance_configuration, oci_identity_availability_domains, oci_core_vnic, oci_core_vnic_attachments, oci_objectstorage_namespace]
+  same: [oci_core_instance, oci_core_instance_configuration, oci_core_vnic, oci_core_vnic_attachments, oci_objectstorage_namespace]
   reads: true

@@ -42,3 +42,8 @@ data:
   same: [openstack_images_image_ids_v2]
   reads: true
   images: [name, name_regex, tag]
+  moves:
+  - what: the newest image
+    attributes: [id]
+    needs:
+    - {argument: most_recent, in: ["true"], default: "false"}
