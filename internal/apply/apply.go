@@ -43,6 +43,8 @@ type Outcome struct {
 	Doubt string
 	// Forced, if set, says why a refused update deletes the object.
 	Forced string
+	// Uninstalls, if set, says why the object is deleted if any object of its unit is refused.
+	Uninstalls string
 	// Unstable, if set, is a field that changes on every sync.
 	Unstable *render.Opaque
 }
@@ -64,7 +66,9 @@ type Options struct {
 func All(c *target.Comparison, options Options) []*Outcome {
 	outcomes := lists.Map(c.Entries, func(e *target.Entry) *Outcome { return &Outcome{Entry: e} })
 	manifest.Each(outcomes, options.decide)
+	remediate(outcomes)
 	cascade(outcomes, c.Base)
+	options.findStaying(outcomes, c.Base)
 	return outcomes
 }
 

@@ -63,9 +63,11 @@ func prune(u *target.Unit, o *checks.Object) (Action, string) {
 	case manifest.HelmRelease:
 		prunes = !helmKeeps(o)
 	case manifest.ApplicationSet:
-		// The controller honours a set's own policy only if it is started with a flag.
-		if policy := spec.Find("syncPolicy", "applicationsSync").Text(); policy == "create-only" || policy == "create-update" {
-			return MayDelete, gone + ", and its policy holds only if the controller allows overrides"
+		// A controller with a policy of its own ignores that of a set, and Argo CD's Helm
+		// chart gave it one until version 9.
+		policy := spec.Find("syncPolicy", "applicationsSync").Text()
+		if prunes = policy != "create-only" && policy != "create-update"; !prunes && !u.OwnPolicy {
+			return MayDelete, gone + ", and argocd-cmd-params-cm does not show that its applicationsSync holds"
 		}
 	case manifest.Application:
 		automated, option := spec.Find("syncPolicy", "automated"), syncOption(u, o, "Prune")
@@ -90,6 +92,8 @@ func cascades(u *target.Unit, o *checks.Object) bool {
 		return !fluxKeeps(o) && !manifest.True(spec.Find("suspend")) && policy != "Orphan" && (policy != "MirrorPrune" || spec.Find("prune").Text() != "false")
 	case manifest.HelmRelease:
 		return !helmKeeps(o) && !manifest.True(spec.Find("suspend"))
+	case manifest.FluxInstance:
+		return false // the operator stops the controllers first
 	case manifest.Application:
 		return !helmKeeps(o) && syncOption(u, o, "Delete") != "false" && slices.ContainsFunc(manifest.Texts(u.Definition.Find("metadata", "finalizers")), func(name string) bool {
 			return strings.HasPrefix(name, "resources-finalizer.argocd.argoproj.io")

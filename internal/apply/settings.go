@@ -68,10 +68,11 @@ func replaced(m target.Member, updated bool) string {
 	if m.Unit.Definition == nil || !updated && !m.Unit.Changed() {
 		return ""
 	}
-	if hook, _ := m.Annotation("helm.sh/hook"); strings.Contains(hook, "upgrade") && !deliveredBy(m, manifest.Kustomization) {
+	helmHook, _ := m.Annotation("helm.sh/hook")
+	if strings.Contains(helmHook, "upgrade") && !deliveredBy(m, manifest.Kustomization) {
 		return "it is a Helm hook, which every upgrade deletes and creates again"
 	}
-	if hook, _ := m.Annotation("argocd.argoproj.io/hook"); strings.HasSuffix(hook, "Sync") && deliveredBy(m, manifest.Application) {
+	if deliveredBy(m, manifest.Application) && isSyncHook(m.Object.Object) {
 		return "it is an Argo CD hook, which every sync deletes and creates again"
 	}
 	set := func(name string) bool { return syncOption(m.Unit, m.Object.Object, name) == "true" }
@@ -79,6 +80,19 @@ func replaced(m target.Member, updated bool) string {
 		return m.Unit.String() + " deletes and recreates it, because of Force=true and Replace=true"
 	}
 	return ""
+}
+
+// isSyncHook reports whether Argo CD runs an object as a hook of every sync. It cannot tell an
+// install from an upgrade, and ignores Helm's hooks where its own annotation names a type.
+func isSyncHook(o *checks.Object) bool {
+	has := func(annotation string, types ...string) bool {
+		list, _ := o.Annotation(annotation)
+		return slices.ContainsFunc(strings.Split(list, ","), func(name string) bool { return slices.Contains(types, strings.TrimSpace(name)) })
+	}
+	if has("argocd.argoproj.io/hook", "PreSync", "Sync", "PostSync") {
+		return true
+	}
+	return !has("argocd.argoproj.io/hook", "Skip", "SyncFail") && has("helm.sh/hook", "pre-install", "post-install", "pre-upgrade", "post-upgrade")
 }
 
 // released says why edits of earlier commits may reach the cluster only now.

@@ -43,6 +43,12 @@ func (e *expansion) patch(app, params object) (object, error) {
 	if err != nil {
 		return nil, err
 	}
+	if e.partial && IsOpaque(text) {
+		if patchesSource.MatchString(e.set.Spec.TemplatePatch) {
+			return nil, errors.New("outside data decides about the source")
+		}
+		return app, nil
+	}
 	var patch object
 	if err := e.parseYAML([]byte(text), &patch); err != nil {
 		return nil, err

@@ -28,15 +28,21 @@ type Cluster struct {
 // Env is the data that generators read.
 type Env struct {
 	Repository func(url, revision string) (Repository, error)
-	// Clusters are the registered clusters. Without any, they are unknown.
+	// Clusters are the clusters that are known to be registered. There may be others.
 	Clusters []Cluster
+	// NewGlobbing, if set, reports whether the controller has the newer file globbing
+	// switched on. It is called only where that selects other files.
+	NewGlobbing func() bool
 }
 
 // Application is a generated Application.
 type Application struct {
+	Name string
 	JSON []byte
 	// Files are the files of git generators that its parameters came from, sorted.
 	Files []string
+	// Parameters identifies the known parameters of a result of GenerateOpaque.
+	Parameters string
 }
 
 // ExternalError reports a generator whose data is not in the input.
@@ -72,16 +78,22 @@ type expansion struct {
 	env Env
 }
 
-// Generate returns the Applications of an ApplicationSet, given as JSON, sorted by name.
-// If a generator needs outside data, it returns the Applications of the other
-// generators together with an *ExternalError.
-func Generate(set []byte, env Env) ([]Application, error) {
-	e := expansion{env: env}
+func newExpansion(set []byte, env Env) (*expansion, error) {
+	e := &expansion{env: env}
 	err := json.Unmarshal(set, &e.set)
 	if err != nil {
 		return nil, fmt.Errorf("invalid ApplicationSet: %w", err)
 	}
-	if e.renderer, err = newRenderer(e.set.Spec.GoTemplate, e.set.Spec.GoTemplateOptions); err != nil {
+	e.renderer, err = newRenderer(e.set.Spec.GoTemplate, e.set.Spec.GoTemplateOptions)
+	return e, err
+}
+
+// Generate returns the Applications of an ApplicationSet, given as JSON, sorted by name.
+// If a generator needs outside data, it returns the Applications of the other
+// generators together with an *ExternalError.
+func Generate(set []byte, env Env) ([]Application, error) {
+	e, err := newExpansion(set, env)
+	if err != nil {
 		return nil, err
 	}
 	var external error
@@ -129,7 +141,7 @@ func (e *expansion) addApplications(byName map[string]Application, entry object)
 			if len(byName) == maxApplications {
 				return errTooMany
 			}
-			byName[name] = Application{JSON: data, Files: slices.Compact(slices.Sorted(slices.Values(r.files)))}
+			byName[name] = Application{Name: name, JSON: data, Files: slices.Compact(slices.Sorted(slices.Values(r.files)))}
 		}
 	}
 	return nil

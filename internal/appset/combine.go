@@ -22,7 +22,7 @@ func (e *expansion) nested(entry, outer object, depth int) ([]row, error) {
 // the generator's own parameters are left for later.
 func (e *expansion) decodeGenerator(spec any, outer object, g *generator) error {
 	fields, isObject := spec.(object)
-	if !isObject || len(outer) == 0 {
+	if !isObject || outer == nil || len(outer) == 0 && !e.partial {
 		return decode(spec, g)
 	}
 	rest := maps.Clone(fields)
@@ -36,7 +36,7 @@ func (e *expansion) decodeGenerator(spec any, outer object, g *generator) error 
 		return err
 	}
 	for _, key := range sortedKeys(g.Values) {
-		if text, err := e.renderWith(g.Values[key], outer, "missingkey=error"); err == nil {
+		if text, err := e.renderWith(g.Values[key], outer, "missingkey=error"); err == nil && !IsOpaque(text) {
 			g.Values[key] = text
 		}
 	}
@@ -68,7 +68,7 @@ func (e *expansion) matrix(g generator, depth int) ([]row, error) {
 			if !e.goTemplate {
 				for _, key := range sortedKeys(combined.params) {
 					text := fmt.Sprint(combined.params[key])
-					if other, both := b.params[key]; both && fmt.Sprint(other) != text {
+					if other, both := b.params[key]; both && fmt.Sprint(other) != text && !combined.outside {
 						return nil, fmt.Errorf("the two generators set %q to different values", key)
 					}
 					combined.params[key] = text
@@ -91,8 +91,15 @@ func (e *expansion) merge(g generator, depth int) ([]row, error) {
 		if err != nil {
 			return nil, err
 		}
-		seen := map[string]bool{}
+		seen, matched := map[string]bool{}, map[string]bool{}
+		before := slices.Clone(merged)
 		for _, r := range rows {
+			if r.outside {
+				if i == 0 {
+					merged = append(merged, r)
+				}
+				continue
+			}
 			key, err := mergeKey(r.params, g.MergeKeys)
 			if err != nil {
 				return nil, err
@@ -105,10 +112,18 @@ func (e *expansion) merge(g generator, depth int) ([]row, error) {
 				index[key] = len(merged)
 				merged = append(merged, r)
 			} else if at, found := index[key]; found {
+				matched[key] = true
 				if merged[at], err = e.override(merged[at], r); err != nil {
 					return nil, err
 				}
 			}
+		}
+		if e.partial {
+			more, err := e.mergeOutside(before, rows, g.MergeKeys, matched)
+			if err != nil {
+				return nil, err
+			}
+			merged = append(merged, more...)
 		}
 	}
 	return merged, nil
@@ -128,7 +143,10 @@ func (e *expansion) override(base, over row) (merged row, err error) {
 	if err := e.chargeValue([]any{base.params, over.params}); err != nil {
 		return row{}, err
 	}
-	merged = row{params: clone(base.params), files: slices.Concat(base.files, over.files)}
+	merged = row{
+		params: withoutHidden(clone(base.params), over), files: slices.Concat(base.files, over.files),
+		outside: base.outside || over.outside, arbitrary: base.arbitrary || over.arbitrary, hides: slices.Concat(base.hides, over.hides),
+	}
 	if !e.goTemplate {
 		maps.Copy(merged.params, over.params)
 		return merged, nil

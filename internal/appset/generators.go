@@ -31,6 +31,10 @@ type generator struct {
 type row struct {
 	params object
 	files  []string
+	// outside is true if the row stands for results that need outside data. Hides are the
+	// parameters that such data gives, and arbitrary is true if it may give any.
+	outside, arbitrary bool
+	hides              []string
 }
 
 func generatorKinds(entry object) []string {
@@ -55,11 +59,11 @@ func (e *expansion) generate(kind string, entry, outer object, depth int) ([]row
 		if err := e.chargeValue(r.params); err != nil {
 			return nil, err
 		}
-		ok, err := matches(selector, flatten(r.params))
+		ok, err := e.mayMatch(selector, flatten(r.params))
 		if err != nil {
 			return nil, err
 		}
-		if ok {
+		if ok || r.outside {
 			selected = append(selected, r)
 		}
 	}
@@ -68,17 +72,28 @@ func (e *expansion) generate(kind string, entry, outer object, depth int) ([]row
 
 func (e *expansion) run(kind string, spec any, outer object, depth int) ([]row, error) {
 	var g generator
-	if !slices.Contains([]string{"list", "git", "clusters", "matrix", "merge"}, kind) {
+	offline := slices.Contains([]string{"list", "git", "clusters", "matrix", "merge"}, kind)
+	if !offline && !e.partial {
 		return nil, &ExternalError{Generator: kind}
 	}
 	if err := e.decodeGenerator(spec, outer, &g); err != nil {
 		return nil, err
 	}
 	switch {
+	case !offline, e.partial && IsOpaque(g.ElementsYaml):
+		other, err := e.outsideRow(kind, g)
+		return []row{other}, err
 	case kind == "list":
 		return e.list(g)
 	case kind == "git":
 		return e.git(g)
+	case kind == "clusters" && e.partial:
+		other, err := e.outsideRow(kind, g)
+		if err != nil || g.FlatList || len(e.env.Clusters) == 0 {
+			return []row{other}, err
+		}
+		known, err := e.clusters(g)
+		return append(known, other), err
 	case kind == "clusters":
 		return e.clusters(g)
 	case depth > 1:
@@ -138,7 +153,7 @@ func (e *expansion) clusters(g generator) ([]row, error) {
 	var rows []row
 	var all []any
 	for _, c := range clusters {
-		selected, err := matches(g.Selector, flatten(c.Labels))
+		selected, err := e.mayMatch(g.Selector, flatten(c.Labels))
 		if err != nil {
 			return nil, err
 		}

@@ -5,7 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"slices"
 	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
 )
 
 type pathPattern struct {
@@ -17,7 +20,7 @@ func (e *expansion) git(g generator) ([]row, error) {
 	if len(g.Directories)+len(g.Files) == 0 {
 		return nil, errors.New("needs directories or files")
 	}
-	if e.env.Repository == nil {
+	if e.env.Repository == nil || e.partial && IsOpaque(g.RepoURL+g.Revision) {
 		return nil, &ExternalError{Generator: "git"}
 	}
 	repo, err := e.env.Repository(g.RepoURL, g.Revision)
@@ -31,7 +34,7 @@ func (e *expansion) git(g generator) ([]row, error) {
 		return e.gitDirectories(g, repo)
 	}
 	var rows []row
-	for _, name := range selectPaths(repo.Files(), g.Files, matchPathspec) {
+	for _, name := range e.selectFiles(repo.Files(), g.Files) {
 		found, err := e.gitFile(g, repo, name)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
@@ -51,7 +54,7 @@ func (e *expansion) gitDirectories(g generator, repo Repository) ([]row, error) 
 		}
 	}
 	var rows []row
-	for _, dir := range selectPaths(sortedKeys(visible), g.Directories, matchGlob) {
+	for _, dir := range e.selectPaths(sortedKeys(visible), g.Directories, matchGlob) {
 		params, err := e.gitParams(g, nil, dir, "")
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", dir, err)
@@ -120,13 +123,27 @@ func (e *expansion) gitParams(g generator, content object, dir, file string) (ob
 	return e.withValues(params, g.Values)
 }
 
+// selectFiles applies the patterns of a file generator, with the controller's globbing.
+func (e *expansion) selectFiles(names []string, patterns []pathPattern) []string {
+	selected := e.selectPaths(names, patterns, matchPathspec)
+	newer := e.selectPaths(names, patterns, func(pattern, name string) bool {
+		return doublestar.MatchUnvalidated(path.Join("/", pattern)[1:], name)
+	})
+	if e.env.NewGlobbing != nil && !slices.Equal(selected, newer) && e.env.NewGlobbing() {
+		return newer
+	}
+	return selected
+}
+
 // selectPaths keeps the names that a pattern includes and none excludes.
-func selectPaths(names []string, patterns []pathPattern, match func(pattern, name string) bool) []string {
+func (e *expansion) selectPaths(names []string, patterns []pathPattern, match func(pattern, name string) bool) []string {
 	var selected []string
 	for _, name := range names {
 		included, excluded := false, false
 		for _, p := range patterns {
-			if match(p.Path, name) {
+			if e.partial && IsOpaque(p.Path) {
+				included = included || !p.Exclude && e.maySelect(p.Path, name, match)
+			} else if match(p.Path, name) {
 				included, excluded = true, excluded || p.Exclude
 			}
 		}

@@ -16,6 +16,8 @@ type renderer struct {
 	goTemplate bool
 	missingKey string
 	parsed     map[string]*template.Template
+	// partial is true if a missing parameter may come from outside data.
+	partial bool
 }
 
 func newRenderer(goTemplate bool, options []string) (*renderer, error) {
@@ -74,16 +76,28 @@ func (r *renderer) renderWith(text string, params object, missingKey string) (st
 	if !strings.Contains(text, "{{") {
 		return text, r.charge(len(text))
 	}
-	out := &meteredWriter{budget: r.budget}
 	if !r.goTemplate {
+		out := &meteredWriter{budget: r.budget}
 		_, err := fasttemplate.ExecuteFunc(text, "{{", "}}", out, func(w io.Writer, tag string) (int, error) {
 			if value, ok := params[strings.TrimSpace(tag)].(string); ok {
 				return io.WriteString(w, value)
+			}
+			if r.partial {
+				return io.WriteString(w, anyText)
 			}
 			return io.WriteString(w, "{{"+tag+"}}")
 		})
 		return out.text.String(), err
 	}
+	if r.partial {
+		return r.renderPartial(text, params)
+	}
+	return r.execute(text, params, missingKey)
+}
+
+// execute runs a Go template.
+func (r *renderer) execute(text string, params object, missingKey string) (string, error) {
+	out := &meteredWriter{budget: r.budget}
 	t, found := r.parsed[text]
 	if !found {
 		var err error

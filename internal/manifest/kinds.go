@@ -11,18 +11,20 @@ import (
 
 // Kinds that the pipeline looks at.
 var (
-	Kustomization  = checks.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
-	HelmRelease    = checks.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
-	Application    = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
-	ApplicationSet = checks.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
-	ConfigMap      = checks.GroupKind{Kind: "ConfigMap"}
-	Secret         = checks.GroupKind{Kind: "Secret"}
-	Namespace      = checks.GroupKind{Kind: "Namespace"}
-	CRD            = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
-	Cluster        = checks.GroupKind{Group: ClusterAPI, Kind: "Cluster"}
-	ClusterClass   = checks.GroupKind{Group: ClusterAPI, Kind: "ClusterClass"}
-	HostedCluster  = checks.GroupKind{Group: HyperShift, Kind: "HostedCluster"}
-	NodePool       = checks.GroupKind{Group: HyperShift, Kind: "NodePool"}
+	Kustomization     = checks.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
+	HelmRelease       = checks.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
+	Application       = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
+	ApplicationSet    = checks.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
+	FluxInstance      = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
+	ArtifactGenerator = checks.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
+	ConfigMap         = checks.GroupKind{Kind: "ConfigMap"}
+	Secret            = checks.GroupKind{Kind: "Secret"}
+	Namespace         = checks.GroupKind{Kind: "Namespace"}
+	CRD               = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	Cluster           = checks.GroupKind{Group: ClusterAPI, Kind: "Cluster"}
+	ClusterClass      = checks.GroupKind{Group: ClusterAPI, Kind: "ClusterClass"}
+	HostedCluster     = checks.GroupKind{Group: HyperShift, Kind: "HostedCluster"}
+	NodePool          = checks.GroupKind{Group: HyperShift, Kind: "NodePool"}
 )
 
 // API groups.
@@ -35,9 +37,9 @@ const (
 // ApprovalLabel marks the ConfigMaps that `approve` writes.
 const ApprovalLabel = "rollout-pin.dev/approval"
 
-// unitKinds deliver other objects. Only the first four can be rendered.
+// unitKinds deliver other objects. Only the first five can be rendered.
 var unitKinds = []checks.GroupKind{
-	Kustomization, HelmRelease, Application, ApplicationSet,
+	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance,
 	{Group: "application.giantswarm.io", Kind: "App"},
 	{Group: "fleet.cattle.io", Kind: "HelmOp"},
 	{Group: "fluxcd.controlplane.io", Kind: "ResourceSet"},
@@ -98,7 +100,7 @@ func (c Content) Has(sorts Content) bool { return c&sorts != 0 }
 // ContentOf classifies a kind.
 func ContentOf(gk checks.GroupKind) Content {
 	switch {
-	case DefinesUnit(gk), gk.Group == FluxSource:
+	case DefinesUnit(gk), gk.Group == FluxSource, gk == ArtifactGenerator:
 		return Definitions
 	case gk == ConfigMap, gk == Secret, MakesSecret(gk):
 		return Values
@@ -115,7 +117,7 @@ var kindField = regexp.MustCompile(`kind["']?:\s*["']?(\w*)`)
 // Mentioned classifies text that is not YAML, such as a template, by the names in it.
 func Mentioned(text string) Content {
 	var c Content
-	if strings.Contains(text, FluxSource) || slices.ContainsFunc(unitKinds, func(gk checks.GroupKind) bool { return strings.Contains(text, gk.Group+"/v") }) {
+	if strings.Contains(text, FluxSource) || strings.Contains(text, ArtifactGenerator.Group) || slices.ContainsFunc(unitKinds, func(gk checks.GroupKind) bool { return strings.Contains(text, gk.Group+"/v") }) {
 		c |= Definitions
 	}
 	if strings.Contains(text, ConfigMap.Kind) || strings.Contains(text, Secret.Kind) {

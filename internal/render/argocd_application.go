@@ -3,11 +3,10 @@ package render
 import (
 	"bytes"
 	"cmp"
-	"os"
+	"errors"
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
@@ -16,9 +15,12 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
 // argoSources lists the sources of an Application's spec.
@@ -35,15 +37,20 @@ func argoGit(from checks.Value) gitSource {
 
 // application plans an Application of Argo CD.
 func (r *recipe) application() {
-	spec := r.node.def.Find("spec")
+	def := r.node.def
+	spec := def.Find("spec")
 	namespace := spec.Find("destination", "namespace").Text()
 	r.depend(namespace)
 	if options := manifest.Texts(spec.Find("syncPolicy", "syncOptions")); slices.Contains(options, "Force=true") && slices.Contains(options, "Replace=true") {
 		r.depend("recreate") // switching this on affects objects that do not change
 	}
-	for _, from := range argoSources(spec) {
-		r.dependOn(from, "path", "repoURL", "targetRevision", "name")
-		r.argoSource(from)
+	r.noteUnmodeled(def, spec, applicationFields)
+	build := &argoBuild{recipe: r, revision: someRevision}
+	build.sources()
+	build.markVariants()
+	if def.globbing != "" {
+		r.dependSecretly(def.globbing)
+		r.hiddenValues("its ApplicationSet generates it only with Argo CD's "+def.globbing+" file globbing", def.globbing)
 	}
 	r.fill()
 	r.step(func(out *output) {
@@ -64,14 +71,37 @@ func IsDeleteHook(o *checks.Object) bool {
 	return strings.HasSuffix(hook, "Delete") && !strings.Contains(hook, "Sync")
 }
 
-func (r *recipe) argoSource(from checks.Value) {
+// argoBuild plans the sources of an Application as one repo-server would build them.
+type argoBuild struct {
+	*recipe
+	// revision stands in for the commit, which is not made yet.
+	revision string
+	// repeatValues applies a values file as often as it is listed, as Argo CD did before 3.5.
+	repeatValues bool
+	// clusters are the known ones, for the paths of an Application with opaque parameters.
+	clusters []appset.Cluster
+
+	// env holds the build variables of the current source.
+	env argoEnv
+	// usesRevision and hasRepeats say whether revision and repeatValues can matter.
+	usesRevision, hasRepeats bool
+	// values are the texts of the Helm options and values files.
+	values []string
+}
+
+func (r *argoBuild) sources() {
+	for _, from := range argoSources(r.node.def.Find("spec")) {
+		r.dependOn(from, "path", "repoURL", "targetRevision", "name")
+		r.noteUnmodeled(r.node.def, from, argoSourceFields)
+		r.source(from)
+	}
+}
+
+func (r *argoBuild) source(from checks.Value) {
 	src, name := argoGit(from), from.Find("path").Text()
-	if chartName := from.Find("chart").Text(); chartName != "" || strings.HasPrefix(src.url, "oci://") {
-		if !strings.Contains(src.url, "://") {
-			src.url = "oci://" + src.url
-		}
-		r.dependOn(from.Find("repoURL"))
-		r.argoHelm(from, &release{chart: r.remoteChart(src.url, chartName, src.ref)}, "")
+	r.env = newArgoEnv(r.node.def, from, r.revision)
+	if from.Find("chart").Text() != "" || strings.HasPrefix(src.url, "oci://") {
+		r.publishedChart(from)
 		return
 	}
 	if name == "" && from.Find("ref").Exists() {
@@ -87,14 +117,18 @@ func (r *recipe) argoSource(from checks.Value) {
 	if !ok {
 		return
 	}
-	from = r.overridden(s, dir, from)
-	explicit := from.Find("helm").Exists() || from.Find("kustomize").Exists() || from.Find("directory").Exists() && !isZero(from.Find("directory"))
-	switch file := kustomize.File(s.tree, dir); {
-	case from.Find("plugin").Exists():
+	from = r.overridden(s, dir, withoutEmptyOptions(from))
+	r.noteVariables(from)
+	tools := lists.Filter([]string{"plugin", "helm", "kustomize", "directory"}, func(tool string) bool { return from.Find(tool).Exists() })
+	if len(tools) > 1 && tools[0] != "plugin" {
+		r.gap(Gap{Reason: "its source has " + strings.Join(tools, " and ") + " options, which Argo CD refuses", How: "keep the options of one tool", Latent: true})
+	}
+	switch append(tools, detectTool(s.tree, dir))[0] {
+	case "plugin":
 		r.argoPlugin(s, dir)
-	case s.tree.IsFile(path.Join(dir, discover.ChartFile)) && (!explicit || from.Find("helm").Exists()), !isZero(from.Find("helm")):
+	case "helm":
 		r.argoHelm(from, &release{chart: r.localChart(s, dir), origin: s}, dir)
-	case file != "" && (!explicit || from.Find("kustomize").Exists()), !isZero(from.Find("kustomize")):
+	case "kustomize":
 		r.own(s, dir)
 		r.argoKustomize(s, dir, from.Find("kustomize"))
 	default:
@@ -103,11 +137,83 @@ func (r *recipe) argoSource(from checks.Value) {
 	}
 }
 
-// isZero reports whether options say nothing. Argo CD drops such options.
-func isZero(options checks.Value) bool {
-	zero := true
-	manifest.Leaves(options, func(v checks.Value) { zero = zero && (v.Text() == "" || v.Text() == "false") })
-	return zero
+// publishedChart plans a source in a Helm repository or an OCI registry.
+func (r *argoBuild) publishedChart(from checks.Value) {
+	src, name := argoGit(from), from.Find("chart").Text()
+	r.dependOn(from.Find("repoURL"))
+	r.noteVariables(from)
+	if !strings.HasPrefix(src.url, "oci://") {
+		if !strings.Contains(src.url, "://") {
+			src.url = "oci://" + src.url
+		}
+		r.argoHelm(from, &release{chart: r.remoteChart(src.url, name, src.ref)}, "")
+		return
+	}
+	// With this scheme the URL names the artifact, and Argo CD ignores the field chart.
+	// Approvals hold that field all the same.
+	recorded := len(r.public)
+	c := r.remoteChart(src.url, "", src.ref)
+	r.public = append(r.public[:recorded], name, src.ref)
+	r.names = append(r.names, name)
+	if inside := from.Find("path"); path.Join("/", inside.Text()) != "/" {
+		r.unmodeledField(r.node.def, inside)
+		c = &chart{load: func() (*helm.Chart, error) {
+			return nil, errors.New("its source is a folder of an OCI artifact, which is not read")
+		}}
+		r.exact = append(r.exact, inside.Text())
+	}
+	r.argoHelm(from, &release{chart: c}, "")
+}
+
+// withoutEmptyOptions drops the options that say nothing, as the application controller does.
+func withoutEmptyOptions(from checks.Value) checks.Value {
+	// These only modify other options.
+	modifiers := []string{"forceCommonLabels", "forceCommonAnnotations", "commonAnnotationsEnvsubst", "labelWithoutSelector", "labelIncludeTemplates"}
+	var empty []string
+	for _, tool := range []string{"helm", "kustomize", "directory"} {
+		says := false
+		for key, v := range from.Find(tool).Fields() {
+			says = says || !slices.Contains(modifiers, key) && !isZero(key, v)
+		}
+		if from.Find(tool).Present() && !says {
+			empty = append(empty, tool)
+		}
+	}
+	if len(empty) == 0 {
+		return from
+	}
+	root := from.Node()
+	for _, tool := range empty {
+		manifest.Set(root, []string{tool}, nil)
+	}
+	return checks.NewValue(root)
+}
+
+// isZero reports whether an option has the zero value of its type.
+func isZero(key string, v checks.Value) bool {
+	switch {
+	case key == "jsonnet":
+		return len(v.Find("extVars").Items())+len(v.Find("tlas").Items())+len(v.Find("libs").Items()) == 0
+	case v.IsScalar():
+		return v.Text() == "" || v.Text() == "false" || !v.Exists()
+	}
+	return v.Blank()
+}
+
+// detectTool finds the tool for a source without options. The last file that names one wins.
+func detectTool(t *revision.Tree, dir string) string {
+	tool := "directory"
+	entries, _ := t.ReadDir(dir) // what cannot be read names no tool
+	for _, e := range entries {
+		switch {
+		case e.IsDir():
+		case kustomize.IsFile(e.Name()):
+			tool = "kustomize"
+		case strings.HasSuffix(e.Name(), discover.ChartFile):
+			tool = "helm"
+		}
+	}
+	return tool
 }
 
 // overridden merges the override files of a folder into a source.
@@ -162,7 +268,8 @@ func (r *recipe) argoDirectory(s *origin, dir string, options checks.Value) {
 	jsonnet := ""
 	for _, name := range s.tree.Files(dir) {
 		relative := strings.TrimPrefix(name, dir+"/")
-		if !slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name)) || !s.tree.IsFile(name) || s.own && r.graph.Ignored(name) ||
+		isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name)) || manifest.True(options.Find("disableExtensionFilter"))
+		if !isManifest || !s.tree.IsFile(name) || s.own && r.graph.Ignored(name) ||
 			strings.Contains(relative, "/") && !manifest.True(options.Find("recurse")) ||
 			options.Find("exclude").Text() != "" && matches("exclude", relative) || options.Find("include").Text() != "" && !matches("include", relative) {
 			continue
@@ -224,20 +331,27 @@ func jsonnetData(s *origin, dir string) []string {
 }
 
 // argoKustomize applies an Application's options as `kustomize edit` would.
-func (r *recipe) argoKustomize(s *origin, dir string, options checks.Value) {
+func (r *argoBuild) argoKustomize(s *origin, dir string, options checks.Value) {
 	k := overlay{base: r.graph.store.File(s.tree, kustomize.File(s.tree, dir)).Document()}
 	k.common(options, s.tree, dir)
 	k.replace("namespace", options.Find("namespace"))
-	k.images(lists.Map(manifest.Texts(options.Find("images")), imageOverride))
+	k.images(lists.Map(lists.Map(manifest.Texts(options.Find("images")), r.env.expand), imageOverride))
 	for key, v := range options.Find("commonAnnotations").Fields() {
-		k.set(manifest.String(v.Text()), "commonAnnotations", key)
+		text := v.Text()
+		if manifest.True(options.Find("commonAnnotationsEnvsubst")) {
+			text = r.env.expand(text)
+		}
+		k.set(manifest.String(text), "commonAnnotations", key)
 	}
-	if labels := options.Find("commonLabels"); !labels.Blank() {
+	if labels := options.Find("commonLabels"); !manifest.True(options.Find("labelWithoutSelector")) {
+		for key, v := range labels.Fields() {
+			k.set(manifest.String(r.env.expand(v.Text())), "commonLabels", key)
+		}
+	} else if !labels.Blank() {
 		var entry overlay
 		for key, v := range labels.Fields() {
-			entry.set(manifest.String(r.argoEnv(v.Text())), "pairs", key)
+			entry.set(manifest.String(r.env.expand(v.Text())), "pairs", key)
 		}
-		entry.set(&yaml.Node{Kind: yaml.ScalarNode, Value: strconv.FormatBool(!manifest.True(options.Find("labelWithoutSelector")))}, "includeSelectors")
 		entry.set(options.Find("labelIncludeTemplates").Node(), "includeTemplates")
 		k.extend("labels", []*yaml.Node{entry.root})
 	}
@@ -255,18 +369,4 @@ func imageOverride(text string) checks.Value {
 		}
 	}
 	return cmp.Or(image.value(), checks.NewValue(manifest.String(text)))
-}
-
-// argoEnv expands the build environment of an Application.
-func (r *recipe) argoEnv(text string) string {
-	def := r.node.def
-	spec := def.Find("spec")
-	from := argoSources(spec)[0]
-	return os.Expand(text, func(name string) string {
-		return map[string]string{
-			"$": "$", "ARGOCD_APP_NAME": def.Name, "ARGOCD_APP_NAMESPACE": spec.Find("destination", "namespace").Text(),
-			"ARGOCD_APP_PROJECT_NAME": spec.Find("project").Text(), "ARGOCD_APP_SOURCE_PATH": from.Find("path").Text(),
-			"ARGOCD_APP_SOURCE_REPO_URL": from.Find("repoURL").Text(), "ARGOCD_APP_SOURCE_TARGET_REVISION": from.Find("targetRevision").Text(),
-		}[name]
-	})
 }

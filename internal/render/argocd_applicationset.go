@@ -1,16 +1,13 @@
 package render
 
 import (
-	"errors"
 	"slices"
 	"strings"
-
-	"github.com/bmatcuk/doublestar/v4"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/appset"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
@@ -20,30 +17,26 @@ func (r *recipe) applicationSet() {
 	g, def := r.graph, r.node.def
 	spec := def.Find("spec")
 	r.dependOn(spec, "syncPolicy", "strategy")
+	r.noteUnmodeled(def, spec, applicationSetFields)
 	r.content = manifest.Definitions
-	set, err := manifest.JSON(def.Value)
+	text, err := manifest.JSON(def.Value)
 	if err != nil {
 		r.gap(broken(manifest.Errorf(def.At(spec), "the ApplicationSet cannot be read as JSON")))
 		return
 	}
-	globs := appset.Paths(set)
-	env := appset.Env{Repository: func(url, ref string) (appset.Repository, error) {
-		probe := g.probe(globs)
-		if _, found := g.rootOf(probe); !found && slices.Contains(g.ownURLs, fetch.NormalizeURL(url)) {
-			probe = "." // the generator finds nothing yet
-		}
-		s, err := r.open(gitSource{url: url, ref: ref}, probe)
-		return generatorSource{r, s}, err
-	}}
+	set := &applicationSet{recipe: r, json: text, globs: appset.Paths(text)}
 	if usesClusters(spec) {
-		env.Clusters = r.clusters()
+		set.clusters = r.clusters()
 	}
-	applications, err := appset.Generate(set, env)
-	if err != nil {
-		r.ungenerated(err, globs)
+	if spec.Find("syncPolicy", "applicationsSync").Exists() {
+		params, found := r.controllerParams()
+		override, given := params[controllerPrefix+"enable.policy.override"]
+		r.ownPolicy = found && (isTrue(override) || !given && params[controllerPrefix+"policy"] == "")
 	}
+	applications, globbing, err := set.generate()
+	set.recordRest(applications, err)
 	for _, a := range applications {
-		r.dependSecretly(string(a.JSON))
+		r.dependSecretly(string(a.JSON), globbing[a.Name])
 	}
 	file := def.At(spec).File
 	r.step(func(out *output) {
@@ -52,11 +45,85 @@ func (r *recipe) applicationSet() {
 				// The template has the same shape as the Application, so it gives the positions.
 				o.Origin.File, o.Namespace = file, def.Namespace
 				o.Sources = append(lists.Map(a.Files, func(name string) checks.Source { return checks.Source{File: name} }), checks.Source{File: file, Value: spec.Find("template")})
-				out.objects = append(out.objects, &Object{Object: o})
+				out.objects = append(out.objects, &Object{Object: o, globbing: globbing[a.Name]})
 			}
 		}
 	})
 }
+
+// applicationSet is an ApplicationSet with what its generators read.
+type applicationSet struct {
+	*recipe
+	json []byte
+	// globs match the files that it and its Applications may read.
+	globs    []string
+	clusters []appset.Cluster
+	// eitherGlobbing is true if the file globbing matters, and the input does not say which is on.
+	eitherGlobbing bool
+}
+
+// env gives the generators their data. Reader records the files that they read.
+func (set *applicationSet) env(reader *recipe, newGlobbing bool) appset.Env {
+	g := set.graph
+	return appset.Env{
+		Clusters: set.clusters,
+		Repository: func(url, ref string) (appset.Repository, error) {
+			probe := g.probe(set.globs)
+			if _, found := g.rootOf(probe); !found && slices.Contains(g.ownURLs, fetch.NormalizeURL(url)) {
+				probe = "." // the generator finds nothing yet
+			}
+			s, err := reader.open(gitSource{url: url, ref: ref}, probe)
+			return generatorSource{reader, s}, err
+		},
+		NewGlobbing: sync.OnceValue(func() bool {
+			params, _ := set.controllerParams()
+			if value, given := params[controllerPrefix+"enable.new.git.file.globbing"]; given {
+				return isTrue(value)
+			}
+			set.eitherGlobbing = true
+			return newGlobbing
+		}),
+	}
+}
+
+// generate expands the set. If it is not known which file globbing is on, it returns the
+// Applications of both, and names the globbing of those that only one of them generates.
+func (set *applicationSet) generate() (applications []appset.Application, globbing map[string]string, err error) {
+	applications, err = appset.Generate(set.json, set.env(set.recipe, false))
+	if !set.eitherGlobbing {
+		return applications, nil, err
+	}
+	reader := set.trial(set.node.def)
+	newer, _ := appset.Generate(set.json, set.env(reader, true)) // a set that fails changes nothing
+	set.include(reader)
+	globbing = map[string]string{}
+	for _, a := range applications {
+		globbing[a.Name] = "default"
+	}
+	for _, a := range newer {
+		if globbing[a.Name] == "" {
+			applications, globbing[a.Name] = append(applications, a), "newer"
+		} else {
+			delete(globbing, a.Name)
+		}
+	}
+	return applications, globbing, err
+}
+
+const controllerPrefix = "applicationsetcontroller."
+
+// controllerParams returns the settings of the ApplicationSet controller, if they are in the input.
+func (r *recipe) controllerParams() (params map[string]string, found bool) {
+	ref := checks.Reference{GroupKind: manifest.ConfigMap, Namespace: r.node.def.Namespace, Name: "argocd-cmd-params-cm"}
+	objects := r.graph.find(r.node, ref)
+	r.lookups = append(r.lookups, lookup{ref, objects})
+	if len(objects) != 1 {
+		return nil, false
+	}
+	return manifest.Data(objects[0].Object.Object), true
+}
+
+func isTrue(setting string) bool { return strings.EqualFold(setting, "true") }
 
 func usesClusters(v checks.Value) bool {
 	return slices.ContainsFunc(v.Find("generators").Items(), func(generator checks.Value) bool {
@@ -76,57 +143,6 @@ func (g *Graph) probe(globs []string) string {
 		}
 	}
 	return probe
-}
-
-// ungenerated records an ApplicationSet that needs outside data. It depends on every file
-// that its Applications may read.
-func (r *recipe) ungenerated(err error, globs []string) {
-	s := r.graph.workTree()
-	s.root, _ = r.graph.rootOf(r.graph.probe(globs))
-	s.own = false // those files are still checked as the layout has them
-	for _, pattern := range globs {
-		pattern = s.path(pattern)
-		base, _ := doublestar.SplitPattern(pattern)
-		if _, elsewhere := errors.AsType[*remoteError](err); elsewhere && base == s.root || !s.tree.Confines(base) {
-			continue
-		}
-		r.read(s, lists.Filter(s.tree.Files(base), func(name string) bool {
-			// A pattern without a fixed folder would take in the whole repository.
-			return configures(name) && (base != s.root || discover.IsManifest(name)) && doublestar.MatchUnvalidated(pattern, name)
-		})...)
-	}
-	gap := unavailable(err)
-	if external, ok := errors.AsType[*appset.ExternalError](err); ok && external.Generator == "clusters" {
-		gap.How = "add Argo CD's cluster Secrets to the input, without credentials, or name the set with --unrelated if it makes no machines"
-	}
-	if _, external := errors.AsType[*appset.ExternalError](err); !external || !r.deliversNoMachines() {
-		r.gap(gap)
-	}
-}
-
-// deliversNoMachines renders the source of an ApplicationSet that is the same for all its
-// Applications, as that of an add-on is. The set's parameters do not matter if that source
-// has no machines and no further units.
-func (r *recipe) deliversNoMachines() bool {
-	spec := r.node.def.Find("spec")
-	from := argoSources(spec.Find("template", "spec"))
-	text := manifest.Canonical(from[0])
-	if len(from) > 1 || !from[0].Find("path").Exists() || strings.Contains(text, "{{") || strings.Contains(text, "$") ||
-		spec.Find("templatePatch").Exists() || strings.Contains(manifest.Canonical(spec.Find("generators")), "template") {
-		return false
-	}
-	trial, out := &recipe{graph: r.graph, node: r.node}, new(output)
-	trial.argoSource(from[0])
-	r.depend(trial.public...)
-	r.dependSecretly(trial.private...)
-	r.inputs, r.revisions = append(r.inputs, trial.inputs...), append(r.revisions, trial.revisions...)
-	if trial.remote || trial.content&^manifest.Values != 0 {
-		return false
-	}
-	for _, step := range trial.steps {
-		step(out)
-	}
-	return len(out.gaps) == 0 && out.content()&^manifest.Values == 0
 }
 
 func (r *recipe) clusters() []appset.Cluster {

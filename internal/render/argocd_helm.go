@@ -3,20 +3,18 @@ package render
 import (
 	"cmp"
 	"path"
-	"slices"
 	"strings"
 
-	"github.com/bmatcuk/doublestar/v4"
 	"helm.sh/helm/v4/pkg/strvals"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
 // argoHelm plans a Helm source of an Application. Dir is the chart's folder in its git source.
-func (r *recipe) argoHelm(from checks.Value, rel *release, dir string) {
+func (r *argoBuild) argoHelm(from checks.Value, rel *release, dir string) {
 	def, options := r.node.def, from.Find("helm")
 	rel.Name = cmp.Or(options.Find("releaseName").Text(), def.Name)
 	rel.Namespace = cmp.Or(options.Find("namespace").Text(), def.Find("spec", "destination", "namespace").Text())
@@ -25,13 +23,19 @@ func (r *recipe) argoHelm(from checks.Value, rel *release, dir string) {
 	r.content |= mentioned(options)
 	files, hidden := r.argoValuesFiles(from, rel, dir)
 	if options.Mentions("ARGOCD_APP_") {
-		r.depend(r.argoEnv(manifest.Canonical(options)))
+		// Approvals hold the variables of the first source.
+		r.depend(newArgoEnv(def, argoSources(def.Find("spec"))[0], "").expand(manifest.Canonical(options)))
 	}
-	if options.Mentions("ARGOCD_APP_REVISION") {
-		hidden += manifest.Hash(slices.Concat(r.public, r.private)...)
+	r.values = append(r.values, manifest.Canonical(options))
+	for _, f := range files {
+		r.values = append(r.values, string(f.Text))
 	}
+	r.hasRepeats = r.hasRepeats || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
+	env := r.env
 	rel.incomplete = hidden != "" || len(def.Opaque) > 0
-	rel.values = func(c *helm.Chart) (values, error) { return r.argoValues(options, files, c) }
+	rel.values = func(c *helm.Chart) (values, error) {
+		return r.argoValues(options, env, withoutRepeats(unpack(files, c), r.repeatValues))
+	}
 	if r.release(rel); hidden != "" {
 		r.hiddenValues("it takes values that are encrypted or not in the repository", hidden)
 	}
@@ -43,11 +47,13 @@ type argoFile struct {
 	parameter string
 	// packaged is true for a file in a published chart, which is read when that is loaded.
 	packaged, missing bool
+	// matched is true if a glob selects the file.
+	matched bool
 }
 
 // argoValuesFiles reads the files that a Helm source names. It returns a token for those
 // that are encrypted or remote.
-func (r *recipe) argoValuesFiles(from checks.Value, rel *release, dir string) (files []argoFile, hidden string) {
+func (r *argoBuild) argoValuesFiles(from checks.Value, rel *release, dir string) (files []argoFile, hidden string) {
 	options := from.Find("helm")
 	for _, entry := range append(options.Find("valueFiles").Items(), options.Find("fileParameters").Items()...) {
 		name, parameter := cmp.Or(entry.Find("path").Text(), entry.Text()), entry.Find("name").Text()
@@ -68,21 +74,24 @@ func (r *recipe) argoValuesFiles(from checks.Value, rel *release, dir string) (f
 			continue
 		}
 		names := []string{name}
-		if strings.ContainsAny(name, "*?[") {
-			base, _ := doublestar.SplitPattern(name)
-			names = lists.Set(lists.Filter(s.tree.Files(base), func(file string) bool { return doublestar.MatchUnvalidated(name, file) }))
+		matched := isGlob(name) && parameter == "" || appset.IsOpaque(name)
+		if matched {
+			names = r.matchFiles(s, name)
 		}
 		if parameter == "" {
 			r.readAs(r.graph.valuesID, s, names)
 		} else {
 			r.read(s, names...)
 		}
-		for _, name := range names {
+		if len(names) == 0 && !appset.IsOpaque(name) {
+			files = append(files, argoFile{File: File{Name: s.show(name)}, missing: true})
+		}
+		for _, name := range inGlobOrder(name, names) {
 			text, err := s.tree.ReadFile(name)
 			if r.content |= manifest.Mentioned(string(text)); whyHidden(string(text)) != "" {
 				hidden += s.tree.ID(name)
 			} else {
-				files = append(files, argoFile{File: File{s.show(name), text}, parameter: parameter, missing: err != nil})
+				files = append(files, argoFile{File: File{s.show(name), text}, parameter: parameter, missing: err != nil, matched: matched})
 			}
 		}
 	}
@@ -90,12 +99,15 @@ func (r *recipe) argoValuesFiles(from checks.Value, rel *release, dir string) (f
 }
 
 // argoPath resolves a path from the chart, from the root, or from the source that $name refers to.
-func (r *recipe) argoPath(s *origin, dir, name string) (*origin, string, error) {
+func (r *argoBuild) argoPath(s *origin, dir, name string) (*origin, string, error) {
 	first, rest, _ := strings.Cut(name, "/")
 	for _, other := range argoSources(r.node.def.Find("spec")) {
 		if first == "$"+other.Find("ref").Text() {
-			rest = r.argoEnv(rest)
+			rest = r.env.expand(rest)
 			top, _, _ := strings.Cut(path.Join("/", rest)[1:], "/") // the file itself may be optional
+			if appset.IsOpaque(top) {
+				top = "."
+			}
 			s, err := r.open(argoGit(other), top)
 			if err != nil {
 				return nil, name, err
@@ -103,9 +115,9 @@ func (r *recipe) argoPath(s *origin, dir, name string) (*origin, string, error) 
 			return s, s.path(rest), nil
 		}
 	}
-	switch name = r.argoEnv(name); {
+	switch name = r.env.expand(name); {
 	case s == nil:
-		return nil, path.Clean(name), nil
+		return nil, path.Join("/", name)[1:], nil
 	case path.IsAbs(name):
 		return s, s.path(name), nil
 	}
@@ -113,14 +125,10 @@ func (r *recipe) argoPath(s *origin, dir, name string) (*origin, string, error) 
 }
 
 // argoValues merges values files, inline values, parameters and file parameters, in that order.
-func (r *recipe) argoValues(options checks.Value, files []argoFile, c *helm.Chart) (values, error) {
+func (r *argoBuild) argoValues(options checks.Value, env argoEnv, files []argoFile) (values, error) {
 	def := r.node.def
 	var layers, parameters []File
 	for _, f := range files {
-		if f.packaged {
-			text, found := c.File(f.Name)
-			f.Text, f.missing = text, !found
-		}
 		switch {
 		case f.missing && f.parameter == "" && manifest.True(options.Find("ignoreMissingValueFiles")):
 		case f.missing:
@@ -147,7 +155,7 @@ func (r *recipe) argoValues(options checks.Value, files []argoFile, c *helm.Char
 	for forceString, set := range []func(string, values) error{strvals.ParseInto, strvals.ParseIntoString} {
 		for _, p := range options.Find("parameters").Items() {
 			if manifest.True(p.Find("forceString")) == (forceString == 1) {
-				err = cmp.Or(err, set(p.Find("name").Text()+"="+escapeCommas(r.argoEnv(p.Find("value").Written())), merged))
+				err = cmp.Or(err, set(p.Find("name").Text()+"="+escapeCommas(env.expand(p.Find("value").Written())), merged))
 			}
 		}
 	}

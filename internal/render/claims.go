@@ -61,7 +61,11 @@ func (c claims) seeds(candidates []*node) []*node {
 	})
 }
 
-// bootstrap reports whether a seed is a Flux Kustomization that delivers itself.
+// bootstrap reports whether a seed is a Flux installation: a Kustomization that delivers
+// itself, or a FluxInstance that syncs a source.
 func (c claims) bootstrap(seed *node) bool {
+	if seed != nil && seed.id.Kind == manifest.FluxInstance.Kind {
+		return seed.def.Find("spec", "sync").Exists()
+	}
 	return seed != nil && seed.id.Kind == manifest.Kustomization.Kind && slices.Contains(c.readers[seed.root.candidate.File], seed)
 }

@@ -48,9 +48,10 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 	u := &Unit{
 		ID: n.id, Parent: parent, Destination: n.destination, Home: g.Display(g.home(n)), Bootstrap: g.claims.bootstrap(n.seed),
 		Inputs: lists.Map(n.inputs, g.Display), Revisions: n.revisions, Digest: n.digest + g.given, Approval: n.approval,
-		Incidental: n.incidental, Content: n.content, SourceSuspended: n.sourceSuspended,
+		Incidental: n.incidental, Content: n.content, SourceSuspended: n.sourceSuspended, Unmodeled: n.unmodeled, OwnPolicy: n.ownPolicy,
 		Pending: n.output == nil, Selected: g.selects(n), node: n,
 	}
+	u.Reads = lists.Map(n.lookups, func(l lookup) checks.Reference { return l.ref })
 	if n.def != nil {
 		u.Definition = n.def.Relabel(g.position)
 	} else if n.candidate.File != "" {

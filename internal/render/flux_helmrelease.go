@@ -42,6 +42,7 @@ func (r *recipe) helmRelease() {
 	def := r.node.def
 	spec := def.Find("spec")
 	r.dependOn(spec, append([]string{"chart", "chartRef"}, scheduling...)...)
+	r.noteUnmodeled(def, spec, helmReleaseFields)
 	rel := &release{postRenderers: spec.Find("postRenderers").Items(), lookups: true}
 	rel.Name, rel.Namespace = ReleaseName(def.Object)
 	rel.Upgrade, rel.IncludeCRDs = true, true
@@ -55,6 +56,7 @@ func (r *recipe) helmRelease() {
 	}
 	if rel.chart != nil {
 		r.release(rel)
+		r.preserveValues(rel)
 		r.commonMetadata(spec.Find("commonMetadata"))
 	}
 	if hidden != "" {
@@ -70,6 +72,7 @@ func (r *recipe) fluxChart(rel *release, spec checks.Value) error {
 	repository := direct
 	if ref.Kind == "HelmChart" && direct != nil {
 		chartSpec = direct.Find("spec")
+		r.noteUnmodeled(direct, chartSpec, helmChartFields)
 		ref = sourceRef(direct, chartSpec.Find("sourceRef"))
 		repository = r.lookUp(ref).object
 	}
@@ -97,6 +100,7 @@ func (r *recipe) fluxChart(rel *release, spec checks.Value) error {
 	url := ""
 	if repository != nil {
 		url = repository.Find("spec", "url").Text()
+		r.noteChartSource(repository)
 		if r.dependSecretly(repository.tokens()); ref.Kind == "OCIRepository" {
 			version, _ = revisionOf(repository.Find("spec"))
 			version = cmp.Or(strings.TrimPrefix(version, "semver:"), "latest")

@@ -19,6 +19,7 @@ func (r *recipe) kustomization() {
 	def := r.node.def
 	spec := def.Find("spec")
 	r.dependOn(spec, append([]string{"path", "sourceRef"}, scheduling...)...)
+	r.noteUnmodeled(def, spec, kustomizationFields)
 	substitute := r.postBuild(spec.Find("postBuild"))
 	s, err := r.artifact(sourceRef(def, spec.Find("sourceRef")), spec.Find("path").Text())
 	if err != nil {

@@ -47,6 +47,9 @@ func (r *recipe) artifact(ref checks.Reference, probe string) (*origin, error) {
 		src.url = cmp.Or(spec.Find("url").Text(), spec.Find("bucketName").Text())
 		src.ref, src.branch = revisionOf(spec)
 	}
+	if found.object != nil {
+		r.noteUnmodeled(found.object, spec, sourceFields)
+	}
 	if g.Live != nil {
 		t, err := g.Live.Artifact(ref, object)
 		if t == g.Tree {
@@ -60,7 +63,13 @@ func (r *recipe) artifact(ref checks.Reference, probe string) (*origin, error) {
 	if err != nil || !s.own {
 		r.depend(spec.Find("ignore").Text())
 	}
+	if generated := r.generatedArtifact(ref, s); generated != nil {
+		return nil, generated
+	}
 	if err != nil {
+		if include := spec.Find("include"); !include.Blank() {
+			r.unmodeledField(found.object, include)
+		}
 		return nil, err
 	}
 	for _, include := range spec.Find("include").Items() {

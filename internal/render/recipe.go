@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
@@ -29,8 +30,9 @@ type recipe struct {
 	// immediate is true if the steps cost nothing, remote if they may download.
 	immediate, remote bool
 	ignored           bool
-	// sourceSuspended is that of Unit.
-	sourceSuspended bool
+	// sourceSuspended, ownPolicy and unmodeled are those of Unit.
+	sourceSuspended, ownPolicy bool
+	unmodeled                  map[string]string
 	// cyclic is true for a kustomization that includes itself. It is a root all the same.
 	cyclic bool
 
@@ -68,6 +70,7 @@ var planners = map[checks.GroupKind]func(*recipe){
 	manifest.HelmRelease:    (*recipe).helmRelease,
 	manifest.Application:    (*recipe).application,
 	manifest.ApplicationSet: (*recipe).applicationSet,
+	manifest.FluxInstance:   (*recipe).fluxInstance,
 }
 
 func (g *Graph) plan(n *node) {
@@ -107,6 +110,23 @@ func (r *recipe) run() {
 		return out
 	})
 	r.steps, r.exact = nil, nil
+}
+
+// trial starts a recipe for another definition, or another build of this one. It is no unit.
+func (r *recipe) trial(def *Object) *recipe {
+	n := *r.node
+	n.def = def
+	n.recipe = &recipe{graph: r.graph, node: &n}
+	return n.recipe
+}
+
+// include makes the unit depend on what a trial read. Its approval stays as it is.
+func (r *recipe) include(trial *recipe) {
+	r.dependSecretly(trial.public...)
+	r.dependSecretly(trial.private...)
+	r.exact = append(r.exact, trial.exact...)
+	r.inputs = append(r.inputs, trial.inputs...)
+	r.revisions = lists.Distinct(append(r.revisions, trial.revisions...))
 }
 
 func (r *recipe) step(step func(*output))        { r.steps = append(r.steps, step) }

@@ -39,7 +39,7 @@ type Unit struct {
 	Destination string
 	// Home is the path that says which management cluster the unit belongs to.
 	Home string
-	// Bootstrap is true below a Flux Kustomization that delivers itself.
+	// Bootstrap is true below a Flux Kustomization that delivers itself, or a FluxInstance.
 	Bootstrap bool
 
 	// Chart is the name of the chart, once it is rendered.
@@ -52,6 +52,8 @@ type Unit struct {
 	// ConfigMaps, Secrets and Flux sources it takes values.
 	Inputs    []string
 	Providers []*Unit
+	// Reads names those objects, whether or not they exist.
+	Reads []checks.Reference
 	// Revisions are the git sources that the work tree stands in for, or that were read.
 	Revisions []Revision
 	// Digest covers the inputs but not their folder. Approval is the same without any
@@ -69,6 +71,11 @@ type Unit struct {
 	Excluded bool
 	// SourceSuspended is true if a Flux source of the unit is suspended.
 	SourceSuspended bool
+	// Unmodeled has a digest for each field of the unit or its sources that may change the
+	// output, and that rendering ignores.
+	Unmodeled map[string]string
+	// OwnPolicy is true for an ApplicationSet whose controller is known to honor its applicationsSync.
+	OwnPolicy bool
 	// Idle is true for manifests that the unit around them does not deliver.
 	Idle bool
 
@@ -152,6 +159,8 @@ type Object struct {
 	Opaque []Opaque
 	// secrets are the values of Secrets that Flux substituted into it.
 	secrets []string
+	// globbing names the only file globbing of Argo CD with which an Application is generated.
+	globbing string
 }
 
 // Opaque is such a field.
@@ -183,7 +192,9 @@ func (o *Object) Relabel(name func(string) string) *Object {
 		d.First.File, d.Second.File = name(d.First.File), name(d.Second.File)
 		return d
 	})
-	return &Object{&out, o.Opaque, o.secrets}
+	relabeled := *o
+	relabeled.Object = &out
+	return &relabeled
 }
 
 // Files lists the files that the object was made from.

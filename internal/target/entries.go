@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
@@ -79,7 +78,7 @@ func succeeds(head, base Member) bool {
 	if was.Definition == nil {
 		return now.Definition != nil || now.Destination == was.Destination
 	}
-	return now.Definition != nil && now.Destination == was.Destination && was.seed().Kind != manifest.Kustomization.Kind
+	return now.Definition != nil && now.Destination == was.Destination && !was.belowFlux()
 }
 
 // dropContext leaves out layout members that cannot count: those outside the selection

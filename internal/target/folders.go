@@ -57,7 +57,13 @@ func (c *Comparison) assign() {
 
 // sharesCluster reports whether nothing suggests that the unit has a cluster of its own.
 func (u *Unit) sharesCluster() bool {
-	return u.Selected && u.seed().Kind != manifest.Kustomization.Kind && u.Kind != string(discover.Chart)
+	return u.Selected && !u.belowFlux() && u.Kind != string(discover.Chart)
+}
+
+// belowFlux reports whether the topmost definition above a unit is one of a Flux installation.
+func (u *Unit) belowFlux() bool {
+	kind := u.seed().Kind
+	return kind == manifest.Kustomization.Kind || kind == manifest.FluxInstance.Kind
 }
 
 func installations(units []*Unit) []string {

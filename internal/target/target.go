@@ -40,6 +40,8 @@ type Unit struct {
 	InputsChanged bool
 	// Endangered, if set, says why the objects of a unit that remains may be deleted.
 	Endangered string
+	// Stays, if set, says why the objects of a removed unit stay as they are.
+	Stays string
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.
