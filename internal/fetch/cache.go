@@ -13,7 +13,7 @@ import (
 
 // cache is a folder that runs can share without locks, because everything enters it by a rename:
 //
-//	charts/SHA256    an archive
+//	charts/SHA256    a chart, an artifact or a file
 //	git/COMMIT/      a bare repository with that commit
 //	requests/SHA256  the entry of a request
 //	tmp/             downloads in progress
@@ -21,7 +21,7 @@ type cache struct{ dir string }
 
 // entry is the answer to a request.
 type entry struct {
-	// Digest is the SHA-256 of a chart's archive, or a commit.
+	// Digest is the SHA-256 of the content, or a commit.
 	Digest string `json:"digest"`
 	// Resolved is set if the request can have another answer tomorrow.
 	Resolved string `json:"resolved,omitempty"`
@@ -46,7 +46,7 @@ func newCache(dir string) cache {
 func digestOf(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
 
 func (c cache) requestPath(r request) string {
-	return filepath.Join(c.dir, "requests", digestOf(fmt.Appendf(nil, "%q %q %q", r.kind, r.source, r.version)))
+	return filepath.Join(c.dir, "requests", digestOf(fmt.Appendf(nil, "%q %q %q%s", r.kind, r.source, r.version, r.variant)))
 }
 
 func (c cache) gitDir(commit string) string { return filepath.Join(c.dir, "git", commit) }
@@ -69,8 +69,8 @@ func (c cache) remember(r request, e entry) error {
 	return c.write(c.requestPath(r), data)
 }
 
-// chart returns nil for an archive that is missing or damaged.
-func (c cache) chart(digest string) []byte {
+// content returns nil for a file that is missing or damaged.
+func (c cache) content(digest string) []byte {
 	if !fullDigest.MatchString(digest) {
 		return nil
 	}
@@ -81,7 +81,7 @@ func (c cache) chart(digest string) []byte {
 	return data
 }
 
-func (c cache) storeChart(data []byte) (digest string, err error) {
+func (c cache) storeContent(data []byte) (digest string, err error) {
 	digest = digestOf(data)
 	return digest, c.write(filepath.Join(c.dir, "charts", digest), data)
 }

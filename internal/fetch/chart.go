@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
+	"helm.sh/helm/v4/pkg/registry"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
 )
@@ -18,13 +19,17 @@ import (
 // empty if the URL names the chart. version is a version or a range, or for a registry
 // also a tag or a "sha256:" digest. The caller must not modify the result.
 func (c *Client) Chart(ctx context.Context, repoURL, name, version string) ([]byte, error) {
-	helm.SilenceLog()
 	ref, err := parseChartRef(repoURL, name, version)
 	if err != nil {
-		return nil, request{"chart", name, version}.wrap(err)
+		return nil, request{kind: "chart", source: name, version: version}.wrap(err)
 	}
+	return c.chart(ctx, ref)
+}
+
+func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
+	helm.SilenceLog()
 	r := ref.request()
-	data, err := c.charts.get(r, func() ([]byte, error) {
+	data, err := c.contents.get(r, func() ([]byte, error) {
 		local, ok := c.localChartPath(ref)
 		if !ok {
 			return c.remoteChart(ctx, ref)
@@ -45,7 +50,13 @@ func (c *Client) Chart(ctx context.Context, repoURL, name, version string) ([]by
 type chartRef struct {
 	repository    *url.URL
 	name, version string
+	// The rest applies to a registry.
+	tags                 tagRule
+	tagFilter, mediaType string
 }
+
+// semverPrefix marks a version as a range, as Flux's spec.ref.semver does.
+const semverPrefix = "semver:"
 
 func parseChartRef(repoURL, name, version string) (chartRef, error) {
 	repoURL, err := expandAlias(repoURL)
@@ -56,7 +67,9 @@ func parseChartRef(repoURL, name, version string) (chartRef, error) {
 	if !ok || u.Scheme == "ssh" || u.Scheme == "git" {
 		return chartRef{}, errors.New("its repository is not a valid http://, https:// or oci:// URL")
 	}
+	tags := helmTags
 	if u.Path = strings.TrimRight(u.Path, "/"); name == "" || name == "." {
+		tags = argoTags
 		u.Path, name = path.Split(u.Path)
 		u.Path = strings.TrimRight(u.Path, "/")
 	}
@@ -66,11 +79,18 @@ func parseChartRef(repoURL, name, version string) (chartRef, error) {
 	}
 	// In TAG@DIGEST, the digest decides.
 	version = version[strings.LastIndex(version, "@")+1:]
-	return chartRef{u, name, cmp.Or(strings.TrimSpace(version), "*")}, nil
+	return chartRef{repository: u, name: name, version: cmp.Or(strings.TrimSpace(version), "*"), tags: tags}, nil
 }
 
 func (r chartRef) request() request {
-	return request{"chart", withoutCredentials(r.repository.String()) + "/" + r.name, r.version}
+	out := request{kind: "chart", source: withoutCredentials(r.repository.String()) + "/" + r.name, version: r.version}
+	switch {
+	case r.tagFilter != "", r.mediaType != "" && r.mediaType != registry.ChartLayerMediaType:
+		out.variant = fmt.Sprintf(" %q %q", r.tagFilter, r.mediaType)
+	case r.repository.Scheme == "oci" && r.tags == argoTags && r.resolution("range") != "":
+		out.variant = " any tags"
+	}
+	return out
 }
 
 func (r chartRef) isDigest() bool { return strings.HasPrefix(r.version, "sha256:") }
@@ -84,34 +104,25 @@ func (r chartRef) resolution(resolved string) string {
 }
 
 func (c *Client) remoteChart(ctx context.Context, ref chartRef) ([]byte, error) {
-	var data []byte
-	intact := func(digest string) bool {
-		data = c.cache.chart(digest)
-		return data != nil
+	download := c.downloadChart
+	if ref.repository.Scheme == "oci" {
+		download = c.pull
 	}
-	_, err := c.obtain(ctx, ref.request(), intact, func(ctx context.Context) (e entry, err error) {
-		download := c.downloadChart
-		if ref.repository.Scheme == "oci" {
-			download = c.pullChart
-		}
-		exact := ref
-		if data, exact.version, err = download(ctx, ref); err != nil {
-			return e, err
+	return c.obtainContent(ctx, ref.request(), func(ctx context.Context) ([]byte, string, error) {
+		data, version, err := download(ctx, ref)
+		if err != nil {
+			return nil, "", err
 		}
 		// Without a digest to check, a proxy's login page would stay in the cache for good.
 		if _, err := archiveMetadata(data); err != nil {
-			return e, fmt.Errorf("the download is not a chart archive: %w", err)
+			return nil, "", fmt.Errorf("the download is not a chart archive: %w", err)
 		}
-		if e.Digest, err = c.cache.storeChart(data); err != nil {
-			return e, err
+		resolved := ref.resolution(version)
+		if resolved != "" {
+			exact := ref
+			exact.version, exact.tagFilter = version, ""
+			err = c.cache.remember(exact.request(), entry{Digest: digestOf(data), Resolved: exact.resolution(version)})
 		}
-		if e.Resolved = ref.resolution(exact.version); e.Resolved != "" {
-			err = c.cache.remember(exact.request(), entry{Digest: e.Digest, Resolved: exact.resolution(exact.version)})
-		}
-		return e, err
+		return data, resolved, err
 	})
-	if err != nil {
-		return nil, err
-	}
-	return data, nil
 }

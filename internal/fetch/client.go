@@ -1,5 +1,5 @@
-// Package fetch provides remote charts and git revisions: from a local copy, from the
-// cache or, if that is enabled, from the hosts that are allowed.
+// Package fetch provides remote charts, artifacts, files and git revisions: from a local
+// copy, from the cache or, if that is enabled, from the hosts that are allowed.
 package fetch
 
 import (
@@ -24,17 +24,21 @@ var (
 )
 
 const (
-	downloadTimeout   = 5 * time.Minute
-	parallelDownloads = 4
+	downloadTimeout = 5 * time.Minute
+	// ParallelDownloads is how many downloads run at a time.
+	ParallelDownloads = 8
 )
 
 // Options configures a Client.
 type Options struct {
 	// Enabled permits connections. Local copies and the cache are used without it.
 	Enabled bool
-	// Allowed is asked before every connection, also after a redirect, with the result of
-	// Host and then with that without its port. Nil allows no host.
+	// Allowed is asked before every connection, with the result of Host and then with that
+	// without its port. Nil allows no host.
 	Allowed func(host string) bool
+	// Strict refuses the other hosts to which an allowed one sends the client. Otherwise its
+	// redirects, token service and index URLs are followed, over HTTPS and to public addresses.
+	Strict bool
 	// CacheDir defaults to $ROLLOUT_PIN_CACHE, then to rollout-pin/sources in the user's cache.
 	CacheDir string
 	// Local maps URLs to the paths of local copies.
@@ -56,24 +60,33 @@ type Client struct {
 	options Options
 	local   map[string]string
 	cache   cache
+	network network
 	slots   chan struct{}
 
-	charts    memo[request, []byte]
-	revisions memo[request, revision]
+	contents  memo[request, []byte]
+	revisions memo[request, gitRevision]
 	indexes   memo[string, *repo.IndexFile]
 	tags      memo[string, []string]
 	refs      memo[string, gitRefs]
 
 	mu       sync.Mutex
 	resolved []Resolution
+	refused  []string
 }
 
 // request identifies a version of a source. It contains no credentials.
-type request struct{ kind, source, version string }
+type request struct {
+	kind, source, version string
+	// variant is whatever else selects the content. It is not shown.
+	variant string
+}
+
+func (r request) String() string { return strings.TrimSpace(r.source + " " + r.version) }
 
 // New returns a client. It opens no file and no connection.
 func New(options Options) *Client {
-	c := &Client{options: options, local: map[string]string{}, cache: newCache(options.CacheDir), slots: make(chan struct{}, parallelDownloads)}
+	c := &Client{options: options, local: map[string]string{}, cache: newCache(options.CacheDir), slots: make(chan struct{}, ParallelDownloads)}
+	c.network = systemNetwork()
 	for url, path := range options.Local {
 		c.local[NormalizeURL(url)] = path
 	}
@@ -89,39 +102,72 @@ func (c *Client) Resolved() []Resolution {
 	})
 }
 
+// Refused lists the hosts that kept a download from succeeding so far, sorted.
+func (c *Client) Refused() []string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Compact(slices.Sorted(slices.Values(c.refused)))
+}
+
+func (c *Client) noteRefusal(err error) {
+	if refusal, ok := errors.AsType[*hostError](err); ok {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.refused = append(c.refused, printable(refusal.host))
+	}
+}
+
 func (c *Client) record(r request, e entry, cached bool) {
 	if e.Resolved == "" {
 		return
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.resolved = append(c.resolved, Resolution{Source: r.source, Requested: r.version, Resolved: e.Resolved, Cached: cached})
+	c.resolved = append(c.resolved, Resolution{Source: r.source, Requested: cmp.Or(r.version, "(unversioned)"), Resolved: e.Resolved, Cached: cached})
 }
 
-func (c *Client) checkHost(host string) error {
+// allows reports whether a host is allowed by name.
+func (c *Client) allows(host string) bool {
+	if c.options.Allowed == nil {
+		return false
+	}
+	if c.options.Allowed(host) {
+		return true
+	}
 	name, _, err := net.SplitHostPort(host)
-	switch allowed := c.options.Allowed; {
+	return err == nil && c.options.Allowed(name)
+}
+
+// checkHost decides about the host of a source.
+func (c *Client) checkHost(host string) error {
+	switch {
 	case !c.options.Enabled:
 		return ErrDisabled
 	case host == "":
-		return errors.New("the URL has no valid host")
-	case allowed != nil && (allowed(host) || err == nil && allowed(name)):
-		return nil
+		return errNoHost
+	case !c.allows(host):
+		return &hostError{host, notAllowed}
 	}
-	return &hostError{host}
+	return nil
 }
 
-type hostError struct{ host string }
+var errNoHost = errors.New("the URL has no valid host")
+
+// hostError refuses a host. reason completes a sentence that begins with the host.
+type hostError struct{ host, reason string }
+
+const notAllowed = "is not allowed"
 
 func (e *hostError) Unwrap() error { return ErrHostNotAllowed }
 
 func (e *hostError) Error() string {
-	return fmt.Sprintf("the host %s is not allowed; if you trust it, add --fetch-allow %[1]s", e.host)
+	return fmt.Sprintf("the host %s %s; if you trust it, add --fetch-allow %[1]s", e.host, e.reason)
 }
 
 // obtain returns the digest of a request's content, which is in the cache afterwards.
 // intact tests the cached content; download stores it.
-func (c *Client) obtain(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (entry, error)) (string, error) {
+func (c *Client) obtain(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (entry, error)) (_ string, err error) {
+	defer func() { c.noteRefusal(err) }()
 	if e, ok := c.cache.lookup(r); ok && (e.Resolved == "" || !c.options.Enabled) && intact(e.Digest) {
 		c.record(r, e, true)
 		return e.Digest, nil
@@ -133,7 +179,7 @@ func (c *Client) obtain(ctx context.Context, r request, intact func(digest strin
 	defer func() { <-c.slots }()
 	if c.options.Progress != nil {
 		c.mu.Lock()
-		fmt.Fprintln(c.options.Progress, printable("Fetching "+r.source+" "+r.version))
+		fmt.Fprintln(c.options.Progress, printable("Fetching "+r.String()))
 		c.mu.Unlock()
 	}
 	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
@@ -147,6 +193,26 @@ func (c *Client) obtain(ctx context.Context, r request, intact func(digest strin
 	}
 	c.record(r, e, false)
 	return e.Digest, c.cache.remember(r, e)
+}
+
+// obtainContent is obtain for content that is one file. download also returns what the request
+// resolved to, if it can have another answer tomorrow.
+func (c *Client) obtainContent(ctx context.Context, r request, download func(context.Context) (data []byte, resolved string, err error)) ([]byte, error) {
+	var data []byte
+	intact := func(digest string) bool {
+		data = c.cache.content(digest)
+		return data != nil
+	}
+	_, err := c.obtain(ctx, r, intact, func(ctx context.Context) (e entry, err error) {
+		if data, e.Resolved, err = download(ctx); err == nil {
+			e.Digest, err = c.cache.storeContent(data)
+		}
+		return e, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return data, nil
 }
 
 // sourceError is an error whose text is safe to print.
@@ -165,7 +231,7 @@ func (r request) wrap(err error) error {
 	if refused, ok := errors.AsType[*hostError](err); ok {
 		err = refused
 	}
-	return &sourceError{printable(strings.Join([]string{r.kind, r.source, r.version + ":", err.Error()}, " ")), err}
+	return &sourceError{printable(r.kind + " " + r.String() + ": " + err.Error()), err}
 }
 
 // memo computes the value of each key once.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,25 +13,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
-type revision struct{ gitDir, commit string }
+type gitRevision struct{ gitDir, commit string }
 
 // Git returns a repository that contains a revision, and the revision's commit. ref is a
 // tag, a branch, a full ref name, a commit or "semver:RANGE"; empty means HEAD. Like git,
 // it prefers a tag to a branch of the same name.
 func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit string, err error) {
 	url = strings.TrimSpace(url)
-	r := request{"git repository", withoutCredentials(url), cmp.Or(ref, "HEAD")}
-	found, err := c.revisions.get(r, func() (revision, error) {
+	r := request{kind: "git repository", source: withoutCredentials(url), version: cmp.Or(ref, "HEAD")}
+	found, err := c.revisions.get(r, func() (gitRevision, error) {
 		if local, ok := c.local[NormalizeURL(url)]; ok {
 			return c.localRevision(ctx, local, r)
 		}
 		if u, ok := parse(url); !ok || u.Scheme == "oci" || strings.ContainsAny(url, "?#") {
-			return revision{}, errors.New("not a valid https://, http://, ssh:// or git:// URL; give a local copy with --source URL=PATH")
+			return gitRevision{}, errors.New("not a valid https://, http://, ssh:// or git:// URL; give a local copy with --source URL=PATH")
 		}
 		commit, err := c.obtain(ctx, r,
 			func(commit string) bool { return c.hasCommit(ctx, commit) },
 			func(ctx context.Context) (entry, error) { return c.downloadRevision(ctx, url, r.version) })
-		return revision{c.cache.gitDir(commit), commit}, err
+		return gitRevision{c.cache.gitDir(commit), commit}, err
 	})
 	if err != nil {
 		return "", "", r.wrap(err)
@@ -38,27 +39,27 @@ func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit strin
 	return found.gitDir, found.commit, nil
 }
 
-func (c *Client) localRevision(ctx context.Context, local string, r request) (revision, error) {
+func (c *Client) localRevision(ctx context.Context, local string, r request) (gitRevision, error) {
 	// Naming the git directory stops git from finding a repository that merely contains the folder.
 	gitDir, err := git.RunIn(ctx, filepath.Join(local, ".git"), "rev-parse", "--absolute-git-dir")
 	if err != nil {
 		if gitDir, err = git.RunIn(ctx, local, "rev-parse", "--absolute-git-dir"); err != nil {
-			return revision{}, fmt.Errorf("--source needs a git clone: %w", err)
+			return gitRevision{}, fmt.Errorf("--source needs a git clone: %w", err)
 		}
 	}
 	listing, err := git.RunIn(ctx, gitDir, "show-ref", "--head", "--dereference")
 	if err != nil {
-		return revision{}, fmt.Errorf("the local copy %s has no commits: %w", local, err)
+		return gitRevision{}, fmt.Errorf("the local copy %s has no commits: %w", local, err)
 	}
 	e, err := parseRefs(listing).resolve(r.version)
 	if err == nil {
 		e.Digest, err = findCommit(ctx, gitDir, e.Digest)
 	}
 	if err != nil {
-		return revision{}, fmt.Errorf("%w in the local copy %s", err, local)
+		return gitRevision{}, fmt.Errorf("%w in the local copy %s", err, local)
 	}
 	c.record(r, e, false)
-	return revision{gitDir, e.Digest}, nil
+	return gitRevision{gitDir, e.Digest}, nil
 }
 
 func (c *Client) hasCommit(ctx context.Context, commit string) bool {
@@ -70,7 +71,7 @@ func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e entry
 	err = c.cache.withTempDir(func(temp string) error {
 		gitDir := filepath.Join(temp, "repository")
 		refs, err := c.refs.get(url, func() (gitRefs, error) {
-			listing, err := gitRemote(ctx, gitDir, []string{"ls-remote"}, url)
+			listing, err := c.gitRemote(ctx, gitDir, []string{"ls-remote"}, url)
 			return parseRefs(listing), err
 		})
 		if err != nil {
@@ -79,7 +80,7 @@ func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e entry
 		if e, err = refs.resolve(ref); err != nil || c.hasCommit(ctx, e.Digest) {
 			return err
 		}
-		if e.Digest, err = fetchCommit(ctx, gitDir, url, e.Digest); err != nil {
+		if e.Digest, err = c.fetchCommit(ctx, gitDir, url, e.Digest); err != nil {
 			return err
 		}
 		// If the place is taken, another run was faster or the cached copy is damaged.
@@ -92,7 +93,7 @@ func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e entry
 	return e, err
 }
 
-func fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error) {
+func (c *Client) fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error) {
 	format := "sha1"
 	if len(commit) == 64 {
 		format = "sha256"
@@ -102,9 +103,9 @@ func fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error
 	}
 	fetch := []string{"fetch", "--quiet", "--no-tags", "--no-write-fetch-head", "--no-auto-gc", "--no-recurse-submodules"}
 	// The ref keeps refs/ from being empty; some CI caches drop empty folders, and git needs this one.
-	if _, err := gitRemote(ctx, gitDir, append(fetch, "--depth=1"), url, commit+":refs/fetched"); err != nil {
+	if _, err := c.gitRemote(ctx, gitDir, append(fetch, "--depth=1"), url, commit+":refs/fetched"); err != nil {
 		// The commit is abbreviated, or the server hands out only whole branches.
-		if _, err := gitRemote(ctx, gitDir, fetch, url, "refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*"); err != nil {
+		if _, err := c.gitRemote(ctx, gitDir, fetch, url, "refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*"); err != nil {
 			return "", err
 		}
 	}
@@ -119,9 +120,9 @@ func findCommit(ctx context.Context, gitDir, id string) (string, error) {
 	return commit, nil
 }
 
-// gitRemote runs a command that contacts url. git cannot limit redirects to allowed
-// hosts, so it follows none; the usual one, GitLab's to the name with ".git", is tried directly.
-func gitRemote(ctx context.Context, gitDir string, command []string, url string, refspecs ...string) (string, error) {
+// gitRemote runs a command that contacts url. git cannot limit redirects to allowed hosts, so
+// it follows none, and is run again with the URL to which the server points.
+func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string, url string, refspecs ...string) (string, error) {
 	run := func(url string) (string, error) {
 		return git.RunIn(ctx, gitDir, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs)...)
 	}
@@ -129,10 +130,48 @@ func gitRemote(ctx context.Context, gitDir string, command []string, url string,
 	if err == nil || !strings.Contains(err.Error(), "returned error: 30") {
 		return out, err
 	}
+	// GitLab's usual redirect is tried directly: git may have a CA or a proxy that this program lacks.
 	if suffixed := strings.TrimRight(url, "/") + ".git"; Host(suffixed) == Host(url) {
 		if out, err := run(suffixed); err == nil {
 			return out, nil
 		}
 	}
-	return "", errors.New("the server redirects to another URL; use that URL, or give a clone with --source URL=PATH")
+	moved, err := c.movedRepository(ctx, url)
+	if err != nil {
+		return "", err
+	}
+	return run(moved)
+}
+
+var errGitRedirect = errors.New("the server redirects to another URL; use that URL, or give a clone with --source URL=PATH")
+
+// movedRepository follows the redirects of a repository that was renamed. git resolves names
+// itself, so the address rule cannot apply: every host must be allowed by name.
+func (c *Client) movedRepository(ctx context.Context, url string) (string, error) {
+	const discovery = "/info/refs"
+	guarded := c.newTransport(ctx, Host(url), nil)
+	defer guarded.close()
+	guarded.strict = true
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimRight(url, "/")+discovery+"?service=git-upload-pack", http.NoBody)
+	if err != nil {
+		return "", errGitRedirect
+	}
+	resp, err := (&http.Client{Transport: guarded}).Do(req)
+	if errors.Is(err, ErrHostNotAllowed) {
+		return "", err
+	} else if err != nil {
+		return "", cmp.Or(ctx.Err(), errGitRedirect)
+	}
+	defer resp.Body.Close()
+
+	target := *resp.Request.URL
+	target.User, target.RawQuery = nil, ""
+	if target.Scheme == req.URL.Scheme && hostOf(&target) == hostOf(req.URL) {
+		target.User = req.URL.User
+	}
+	moved, isRepository := strings.CutSuffix(target.String(), discovery)
+	if !isRepository || resp.Request.Response == nil || !c.allows(Host(moved)) {
+		return "", errGitRedirect
+	}
+	return moved, nil
 }

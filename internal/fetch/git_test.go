@@ -146,7 +146,7 @@ func TestGitFailures(t *testing.T) {
 	})
 	for url, want := range map[string]string{
 		other.URL + "/fleet.git": "--fetch-allow",
-		s.URL + "/moved":         "redirects",
+		s.URL + "/moved":         "--fetch-allow " + Host(other.URL),
 		s.URL + "/busy":          "429",
 		s.URL + "/truncated":     "unable to access",
 		s.URL + "/missing":       "not found",
@@ -159,4 +159,5 @@ func TestGitFailures(t *testing.T) {
 	assert.Empty(t, cachedFiles(t))
 	assertRevision(t, online(s), s.URL+"/fleet", "main", "one")
 	assert.Zero(t, other.connections.Load())
+	assertRevision(t, online(s, other), s.URL+"/moved", "main", "one")
 }

@@ -8,6 +8,8 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 
 	"helm.sh/helm/v4/pkg/chart/loader/archive"
@@ -37,7 +39,14 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 		return nil, fmt.Errorf("--source: %w", err)
 	}
 	index.SortEntries()
-	version := strings.ReplaceAll(ref.version, "_", "+")
+	filter, err := regexp.Compile(ref.tagFilter)
+	if err != nil {
+		return nil, fmt.Errorf("invalid semverFilter: %w", err)
+	}
+	for name, versions := range index.Entries {
+		index.Entries[name] = slices.DeleteFunc(versions, func(v *repo.ChartVersion) bool { return !filter.MatchString(v.Version) })
+	}
+	version := strings.ReplaceAll(strings.TrimPrefix(ref.version, semverPrefix), "_", "+")
 	if version == "latest" {
 		version = "*"
 	}

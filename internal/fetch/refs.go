@@ -36,7 +36,7 @@ func (refs gitRefs) resolve(ref string) (entry, error) {
 	if fullDigest.MatchString(ref) {
 		return entry{Digest: ref}, nil
 	}
-	if versions, ok := strings.CutPrefix(ref, "semver:"); ok {
+	if versions, ok := strings.CutPrefix(ref, semverPrefix); ok {
 		return refs.highestTag(versions)
 	}
 	for _, name := range []string{ref, "refs/tags/" + ref, "refs/heads/" + ref, "refs/remotes/origin/" + strings.TrimPrefix(ref, "refs/heads/")} {

@@ -1,86 +1,221 @@
 package fetch
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"os"
 	"regexp"
+	"slices"
+	"strings"
 
 	"github.com/Masterminds/semver/v3"
+	ocispec "github.com/opencontainers/image-spec/specs-go/v1"
+	"helm.sh/helm/v4/pkg/helmpath"
 	"helm.sh/helm/v4/pkg/registry"
+	"oras.land/oras-go/v2/content"
 	"oras.land/oras-go/v2/errdef"
+	"oras.land/oras-go/v2/registry/remote"
 	"oras.land/oras-go/v2/registry/remote/auth"
+	"oras.land/oras-go/v2/registry/remote/credentials"
 	"oras.land/oras-go/v2/registry/remote/errcode"
 )
 
-var validTag = regexp.MustCompile(`^\w[\w.+-]*$`)
-
-// pullChart gets a chart from an OCI registry. Like Docker, it accepts plain HTTP only on loopback.
-func (c *Client) pullChart(ctx context.Context, ref chartRef) (data []byte, resolved string, err error) {
-	guarded := c.newTransport(ctx, hostOf(ref.repository), nil)
+// pull gets a layer from an OCI registry. Like Docker, it accepts plain HTTP only on loopback.
+func (c *Client) pull(ctx context.Context, ref chartRef) (data []byte, resolved string, err error) {
+	host := hostOf(ref.repository)
+	guarded := c.newTransport(ctx, host, nil)
 	defer guarded.close()
-	data, resolved, err = c.pull(guarded, ref, false)
-	_, notTLS := errors.AsType[tls.RecordHeaderError](err)
-	if host := ref.repository.Hostname(); (notTLS || errors.Is(err, http.ErrSchemeMismatch)) && (host == "localhost" || net.ParseIP(host).IsLoopback()) {
-		data, resolved, err = c.pull(guarded, ref, true)
-	}
-	return data, resolved, registryError(err, ref.repository.Host)
-}
-
-func (c *Client) pull(guarded *transport, ref chartRef, plainHTTP bool) (data []byte, resolved string, err error) {
-	options := []registry.ClientOption{
-		registry.ClientOptHTTPClient(&http.Client{Transport: guarded}),
-		registry.ClientOptCredentialsFile(os.Getenv("HELM_REGISTRY_CONFIG")),
-		registry.ClientOptEnableCache(true),
-	}
-	if plainHTTP {
-		options = append(options, registry.ClientOptPlainHTTP())
-	}
-	client, err := registry.NewClient(options...)
+	repository, err := remote.NewRepository(ref.repository.Host + ref.repository.Path + "/" + ref.name)
 	if err != nil {
 		return nil, "", err
 	}
-	name := ref.repository.Host + ref.repository.Path + "/" + ref.name
-	pull := func(suffix string) (data []byte, digest string, err error) {
-		result, err := client.Pull(name + suffix)
-		if err != nil {
+	client := &auth.Client{Client: &http.Client{Transport: guarded}, Cache: auth.NewCache()}
+	repository.Client = client
+	// A registry that only an index names gets no login.
+	named := c.allows(host)
+	if named {
+		if client.Credential, err = registryLogins(); err != nil {
 			return nil, "", err
 		}
-		return result.Chart.Data, result.Manifest.Digest, nil
 	}
-	if ref.isDigest() {
-		return pull("@" + ref.version)
+
+	data, resolved, err = c.pullFrom(ctx, repository, ref)
+	if speaksPlainHTTP(err) && isLoopback(ref.repository.Hostname()) {
+		repository.PlainHTTP = true
+		data, resolved, err = c.pullFrom(ctx, repository, ref)
 	}
-	// "1.2" and "1.x" can be a tag or a range. The tag wins.
-	if _, notRange := semver.NewConstraint(ref.version); validTag.MatchString(ref.version) || notRange != nil {
-		if data, digest, err := pull(":" + ref.version); notRange != nil || !errors.Is(err, errdef.ErrNotFound) {
-			return data, digest, err
+	return data, resolved, registryError(err, ref.repository.Host, named)
+}
+
+func speaksPlainHTTP(err error) bool {
+	_, notTLS := errors.AsType[tls.RecordHeaderError](err)
+	return notTLS || errors.Is(err, http.ErrSchemeMismatch)
+}
+
+func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+
+// registryLogins reads what `helm registry login` and `docker login` have stored.
+func registryLogins() (auth.CredentialFunc, error) {
+	options := credentials.StoreOptions{DetectDefaultNativeStore: true}
+	file := cmp.Or(os.Getenv("HELM_REGISTRY_CONFIG"), helmpath.ConfigPath(registry.CredentialsFileBasename))
+	helmStore, err := credentials.NewStore(file, options)
+	if err != nil {
+		// The parser's message could quote a password.
+		return nil, fmt.Errorf("cannot read %s; log in again with `helm registry login`", file)
+	}
+	dockerStore, err := credentials.NewStoreFromDocker(options)
+	if err != nil {
+		return credentials.Credential(helmStore), nil // there is no home directory
+	}
+	return credentials.Credential(credentials.NewStoreWithFallbacks(helmStore, dockerStore)), nil
+}
+
+var validTag = regexp.MustCompile(`^\w[\w.+-]*$`)
+
+func (c *Client) pullFrom(ctx context.Context, repository *remote.Repository, ref chartRef) (data []byte, resolved string, err error) {
+	versions, isRange := strings.CutPrefix(ref.version, semverPrefix)
+	constraint, invalid := semver.NewConstraint(versions)
+	switch {
+	case isRange && invalid != nil:
+		return nil, "", fmt.Errorf("invalid version range: %w", invalid)
+	case isRange:
+	case invalid != nil: // a digest, or a tag such as "latest"
+		return pullLayer(ctx, repository, ref.version, ref.mediaType)
+	case validTag.MatchString(ref.version):
+		// "1.2" and "1.x" can be a tag or a range. The tag wins.
+		data, resolved, err = pullLayer(ctx, repository, ref.version, ref.mediaType)
+		if !errors.Is(err, errdef.ErrNotFound) || ref.tags == fluxTags {
+			return data, resolved, err
 		}
 	}
-	tags, err := c.tags.get(fmt.Sprint(name, plainHTTP), func() ([]string, error) { return client.Tags(name) })
+
+	tags, err := c.tags.get(fmt.Sprint(repository.Reference, repository.PlainHTTP), func() (all []string, err error) {
+		err = repository.Tags(ctx, "", func(page []string) error {
+			all = append(all, page...)
+			return nil
+		})
+		return all, err
+	})
 	if err != nil {
 		return nil, "", err
 	}
-	tag, err := registry.GetTagMatchingVersionOrConstraint(tags, ref.version)
+	tag, err := ref.highestTag(tags, constraint)
 	if err != nil {
-		return nil, "", errdef.ErrNotFound
+		return nil, "", err
 	}
-	data, _, err = pull(":" + tag)
-	return data, tag, err
+	data, _, err = pullLayer(ctx, repository, tag, ref.mediaType)
+	return data, strings.ReplaceAll(tag, "_", "+"), err
+}
+
+// tagRule says which tags of a registry count as versions.
+type tagRule int
+
+const (
+	// helmTags are strict versions, with "_" for "+".
+	helmTags tagRule = iota
+	// fluxTags, those of an OCIRepository, may begin with "v".
+	fluxTags
+	// argoTags, those of a URL that names the chart, may have both.
+	argoTags
+)
+
+func (rule tagRule) parse(tag string) (*semver.Version, error) {
+	if rule != fluxTags {
+		tag = strings.ReplaceAll(tag, "_", "+")
+	}
+	if rule != helmTags {
+		tag = strings.TrimPrefix(tag, "v")
+	}
+	return semver.StrictNewVersion(tag)
+}
+
+func (r chartRef) highestTag(tags []string, constraint *semver.Constraints) (string, error) {
+	filter, err := regexp.Compile(r.tagFilter)
+	if err != nil {
+		return "", fmt.Errorf("invalid semverFilter: %w", err)
+	}
+	var best string
+	var highest *semver.Version
+	for _, tag := range slices.Sorted(slices.Values(tags)) {
+		v, err := r.tags.parse(tag)
+		if err != nil || !filter.MatchString(tag) || !constraint.Check(v) {
+			continue
+		}
+		if highest == nil || v.GreaterThan(highest) {
+			best, highest = tag, v
+		}
+	}
+	if highest == nil {
+		return "", errdef.ErrNotFound
+	}
+	return best, nil
+}
+
+// pullLayer returns the content of a tag or digest, and the digest of its manifest.
+func pullLayer(ctx context.Context, repository *remote.Repository, reference, mediaType string) (data []byte, digest string, err error) {
+	descriptor, body, err := repository.FetchReference(ctx, strings.ReplaceAll(reference, "+", "_"))
+	if err != nil {
+		return nil, "", err
+	}
+	text, err := readVerified(body, descriptor)
+	if err != nil {
+		return nil, "", err
+	}
+	var manifest ocispec.Manifest
+	if json.Unmarshal(text, &manifest) != nil || len(manifest.Layers) == 0 {
+		return nil, "", errors.New("the artifact has no layers: it may be an index of several")
+	}
+	layer, err := selectLayer(manifest.Layers, mediaType)
+	if err != nil {
+		return nil, "", err
+	}
+	if body, err = repository.Fetch(ctx, layer); err != nil {
+		return nil, "", err
+	}
+	data, err = readVerified(body, layer)
+	return data, descriptor.Digest.String(), err
+}
+
+// selectLayer takes the layer of a media type. Without one it takes a Helm chart, which may
+// follow its provenance file, or else the first layer, as Flux does.
+func selectLayer(layers []ocispec.Descriptor, mediaType string) (ocispec.Descriptor, error) {
+	wanted := cmp.Or(mediaType, registry.ChartLayerMediaType)
+	i := slices.IndexFunc(layers, func(layer ocispec.Descriptor) bool { return layer.MediaType == wanted })
+	if i < 0 && mediaType != "" {
+		return ocispec.Descriptor{}, fmt.Errorf("the artifact has no layer of the media type %s", mediaType)
+	}
+	layer := layers[max(i, 0)]
+	return layer, layer.Digest.Validate()
+}
+
+func readVerified(body io.ReadCloser, descriptor ocispec.Descriptor) ([]byte, error) {
+	defer body.Close()
+	verified := content.NewVerifyReader(body, descriptor)
+	data, err := io.ReadAll(verified) // the transport limits the size
+	if err != nil {
+		return nil, err
+	}
+	return data, verified.Verify()
 }
 
 // registryError leaves out the body of a response, which may echo the request's credentials.
-func registryError(err error, host string) error {
+func registryError(err error, host string, named bool) error {
 	status := 0
 	if response, ok := errors.AsType[*errcode.ErrorResponse](err); ok {
 		status = response.StatusCode
 	}
+	denied := status == http.StatusUnauthorized || status == http.StatusForbidden || errors.Is(err, auth.ErrBasicCredentialNotFound)
 	switch {
-	case status == http.StatusUnauthorized || status == http.StatusForbidden || errors.Is(err, auth.ErrBasicCredentialNotFound):
+	case denied && !named:
+		return &hostError{host, "needs a login, which only an allowed host gets"}
+	case denied:
 		return fmt.Errorf("the registry denied access; check the chart's name, and log in with `helm registry login %s`", host)
 	case status == http.StatusNotFound || errors.Is(err, errdef.ErrNotFound):
 		return errors.New("the registry has no such chart or version (404 Not Found)")

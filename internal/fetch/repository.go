@@ -44,12 +44,12 @@ func (c *Client) downloadChart(ctx context.Context, ref chartRef) (data []byte, 
 	if strings.HasPrefix(location, "oci://") {
 		pulled, err := parseChartRef(location, "", chart.Version)
 		if err == nil {
-			data, _, err = c.pullChart(ctx, pulled)
+			data, _, err = c.pull(ctx, pulled)
 		}
 		return data, chart.Version, err
 	}
 	want := indexDigest(chart)
-	if data = c.cache.chart(want); data != nil {
+	if data = c.cache.content(want); data != nil {
 		return data, chart.Version, nil
 	}
 	if data, err = c.get(ctx, settings, location); err != nil {

@@ -1,6 +1,7 @@
 package fetch
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -19,38 +20,69 @@ const (
 
 var errTooLarge = fmt.Errorf("the download exceeds the limit of %d MiB", maxDownloadBytes>>20)
 
-// transport carries every request of Helm's clients, which take no context and follow
-// redirects, token services and index entries to any host.
+// transport carries every HTTP request. The clients of Helm and ORAS follow redirects, token
+// services and index entries to any host, and Helm's takes no context.
 type transport struct {
 	ctx    context.Context
 	client *Client
+	strict bool
 	// host is the source's own. Only it gets the source's TLS settings.
-	host       string
-	own, other *http.Transport
+	host string
+	// public connects to public addresses only.
+	own, other, public *http.Transport
 }
 
 func (c *Client) newTransport(ctx context.Context, host string, config *tls.Config) *transport {
 	other := http.DefaultTransport.(*http.Transport).Clone()
+	other.DialContext, other.Proxy = c.network.dial, c.network.proxy
+	other.TLSClientConfig = &tls.Config{RootCAs: c.network.roots}
 	// Some servers label an archive as gzip-encoded, and decoding it would change its digest.
 	other.DisableCompression = true
 	other.ResponseHeaderTimeout = 30 * time.Second
-	own := other.Clone()
+	own, public := other.Clone(), other.Clone()
 	if config != nil {
+		config.RootCAs = cmp.Or(config.RootCAs, c.network.roots)
 		own.TLSClientConfig = config
 	}
-	return &transport{ctx: ctx, client: c, host: host, own: own, other: other}
+	public.DialContext, public.Proxy = c.network.dialPublic, nil
+	return &transport{ctx: ctx, client: c, strict: c.options.Strict, host: host, own: own, other: other, public: public}
 }
 
 func (t *transport) close() {
 	t.own.CloseIdleConnections()
 	t.other.CloseIdleConnections()
+	t.public.CloseIdleConnections()
+}
+
+// route decides whether a request is sent, and how. The source's host was checked before the
+// download began, so an allowed host has sent the client to any other.
+func (t *transport) route(req *http.Request) (*http.Transport, error) {
+	host := hostOf(req.URL)
+	switch named := t.client.allows(host); {
+	case host == "":
+		return nil, errNoHost
+	case named && host == t.host:
+		return t.own, nil
+	case named:
+		return t.other, nil
+	case t.strict:
+		return nil, &hostError{host, notAllowed}
+	case req.URL.Scheme != "https":
+		return nil, &hostError{host, "does not use HTTPS"}
+	}
+	proxy, err := t.client.network.proxy(req)
+	if err != nil {
+		return nil, errors.New("HTTPS_PROXY is not a valid URL") // the cause quotes it
+	}
+	if proxy == nil {
+		return t.public, nil
+	}
+	// The proxy dials, so the addresses can only be checked beforehand.
+	_, err = t.client.network.publicAddresses(t.ctx, req.URL)
+	return t.other, err
 }
 
 func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
-	host := hostOf(req.URL)
-	if err := t.client.checkHost(host); err != nil {
-		return nil, err
-	}
 	req = req.Clone(t.ctx)
 	req.Header.Del("Referer")
 	if req.Body == http.NoBody {
@@ -59,9 +91,9 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if err := guardRedirect(req); err != nil {
 		return nil, err
 	}
-	base := t.other
-	if host == t.host {
-		base = t.own
+	base, err := t.route(req)
+	if err != nil {
+		return nil, err
 	}
 	resp, err := (&retry.Transport{Base: base, Policy: retryPolicy}).RoundTrip(req)
 	if err != nil {
@@ -70,6 +102,10 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if resp.ContentLength > maxDownloadBytes {
 		resp.Body.Close()
 		return nil, errTooLarge
+	}
+	if leftItsHost(req) {
+		// The challenge would be answered with the login of the first host.
+		resp.Header.Del("WWW-Authenticate")
 	}
 	resp.Body = &limitedBody{ReadCloser: resp.Body}
 	return resp, nil
@@ -83,19 +119,28 @@ func guardRedirect(req *http.Request) error {
 		if hops++; hops > maxRedirects {
 			return fmt.Errorf("stopped after %d redirects", maxRedirects)
 		}
-		from := redirect.Request.URL
-		if from.Scheme == "https" && req.URL.Scheme != "https" {
+		if redirect.Request.URL.Scheme == "https" && req.URL.Scheme != "https" {
 			return errors.New("refusing a redirect from HTTPS to HTTP")
 		}
-		// net/http would keep credentials for subdomains and for other ports.
-		if hostOf(from) != hostOf(req.URL) {
-			req.Header.Del("Authorization")
-			if req.Method == http.MethodPost {
-				return errors.New("refusing to redirect a login to another host")
-			}
+	}
+	// net/http would keep credentials for subdomains and for other ports.
+	if leftItsHost(req) {
+		req.Header.Del("Authorization")
+		if req.Method == http.MethodPost {
+			return errors.New("refusing to redirect a login to another host")
 		}
 	}
 	return nil
+}
+
+// leftItsHost reports whether redirects led req through more than one host.
+func leftItsHost(req *http.Request) bool {
+	for redirect := req.Response; redirect != nil; redirect = redirect.Request.Response {
+		if hostOf(redirect.Request.URL) != hostOf(req.URL) {
+			return true
+		}
+	}
+	return false
 }
 
 // retryPolicy repeats a request after 429, 5xx or a timeout, and honours Retry-After.

@@ -86,10 +86,52 @@ const suppliedPrefix = ".rollout-pin-supplied-"
 
 // Supply gives the manifests of an omitted part, which the build then includes.
 func (p *Plan) Supply(o Omission, text []byte) {
+	o.in.supplied = append(o.in.supplied, p.addFile(o.in, text))
+}
+
+// addFile puts a file beside a kustomization, and returns its name.
+func (p *Plan) addFile(l *layer, text []byte) string {
 	name := suppliedPrefix + manifest.Hash(string(text)) + ".yaml"
 	if p.supplied == nil {
 		p.supplied = map[string][]byte{}
 	}
-	p.supplied[path.Join(path.Dir(o.in.file), name)], p.transforms = text, true
-	o.in.supplied = append(o.in.supplied, name)
+	p.supplied[path.Join(path.Dir(l.file), name)], p.transforms = text, true
+	return name
+}
+
+// isFileURL matches what kustomize tries to get as a single file.
+var isFileURL = regexp.MustCompile(`^https?://`).MatchString
+
+// RemotePatch is a file that a kustomization names by its URL, and cannot be built without.
+type RemotePatch struct {
+	checks.Position
+	URL string
+
+	in  *layer
+	ref checks.Value
+}
+
+// holds reports whether a value is part of the kustomization itself, and not of the
+// configuration of a plugin in it.
+func (l *layer) holds(ref checks.Value) bool { return slices.Contains(paths("", l.value), ref) }
+
+// SupplyPatches gets all RemotePatches, so that the plan can be built. If one is not available,
+// the text of get's error becomes that of Err.
+func (p *Plan) SupplyPatches(get func(url string) ([]byte, error)) {
+	if !p.awaitsPatches {
+		return
+	}
+	p.Err = nil
+	for _, patch := range p.RemotePatches {
+		text, err := get(patch.URL)
+		if err != nil {
+			p.fail(patch.Position, err.Error())
+			continue
+		}
+		if patch.in.downloaded == nil {
+			patch.in.downloaded = map[checks.Value]string{}
+		}
+		patch.in.downloaded[patch.ref] = p.addFile(patch.in, text)
+	}
+	p.Remote, p.awaitsPatches = p.Err != nil, false
 }

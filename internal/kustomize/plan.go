@@ -24,7 +24,9 @@ type Plan struct {
 	Inputs []string
 	// Omitted are the parts that cannot be built here. The rest is built without them.
 	Omitted []Omission
-	Content manifest.Content
+	// RemotePatches are the patches and other settings that are named by a URL.
+	RemotePatches []RemotePatch
+	Content       manifest.Content
 	// Err is set if the kustomization cannot be built at all.
 	Err *manifest.Error
 	// Cyclic is true if the cause is a cycle, Remote if it is a remote patch.
@@ -42,6 +44,8 @@ type Plan struct {
 	supplied map[string][]byte
 	// encrypted are the Secrets that the KSOPS plugin would decrypt.
 	encrypted []*checks.Object
+	// awaitsPatches is true if Err is only about RemotePatches.
+	awaitsPatches bool
 	// transforms is false if the build only concatenates its resources.
 	transforms bool
 }
@@ -56,9 +60,11 @@ type Omission struct {
 	Digest string
 	// Missing is true for a resource that does not exist.
 	Missing bool
-	// Chart or Base is set for a part that the caller may supply.
+	// Chart, Base or URL is set for a part that the caller may supply. A URL without the
+	// suffix of a file may be either a Base or a file.
 	Chart *Chart
 	Base  *RemoteBase
+	URL   string
 
 	in *layer
 }
@@ -74,6 +80,8 @@ type layer struct {
 	dropped []checks.Value
 	// supplied are further resources, which stand in for dropped ones.
 	supplied []string
+	// downloaded are the names under which kustomize reads remote patches.
+	downloaded map[checks.Value]string
 	// literals stand in for generator files that are missing or remote.
 	literals map[checks.Value][]string
 	// patches are the inputs that change resources.
@@ -109,6 +117,10 @@ func Load(t *revision.Tree, store *manifest.Store, dir string, root checks.Value
 		dir = resolved
 	}
 	p.root = p.enter(dir, nil, root)
+	if p.Err == nil && len(p.RemotePatches) > 0 {
+		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL))
+		p.Remote, p.awaitsPatches = true, true
+	}
 	for i := range p.Omitted {
 		p.Omitted[i].Digest = p.digest(p.Omitted[i])
 	}

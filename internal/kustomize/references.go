@@ -117,8 +117,8 @@ func (p *Plan) omit(l *layer, item checks.Value, o Omission) {
 	p.Omitted, l.dropped = append(p.Omitted, o), append(l.dropped, item)
 }
 
-// notFetched describes a URL without its credentials and query.
-func notFetched(url string) string {
+// NotFetched describes a URL without its credentials and query.
+func NotFetched(url string) string {
 	url, _, _ = strings.Cut(url, "?")
 	return "the remote resource " + fetch.NormalizeURL(url) + " is not downloaded"
 }
@@ -126,9 +126,12 @@ func notFetched(url string) string {
 func (p *Plan) resource(l *layer, item checks.Value) {
 	switch name := p.locate(l, item.Text()); {
 	case isRemote(item.Text()):
-		o := Omission{Reason: notFetched(item.Text()), Name: item.Text()}
+		o := Omission{Reason: NotFetched(item.Text()), Name: item.Text()}
 		if !slices.Contains(l.field("components").Items(), item) { // a component cannot be built by itself
 			o.Base = parseRemoteBase(item.Text())
+			if isFileURL(item.Text()) {
+				o.URL = item.Text()
+			}
 		}
 		p.omit(l, item, o)
 	case name == "" && p.Err != nil:
@@ -147,8 +150,10 @@ func (p *Plan) resource(l *layer, item checks.Value) {
 func (p *Plan) files(l *layer, in string, refs []checks.Value) {
 	for _, ref := range refs {
 		_, file := splitKey(ref.Text())
-		if isRemote(file) || isRemote(ref.Text()) {
-			p.fail(manifest.At(in, ref), notFetched(file))
+		if in == l.file && isFileURL(ref.Text()) && l.holds(ref) {
+			p.RemotePatches = append(p.RemotePatches, RemotePatch{Position: manifest.At(in, ref), URL: ref.Text(), in: l, ref: ref})
+		} else if isRemote(file) || isRemote(ref.Text()) {
+			p.fail(manifest.At(in, ref), NotFetched(file))
 			p.Remote = true
 		} else if name := p.locate(l, file); name != "" && p.tree.IsFile(name) {
 			p.parse(name)

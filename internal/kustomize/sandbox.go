@@ -67,6 +67,8 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 		return nil, err
 	case l != nil:
 		return l.text()
+	case s.trim && slices.ContainsFunc(s.plan.layers, func(l *layer) bool { return slices.Contains(l.supplied, path.Base(name)) }):
+		return trimCRDs(s.plan.supplied[name]), nil
 	case strings.HasPrefix(path.Base(name), suppliedPrefix):
 		return s.plan.supplied[name], nil
 	case s.plan.tree.IsDir(name):
@@ -100,7 +102,10 @@ func (l *layer) text() ([]byte, error) {
 }
 
 func (l *layer) filter(v checks.Value) *yaml.Node {
-	if v.IsScalar() || len(l.dropped) == 0 {
+	if name, ok := l.downloaded[v]; ok {
+		return manifest.String(name)
+	}
+	if v.IsScalar() || len(l.dropped)+len(l.downloaded) == 0 {
 		return v.Node()
 	}
 	out := &yaml.Node{Kind: yaml.SequenceNode}

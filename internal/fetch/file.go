@@ -1,0 +1,64 @@
+package fetch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"regexp"
+	"strings"
+)
+
+// releasePath matches the path of a file that stays as it is: one with a version or a commit.
+var releasePath = regexp.MustCompile(`\d+\.\d+\.\d+|/[0-9a-f]{40}/`)
+
+// File returns a file that a kustomization names by its URL. The caller must not modify the result.
+func (c *Client) File(ctx context.Context, url string) ([]byte, error) {
+	r := request{kind: "file", source: withoutCredentials(url)}
+	u, ok := parse(url)
+	if !ok || !strings.HasPrefix(u.Scheme, "http") {
+		return nil, r.wrap(errors.New("not a valid https:// or http:// URL"))
+	}
+	if u.RawQuery != "" {
+		r.variant = digestOf([]byte(u.RawQuery))
+	}
+	data, err := c.contents.get(r, func() ([]byte, error) {
+		// The key of a local copy has no query, which may well name the version.
+		if local, ok := c.local[NormalizeURL(url)]; ok && u.RawQuery == "" {
+			return os.ReadFile(local)
+		}
+		return c.obtainContent(ctx, r, func(ctx context.Context) ([]byte, string, error) {
+			data, err := c.downloadFile(ctx, u.String())
+			if err != nil || releasePath.MatchString(u.Path) {
+				return data, "", err
+			}
+			return data, "sha256:" + digestOf(data), nil
+		})
+	})
+	return data, r.wrap(err)
+}
+
+func (c *Client) downloadFile(ctx context.Context, url string) ([]byte, error) {
+	guarded := c.newTransport(ctx, Host(url), nil)
+	defer guarded.close()
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
+	if err != nil {
+		return nil, err
+	}
+	resp, err := (&http.Client{Transport: guarded}).Do(req)
+	if err != nil {
+		return nil, err
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		return nil, fmt.Errorf("the server answered %d %s", resp.StatusCode, http.StatusText(resp.StatusCode))
+	}
+	data, err := io.ReadAll(resp.Body)
+	// A login page would stay in the cache for good.
+	if err == nil && strings.HasPrefix(strings.TrimSpace(string(data[:min(len(data), 512)])), "<") {
+		return nil, errors.New("the server answered with a web page; use the URL of the raw file")
+	}
+	return data, err
+}
