@@ -121,10 +121,15 @@ func MachinePool(group, kind string) *Kind {
 	return builtin().contracts[RoleMachinePool]
 }
 
-// IsManaged reports whether a kind is named like the control plane of a cloud service.
-// Such a control plane holds the settings that pools otherwise inherit from the
-// Cluster's infrastructure.
-func IsManaged(kind string) bool { return strings.HasSuffix(kind, "ManagedControlPlane") }
+// IsManaged reports whether a kind is the control plane of a cloud service. Such a control
+// plane holds the settings that pools otherwise inherit from the Cluster's infrastructure.
+func IsManaged(kind string) bool {
+	if strings.HasSuffix(kind, "ManagedControlPlane") {
+		return true
+	}
+	k, ok := Lookup("controlplane"+groupSuffix, kind)
+	return ok && len(k.ReachesPools) > 0
+}
 
 // TemplateRefs lists every path at which a control plane names its machine template.
 // Callers must not modify it.

@@ -78,6 +78,7 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 			v.Changes = append(v.Changes, c)
 		}
 	}
+	v.Changes = append(v.Changes, k.unknownClusterChanges(old, changed)...)
 	for _, effect := range []Effect{Unknown, InPlace, Replace} {
 		if slices.ContainsFunc(v.Changes, func(c Change) bool { return c.Effect == effect }) {
 			v.Effect = effect

@@ -24,6 +24,13 @@ kinds:
   effects:
   - effect: none
     fields: ["*"]
+    note: for the control plane itself
+  harmless: [version, replicas, machineTemplate, controlPlaneEndpoint, identityRef, credentialsRef, credentialsSecretRef]
+
+- kind: Any infrastructure cluster
+  role: cluster
+  note: MachineDeployments and control planes do not compare it.
+  harmless: [controlPlaneEndpoint, identityRef, credentialsRef, credentialsSecretRef]
 
 - kind: Any machine pool
   role: machinePool

@@ -35,8 +35,10 @@ const (
 	// RoleHosted is a control plane without machines: pods, or a cloud service.
 	RoleHosted      Role = "hostedControlPlane"
 	RoleMachinePool Role = "machinePool"
-	RoleTemplate    Role = "template"
-	RoleOther       Role = "other"
+	// RoleCluster is what the infrastructureRef of a Cluster names.
+	RoleCluster  Role = "cluster"
+	RoleTemplate Role = "template"
+	RoleOther    Role = "other"
 )
 
 // Kind describes one kind of a provider.
@@ -57,7 +59,8 @@ type Kind struct {
 	// Moved, Inherits, Defaults and Formats are applied in this order before a comparison.
 	Moved []Move `json:"moved"`
 	// Inherits maps a pool's field to the field of the cluster that fills it in. Maps
-	// are merged, and the pool's keys win.
+	// are merged, and the pool's keys win. Settings that a pool cannot override go below
+	// the top-level field Cluster.
 	Inherits map[string]string `json:"inherits"`
 	// Defaults fill absent fields. A step that ends in "?" is not created.
 	Defaults map[string]any `json:"defaults"`
@@ -80,6 +83,12 @@ type Kind struct {
 	Manual []Check `json:"manual"`
 	// Image is the field of a pool that overrides the image lookup by version.
 	Image string `json:"image"`
+	// Harmless and ReachesPools classify the fields of a cluster or a hosted control plane.
+	// A harmless field replaces no machine, and neither does an immutable one. For a field
+	// in ReachesPools, which wins, the pools decide through Inherits. The effect of any
+	// other field is unknown.
+	Harmless     []string `json:"harmless"`
+	ReachesPools []string `json:"reachesPools"`
 	// NewMachinesOnly are fields of a cluster that choose the image of future Machines.
 	NewMachinesOnly []string `json:"newMachinesOnly"`
 	// UpdateHook is the runtime hook that may turn a replacement into an in-place update.
@@ -149,7 +158,8 @@ type Immutable struct {
 	// names that a webhook generates when they are absent.
 	WhileSet []string `json:"whileSet"`
 	// Defaulted have a default that Defaults cannot express or that differs between
-	// releases, so setting or removing one may be accepted.
+	// releases, so setting or removing one may be accepted. Name the field itself: its
+	// parent would hide the refusal of every other field below it.
 	Defaulted []string `json:"defaulted"`
 	// MutableFields and MutableVersions can be edited in some releases of the provider.
 	MutableFields   []string `json:"mutableFields"`

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // difference is one value that differs. An absent side is nil.
@@ -50,5 +51,20 @@ func bothAs[T any](from, to any) (a, b T, ok bool) {
 
 // Equivalent reports whether two objects differ at most in defaults and spelling.
 func (k *Kind) Equivalent(a, b Object) bool {
-	return reflect.DeepEqual(k.normalize(State{Object: a}), k.normalize(State{Object: b}))
+	from, to := k.normalize(State{Object: a}), k.normalize(State{Object: b})
+	if apiVersion(a) == apiVersion(b) {
+		return reflect.DeepEqual(from, to)
+	}
+	// Conversion drops empty values, so a manifest of the new API version may drop them too.
+	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.zero || d.to != nil })
+}
+
+// SameTemplate reports whether two templates of any provider give the same machines.
+func SameTemplate(old, changed Object) bool {
+	group, kind := GroupKind(changed)
+	if k, ok := Lookup(group, kind); ok {
+		return k.Equivalent(old, changed)
+	}
+	migrated := text(old, "kind") == kind && apiVersion(old) != apiVersion(changed)
+	return migrated && strings.HasSuffix(kind, "MachineTemplate") && builtin().contracts[RoleTemplate].Equivalent(old, changed)
 }

@@ -19,10 +19,13 @@ and what a cloud service does to nodes is inferred from the API calls. Refusals 
 update rules, not all validation: ~--server-dry-run~ asks the real webhooks.
 
 * Paths start at ~spec~, or at ~spec.template.spec~ in a template. ~*~ is any key or list item.
-* ~MachinePool~ and ~BootstrapConfig~ are the other two objects of a pool.
+* ~MachinePool~ and ~BootstrapConfig~ are the other two objects of a pool. ~Cluster~ is its managed control plane,
+  or else the infrastructure of its Cluster.
 * The first matching row applies, then the [contract](#cluster-api-contract). **Any other field is ~unknown~.**
+* An unknown field of an infrastructure cluster or a hosted control plane makes the Cluster's MachinePools ~unknown~.
 * The same rows apply to objects that a ClusterClass generates.
-* Editing a template while changing its API version is never reported as refused.
+* Editing a template while changing its API version is never reported as refused. Dropping empty values in that edit
+  replaces nothing.
 `
 
 var effectTitles = map[Effect]string{
@@ -80,6 +83,8 @@ func (k *Kind) rows() []string {
 	for _, r := range k.Effects {
 		row(effectTitles[r.Effect], r.Note, r.Fields...)
 	}
+	row("Reaches MachinePools", "see the rows of the pool", k.ReachesPools...)
+	row("No rollout", "", k.Harmless...)
 	row("New machines only", "MachineDeployments do not roll", k.NewMachinesOnly...)
 	row("Strategy", "with `OnDelete`, machines stay until you delete them", k.Strategy)
 	for _, c := range k.Manual {

@@ -57,7 +57,7 @@ var edits = map[string][]string{
 		"replace version: <v1|v2>, other: <a|b>", "none replicas: <1|3>", "unknown <|other: false>",
 		"none machineTemplate: <{infrastructureRef: {apiVersion: g/v1, name: a}}|{spec: {infrastructureRef: {apiGroup: g, name: a}}}>",
 	},
-	"OCIManagedControlPlane": {"none version: <v1|v2>"},
+	"OtherManagedControlPlane": {"none version: <v1|v2>"},
 	"RKE2ControlPlane": {
 		"none agentConfig: {<|airGapped: false, nodeLabels: [], additionalUserData: {}>}",
 		"replace <|gzipUserData: false>", "replace agentConfig: {<|kubelet: {}>}", "replace agentConfig: {nodeAnnotations: {<|a.b/c: ''>}}",
@@ -100,6 +100,12 @@ var edits = map[string][]string{
 	"AWSMachinePool": {
 		"replace awsLaunchTemplate: {<|spotMarketOptions: {}>}", "none awsLaunchTemplate: {additionalSecurityGroups: <[{id: a}, {id: b}]|[{id: b}, {id: a}]>}",
 		"none pool: {bootstrap: {configRef: {name: a}, <dataSecretName: a|>}}", "none awsLaunchTemplate: {}, pool: {version: v1.30.<1|2>}" + eks,
+		"replace cluster: {spec: {network: {securityGroupOverrides: {node: <a|b>}}}}", "none cluster: {spec: {network: {securityGroupOverrides: {bastion: <a|b>}}}}",
+		"replace cluster: {spec: {network: {securityGroupOverrides: {lb: <a|b>}}}}", "none cluster: {kind: AWSManagedControlPlane, spec: {network: {securityGroupOverrides: {lb: <a|b>}}}}",
+		"unknown cluster: {spec: {network: {subnets: [{id: <a|b>}]}}}", "none subnets: [{id: c}], cluster: {spec: {network: {subnets: [{id: <a|b>}]}}}",
+		"none cluster: {spec: {network: {subnets: [{id: a, <cidrBlock: filled|>}]}}}",
+		"unknown mixedInstancesPolicy: {<|instancesDistribution: {onDemandPercentageAboveBaseCapacity: 0}>}", "none mixedInstancesPolicy: {overrides: [{instanceType: <a|b>}]}",
+		"unknown cluster: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSCluster, spec: {newField: <a|b>}}",
 		"manual additionalTags: {a: <b|c>}, suspendProcesses: {all: true}",
 		"replace additionalTags: {a: <b|c>}, suspendProcesses: {all: true, processes: {instanceRefresh: false}}",
 	},
@@ -113,9 +119,34 @@ var edits = map[string][]string{
 		"none <amiVersion: a|>", "none <|capacityType: onDemand>", "refused <|awsLaunchTemplate: {}>",
 		"refused awsLaunchTemplate: {}, <|instanceType: a>", "refused awsLaunchTemplate: {<|iamInstanceProfile: a>}",
 	},
-	"ROSAMachinePool": {"none pool: {version: v4.1.<1|2>}", "unknown instanceType: <a|b>", "refused volumeSize: <1|2>"},
+	"ROSAMachinePool": {
+		"none pool: {version: v4.1.<1|2>}", "unknown instanceType: <a|b>", "refused volumeSize: <1|2>",
+		"replace cluster: {spec: {<|clusterRegistryConfig: {registrySources: {blockedRegistries: [a]}}>}}",
+	},
+	"AzureMachinePool": {"replace template: {vmSize: <a|b>}", "none template: {vmSize: <a|b>}, strategy: {rollingUpdate: {maxSurge: 0}}", "none additionalTags: {a: <b|c>}"},
+	"OCIManagedMachinePool": {
+		"none pool: {version: v1.30.<1|2>}", "none version: v1.30.<1|2>", "replace version: v1.30.<1|2>, nodePoolCyclingDetails: {isNodeCyclingEnabled: true}",
+		"unknown nodePoolCyclingDetails: {isNodeCyclingEnabled: <false|true>}",
+	},
+	"OCIMachinePool":        {"none instanceConfiguration: {shape: <a|b>}, pool: {version: v1.30.<1|2>}"},
+	"LinodeMachineTemplate": {"refused type: <a|b>", "accepted tags: [<a|b>]", "accepted <|image: a>"},
+	"KubevirtMachineTemplate": {
+		"refused virtualMachineTemplate: {spec: {<|running: true>}}", "accepted <|virtualMachineBootstrapCheck: {checkStrategy: ssh}>",
+		"refused virtualMachineTemplate: {spec: {template: {spec: {domain: {devices: {interfaces: [{<bridge|masquerade>: {}}]}}}}}}",
+	},
+	"AzureMachineTemplate": {
+		"refused osDisk: {<|diskSizeGB: 64>}", "refused <|image: {id: a}>", "refused <|dataDisks: [{lun: 0}]>", "uncertain dataDisks: [{nameSuffix: a, <|lun: 1>}]",
+		"accepted osDisk: {<|cachingType: None>}", "refused <|subnetName: a>", "uncertain <subnetName: a|networkInterfaces: [{subnetName: a}]>",
+	},
+	"OpenStackMachineTemplate": {"refused <|rootVolume: {sizeGiB: 50}>", "accepted identityRef: {name: a, <|type: Secret>}"},
+	"OpenStackCluster": {
+		"refused tags: <[a]|[a, b]>", "accepted apiServerLoadBalancer: {allowedCIDRs: [<a|b>]}", "refused managedSubnets: [{cidr: a}<|, {cidr: b}>]",
+		"accepted managedSubnets: [{cidr: a, dnsNameservers: [<a|b>]}]", "accepted <controlPlaneEndpoint: {host: filled}|>", "refused <bastion: {spec: {}}|>",
+	},
+	"AWSCluster": {"refused <|controlPlaneLoadBalancer: {scheme: internal}>", "accepted network: {vpc: {<id: filled|>}}", "refused network: {vpc: {id: <a|b>}}"},
 	"AzureManagedMachinePool": {
 		"none pool: {version: v1.30.<2|1>}", "none pool: {version: v1.30.<1|2>}, cluster: {status: {autoUpgradeVersion: v1.30.2}}",
+		"replace cluster: {spec: {<|networkPluginMode: overlay>}}",
 		"none availabilityZones: <[a, b]|[b, a]>", "none <name: own|>", "refused <|name: other>", "refused <|enableUltraSSD: false>",
 		"unknown <|subnetName: a>", "none <subnetName: a|>", "refused subnetName: <a|b>", "refused enableFIPS: <false|true>",
 	},
@@ -152,7 +183,7 @@ func result(k *Kind, old, changed State) string {
 		return "refused"
 	case admission.Uncertain && k.Frozen():
 		return "uncertain"
-	case k.Role == RoleTemplate || k.Role == RoleOther:
+	case k.Role == RoleTemplate || k.Role == RoleOther || k.Role == RoleCluster:
 		return "accepted"
 	case v.Manual != "":
 		return "manual"

@@ -3,7 +3,7 @@ sources:
 - repository: kubernetes-sigs/cluster-api-provider-aws
   revision: 2cf09d785
   files: [pkg/cloud/services/ec2/launchtemplate.go, pkg/cloud/services/eks/nodegroup.go,
-    exp/controllers/rosamachinepool_controller.go, webhooks, exp/webhooks, controlplane/eks/webhooks, config/crd]
+    pkg/cloud/services/autoscaling, exp/controllers, controlplane/rosa/controllers, webhooks, exp/webhooks, controlplane/eks/webhooks, config/crd]
 since: v1beta1
 kinds:
 - kind: AWSMachinePool
@@ -17,12 +17,17 @@ kinds:
     awsLaunchTemplate?.imageLookupFormat: imageLookupFormat
     awsLaunchTemplate?.imageLookupOrg: imageLookupOrg
     awsLaunchTemplate?.imageLookupBaseOS: imageLookupBaseOS
-  defaults: &metadataOptions
-    awsLaunchTemplate.instanceMetadataOptions?.httpEndpoint: enabled
-    awsLaunchTemplate.instanceMetadataOptions?.httpProtocolIpv6: disabled
-    awsLaunchTemplate.instanceMetadataOptions?.httpPutResponseHopLimit: 1
-    awsLaunchTemplate.instanceMetadataOptions?.httpTokens: optional
-    awsLaunchTemplate.instanceMetadataOptions?.instanceMetadataTags: disabled
+    Cluster.securityGroupOverrides: network.securityGroupOverrides
+    Cluster.subnets: network.subnets
+  defaults:
+    <<: &metadataOptions
+      awsLaunchTemplate.instanceMetadataOptions?.httpEndpoint: enabled
+      awsLaunchTemplate.instanceMetadataOptions?.httpProtocolIpv6: disabled
+      awsLaunchTemplate.instanceMetadataOptions?.httpPutResponseHopLimit: 1
+      awsLaunchTemplate.instanceMetadataOptions?.httpTokens: optional
+      awsLaunchTemplate.instanceMetadataOptions?.instanceMetadataTags: disabled
+    mixedInstancesPolicy.instancesDistribution.onDemandBaseCapacity: 0
+    mixedInstancesPolicy.instancesDistribution.onDemandPercentageAboveBaseCapacity: 100
   formats: &formats {awsLaunchTemplate.additionalSecurityGroups: unordered}
   nullable: &nullable [additionalTags.*, awsLaunchTemplate.spotMarketOptions, awsLaunchTemplate.enclaveOptions,
     awsLaunchTemplate.enclaveOptions.*, awsLaunchTemplate.privateDnsName, awsLaunchTemplate.privateDnsName.*]
@@ -52,6 +57,30 @@ kinds:
       awsLaunchTemplate.spotMarketOptions, awsLaunchTemplate.capacityReservationId, awsLaunchTemplate.privateDnsName,
       awsLaunchTemplate.sshKeyName, awsLaunchTemplate.additionalSecurityGroups]
     note: a new launch template version
+  - &nodeGroup
+    effect: replace
+    fields: [Cluster.securityGroupOverrides.node]
+    note: another security group in the launch template
+  - &eksGroup
+    effect: replace
+    fields: [Cluster.securityGroupOverrides.node-eks-additional]
+    when: cluster.?kind.orValue("") == "AWSManagedControlPlane"
+    note: the same, on EKS
+  - effect: replace
+    fields: [Cluster.securityGroupOverrides.lb]
+    when: cluster.?kind.orValue("") != "AWSManagedControlPlane"
+    note: the same, except on EKS
+  - effect: unknown
+    fields: [Cluster.subnets]
+    when: >-
+      !has(self.subnets) && has(self.?Cluster.subnets) && has(oldSelf.?Cluster.subnets)
+      && self.Cluster.subnets.filter(s, !s.?isPublic.orValue(false)).map(s, s.?id.orValue(""))
+      != oldSelf.Cluster.subnets.filter(s, !s.?isPublic.orValue(false)).map(s, s.?id.orValue(""))
+    note: other private subnets for a pool that names none; the group may rebalance its zones
+  - effect: unknown
+    fields: [mixedInstancesPolicy.instancesDistribution.onDemandBaseCapacity,
+      mixedInstancesPolicy.instancesDistribution.onDemandPercentageAboveBaseCapacity]
+    note: the group replaces instances until it has the new share of on-demand capacity
   - &notCompared
     effect: none
     fields: [awsLaunchTemplate.rootVolume, awsLaunchTemplate.nonRootVolumes, awsLaunchTemplate.versionNumber,
@@ -59,7 +88,7 @@ kinds:
     note: ignored until something else creates a launch template version
   - effect: none
     fields: [minSize, maxSize, defaultCoolDown, defaultInstanceWarmup, refreshPreferences, suspendProcesses,
-      capacityRebalance, mixedInstancesPolicy, lifecycleHooks, ignition]
+      capacityRebalance, mixedInstancesPolicy, lifecycleHooks, ignition, Cluster]
   manual:
   - field: refreshPreferences.disable
     when: self.refreshPreferences.disable
@@ -94,7 +123,7 @@ kinds:
     when: has(self.amiVersion)
     note: unless removed
   - effect: none
-    fields: [MachinePool.version, MachinePool.bootstrap, BootstrapConfig, additionalTags]
+    fields: [MachinePool.version, MachinePool.bootstrap, BootstrapConfig, additionalTags, Cluster]
     when: '!has(self.awsLaunchTemplate)'
     note: without a launch template
   - *fixedImage
@@ -108,6 +137,8 @@ kinds:
     note: the same, if the input lacks the control plane
   - *otherImage
   - *launchTemplate
+  - *nodeGroup
+  - *eksGroup
   - effect: replace
     fields: [BootstrapConfig]
     note: new user data is a new launch template version
@@ -116,7 +147,7 @@ kinds:
     fields: [instanceType]
     note: ignored after creation
   - effect: none
-    fields: [labels, taints, scaling, updateConfig, nodeRepairConfig, amiVersion, roleName, eksNodegroupName]
+    fields: [labels, taints, scaling, updateConfig, nodeRepairConfig, amiVersion, roleName, eksNodegroupName, Cluster]
   immutable:
     always: [diskSize, amiType, capacityType, subnetIDs, availabilityZones, availabilityZoneSubnetType, remoteAccess,
       awsLaunchTemplate.name]
@@ -137,6 +168,7 @@ kinds:
   role: machinePool
   versions: [v1beta2]
   note: Other edits are sent to the service, with unknown effect.
+  inherits: {Cluster.clusterRegistryConfig: clusterRegistryConfig}
   defaults: {autoRepair: true, nodeDrainGracePeriod: 0s, updateConfig.rollingUpdate.maxSurge: 1,
     updateConfig.rollingUpdate.maxUnavailable: 0}
   effects:
@@ -144,6 +176,9 @@ kinds:
     fields: [version]
     when: self.?version.orValue("") != ""
     note: unless removed
+  - effect: replace
+    fields: [Cluster.clusterRegistryConfig]
+    note: ROSA recreates the nodes of every pool
   - effect: none
     fields: [version, MachinePool.version, MachinePool.bootstrap]
   immutable:
@@ -154,7 +189,13 @@ kinds:
   group: controlplane
   role: hostedControlPlane
   versions: [v1beta1, v1beta2]
-  note: Its tags and image lookup are inherited by pools, which can roll. Skipped minors are applied one by one.
+  note: Skipped minors are applied one by one.
+  reachesPools: &shared [additionalTags, imageLookupFormat, imageLookupOrg, imageLookupBaseOS, network.subnets,
+    network.securityGroupOverrides.node, network.securityGroupOverrides.lb, network.securityGroupOverrides.node-eks-additional]
+  harmless: [accessConfig, accessEntries, addons, associateOIDCProvider, bastion, bootstrapSelfManagedAddons, disableVPCCNI,
+    encryptionConfig, endpointAccess, iamAuthenticatorConfig, kubeProxy, logging, network, oidcIdentityProviderConfig,
+    partition, restrictPrivateSubnets, roleAdditionalPolicies, roleName, rolePath, rolePermissionsBoundary,
+    secondaryCidrBlock, sshKeyName, tokenMethod, upgradePolicy, vpcCni]
   newMachinesOnly: &imageLookup [imageLookupFormat, imageLookupOrg, imageLookupBaseOS]
   defaults:
     accessConfig?.authenticationMode: config_map
@@ -184,6 +225,10 @@ kinds:
   group: controlplane
   role: hostedControlPlane
   versions: [v1beta2]
+  reachesPools: [clusterRegistryConfig]
+  harmless: [additionalTags, auditLogRoleARN, autoNode, availabilityZones, channel, channelGroup, cloudWatchlogForwarder,
+    defaultMachinePoolSpec, endpointAccess, etcdEncryptionKMSARN, externalAuthProviders, installerRoleARN, network, region,
+    rolesRef, rosaNetworkRef, rosaRoleConfigRef, s3LogForwarder, subnets, supportRoleARN, versionGate, workerRoleARN]
   defaults: {fips: Disabled, enableExternalAuthProviders: false}
   immutable:
     whileSet: [rosaClusterName, domainPrefix, fips, oidcID, enableExternalAuthProviders, billingAccount, provisionShardID,
@@ -191,21 +236,47 @@ kinds:
 
 - kind: AWSCluster
   group: infrastructure
-  role: other
-  note: Its tags and image lookup are inherited by AWSMachinePools, which can roll.
+  role: cluster
+  reachesPools: *shared
   newMachinesOnly: *imageLookup
+  harmless: [bastion, controlPlaneLoadBalancer, network, partition, s3Bucket, secondaryControlPlaneLoadBalancer, sshKeyName]
+  defaults: &clusterDefaults
+    controlPlaneLoadBalancer.scheme: internet-facing
+    controlPlaneLoadBalancer.loadBalancerType: classic
+    controlPlaneLoadBalancer.additionalListeners.*.protocol: TCP
+    identityRef: {kind: AWSClusterControllerIdentity, name: default}
+    network.vpc.availabilityZoneSelection: Ordered
+    network.vpc.availabilityZoneUsageLimit: 3
+    network.vpc.subnetSchema: PreferPrivate
+  formats: {controlPlaneLoadBalancer.scheme: caseless}
+  immutable:
+    always: [region, controlPlaneLoadBalancer.scheme]
+    whileSet: [controlPlaneEndpoint, network.vpc.id, controlPlaneLoadBalancer.name, controlPlaneLoadBalancer.targetGroupIPType,
+      secondaryControlPlaneLoadBalancer.name, secondaryControlPlaneLoadBalancer.scheme]
+  refused:
+  - field: controlPlaneLoadBalancer.loadBalancerType
+    when: (self.controlPlaneLoadBalancer.loadBalancerType == "disabled") != (oldSelf.controlPlaneLoadBalancer.loadBalancerType == "disabled")
+    message: cannot change to or from disabled
 
 - kind: AWSClusterTemplate
   group: infrastructure
   role: template
+  defaults: *clusterDefaults
   immutable:
     always: ["*"]
-    defaulted: [bastion, controlPlaneLoadBalancer, identityRef, network, secondaryControlPlaneLoadBalancer]
+    defaulted: [bastion.allowedCIDRBlocks, network.cni, secondaryControlPlaneLoadBalancer.loadBalancerType,
+      secondaryControlPlaneLoadBalancer.scheme, secondaryControlPlaneLoadBalancer.additionalListeners.*.protocol]
 
 - kind: AWSMachineTemplate
   group: infrastructure
   role: template
   immutable:
     always: ["*"]
-    defaulted: [hostAffinity, ignition, instanceMetadataOptions]
-  nullable: [spotMarketOptions]
+    defaulted: [hostAffinity, ignition.version, ignition.storageType, instanceMetadataOptions]
+  defaults:
+    instanceMetadataOptions?.httpEndpoint: enabled
+    instanceMetadataOptions?.httpProtocolIpv6: disabled
+    instanceMetadataOptions?.httpPutResponseHopLimit: 1
+    instanceMetadataOptions?.httpTokens: optional
+    instanceMetadataOptions?.instanceMetadataTags: disabled
+  nullable: [spotMarketOptions, ignition]

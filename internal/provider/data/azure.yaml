@@ -2,7 +2,8 @@ name: Azure
 sources:
 - repository: kubernetes-sigs/cluster-api-provider-azure
   revision: 69ec3a40a
-  files: [azure/scope/machinepoolmachine.go, azure/services/agentpools/spec.go, pkg/mutators, internal/webhooks]
+  files: [azure/scope/machinepoolmachine.go, azure/services/agentpools/spec.go, azure/services/scalesets/spec.go,
+    pkg/mutators, internal/api, internal/webhooks]
 since: v1beta1
 kinds:
 - kind: AzureMachinePool
@@ -17,16 +18,23 @@ kinds:
     note: if `template.image` is set
   - effect: replace
     fields: [MachinePool.version, template.image]
+  - effect: replace
+    fields: [template.vmSize]
+    when: '!(string(self.?strategy.rollingUpdate.maxSurge.orValue(1)) in ["0", "0%"])'
+    note: unless `maxSurge` is 0; the scale set grows by `maxSurge` instances, and as many are then deleted
   - effect: none
     fields: [MachinePool.bootstrap, template, additionalTags, identity, location, orchestrationMode, platformFaultDomainCount,
       roleAssignmentName, strategy, systemAssignedIdentityRole, userAssignedIdentities, zoneBalance]
     note: only the image decides whether an instance is up to date
+  immutable:
+    whileSet: [template.disableVMBootstrapExtension]
 
 - kind: AzureManagedMachinePool
   group: infrastructure
   role: machinePool
   versions: [v1beta1]
   note: AKS drains and reimages nodes, which counts as replacing them.
+  inherits: {Cluster.networkPluginMode: networkPluginMode}
   defaults: &poolDefaults {osType: Linux, osDiskType: Managed}
   formats: &poolFormats {availabilityZones: unordered}
   nullable: &poolNullable [osDiskSizeGB, maxPods, enableUltraSSD, enableNodePublicIP, enableFIPS, enableEncryptionAtHost,
@@ -38,6 +46,10 @@ kinds:
       has(self.MachinePool.version) && newer(self.MachinePool.version, oldSelf.MachinePool.version)
       && newer(self.MachinePool.version, cluster.?status.autoUpgradeVersion.orValue("0.0.0"))
     note: a higher version, if it is also above the control plane's `status.autoUpgradeVersion`
+  - effect: replace
+    fields: [Cluster.networkPluginMode]
+    when: has(self.?Cluster.networkPluginMode)
+    note: moving to Azure CNI Overlay reimages all pools at once
   - effect: none
     fields: [MachinePool.version, MachinePool.bootstrap, name, scaling, nodeLabels, taints, additionalTags, mode, scaleDownMode]
   - effect: none
@@ -82,6 +94,10 @@ kinds:
   group: infrastructure
   role: hostedControlPlane
   versions: [v1beta1]
+  reachesPools: [networkPluginMode]
+  harmless: [aadProfile, additionalTags, addonProfiles, apiServerAccessProfile, autoscalerProfile, disableLocalAccounts,
+    enablePreviewFeatures, extensions, fleetsMember, identity, loadBalancerProfile, oidcIssuerProfile,
+    securityProfile, sku, virtualNetwork]
   defaults: {networkPlugin: azure, loadBalancerSKU: Standard}
   immutable:
     always: [subscriptionID, location, dnsServiceIP, networkPlugin, networkPolicy, networkDataplane, loadBalancerSKU,
@@ -93,24 +109,74 @@ kinds:
   - field: version
     when: newer(oldSelf.version, self.version)
     message: cannot be lowered
+  - field: networkPluginMode
+    when: self.networkPluginMode == "overlay" && !has(oldSelf.networkPluginMode) && has(oldSelf.networkPolicy)
+    message: cannot become overlay when networkPolicy is set
+  - field: aadProfile
+    when: has(oldSelf.aadProfile) && !has(self.aadProfile)
+    message: cannot be removed
+  - field: oidcIssuerProfile.enabled
+    when: oldSelf.oidcIssuerProfile.enabled && !self.oidcIssuerProfile.enabled
+    message: cannot be disabled
 
 - kind: AzureASOManagedControlPlane
   group: infrastructure
   role: hostedControlPlane
   versions: [v1alpha1, v1beta1]
   note: Accepts every edit.
+  harmless: [resources.*.metadata.labels, resources.*.metadata.annotations, resources.*.spec.tags, resources.*.spec.sku,
+    resources.*.spec.aadProfile, resources.*.spec.addonProfiles, resources.*.spec.autoScalerProfile,
+    resources.*.spec.apiServerAccessProfile.authorizedIPRanges, resources.*.spec.disableLocalAccounts,
+    resources.*.spec.oidcIssuerProfile, resources.*.spec.operatorSpec]
+
+- kind: AzureASOManagedCluster
+  group: infrastructure
+  role: cluster
+  harmless: [resources.*.metadata.labels, resources.*.metadata.annotations, resources.*.spec.tags]
+
+- kind: AzureCluster
+  group: infrastructure
+  role: cluster
+  harmless: [additionalTags, bastionSpec, cloudProviderConfigOverrides, failureDomains, networkSpec]
+  defaults: {azureEnvironment: AzurePublicCloud}
+  immutable:
+    always: [location, azureEnvironment, networkSpec.privateDNSZoneName, networkSpec.privateDNSZoneResourceGroup]
+    whileSet: [resourceGroup, subscriptionID, controlPlaneEndpoint, bastionSpec.azureBastion, networkSpec.privateDNSZone,
+      networkSpec.controlPlaneOutboundLB, networkSpec.apiServerLB.name, networkSpec.apiServerLB.sku,
+      networkSpec.apiServerLB.type, networkSpec.nodeOutboundLB.name, networkSpec.nodeOutboundLB.sku]
 
 - kind: AzureClusterTemplate
   group: infrastructure
   role: template
+  defaults:
+    azureEnvironment: AzurePublicCloud
+    networkSpec.apiServerLB.type: Public
+    networkSpec.apiServerLB.sku: Standard
+    networkSpec.apiServerLB.idleTimeoutInMinutes: 4
+    networkSpec.subnets.*.securityGroup.securityRules.*.action: Allow
+    networkSpec.subnets.*.securityGroup.securityRules.*.direction: Inbound
+    networkSpec.vnet.cidrBlocks: [10.0.0.0/8]
   immutable:
     always: ["*"]
-    defaulted: [azureEnvironment, bastionSpec, identityRef, networkSpec]
+    defaulted: [bastionSpec.azureBastion.subnet, networkSpec.subnets, networkSpec.nodeOutboundLB, networkSpec.controlPlaneOutboundLB]
 
 - kind: AzureMachineTemplate
   group: infrastructure
   role: template
   immutable:
     always: ["*"]
-    defaulted: [acceleratedNetworking, dataDisks, identity, image, networkInterfaces, osDisk, sshPublicKey, subnetName]
+    defaulted: [acceleratedNetworking, dataDisks.*.lun, dataDisks.*.cachingType, networkInterfaces, sshPublicKey, subnetName]
+  defaults:
+    identity: None
+    image.marketplace?.thirdPartyImage: false
+    networkInterfaces.*.privateIPConfigs: 1
+    osDisk.cachingType: None
+    osDisk.osType: Linux
   nullable: [spotVMOptions]
+  refused:
+  # Without networkInterfaces, the webhook makes one from the top-level fields of the same names.
+  - field: networkInterfaces
+    when: >-
+      self.?networkInterfaces.orValue([self]).map(n, [n.?subnetName.orValue(""), string(n.?acceleratedNetworking.orValue(""))])
+      != oldSelf.?networkInterfaces.orValue([oldSelf]).map(n, [n.?subnetName.orValue(""), string(n.?acceleratedNetworking.orValue(""))])
+    message: cannot get another subnet or another setting of acceleratedNetworking

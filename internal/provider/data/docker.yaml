@@ -34,3 +34,13 @@ kinds:
     fields: [MachinePool.version, backend.docker.customImage]
   - effect: none
     fields: [MachinePool.bootstrap, backend]
+
+- kind: DockerCluster
+  group: infrastructure
+  role: cluster
+  harmless: [failureDomains, loadBalancer]
+
+- kind: DevCluster
+  group: infrastructure
+  role: cluster
+  harmless: [backend]

@@ -2,7 +2,7 @@ name: Google Cloud
 sources:
 - repository: kubernetes-sigs/cluster-api-provider-gcp
   revision: 5e0bb3b2
-  files: [cloud/services/container/nodepools/reconcile.go, exp/webhooks, webhooks]
+  files: [cloud/services/container/nodepools/reconcile.go, cloud/services/container/clusters/reconcile.go, exp/webhooks, webhooks]
 since: v1beta1
 kinds:
 - kind: GCPMachinePool
@@ -57,16 +57,41 @@ kinds:
   group: infrastructure
   role: hostedControlPlane
   versions: [v1beta1]
+  harmless: [binaryAuthorization, clusterNetwork, clusterSecurity, controlPlaneVersion, description, enableIdentityService,
+    endpoint, loggingService, master_authorized_networks_config, monitoringService]
   immutable:
     always: [project, location, enableAutopilot]
     whileSet: [clusterName]
 
+- kind: GCPManagedCluster
+  group: infrastructure
+  role: cluster
+  harmless: [additionalLabels, loadBalancer, network, resourceManagerTags, serviceEndpoints]
+  immutable:
+    always: [project, region, credentialsRef]
+
+- kind: GCPCluster
+  group: infrastructure
+  role: cluster
+  harmless: [additionalLabels, failureDomains, network, resourceManagerTags, serviceEndpoints]
+  defaults: &clusterDefaults
+    loadBalancer.internalLoadBalancer?.internalAccess: Regional
+    network.firewall.defaultRulesManagement: Managed
+    network.firewall.firewallRules.*.direction: Ingress
+    network.firewall.firewallRules.*.priority: 1000
+    network.minPortsPerVm: 64
+    network.mtu: 1460
+    network.subnets.*.purpose: PRIVATE_RFC_1918
+    network.subnets.*.stackType: IPV4_ONLY
+  immutable:
+    always: [project, region, credentialsRef, loadBalancer]
+
 - kind: GCPClusterTemplate
   group: infrastructure
   role: template
+  defaults: *clusterDefaults
   immutable:
     always: ["*"]
-    defaulted: [loadBalancer, network]
 
 - kind: GCPMachineTemplate
   group: infrastructure

@@ -61,6 +61,7 @@ kinds:
   group: controlplane
   role: hostedControlPlane
   versions: [v1beta1, v1beta2]
+  harmless: ["*"]
   defaults: {replicas: 1}
   refused:
   - *skew

@@ -7,6 +7,7 @@ kinds:
   role: hostedControlPlane
   versions: [v1alpha1, v1alpha2]
   note: A lower or skipped minor is accepted here, but Kamaji refuses it on the TenantControlPlane, so expect the upgrade to stall.
+  harmless: ["*"]
   immutable:
     whileSet: [dataStoreUsername, network.loadBalancerConfig.loadBalancerClass]
   refused:

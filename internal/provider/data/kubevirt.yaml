@@ -1,10 +1,29 @@
 name: KubeVirt
 sources:
-- {repository: kubernetes-sigs/cluster-api-provider-kubevirt, revision: 0eadfed, files: [pkg/webhookhandler]}
+- {repository: kubernetes-sigs/cluster-api-provider-kubevirt, revision: 0eadfed, files: [pkg/webhookhandler, config/crd]}
 kinds:
 - kind: KubevirtMachineTemplate
   group: infrastructure
   role: template
   immutable:
     always: ["*"]
-    defaulted: [virtualMachineBootstrapCheck, virtualMachineTemplate]
+  defaults:
+    virtualMachineBootstrapCheck.checkStrategy: ssh
+    virtualMachineTemplate.spec.template.spec.volumes.*.containerPath?.readOnly: true
+  # KubeVirt selects many features with an empty map, such as `masquerade: {}`.
+  nullable: [virtualMachineTemplate.spec.template.spec.domain.devices.rng, virtualMachineTemplate.spec.template.spec.domain.devices.tpm,
+    virtualMachineTemplate.spec.template.spec.domain.devices.interfaces.*.bridge,
+    virtualMachineTemplate.spec.template.spec.domain.devices.interfaces.*.masquerade,
+    virtualMachineTemplate.spec.template.spec.domain.devices.interfaces.*.sriov,
+    virtualMachineTemplate.spec.template.spec.domain.firmware.bootloader.*, virtualMachineTemplate.spec.template.spec.networks.*.pod]
+
+- kind: KubevirtClusterTemplate
+  group: infrastructure
+  role: template
+  immutable:
+    always: ["*"]
+
+- kind: KubevirtCluster
+  group: infrastructure
+  role: cluster
+  harmless: [controlPlaneServiceTemplate, sshKeys]

@@ -16,3 +16,8 @@ kinds:
     always: [metaData, networkData]
     defaulted: [metaData.*.*.apiGroup, metaData.*.*.kind, networkData.networks.*.*.fromPoolRef,
       networkData.networks.*.*.routes.*.gateway.fromPoolRef]
+
+- kind: Metal3Cluster
+  group: infrastructure
+  role: cluster
+  harmless: [cloudProviderEnabled, failureDomains, noCloudProvider]

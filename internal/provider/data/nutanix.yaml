@@ -6,3 +6,9 @@ kinds:
   group: infrastructure
   role: template
   note: Accepts edits.
+
+- kind: NutanixCluster
+  group: infrastructure
+  role: cluster
+  harmless: [controlPlaneFailureDomains, failureDomains, prismCentral.additionalTrustBundle, prismCentral.credentialRef,
+    prismCentral.insecure, prismCentral.port]

@@ -1,8 +1,71 @@
 name: Oracle Cloud
 sources:
-- {repository: oracle/cluster-api-provider-oci, revision: f917d3c5, files: [api/v1beta2]}
+- repository: oracle/cluster-api-provider-oci
+  revision: f917d3c5
+  files: [api/v1beta2, exp/api/v1beta2, cloud/scope/machine_pool.go, cloud/scope/managed_machine_pool.go,
+    cloud/scope/virtual_machine_pool.go]
 kinds:
 - kind: OCIMachineTemplate
   group: infrastructure
   role: template
   note: Accepts edits.
+
+- kind: OCIMachinePool
+  group: infrastructure
+  role: machinePool
+  versions: [v1beta1, v1beta2]
+  effects:
+  - effect: none
+    fields: [instanceConfiguration, MachinePool.version, MachinePool.bootstrap]
+    note: the instance pool gets a new configuration, which only new instances use
+  - effect: none
+    fields: [ocid, placementDetails]
+
+- kind: OCIManagedMachinePool
+  group: infrastructure
+  role: machinePool
+  versions: [v1beta1, v1beta2]
+  note: OKE replaces nodes only with node cycling. The pool has its own version, and ignores the MachinePool's.
+  effects:
+  - effect: none
+    fields: [id, nodeEvictionNodePoolSettings, nodePoolCyclingDetails.maximumSurge, nodePoolCyclingDetails.maximumUnavailable,
+      MachinePool.version, MachinePool.bootstrap]
+  - effect: unknown
+    fields: [nodePoolNodeConfig.placementConfigs]
+    note: OKE may move nodes to the new placement
+  - effect: none
+    fields: [version, nodeSourceViaImage, nodeShape, nodeShapeConfig, nodeMetadata, sshPublicKey, initialNodeLabels,
+      nodePoolNodeConfig, nodePoolCyclingDetails]
+    when: '!self.?nodePoolCyclingDetails.isNodeCyclingEnabled.orValue(false)'
+    note: without `isNodeCyclingEnabled`, only new nodes get the change
+  - effect: replace
+    fields: [version, nodeSourceViaImage, nodeShape, nodeShapeConfig, nodeMetadata, sshPublicKey]
+
+- kind: OCIVirtualMachinePool
+  group: infrastructure
+  role: machinePool
+  versions: [v1beta1, v1beta2]
+  note: Other edits are sent to OKE, with unknown effect.
+  effects:
+  - effect: none
+    fields: [id, MachinePool.version, MachinePool.bootstrap]
+
+- kind: OCIManagedControlPlane
+  group: infrastructure
+  role: hostedControlPlane
+  versions: [v1beta1, v1beta2]
+  harmless: [addons, clusterOptions, clusterType, imagePolicyConfig, kmsKeyId]
+
+- kind: OCICluster
+  group: infrastructure
+  role: cluster
+  harmless: &harmless [availabilityDomains, clientOverrides, definedTags, freeformTags, hostUrl, networkSpec]
+  immutable: &immutable
+    always: [compartmentId]
+    whileSet: [region, ociResourceIdentifier]
+
+- kind: OCIManagedCluster
+  group: infrastructure
+  role: cluster
+  harmless: *harmless
+  immutable: *immutable

@@ -1,20 +1,58 @@
 name: OpenStack
 sources:
-- {repository: kubernetes-sigs/cluster-api-provider-openstack, revision: e52de58ab, files: [pkg/webhooks]}
+- {repository: kubernetes-sigs/cluster-api-provider-openstack, revision: e52de58ab, files: [pkg/webhooks, config/crd]}
 since: v1beta1
 kinds:
+- kind: OpenStackCluster
+  group: infrastructure
+  role: cluster
+  note: The webhook refuses every edit that it does not list.
+  harmless: [bastion, controlPlaneAvailabilityZones, controlPlaneOmitAvailabilityZone, managedSecurityGroups, managedSubnets,
+    primarySubnet, apiServerLoadBalancer, apiServer.managedLoadBalancer]
+  defaults: &clusterDefaults
+    apiServerLoadBalancer?.enabled: true
+    apiServer.managedLoadBalancer?.enabled: true
+    bastion?.enabled: true
+    identityRef?.type: Secret
+  immutable:
+    always: [tags, router, managedRouter, managedNetwork, networkMTU, externalNetwork, externalRouterIPs,
+      disableExternalNetwork, enableExternalNetwork, disablePortSecurity, disableAPIServerFloatingIP, identityRef.region,
+      managedSubnets.*.cidr, managedSubnets.*.allocationPools, apiServer.enableFloatingIP,
+      apiServerLoadBalancer.enabled, apiServerLoadBalancer.additionalPorts, apiServerLoadBalancer.provider,
+      apiServerLoadBalancer.network, apiServerLoadBalancer.subnets, apiServerLoadBalancer.availabilityZone,
+      apiServerLoadBalancer.flavor, apiServer.managedLoadBalancer.enabled, apiServer.managedLoadBalancer.additionalPorts,
+      apiServer.managedLoadBalancer.provider, apiServer.managedLoadBalancer.network, apiServer.managedLoadBalancer.subnets,
+      apiServer.managedLoadBalancer.availabilityZone, apiServer.managedLoadBalancer.flavor]
+    whileSet: [controlPlaneEndpoint, network, subnets, apiServerFixedIP, apiServerFloatingIP, apiServerPort,
+      apiServer.fixedIP, apiServer.floatingIP, apiServer.port]
+  refused:
+  - field: managedSubnets
+    when: size(self.?managedSubnets.orValue([])) != size(oldSelf.?managedSubnets.orValue([]))
+    message: cannot gain or lose a subnet
+  - field: managedSecurityGroups
+    when: has(oldSelf.managedSecurityGroups) && !has(self.managedSecurityGroups)
+    message: cannot be removed
+  - field: bastion
+    when: oldSelf.bastion.enabled && !has(self.bastion)
+    message: must be disabled before it is removed
+
 - kind: OpenStackClusterTemplate
   group: infrastructure
   role: template
   immutable:
     always: ["*"]
-    defaulted: [apiServer, apiServerLoadBalancer, bastion, identityRef, managedSecurityGroups]
+    defaulted: [bastion.spec.identityRef.type, bastion.spec.rootVolume.availabilityZone.from,
+      bastion.spec.additionalBlockDevices.*.storage.volume.availabilityZone.from]
+  defaults: *clusterDefaults
 
 - kind: OpenStackMachineTemplate
   group: infrastructure
   role: template
+  defaults:
+    additionalBlockDevices.*.storage.volume.availabilityZone?.from: Name
+    identityRef?.type: Secret
+    rootVolume.availabilityZone?.from: Name
   immutable:
     always: ["*"]
-    defaulted: [additionalBlockDevices, identityRef, rootVolume]
     mutableFields: [ports.*.allowedAddressPairs]
   note: Allowed address pairs are editable in v0.15.0-beta.0, but not in v0.14.7.

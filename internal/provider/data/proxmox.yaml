@@ -14,3 +14,8 @@ kinds:
     network.networkDevices.*.model: virtio
     network.networkDevices.*.name: net0
     templateSelector?.matchPolicy: exact
+
+- kind: ProxmoxCluster
+  group: infrastructure
+  role: cluster
+  harmless: [allowedNodes, cloneSpec, dnsServers, externalManagedControlPlane, ipv4Config, ipv6Config, schedulerHints, zoneConfig]

@@ -7,3 +7,9 @@ kinds:
   role: template
   immutable:
     always: ["*"]
+
+- kind: TinkerbellCluster
+  group: infrastructure
+  role: cluster
+  harmless: [templateOverride, templateOverrideRef]
+  newMachinesOnly: [imageLookupBaseRegistry, imageLookupFormat, imageLookupOSDistro, imageLookupOSVersion]

@@ -23,3 +23,16 @@ kinds:
     always: ["*"]
     defaulted: [powerOffMode]
   note: Supervisor mode.
+
+- kind: VSphereCluster
+  group: infrastructure
+  role: cluster
+  harmless: [clusterModules, disableClusterModule, failureDomainSelector, thumbprint]
+
+- kind: VSphereCluster
+  group: vmware.infrastructure
+  role: cluster
+  note: Supervisor mode.
+  harmless: [failureDomains]
+  immutable:
+    whileSet: [network.provider, network.nsxVPC]
