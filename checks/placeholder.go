@@ -75,7 +75,7 @@ func Incomparable(a, b *Object) (missing NotEvaluated, found bool) {
 			continue
 		}
 		for _, p := range side[0].Placeholders {
-			if p.Use == Open && (strings.HasSuffix(p.Field, ".version") || side[1] == nil || !side[1].leavesOpen(p)) {
+			if p.Use == Open && (strings.HasSuffix(p.Field, ".version") || side[1] == nil || !side[1].leavesOpen(p, a.APIVersion != b.APIVersion)) {
 				return side[0].unfilled(), true
 			}
 		}
@@ -83,9 +83,11 @@ func Incomparable(a, b *Object) (missing NotEvaluated, found bool) {
 	return missing, false
 }
 
-func (o *Object) leavesOpen(p Placeholder) bool {
+// leavesOpen reports whether the object has the same placeholder. Fields move between API
+// versions, so it may then be anywhere.
+func (o *Object) leavesOpen(p Placeholder, converted bool) bool {
 	return slices.ContainsFunc(o.Placeholders, func(q Placeholder) bool {
-		return q.Use == Open && q.Field == p.Field && q.Text == p.Text
+		return q.Use == Open && q.Text == p.Text && (converted || q.Field == p.Field)
 	})
 }
 

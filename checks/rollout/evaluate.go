@@ -142,6 +142,7 @@ func Rules() []Rule {
 	return []Rule{
 		refused, generatedRefused, applyOrder, unknownField, unknownKind,
 		templateEdited, sameContent, versionLowered, versionWithoutImage, plainSkew, neverMade, raisedTogether, ownedByTopology, allPoolsAtOnce, onDelete, whilePaused, selectorChanged, replicasReset, defaultKept, definedTwice,
+		healthyRemediated, selectorOverwritten, argumentOrder,
 	}
 }
 

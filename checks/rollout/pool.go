@@ -26,6 +26,8 @@ type pool struct {
 	image string
 	// renamed counts the causes that are nothing but another name of a template.
 	renamed int
+	// reordered is set if only the order of kubeadm's arguments replaces the machines.
+	reordered orderRemedy
 
 	// For what a topology makes: the entry, and the observed object.
 	topology *topology
@@ -81,6 +83,7 @@ func (m *model) decide(p *pool) {
 		return
 	case builtin:
 		p.compare(&q)
+		p.reordered = q.orderRemedy(p)
 	case o.GroupKind() == machinePoolKind:
 		m.compareMachinePool(p)
 	default:
@@ -94,6 +97,9 @@ func (m *model) decide(p *pool) {
 	}
 	if n, gone := m.withoutTemplate(o); gone && p.Rolls == No {
 		p.lack(n)
+	}
+	if why := m.remediation(p); why != "" && p.Rolls == No {
+		p.lack(remediated(p.title(), why))
 	}
 	why := m.resumed(p)
 	switch {

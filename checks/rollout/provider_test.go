@@ -42,7 +42,7 @@ func TestProvidersOfMachinePools(t *testing.T) {
 		{name: "another bootstrap reference", kind: "AWSManagedMachinePool", old: lookup, new: lookup, config: "other", rolls: Yes, because: "spec.template.spec.bootstrap.configRef.name"},
 		{name: "another bootstrap reference, no launch template", kind: "AWSManagedMachinePool", old: "{scaling: {minSize: 2}}", new: "{scaling: {minSize: 2}}", config: "other", rolls: No},
 		{name: "image", kind: "AzureMachinePool", old: "{template: {image: {id: a}}}", new: "{template: {image: {id: b}}}", rolls: Yes, because: "spec.template.image.id"},
-		{name: "size of the machine", kind: "AzureMachinePool", old: "{template: {vmSize: a}}", new: "{template: {vmSize: b}}", rolls: No},
+		{name: "size of the machine", kind: "AzureMachinePool", old: "{template: {vmSize: a}}", new: "{template: {vmSize: b}}", rolls: Yes, because: "spec.template.vmSize"},
 		{name: "version, image named", kind: "AzureMachinePool", old: "{template: {image: {id: a}}}", new: "{template: {image: {id: a}}}", version: "v1.32.4", rolls: No, findings: []string{"rollout/version-without-image"}},
 		{name: "version and image", kind: "AzureMachinePool", old: "{template: {image: {id: a}}}", new: "{template: {image: {id: b}}}", version: "v1.32.4", rolls: Yes, because: "spec.template.image.id"},
 		{name: "anything", kind: "GCPMachinePool", old: "{instanceType: a}", new: "{instanceType: b}", rolls: Unknown, because: "spec.instanceType"},
@@ -134,7 +134,7 @@ func TestProvidersInTopologies(t *testing.T) {
 		findings                int
 	}{
 		"image":                    {kind: azure, old: "{template: {image: {id: a}}}", new: "{template: {image: {id: b}}}", rolls: Yes, because: "spec.template.spec.template.image.id"},
-		"size of the machine":      {kind: azure, old: "{template: {vmSize: a}}", new: "{template: {vmSize: b}}", rolls: No},
+		"size of the machine":      {kind: azure, old: "{template: {vmSize: a}}", new: "{template: {vmSize: b}}", rolls: Yes, because: "spec.template.spec.template.vmSize"},
 		"version, image named":     {kind: azure, old: "{template: {image: {id: a}}}", new: "{template: {image: {id: a}}}", version: "v1.32.4", rolls: No, findings: 1},
 		"version, image looked up": {kind: aws, old: lookup, new: lookup, version: "v1.32.4", rolls: Yes, because: "spec.topology.version"},
 		"version, AMI named":       {kind: aws, old: fixed, new: fixed, version: "v1.32.4", rolls: No, findings: 1},

@@ -66,15 +66,25 @@ func infrastructureOf(made engine.Made) engine.Object {
 	return made.Templates[strings.Join(infrastructurePath, ".")]
 }
 
-// providerRefusals validates the generated object that the topology controller edits in
-// place: the control plane, or the infrastructure of a MachinePool.
+// providerRefusals validates the generated objects that the topology controller edits in
+// place: the control plane with the Cluster's infrastructure, or the infrastructure of a MachinePool.
 func (p *pool) providerRefusals(before, after engine.Made) []engine.Refusal {
-	k := p.provider(after)
-	if !k.Described() || !p.topology.before.complete() || !p.topology.after.complete() {
+	if !p.topology.before.complete() || !p.topology.after.complete() {
 		return nil
 	}
-	admission := k.AdmitGenerated(p.state(before, before.Object).Object, p.state(after, after.Object).Object)
-	return lists.Map(admission.Refusals, func(r provider.Refusal) engine.Refusal {
+	out := generatedRefusals(p.state(before, before.Object).Object, p.state(after, after.Object).Object)
+	if p.Pool == "" {
+		out = append(out, generatedRefusals(before.Cluster, after.Cluster)...)
+	}
+	return out
+}
+
+func generatedRefusals(old, changed engine.Object) []engine.Refusal {
+	k, described := provider.Lookup(provider.GroupKind(changed))
+	if !described || k.Role == provider.RoleTemplate { // a template is rotated, not edited
+		return nil
+	}
+	return lists.Map(k.AdmitGenerated(old, changed).Refusals, func(r provider.Refusal) engine.Refusal {
 		return engine.Refusal{Field: r.Field, Message: fmt.Sprintf("%s (%s)", r.Message, k.Name)}
 	})
 }

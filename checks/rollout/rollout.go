@@ -70,6 +70,8 @@ type Rollout struct {
 	TemplateChanges []TemplateChange `json:"templateChanges,omitempty"`
 	// ByImage is true where the image of the instances decides and not their version.
 	ByImage bool `json:"-"`
+	// Hosted is true for a control plane without machines, which no version rolls.
+	Hosted bool `json:"-"`
 	// Group is that of a plain object, empty for what a topology makes.
 	Group string `json:"-"`
 	// Why says in words what no written line is the cause of.

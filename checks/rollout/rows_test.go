@@ -65,10 +65,10 @@ func TestRowsOfThePage(t *testing.T) {
 			{"kind: KubeadmConfigTemplate\nmetadata:\n  name: general\n  namespace: default\nspec:\n  template:\n    spec: {}", "kind: KubeadmConfigTemplate\nmetadata:\n  name: general\n  namespace: default\nspec:\n  template:\n    spec: {preKubeadmCommands: [a]}", Yes},
 			{"name: worker image", "name: image of workers", No},
 		}},
-		"MachinePool of another provider": {[]string{instancesOn("OCIMachinePool", "{}")}, []edited{
+		"MachinePool of another provider": {[]string{instancesOn("OtherMachinePool", "{}")}, []edited{
 			{"v1.32.1", "v1.32.4", Yes},
 			{"KubeadmConfig\n          name: prod-mp-0", "KubeadmConfig\n          name: b", Yes},
-			{"OCIMachinePool\n        name: prod-mp-0", "OCIMachinePool\n        name: b", Yes},
+			{"OtherMachinePool\n        name: prod-mp-0", "OtherMachinePool\n        name: b", Yes},
 			{"  clusterName: prod\n", "  clusterName: prod\n  replicas: 5\n", No},
 			{"  template:\n    spec:", "  template:\n    metadata: {labels: {a: b}}\n    spec:", No},
 		}},
@@ -92,7 +92,7 @@ func TestRowsOfThePage(t *testing.T) {
 		"AzureMachinePool": {documents(instancesOn("AzureMachinePool", "{template: {vmSize: a}}")), []edited{
 			{"vmSize: a", "vmSize: a, image: {id: b}", Yes},
 			{"v1.32.1", "v1.32.4", Yes},
-			{"vmSize: a", "vmSize: b", No},
+			{"vmSize: a", "vmSize: b", Yes},
 		}},
 		"DockerMachinePool": {documents(instancesOn("DockerMachinePool", "{template: {preLoadImages: [a]}}")), []edited{
 			{"preLoadImages: [a]", "customImage: b, preLoadImages: [a]", Yes},
@@ -115,10 +115,10 @@ func TestRowsOfThePage(t *testing.T) {
 		"MachinePool of a topology on Azure": {topologyOn("AzureMachinePool", "{template: {vmSize: a}}"), []edited{
 			{"vmSize: a", "vmSize: a, image: {id: b}", Yes},
 			{"v1.32.1", "v1.32.4", Yes},
-			{"vmSize: a", "vmSize: b", No},
+			{"vmSize: a", "vmSize: b", Yes},
 			{"preKubeadmCommands: [a]", "preKubeadmCommands: [b]", No},
 		}},
-		"MachinePool of a topology elsewhere": {topologyOn("OCIMachinePool", "{instanceType: a}"), []edited{
+		"MachinePool of a topology elsewhere": {topologyOn("OtherMachinePool", "{instanceType: a}"), []edited{
 			{"v1.32.1", "v1.32.4", Yes},
 			{"replicas: 2", "replicas: 5", No},
 			{"name: md-0\n", "name: md-0\n        metadata: {labels: {a: b}}\n", No},

@@ -249,10 +249,10 @@ func (t *topology) list() {
 	if made, ok := t.after.made(madeKey{}); ok && t.after.blueprint != nil {
 		plane.Kind, _ = made.Object["kind"].(string)
 		if !plane.provider(made).HasMachines() {
-			plane.Machines = new(int)
+			plane.Machines, plane.Hosted = new(int), true
 		}
 	} else if plane.seen != nil {
-		plane.Kind = plane.seen.Kind
+		plane.Kind, plane.Hosted = plane.seen.Kind, !hasMachines(plane.seen)
 	}
 	for _, lane := range lanes {
 		for _, e := range spec.Get("workers", lane.list).Items() {
@@ -326,6 +326,9 @@ func (t *topology) decide(p *pool) {
 				p.lack(n)
 			}
 		}
+		if why := generatedRemediation(before, after); why != "" && p.Rolls == No && !p.Hosted {
+			p.lack(remediated(p.title(), why))
+		}
 		i := slices.IndexFunc(t.doubtful, func(o *checks.Object) bool { return t.from(after, o) })
 		if i >= 0 && p.Replaces() && !versionsDiffer(before.Object, after.Object) {
 			o := t.doubtful[i]
@@ -396,6 +399,7 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 	p.Because = t.causes(p)
 	if p.Rolls == Yes {
 		p.TemplateChanges = t.templateChanges(before, after)
+		p.reordered = p.generatedOrderRemedy(before, after)
 	}
 }
 

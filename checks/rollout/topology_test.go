@@ -381,7 +381,7 @@ spec:
       clusterName: prod
       version: v1.32.1
       bootstrap: {dataSecretName: a}
-      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: OCIMachinePool, name: a}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: OtherMachinePool, name: a}
 `
 	plane := `apiVersion: controlplane.cluster.x-k8s.io/v1beta1
 kind: OtherControlPlane
@@ -399,7 +399,7 @@ spec: {controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: OtherCon
 	}{
 		"pool version":       {pool, "v1.32.1", "v1.32.4", Yes},
 		"pool bootstrap":     {pool, "dataSecretName: a", "dataSecretName: b", Yes},
-		"pool reference":     {pool, "OCIMachinePool, name: a", "OCIMachinePool, name: b", Yes},
+		"pool reference":     {pool, "OtherMachinePool, name: a", "OtherMachinePool, name: b", Yes},
 		"pool replicas":      {pool, "replicas: 4", "replicas: 5", No},
 		"pool labels":        {pool, "a: b", "a: c", No},
 		"pool domains":       {pool, "  replicas", "  failureDomains: [a]\n  replicas", Unknown},
@@ -419,7 +419,7 @@ spec: {controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: OtherCon
 }
 
 func TestPoolBesideATopology(t *testing.T) {
-	pool, _, _ := strings.Cut(strings.Replace(scaleSet("v1.32.1", ""), "AzureMachinePool", "OCIMachinePool", 1), "---\n")
+	pool, _, _ := strings.Cut(strings.Replace(scaleSet("v1.32.1", ""), "AzureMachinePool", "OtherMachinePool", 1), "---\n")
 	list, _ := evaluate(t, []string{strings.Replace(pool, "v1.32.1", "v1.32.4", 1)}, []string{pool, cluster{}.yaml(), classes})
 	require.Len(t, list, 1)
 	assert.Equal(t, Yes, list[0].Rolls, "no topology writes it back")

@@ -32,7 +32,7 @@ func Aligned(old, changed Made) (before, after Object, edited bool) {
 		if equality.Semantic.DeepEqual(was["spec"], is["spec"]) || equality.Semantic.DeepEqual(asDryRun(was)["spec"], asDryRun(is)["spec"]) {
 			continue
 		}
-		if k, ok := provider.Lookup(provider.GroupKind(is)); ok && k.Equivalent(was, is) {
+		if provider.SameTemplate(was, is) {
 			continue
 		}
 		if kind, _ := is["kind"].(string); strings.HasSuffix(kind, "Template") {

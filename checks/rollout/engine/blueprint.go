@@ -27,9 +27,10 @@ type Blueprint struct {
 	// External is true when the class has patches or variables of extensions, which
 	// cannot be called.
 	External bool
-	// unpatched is the class without its patches if patchSpecs can apply them, else nil.
+	// unpatched is the class without its patches, nil if it has none.
 	unpatched *Blueprint
-	patches   []cachedPatch
+	// patches are set if patchSpecs can apply them.
+	patches []cachedPatch
 }
 
 // Find looks a template up by kind and name, in the namespace of the class.
@@ -55,8 +56,11 @@ func NewBlueprint(class Object, find Find) (_ *Blueprint, err error) {
 			return nil, err
 		}
 	}
+	if len(b.class.Spec.Patches) > 0 {
+		b.unpatched = b.Unpatched()
+	}
 	if b.patchesOnlySpecs() {
-		b.unpatched, b.patches = b.Unpatched(), lists.Map(b.class.Spec.Patches, newCachedPatch)
+		b.patches = lists.Map(b.class.Spec.Patches, newCachedPatch)
 	}
 	return b, nil
 }
@@ -224,6 +228,6 @@ func (b *Blueprint) ControlPlane() string {
 func (b *Blueprint) Unpatched() *Blueprint {
 	out := *b
 	out.class = b.class.DeepCopy()
-	out.class.Spec.Patches, out.unpatched = nil, nil
+	out.class.Spec.Patches, out.unpatched, out.patches = nil, nil, nil
 	return &out
 }

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/cluster-api/core/reconcilers/topology/cluster/patches"
 	"sigs.k8s.io/cluster-api/core/webhooks/admission"
 	"sigs.k8s.io/cluster-api/exp/topology/desiredstate"
 	"sigs.k8s.io/cluster-api/exp/topology/scope"
@@ -31,8 +32,27 @@ type Made struct {
 	// reference.
 	Templates map[string]Object
 	// Cluster is what a MachinePool inherits settings from: the managed control plane, or
-	// else the Cluster's infrastructure.
+	// else the Cluster's infrastructure. For a control plane it is always the latter.
 	Cluster Object
+	// Unhealthy are the conditions for which the health check of the object replaces a machine.
+	Unhealthy []Condition
+}
+
+// Condition is a state of a Node or a Machine.
+type Condition struct{ Type, Status string }
+
+func unhealthy(check *clusterv1.MachineHealthCheck) []Condition {
+	if check == nil {
+		return nil
+	}
+	var out []Condition
+	for _, c := range check.Spec.Checks.UnhealthyNodeConditions {
+		out = append(out, Condition{string(c.Type), string(c.Status)})
+	}
+	for _, c := range check.Spec.Checks.UnhealthyMachineConditions {
+		out = append(out, Condition{c.Type, string(c.Status)})
+	}
+	return out
 }
 
 // From reports whether the object, or one of its templates, is made from the
@@ -85,23 +105,61 @@ func (b *Blueprint) Desired(cluster Object, versions map[string]string) (_ *Desi
 }
 
 func (b *Blueprint) generate(cluster *clusterv1.Cluster, versions map[string]string) (*scope.ClusterState, error) {
-	if b.unpatched != nil {
-		if state, err := b.generateDirectly(cluster.DeepCopy(), versions); err == nil {
+	if b.unpatched == nil {
+		return generate(b.scope(cluster), versions)
+	}
+	if b.patches != nil {
+		if state, err := b.generatePatched(cluster.DeepCopy(), versions, b.patchSpecs); err == nil {
 			return state, nil
 		}
 	}
-	return generate(b.scope(cluster), versions)
+	return b.generatePatched(cluster, versions, b.patchFully)
 }
 
-// generateDirectly is the fast path of patch.go.
-func (b *Blueprint) generateDirectly(cluster *clusterv1.Cluster, versions map[string]string) (_ *scope.ClusterState, err error) {
+// patcher applies the patches of a class to a state that was generated without them.
+type patcher func(*scope.ClusterBlueprint, *scope.ClusterState) error
+
+// generatePatched applies patches in a step of their own, once the names that they can read are fixed.
+func (b *Blueprint) generatePatched(cluster *clusterv1.Cluster, versions map[string]string, patch patcher) (_ *scope.ClusterState, err error) {
 	defer guard(&err)
 	s := b.unpatched.scope(cluster)
 	state, err := generate(s, versions)
 	if err != nil {
 		return nil, err
 	}
-	return state, b.patchSpecs(s.Blueprint, state)
+	fixTemplateNames(state)
+	return state, patch(s.Blueprint, state)
+}
+
+// patchFully runs Cluster API's patch engine.
+func (b *Blueprint) patchFully(blueprint *scope.ClusterBlueprint, state *scope.ClusterState) error {
+	blueprint.ClusterClass = b.class
+	if err := patches.NewEngine(standIns{}, nil).Apply(quiet(), blueprint, state); err != nil {
+		return fmt.Errorf("failed to apply patches: %w", err)
+	}
+	return nil
+}
+
+// fixTemplateNames replaces the random suffix of generated templates. The controller keeps
+// the name of a template until its content changes, so a patch that reads
+// builtin.machineDeployment.infrastructureRef.name must see the same one on both sides.
+func fixTemplateNames(state *scope.ClusterState) {
+	fix := func(template *unstructured.Unstructured, suffix string) {
+		if template != nil {
+			name := template.GetName()
+			template.SetName(name[:len(name)-len(suffix)] + suffix)
+		}
+	}
+	const bootstrap, infrastructure = "boots", "infra" // as long as the random suffix
+	fix(state.ControlPlane.InfrastructureMachineTemplate, infrastructure)
+	for _, md := range state.MachineDeployments {
+		fix(md.BootstrapTemplate, bootstrap)
+		fix(md.InfrastructureMachineTemplate, infrastructure)
+	}
+	for _, mp := range state.MachinePools {
+		fix(mp.BootstrapObject, bootstrap)
+		fix(mp.InfrastructureMachinePoolObject, infrastructure)
+	}
 }
 
 func generate(s *scope.Scope, versions map[string]string) (*scope.ClusterState, error) {
@@ -155,7 +213,10 @@ func deferUpgrade(entry *clusterv1.ObjectMeta) {
 
 func collect(state *scope.ClusterState) (*Desired, error) {
 	out := &Desired{MachineDeployments: map[string]Made{}, MachinePools: map[string]Made{}}
-	out.ControlPlane = Made{Object: state.ControlPlane.Object.Object, Templates: map[string]Object{}}
+	out.ControlPlane = Made{Object: state.ControlPlane.Object.Object, Templates: map[string]Object{}, Unhealthy: unhealthy(state.ControlPlane.MachineHealthCheck)}
+	if state.InfrastructureCluster != nil {
+		out.ControlPlane.Cluster = state.InfrastructureCluster.Object
+	}
 	if t := state.ControlPlane.InfrastructureMachineTemplate; t != nil {
 		path := planeInfrastructureRef
 		if _, found, _ := unstructured.NestedMap(state.ControlPlane.Object.Object, "spec", "machineTemplate", "infrastructureRef"); found {
@@ -168,6 +229,7 @@ func collect(state *scope.ClusterState) (*Desired, error) {
 		if err != nil {
 			return nil, err
 		}
+		made.Unhealthy = unhealthy(md.MachineHealthCheck)
 		out.MachineDeployments[name] = made
 	}
 	for name, mp := range state.MachinePools {
@@ -175,10 +237,9 @@ func collect(state *scope.ClusterState) (*Desired, error) {
 		if err != nil {
 			return nil, err
 		}
+		made.Cluster = out.ControlPlane.Cluster
 		if plane := state.ControlPlane.Object; provider.IsManaged(plane.GetKind()) {
 			made.Cluster = plane.Object
-		} else if state.InfrastructureCluster != nil {
-			made.Cluster = state.InfrastructureCluster.Object
 		}
 		out.MachinePools[name] = made
 	}

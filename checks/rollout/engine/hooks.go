@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"encoding/json"
 
 	"k8s.io/apimachinery/pkg/runtime"
 	bootstrapadmission "sigs.k8s.io/cluster-api/bootstrap/kubeadm/webhooks/admission"
@@ -36,6 +37,20 @@ type object[T any] interface {
 	runtime.Object
 }
 
+// asStored is a converted object as a webhook gets it. Conversion leaves empty lists and
+// maps, which JSON omits; a webhook would take them for a difference.
+func asStored[T any](converted *T, written Object) (*T, error) {
+	if !isOld(written) {
+		return converted, nil
+	}
+	data, err := json.Marshal(converted)
+	if err != nil {
+		return nil, err
+	}
+	stored := new(T)
+	return stored, json.Unmarshal(data, stored)
+}
+
 // hook asks a webhook. Settled takes over what stays when a manifest without it is applied.
 func hook[T any, P object[T]](read func(Object) (*T, error), validator webhook.Validator[P], settled ...func(before, after P) error) Hook {
 	return func(old, object Object) (_ []Refusal, err error) {
@@ -45,6 +60,12 @@ func hook[T any, P object[T]](read func(Object) (*T, error), validator webhook.V
 			return refusals(err, old, object)
 		}
 		if before != nil {
+			if before, err = asStored(before, old); err != nil {
+				return nil, err
+			}
+			if after, err = asStored(after, object); err != nil {
+				return nil, err
+			}
 			for _, settle := range settled {
 				if err := settle(before, after); err != nil {
 					return refusals(err, old, object)

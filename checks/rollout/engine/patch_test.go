@@ -93,14 +93,14 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 			return parse("apiVersion: " + apiVersion + "\n" + patchedTemplate)
 		})
 		require.NoError(t, err)
-		if b.unpatched == nil {
+		if b.patches == nil {
 			continue
 		}
-		_, _ = b.generateDirectly(other.DeepCopy(), nil) // fills the caches
-		kuberand.Seed(1)                                 // the names of templates
-		want, refused := generate(b.scope(cluster.DeepCopy()), held)
+		_, _ = b.generatePatched(other.DeepCopy(), nil, b.patchSpecs) // fills the caches
+		kuberand.Seed(1)                                              // the names of templates
+		want, refused := b.generatePatched(cluster.DeepCopy(), held, b.patchFully)
 		kuberand.Seed(1)
-		got, err := b.generateDirectly(cluster.DeepCopy(), held)
+		got, err := b.generatePatched(cluster.DeepCopy(), held, b.patchSpecs)
 		if refused != nil {
 			require.Error(t, err, patches.String())
 			continue
