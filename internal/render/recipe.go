@@ -36,7 +36,9 @@ type recipe struct {
 	// cyclic is true for a kustomization that includes itself. It is a root all the same.
 	cyclic bool
 
-	steps []func(*output)
+	// downloads are what the steps will fetch, so that it can be fetched in parallel beforehand.
+	downloads []func()
+	steps     []func(*output)
 	// public and private are what the digests are made of. Exact is whatever else
 	// changes the output, such as the paths in its positions.
 	public, private, exact []string
