@@ -22,7 +22,7 @@ import (
 
 // repositoryOptions are the flags that say how a repository is rendered.
 type repositoryOptions struct {
-	fetch, prune, changedOnly              bool
+	fetch, fetchStrict, prune, changedOnly bool
 	fetchAllow, sources, unrelated, values []string
 	cluster                                clusterOptions
 
@@ -43,8 +43,9 @@ func (o *repositoryOptions) addFlags(fs *pflag.FlagSet) {
 
 func (o *repositoryOptions) addRemoteFlags(fs *pflag.FlagSet) {
 	o.flags = fs
-	fs.BoolVar(&o.fetch, "fetch", false, "download remote charts and git sources from hosts that the base uses")
+	fs.BoolVar(&o.fetch, "fetch", false, "download remote charts, artifacts, files and git sources from the hosts that the base uses")
 	fs.StringArrayVar(&o.fetchAllow, "fetch-allow", nil, "another host that --fetch may contact, such as charts.example.com or *.example.com; repeatable")
+	fs.BoolVar(&o.fetchStrict, "fetch-strict", false, "follow redirects, token services and index URLs only to hosts that the base uses or --fetch-allow names")
 	fs.StringArrayVar(&o.sources, "source", nil, "local copy of a git or chart repository, as URL=PATH; repeatable")
 	fs.StringArrayVar(&o.unrelated, "unrelated", nil, "glob of units or charts that make no machines, and need not be rendered; repeatable")
 }
@@ -81,7 +82,7 @@ func (o *checkOptions) pipelineOptions(ctx context.Context) (pipeline.Options, e
 		}
 	}
 	r.settingsHosts = settings.FetchAllow
-	config := fetch.Options{Enabled: r.fetch, Allowed: r.allowed, Local: map[string]string{}}
+	config := fetch.Options{Enabled: r.fetch, Strict: r.fetchStrict, Allowed: r.allowed, Local: map[string]string{}}
 	if settings.Fetch != nil && (r.flags == nil || !r.flags.Changed("fetch")) {
 		config.Enabled = *settings.Fetch
 	}
@@ -101,7 +102,7 @@ func (o *checkOptions) pipelineOptions(ctx context.Context) (pipeline.Options, e
 		config.Local[url], local[fetch.NormalizeURL(url)] = dir, abs
 	}
 	r.client = fetch.New(config)
-	options.Remote = &render.Remote{Chart: r.client.Chart, Git: r.client.Git, Local: local}
+	options.Remote = &render.Remote{Chart: r.client.Chart, Git: r.client.Git, Artifact: r.client.Artifact, File: r.client.File, Local: local}
 	return options, nil
 }
 
@@ -133,11 +134,15 @@ func (o *repositoryOptions) resolutions() []string {
 	if o.client == nil {
 		return nil
 	}
-	return lists.Map(o.client.Resolved(), func(r fetch.Resolution) string {
+	notes := lists.Map(o.client.Resolved(), func(r fetch.Resolution) string {
 		note := fmt.Sprintf("%s %s was resolved to %s for both sides", r.Source, r.Requested, r.Resolved)
 		if r.Cached {
 			note += ", by an earlier run"
 		}
 		return note + "."
 	})
+	if hosts := o.client.Refused(); len(hosts) > 0 {
+		notes = append(notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
+	}
+	return notes
 }

@@ -10,6 +10,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"helm.sh/helm/v4/pkg/chart/common"
 	chart "helm.sh/helm/v4/pkg/chart/v2"
@@ -20,7 +21,8 @@ import (
 // when that is in sync with Chart.yaml; otherwise it may be a range.
 type Dependency struct{ Name, Version, Repository string }
 
-// Resolver returns the archive of a remote dependency that is not vendored.
+// Resolver returns the archive of a remote dependency that is not vendored. It is called
+// concurrently, and more than once for a dependency.
 type Resolver func(ctx context.Context, d Dependency) (archive []byte, err error)
 
 // ErrNotVendored is wrapped by Load when it needs a Resolver and has none.
@@ -29,6 +31,14 @@ var ErrNotVendored = errors.New("it is not in the charts folder; run `helm depen
 // addDependencies does what `helm dependency build` does. Like that command, it does
 // not build the dependencies of dependencies.
 func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir string, remote Resolver) error {
+	// Asking for all at once lets the resolver download them in parallel, and learn of every failure.
+	var downloads sync.WaitGroup
+	for _, d := range missingDependencies(c) {
+		if remote != nil && d.Repository != "" && !strings.HasPrefix(d.Repository, "file://") {
+			downloads.Go(func() { _, _ = remote(ctx, d) })
+		}
+	}
+	downloads.Wait()
 	for _, d := range missingDependencies(c) {
 		sub, err := l.loadDependency(ctx, d, dir, remote)
 		if err != nil {

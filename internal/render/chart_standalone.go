@@ -33,7 +33,7 @@ func (g *Graph) standaloneChart(c discover.Candidate) []*node {
 				r.node.destination = rel.chart.name + " with " + path.Base(variant)
 			}
 			for _, f := range files {
-				r.depend(string(f.Text))
+				r.depend(strings.ReplaceAll(string(f.Text), "\r\n", "\n"))
 				r.content |= manifest.Mentioned(string(f.Text))
 			}
 			r.exact = append(r.exact, variant)

@@ -9,6 +9,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
@@ -46,6 +47,10 @@ type Remote struct {
 	Chart func(ctx context.Context, repository, name, version string) ([]byte, error)
 	// Git returns a git directory and the commit of ref in it.
 	Git func(ctx context.Context, url, ref string) (dir, commit string, err error)
+	// Artifact, if set, returns the selected layer of a Flux OCIRepository.
+	Artifact func(context.Context, fetch.Artifact) ([]byte, error)
+	// File, if set, returns a file that a kustomization names by its URL.
+	File func(ctx context.Context, url string) ([]byte, error)
 	// Local maps normalized URLs to folders on disk.
 	Local map[string]string
 }
