@@ -3,16 +3,52 @@
 - id: rollout-pin-check
   name: rollout-pin check
   description: Check which machines the commit replaces or deletes
-  # args are flags of check, after an optional path. The first commit has no base.
-  entry: >-
-    sh -c '
+  # args are flags of check, after an optional path.
+  entry: |-
+    sh -ec '
     case " $*" in
     " "[!-]*) set -- --filename "$@" ;;
     *" -f"*|*" --filename"*|*" -k"*|*" --kustomize"*) ;;
     *) set -- --filename . "$@" ;;
-    esac;
-    git rev-parse --quiet --verify HEAD >/dev/null || exec kubectl-rollout_pin check --base none "$@";
-    exec kubectl-rollout_pin check --base-ref HEAD --changed-only "$@"' --
+    esac
+
+    # pre-commit hides unstaged edits but not untracked files, so check a copy of the tracked ones.
+    copy=$(mktemp -d)
+    trap "rm -rf \"$copy\"" EXIT
+    mkdir "$copy/tree"
+    index=$(git rev-parse --git-path index)
+    if [ -f "$index" ]; then cp -p "$index" "$copy/index"; fi
+    GIT_INDEX_FILE=$copy/index git add --update
+    GIT_INDEX_FILE=$copy/index git checkout-index --all --prefix="$copy/tree/"
+    ln -s "$(git rev-parse --absolute-git-dir)" "$copy/tree/.git"
+    if [ -f .gitmodules ]; then
+      copy=$copy git submodule --quiet foreach "cp -R . \"\$copy/tree/\$sm_path\""
+    fi
+
+    # Reports, and inputs that are ignored or outside the repository, stay where they are.
+    previous=
+    for arg; do
+      shift
+      file=${arg##*=}
+      case " $previous ${arg%%=*} " in
+      *" --report "*|*" --write-baseline "*) stays=true ;;
+      *) stays=false ;;
+      esac
+      case $file in
+      /*|-*|.) stays=false ;;
+      ../*) stays=true ;;
+      *) if [ -e "$file" ] && git check-ignore --quiet -- "$file"; then stays=true; fi ;;
+      esac
+      previous=$arg
+      if $stays; then arg=${arg%"$file"}$PWD/$file; fi
+      set -- "$@" "$arg"
+    done
+
+    # The first commit has no base.
+    base="--base none"
+    if git rev-parse --quiet --verify HEAD >/dev/null; then base="--base-ref HEAD --changed-only"; fi
+    cd "$copy/tree"
+    kubectl-rollout_pin check $base "$@"' --
   language: golang
   always_run: true
   pass_filenames: false

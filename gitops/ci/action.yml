@@ -6,7 +6,7 @@ inputs:
     description: Folder or file with the manifests
     required: true
   base:
-    description: Git revision whose merge base with HEAD is compared (default is the pull request's target branch)
+    description: Git revision whose merge base with HEAD is compared (default is the pull request's target branch, or the parent of a merge queue entry)
   args:
     description: More flags for check, separated by white space, such as --no-rollout
   changed-only:
@@ -51,11 +51,12 @@ runs:
     env:
       MANIFESTS: ${{ inputs.path }}
       BASE: ${{ inputs.base }}
+      QUEUE_BASE: ${{ github.event.merge_group.base_sha }}
       ARGS: ${{ inputs.args }}
       CHANGED_ONLY: ${{ inputs.changed-only }}
       FETCH: ${{ inputs.fetch }}
     run: |
-      base=${BASE:-origin/${GITHUB_BASE_REF:?set the input base outside of pull requests}}
+      base=${BASE:-${QUEUE_BASE:-origin/${GITHUB_BASE_REF:?set the input base outside of pull requests and merge queues}}}
       [[ $base == *...* ]] || base+=...HEAD
       report=$RUNNER_TEMP/rollout-pin.md
       flags=(-f "$MANIFESTS" --base-ref "$base" -o github --report sarif=rollout-pin.sarif --report "markdown=$report")

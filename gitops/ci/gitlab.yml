@@ -3,18 +3,19 @@
 #   include: {local: gitops/ci/gitlab.yml}
 #   rollout-pin:
 #     extends: .rollout-pin
-#     variables: {MANIFESTS: clusters, ARGS: --no-rollout --fetch}
+#     variables: {ROLLOUT_PIN_MANIFESTS: clusters, ROLLOUT_PIN_ARGS: --no-rollout --fetch}
 .rollout-pin:
-  # Any image with bash, git and curl will do. Go is used only if VERSION is a branch or commit.
+  # Any image with bash, git and curl will do. Go is used only if the version is a branch or commit.
   image: golang:1.26
   variables:
-    VERSION: v0.1.0
+    # The short names of the options. Empty values hide those of the pipeline's own variables.
+    VERSION: ""
     SHA256: ""
     RELEASE_URL: ""
-    MANIFESTS: .
-    BASE: origin/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME
+    MANIFESTS: ""
+    BASE: ""
     ARGS: ""
-    CHANGED_ONLY: "true"
+    CHANGED_ONLY: ""
     GIT_DEPTH: "0"
     ROLLOUT_PIN_CACHE: $CI_PROJECT_DIR/.rollout-pin-cache
   rules:
@@ -24,6 +25,20 @@
     paths: [.rollout-pin-cache]
     when: always
   script:
+  - |
+    # Variables of the project or group win over the job's, and may use a short name for
+    # something else. So a job that sets ROLLOUT_PIN_ARGS reads only the long names.
+    for name in VERSION SHA256 RELEASE_URL MANIFESTS BASE ARGS CHANGED_ONLY; do
+      long=ROLLOUT_PIN_$name
+      if [[ -n ${!long+set} || -n ${ROLLOUT_PIN_ARGS+set} ]]; then
+        if [ -n "${!name}" ]; then echo "Ignoring the variable $name. This job reads $long."; fi
+        printf -v "$name" %s "${!long}"
+      fi
+    done
+    : "${VERSION:=v0.1.0}" "${MANIFESTS:=.}" "${CHANGED_ONLY:=true}"
+    # In a fork, origin lacks the target branch or has an old copy. The first commit is set for
+    # merged results and merge trains, the second for every merge request with a diff.
+    : "${BASE:=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-origin/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME}}}"
   - |
     project=github.com/rollout-pin/kubectl-rollout-pin
     bin=$(mktemp -d)

@@ -1,8 +1,8 @@
 # Fails a pull request that replaces or deletes machines without an approval.
-# Copy it to .github/workflows and set MANIFESTS.
+# It belongs in .github/workflows. MANIFESTS is the folder to check.
 name: rollouts
 # Not pull_request_target: that would give pull requests from forks a token that can write.
-on: pull_request
+on: [pull_request, merge_group]
 permissions:
   contents: read
   pull-requests: write

@@ -65,6 +65,8 @@ type job struct {
 	dir, temp  string
 	releaseURL string
 	env        []string
+	// queueBase is set for the event merge_group.
+	queueBase string
 }
 
 // newJob checks out a branch without changes. Its target has since gained a rollout,

@@ -25,7 +25,7 @@ func TestPreCommit(t *testing.T) {
 		text, err := json.Marshal(hook)
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(filepath.Join(j.dir, ".pre-commit-config.yaml"), fmt.Appendf(nil, "repos: [{repo: local, hooks: [%s]}]", text), 0o600))
-		out, err := j.run(`echo .pre-commit-config.yaml >.git/info/exclude; git add -A; PATH=$HOME/bin:$PATH pre-commit run`)
+		out, err := j.run(`echo .pre-commit-config.yaml >.git/info/exclude; git add -u; PATH=$HOME/bin:$PATH pre-commit run`)
 		require.Equal(t, want == "Passed", err == nil, out)
 		require.Contains(t, out, want)
 	}
@@ -35,6 +35,21 @@ func TestPreCommit(t *testing.T) {
 	for _, args := range []string{"--no-rollout", "clusters --no-rollout", "--no-rollout -f clusters"} {
 		expect(args, "rollout/not-allowed")
 	}
+
+	// Only what is committed counts.
+	j.must(`"$HOME/bin/kubectl-rollout_pin" approve -f clusters --base-ref HEAD --reason test`)
+	expect("--require-approval", "rollout/not-allowed")
+	j.must(`git add rollout-approvals; echo 'kind: [' >clusters/scratch.yaml`)
+	expect("--require-approval", "Passed")
+	j.must("git rm -rqf rollout-approvals; git rm -qf --cached clusters/shop.yaml")
+	expect("--no-rollout", "rollout/not-")
+	j.must("rm clusters/scratch.yaml; git reset -q --hard")
+
+	// Paths in args are relative to the repository.
+	j.must(`echo local.env >.gitignore; git add .gitignore; echo A=b | tee local.env >../outside.env`)
+	expect("--set-from local.env --set-from=../outside.env --report junit=a.xml --report=markdown=a.md", "Passed")
+	j.must("rm a.xml a.md")
+
 	j.must("git rm -qf clusters/shop.yaml")
 	expect("--no-rollout", "rollout/not-")
 	j.must("git reset -q --hard; git checkout -q --orphan first")

@@ -58,6 +58,7 @@ func (j *job) step(name, sha256 string) (string, error) {
 	with := caller.Steps[len(caller.Steps)-1].With
 	require.Subset(j.t, slices.Collect(maps.Keys(a.Inputs)), slices.Collect(maps.Keys(with)))
 	inputs := values{"release-url": j.releaseURL, "sha256": sha256, "github.token": "made-up", "github.event.pull_request.number": "7"}
+	inputs["github.event.merge_group.base_sha"] = j.queueBase
 	for key, input := range a.Inputs {
 		inputs[key] = cmp.Or(inputs[key], j.expand(with[key], "env.", caller.Env), input.Default)
 	}
@@ -78,13 +79,18 @@ func (j *job) github(sha256 string) (string, error) {
 }
 
 func (j *job) gitlab(sha256 string) (string, error) {
+	return j.gitlabWith(values{"RELEASE_URL": j.releaseURL, "SHA256": sha256, "ARGS": "--no-rollout --max-machines 50 --fetch"})
+}
+
+// gitlabWith runs the template with the variables of the extending job, the project and GitLab.
+func (j *job) gitlabWith(variables values) (string, error) {
 	realtest.Program(j.t, "sha256sum")
 	template := load[map[string]gitlabJob](j.t, "gitops/ci/gitlab.yml")[".rollout-pin"]
-	maps.Copy(template.Variables, values{"RELEASE_URL": j.releaseURL, "SHA256": sha256, "ARGS": "--no-rollout --max-machines 50 --fetch"})
-	predefined := values{"CI_PROJECT_DIR": j.dir, "CI_MERGE_REQUEST_TARGET_BRANCH_NAME": "main"}
+	maps.Copy(template.Variables, values{"CI_PROJECT_DIR": j.dir, "CI_MERGE_REQUEST_TARGET_BRANCH_NAME": "main"})
+	maps.Copy(template.Variables, variables)
 	var env []string
 	for key, value := range template.Variables {
-		env = append(env, key+"="+os.Expand(value, func(name string) string { return predefined[name] }))
+		env = append(env, key+"="+os.Expand(value, func(name string) string { return template.Variables[name] }))
 	}
 	return j.run(strings.Join(template.Script, "\n"), env...)
 }

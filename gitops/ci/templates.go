@@ -1,0 +1,35 @@
+// Package ci gives the plugin the job templates of this folder. It is here because a
+// package can embed only files beside it.
+package ci
+
+import (
+	_ "embed" // for the templates
+	"strconv"
+	"strings"
+)
+
+var (
+	//go:embed rollouts.yml
+	workflow string
+	//go:embed gitlab.yml
+	gitlab string
+)
+
+// GitHubWorkflow returns a workflow that checks the given folder.
+func GitHubWorkflow(manifests string) string {
+	return strings.Replace(workflow, "MANIFESTS: clusters", "MANIFESTS: "+strconv.Quote(manifests), 1)
+}
+
+// GitLabJob returns a file to include, with a job that checks the given folder.
+func GitLabJob(manifests string) string {
+	_, template, _ := strings.Cut(gitlab, "\n.rollout-pin:\n")
+	return `# Fails a merge request that replaces or deletes machines without an approval.
+rollout-pin:
+  extends: .rollout-pin
+  variables:
+    ROLLOUT_PIN_MANIFESTS: ` + strconv.Quote(strings.ReplaceAll(manifests, "$", "$$")) + `
+    ROLLOUT_PIN_ARGS: --no-rollout --fetch
+
+.rollout-pin:
+` + template
+}

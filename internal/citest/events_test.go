@@ -1,0 +1,73 @@
+package citest
+
+import (
+	"maps"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
+)
+
+func (j *job) revision(name string) string {
+	return strings.TrimSpace(j.must("git rev-parse " + name))
+}
+
+func TestMergeQueue(t *testing.T) {
+	j := newJob(t, release(t))
+	// The entry before ours has a rollout, which its own run judges.
+	j.must("git checkout -q --detach origin/main; git update-ref refs/remotes/origin/main HEAD^")
+	j.env, j.queueBase = append(j.env, "GITHUB_BASE_REF="), j.revision("HEAD")
+	j.edit("replicas: 4", "replicas: 5")
+	j.must("git commit -qam scale")
+	out, err := j.github("")
+	require.NoError(t, err, out)
+
+	j.edit("failureDomain: c", "failureDomain: b")
+	j.must("git commit -qam move")
+	out, err = j.github("")
+	require.Error(t, err)
+	require.Contains(t, out, "rollout/not-allowed")
+}
+
+func TestGitLabFork(t *testing.T) {
+	j := newJob(t, release(t))
+	start, target := j.revision("HEAD"), j.revision("origin/main")
+	j.must("git update-ref -d refs/remotes/origin/main")
+	variables := values{"RELEASE_URL": j.releaseURL, "ARGS": "--no-rollout", "CI_MERGE_REQUEST_DIFF_BASE_SHA": start}
+	out, err := j.gitlabWith(variables)
+	require.NoError(t, err, out)
+
+	j.must("git merge -q --no-ff -m merged " + target)
+	out, err = j.gitlabWith(variables)
+	require.Error(t, err)
+	require.Contains(t, out, "rollout/not-allowed")
+
+	// In a merged results pipeline, the target's own rollout is not this merge request's.
+	variables["CI_MERGE_REQUEST_TARGET_BRANCH_SHA"] = target
+	out, err = j.gitlabWith(variables)
+	require.NoError(t, err, out)
+}
+
+func TestGitLabIgnoresForeignVariables(t *testing.T) {
+	var file map[string]gitlabJob
+	require.NoError(t, yaml.Unmarshal([]byte(ci.GitLabJob("clusters")), &file))
+	require.Equal(t, load[map[string]gitlabJob](t, "gitops/ci/gitlab.yml")[".rollout-pin"], file[".rollout-pin"])
+
+	j := newJob(t, release(t))
+	j.edit("failureDomain: a", "failureDomain: b")
+	variables := values{"ROLLOUT_PIN_RELEASE_URL": j.releaseURL, "VERSION": "2024.1", "SHA256": "0", "BASE": "alpine", "ARGS": "--verbose", "MANIFESTS": "k8s"}
+	maps.Copy(variables, file["rollout-pin"].Variables)
+	out, err := j.gitlabWith(variables)
+	require.Error(t, err)
+	require.Contains(t, out, "Ignoring the variable ARGS")
+	require.Contains(t, out, "rollout/not-allowed")
+}
+
+func TestGeneratedWorkflowChecksTheFolder(t *testing.T) {
+	var file workflow
+	require.NoError(t, yaml.Unmarshal([]byte(ci.GitHubWorkflow("a: #b")), &file))
+	require.Equal(t, "a: #b", file.Jobs["rollouts"].Env["MANIFESTS"])
+}
