@@ -13,7 +13,8 @@ jobs:
     - uses: actions/checkout@v4
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@v5
-      with: {go-version-file: go.mod, cache: false}
+      # The version in go.mod is a minimum. Given that file, the action installs exactly that patch release.
+      with: {go-version: "1.26", check-latest: true, cache: false}
     - name: Check that the CI templates install this version
       if: ${{ !contains(github.ref_name, '-') }}
       run: |
@@ -29,6 +30,7 @@ jobs:
         path: |
           dist/rollout-pin*
           dist/checksums.txt
+          dist/image
         if-no-files-found: error
   # Only this job can write, and it runs none of the project's code.
   publish:
@@ -36,12 +38,23 @@ jobs:
     runs-on: ubuntu-latest
     permissions:
       contents: write
+      packages: write
     steps:
     - uses: actions/download-artifact@v4
       with: {name: release}
-    - env:
+    - name: Verify the files
+      run: sha256sum -c checksums.txt
+    - name: Push the image
+      env:
+        TOKEN: ${{ github.token }}
+      run: |
+        reference=$(cat rollout-pin_image.txt)
+        skopeo login --username "$GITHUB_ACTOR" --password-stdin "${reference%%/*}" <<<"$TOKEN"
+        skopeo copy --all --preserve-digests --digestfile "$RUNNER_TEMP/digest" oci:image "docker://${reference%@*}"
+        test "$(cat "$RUNNER_TEMP/digest")" = "${reference#*@}"
+    - name: Create the release
+      env:
         GH_TOKEN: ${{ github.token }}
         PRERELEASE: ${{ contains(github.ref_name, '-') }}
       run: |
-        sha256sum -c checksums.txt
-        gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes --prerelease="$PRERELEASE" ./*
+        gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes --prerelease="$PRERELEASE" rollout-pin* checksums.txt

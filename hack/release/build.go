@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -82,11 +81,17 @@ func (r *release) make(ctx context.Context) error {
 		}
 	}
 	if r.image {
-		if err := r.writeImage(work); err != nil {
+		if err := r.writeImage(work, sums); err != nil {
 			return fmt.Errorf("image: %w", err)
 		}
 	}
-	return errors.Join(r.writeManifest(sums), r.writeChecksums(sums))
+	if err := r.writeManifest(sums); err != nil {
+		return err
+	}
+	if err := r.addSums(sums, manifestFile); err != nil {
+		return err
+	}
+	return r.writeChecksums(sums)
 }
 
 // platform makes binary, archive and bill of materials of one platform.
@@ -102,7 +107,12 @@ func (r *release) platform(ctx context.Context, p platform, work string, sums ma
 	if err := r.writeBOM(binary, filepath.Join(r.out, bom)); err != nil {
 		return err
 	}
-	for _, name := range []string{p.archive(), bom} {
+	return r.addSums(sums, p.archive(), bom)
+}
+
+// addSums records the checksums of files in r.out.
+func (r *release) addSums(sums map[string]string, names ...string) error {
+	for _, name := range names {
 		sum, err := sha256File(filepath.Join(r.out, name))
 		if err != nil {
 			return err

@@ -21,6 +21,10 @@ import (
 const (
 	imageProgram = "usr/local/bin/kubectl-rollout_pin"
 	imageTag     = "localhost/rollout-pin:dev"
+	// imageRepository is where the release workflow pushes the image.
+	imageRepository = "ghcr.io/rollout-pin/kubectl-rollout-pin"
+	// imageFile holds the reference of the pushed image, with its digest.
+	imageFile = "rollout-pin_image.txt"
 	// Container functions are run as user nobody, which engines look up here.
 	passwd = "root:x:0:0:root:/:/sbin/nologin\nnobody:x:65534:65534:nobody:/:/sbin/nologin\n"
 	group  = "root:x:0:\nnobody:x:65534:\n"
@@ -28,7 +32,7 @@ const (
 
 // writeImage writes the multi-platform image as an OCI layout, and the one of
 // each architecture as an archive that `podman load` and `docker load` read.
-func (r *release) writeImage(work string) error {
+func (r *release) writeImage(work string, sums map[string]string) error {
 	index := v1.ImageIndex(mutate.IndexMediaType(empty.Index, types.OCIImageIndex))
 	for _, p := range r.targets {
 		if p.os != "linux" {
@@ -45,7 +49,11 @@ func (r *release) writeImage(work string) error {
 		if err != nil {
 			return err
 		}
-		if err := tarball.WriteToFile(filepath.Join(r.out, "rollout-pin_image_"+p.arch+".tar"), tag, img); err != nil {
+		archive := "rollout-pin_image_" + p.arch + ".tar"
+		if err := tarball.WriteToFile(filepath.Join(r.out, archive), tag, img); err != nil {
+			return err
+		}
+		if err := r.addSums(sums, archive); err != nil {
 			return err
 		}
 	}
@@ -53,8 +61,19 @@ func (r *release) writeImage(work string) error {
 	if err := os.RemoveAll(dir); err != nil {
 		return err
 	}
-	_, err := layout.Write(dir, index)
-	return err
+	// Tools copy one entry of a layout, so the index of both architectures is its only entry.
+	if _, err := layout.Write(dir, mutate.AppendManifests(empty.Index, mutate.IndexAddendum{Add: index})); err != nil {
+		return err
+	}
+	digest, err := index.Digest()
+	if err != nil {
+		return err
+	}
+	reference := imageRepository + ":" + r.version + "@" + digest.String() + "\n"
+	if err := writeFile(filepath.Join(r.out, imageFile), []byte(reference)); err != nil {
+		return err
+	}
+	return r.addSums(sums, imageFile)
 }
 
 // imageOf puts the program on an empty base: there is nothing else in it to

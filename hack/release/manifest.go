@@ -8,6 +8,8 @@ import (
 	"text/template"
 )
 
+const manifestFile = "rollout-pin.yaml"
+
 // manifestData is what krew/rollout-pin.yaml.tmpl is filled with.
 type manifestData struct {
 	Version   string
@@ -22,7 +24,7 @@ func (r *release) writeManifest(sums map[string]string) error {
 	if err != nil {
 		return err
 	}
-	return writeFile(filepath.Join(r.out, "rollout-pin.yaml"), text)
+	return writeFile(filepath.Join(r.out, manifestFile), text)
 }
 
 func (r *release) manifest(sums map[string]string) ([]byte, error) {

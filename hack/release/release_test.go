@@ -16,6 +16,7 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/layout"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/stretchr/testify/require"
@@ -114,6 +115,20 @@ func TestReleaseIsReproducible(t *testing.T) {
 	require.NotContains(t, string(bom), "pkg:golang/github.com/stretchr/testify", "only what the linker took")
 }
 
+func TestChecksumsCoverEveryFile(t *testing.T) {
+	dir := sharedRelease(t)
+	sums, err := os.ReadFile(filepath.Join(dir, "checksums.txt"))
+	require.NoError(t, err)
+	files, err := filepath.Glob(filepath.Join(dir, "rollout-pin*"))
+	require.NoError(t, err)
+	require.Len(t, files, 5)
+	for _, file := range files {
+		sum, err := sha256File(file)
+		require.NoError(t, err)
+		require.Contains(t, string(sums), sum+"  "+filepath.Base(file)+"\n")
+	}
+}
+
 func TestManifestOfAllPlatforms(t *testing.T) {
 	r := &release{root: "../..", version: "v1.2.3", targets: supported()}
 	sums := map[string]string{}
@@ -199,7 +214,14 @@ func TestImage(t *testing.T) {
 	dir := sharedRelease(t)
 	path, err := layout.FromPath(filepath.Join(dir, "image"))
 	require.NoError(t, err)
-	index, err := path.ImageIndex()
+	entries, err := path.ImageIndex()
+	require.NoError(t, err)
+	published, err := os.ReadFile(filepath.Join(dir, imageFile))
+	require.NoError(t, err)
+	_, digest, _ := strings.Cut(strings.TrimSpace(string(published)), ":v0.1.0@")
+	hash, err := v1.NewHash(digest)
+	require.NoError(t, err)
+	index, err := entries.ImageIndex(hash)
 	require.NoError(t, err)
 	wrapper, err := index.IndexManifest()
 	require.NoError(t, err)
