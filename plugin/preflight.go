@@ -41,6 +41,8 @@ type preflightOptions struct {
 	// subject and revision name the sync, as far as they are known.
 	subject, revision string
 	warnings          []string
+	// idle counts the HelmReleases that the sync does not upgrade.
+	idle int
 }
 
 // syncPlanner asks a controller what it is about to apply.
@@ -55,9 +57,10 @@ func newPreflightCommand(sh *shared) *cobra.Command {
 		Short: "Block a Flux or Argo CD sync that replaces or deletes machines without approval",
 		Long: `A preflight is a Job that runs before each sync. It compares the revision that is about
 to be applied with the live cluster, and fails if machines would be replaced or deleted
-without an approval. Install it once with preflight init.`,
+without an approval. Install it once with preflight init, and check the installation with
+preflight doctor.`,
 	})
-	cmd.AddCommand(newPreflightInitCommand(sh), newPreflightFluxCommand(sh), newPreflightArgoCDCommand(sh))
+	cmd.AddCommand(newPreflightInitCommand(sh), newPreflightDoctorCommand(sh), newPreflightFluxCommand(sh), newPreflightArgoCDCommand(sh))
 	return cmd
 }
 
@@ -157,7 +160,7 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (d
 	if err != nil {
 		return nil, err
 	}
-	o.warnings = plan.Warnings
+	o.warnings, o.idle = plan.Warnings, plan.Idle
 	change, err := plan.Compare(ctx, cluster, o.check.liveBase)
 	if err != nil {
 		return nil, err

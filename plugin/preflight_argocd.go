@@ -19,7 +19,7 @@ import (
 // preflightArgoCDOptions are the flags of `preflight argocd`.
 type preflightArgoCDOptions struct {
 	preflightOptions
-	application, address, tokenFile, caFile string
+	application, address, serverName, tokenFile, caFile string
 
 	name   types.NamespacedName
 	server *url.URL
@@ -42,6 +42,7 @@ of the PreSync Job that preflight init argocd generates.`,
 	flags := cmd.Flags()
 	flags.StringVar(&o.application, "application", "", "Application to check, as [NAMESPACE/]NAME")
 	flags.StringVar(&o.address, "argocd-server", "", "HTTPS address of Argo CD (default: $ARGOCD_SERVER)")
+	flags.StringVar(&o.serverName, "argocd-server-name", "", "name that Argo CD's certificate must be valid for (default: the host of --argocd-server)")
 	flags.StringVar(&o.tokenFile, "argocd-token-file", "", "file with the API token (default: the token in $ARGOCD_AUTH_TOKEN)")
 	flags.StringVar(&o.caFile, "argocd-ca-file", "", "PEM file with the CA of Argo CD's certificate (default: the system's CAs)")
 	return cmd
@@ -86,5 +87,5 @@ func (o *preflightArgoCDOptions) client() (client *preflight.ArgoCD, err error) 
 			return nil, fmt.Errorf("--argocd-ca-file: %w; add the key ca.crt to the Job's Secret", err)
 		}
 	}
-	return preflight.NewArgoCD(o.server, string(token), ca)
+	return preflight.NewArgoCD(o.server, o.serverName, string(token), ca)
 }

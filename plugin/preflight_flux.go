@@ -15,9 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
-// preflightSuffix makes the name of the Kustomization that runs the Job.
-const preflightSuffix = "-preflight"
-
 // preflightFluxOptions are the flags of `preflight flux`.
 type preflightFluxOptions struct {
 	preflightOptions
@@ -42,7 +39,7 @@ command of the Job that preflight init flux generates; it must reach source-cont
 	o.bind(sh, cmd, o)
 	flags := cmd.Flags()
 	flags.StringVar(&o.kustomization, "kustomization", "", "Kustomization to check, as NAMESPACE/NAME")
-	flags.StringVar(&o.preflight, "preflight", "", "Kustomization that runs this Job, whose revision must be the source's (default: NAME"+preflightSuffix+", if it exists)")
+	flags.StringVar(&o.preflight, "preflight", "", "Kustomization that runs this Job, whose revision must be the source's (default: NAME-preflight, if it exists)")
 	o.check.repository.addRemoteFlags(flags)
 	return cmd
 }
@@ -53,7 +50,7 @@ func (o *preflightFluxOptions) Validate() (err error) {
 		return err
 	}
 	o.subject = "Kustomization " + o.gated.String()
-	o.runner, err = parseName("--preflight", cmp.Or(o.preflight, o.gated.Name+preflightSuffix), o.gated.Namespace)
+	o.runner, err = parseName("--preflight", cmp.Or(o.preflight, preflight.RunnerName(o.gated.Name)), o.gated.Namespace)
 	return err
 }
 

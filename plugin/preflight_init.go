@@ -11,25 +11,24 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/distribution/reference"
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/install"
 )
 
 // preflightInitOptions are the flags of `preflight init`.
 type preflightInitOptions struct {
 	*shared
-	hook                         install.Hook
-	target, source, server       string
-	secrets                      []string
-	reportOnly, write, overwrite bool
+	hook                                  install.Hook
+	target                                string
+	apiGroups                             []string
+	offline, reportOnly, write, overwrite bool
 }
 
 func newPreflightInitCommand(sh *shared) *cobra.Command {
@@ -38,48 +37,25 @@ func newPreflightInitCommand(sh *shared) *cobra.Command {
 	return cmd
 }
 
-func newInitFluxCommand(sh *shared) *cobra.Command {
-	o := &preflightInitOptions{shared: sh, hook: install.Hook{Flux: &install.Flux{Secrets: map[string][]string{}}}}
-	cmd := o.command(newPreflightFluxCommand, o.completeFlux)
-	cmd.Use = "flux --kustomization NAMESPACE/NAME --image IMAGE [-- JOB_FLAG...]"
-	cmd.Short = "Generate a preflight for a Flux Kustomization"
-	cmd.Example = `  # in the root of the repository
-  kubectl rollout-pin preflight init flux --kustomization flux-system/clusters --image "$IMAGE" --write`
-	flags := cmd.Flags()
-	flags.StringVar(&o.target, "kustomization", "", "Kustomization to gate, as NAMESPACE/NAME")
-	flags.StringVar(&o.source, "source", "", "its source, as KIND/[NAMESPACE/]NAME (default: read the source and Secrets from the cluster)")
-	flags.StringArrayVar(&o.secrets, "secret", nil, "Secret of substituteFrom or valuesFrom that the Job may read, as [NAMESPACE/]NAME; repeatable")
-	flags.StringVar(&o.hook.Flux.Namespace, "flux-namespace", "flux-system", "namespace of source-controller")
-	return cmd
-}
-
-func newInitArgoCDCommand(sh *shared) *cobra.Command {
-	o := &preflightInitOptions{shared: sh, hook: install.Hook{ArgoCD: &install.ArgoCD{}}}
-	cmd := o.command(newPreflightArgoCDCommand, o.completeArgoCD)
-	cmd.Use = "argocd --application NAME --image IMAGE [-- JOB_FLAG...]"
-	cmd.Short = "Generate a PreSync hook for an Argo CD Application"
-	cmd.Example = `  # in the root of the repository
-  kubectl rollout-pin preflight init argocd --application clusters -n clusters --image "$IMAGE" --write`
-	flags := cmd.Flags()
-	flags.StringVar(&o.target, "application", "", "Application to gate, as [NAMESPACE/]NAME")
-	flags.StringVar(&o.hook.ArgoCD.Project, "project", "default", "project of the Application")
-	flags.StringVar(&o.hook.ArgoCD.Namespace, "argocd-namespace", "argocd", "namespace of argocd-server")
-	flags.StringVar(&o.server, "argocd-server", "", "HTTPS address at which the Job reaches Argo CD (default: the argocd-server Service)")
-	flags.BoolVar(&o.hook.ArgoCD.SystemCA, "system-ca", false, "trust public certificate authorities instead of ca.crt in the Job's Secret")
-	return cmd
-}
-
-// command builds what both controllers share. job is the command that the Job runs.
-func (o *preflightInitOptions) command(job func(*shared) *cobra.Command, complete func(context.Context) error) *cobra.Command {
+// command builds what both controllers share. job is the command that the Job runs, and
+// parse turns the controller's own flags into the hook.
+func (o *preflightInitOptions) command(job func(*shared) *cobra.Command, parse func(job *pflag.FlagSet) error) *cobra.Command {
 	cmd := &cobra.Command{
-		Long: `Print the manifests of a preflight hook and the steps to install it. Nothing in
-the cluster is changed. The Job runs in the namespace of the gated object, or in
---namespace. Flags after -- are added to the Job's command.`,
+		Long: `Print the manifests of a preflight hook and the steps to install it. What no flag
+sets is read from the cluster, where nothing is changed. The Job runs in the namespace
+of the gated object, or in --namespace. Flags after -- are added to the Job's command.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := o.completeJob(job(o.shared), args); err != nil {
+			jobCommand := job(o.shared)
+			if err := o.completeJob(jobCommand, args); err != nil {
 				return err
 			}
-			if err := complete(cmd.Context()); err != nil {
+			if err := parse(jobCommand.Flags()); err != nil {
+				return err
+			}
+			if err := o.parseShared(); err != nil {
+				return err
+			}
+			if err := o.discover(cmd.Context()); err != nil {
 				return err
 			}
 			return o.run()
@@ -87,6 +63,10 @@ the cluster is changed. The Job runs in the namespace of the gated object, or in
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.hook.Image, "image", "", "container image of rollout-pin")
+	flags.StringArrayVar(&o.hook.PullSecrets, "image-pull-secret", nil, "Secret in the Job's namespace to pull the image with; repeatable")
+	flags.StringArrayVar(&o.apiGroups, "api-group", nil, "API group of another provider, whose objects the Job may get; repeatable")
+	flags.IntSliceVar(&o.hook.Ports, "egress-port", nil, "another TCP port that the Job may connect to, such as the API server's; repeatable")
+	flags.BoolVar(&o.offline, "offline", false, "do not read the cluster; assume a stock installation")
 	flags.StringVar(&o.hook.Dir, "dir", "", "folder of the files, relative to the root of the repository (default: rollout-pin/NAME)")
 	flags.BoolVar(&o.write, "write", false, "write the files into --dir instead of printing them")
 	flags.BoolVar(&o.overwrite, "overwrite", false, "like --write, and replace files that differ")
@@ -114,92 +94,83 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 	return nil
 }
 
-func (o *preflightInitOptions) completeFlux(ctx context.Context) (err error) {
-	flux := o.hook.Flux
-	if err := validNamespace("--flux-namespace", flux.Namespace); err != nil {
+// plainPath needs no quotes in YAML or in a shell.
+var plainPath = regexp.MustCompile(`^[\w.][\w./-]*$`)
+
+func defaultHookDir(target string) string { return "rollout-pin/" + target }
+
+func (o *preflightInitOptions) parseShared() error {
+	hook := &o.hook
+	hook.Namespace = *o.config.Namespace
+	if err := validDNSLabel("--namespace", hook.Namespace); err != nil {
 		return err
 	}
-	if o.hook.Target, err = parseName("--kustomization", o.target, flux.Namespace); err != nil {
+	if err := validNames("--image-pull-secret", hook.PullSecrets...); err != nil {
 		return err
 	}
-	flux.Preflight = o.hook.Target.Name + preflightSuffix
-	if o.source == "" {
-		if err := o.discoverFlux(ctx); err != nil {
-			return fmt.Errorf("%w; to generate the files without the cluster, pass --source", err)
+	hook.Providers = map[string][]string{}
+	for _, group := range o.apiGroups {
+		// A built-in group has no dot. The core group would expose Secrets.
+		if !strings.Contains(group, ".") || len(validation.IsDNS1123Subdomain(group)) > 0 {
+			return fmt.Errorf("--api-group %q: name a provider's group, such as vmware.infrastructure.cluster.x-k8s.io", group)
+		}
+		hook.Providers[group] = []string{"*"}
+	}
+	for _, port := range hook.Ports {
+		if len(validation.IsValidPortNum(port)) > 0 {
+			return fmt.Errorf("--egress-port %d: give a port from 1 to 65535", port)
 		}
 	}
-	kind, name, _ := strings.Cut(o.source, "/")
-	if !slices.Contains([]string{"GitRepository", "OCIRepository", "Bucket", "ExternalArtifact"}, kind) {
-		return fmt.Errorf("--source %q: use KIND/NAME with GitRepository, OCIRepository, Bucket or ExternalArtifact", o.source)
+	dir := path.Clean(filepath.ToSlash(cmp.Or(hook.Dir, defaultHookDir(hook.Target.Name))))
+	if dir == "." || !fs.ValidPath(dir) || !plainPath.MatchString(dir) {
+		return fmt.Errorf("--dir %q: name a folder below the root of the repository, using letters, digits and . _ - /", hook.Dir)
 	}
-	source, err := parseName("--source", name, o.hook.Target.Namespace)
-	if err != nil {
-		return err
-	}
-	flux.Source.Kind, flux.Source.Namespace, flux.Source.Name = kind, source.Namespace, source.Name
-	for _, value := range o.secrets {
-		secret, err := parseName("--secret", value, o.hook.Target.Namespace)
-		if err != nil {
-			return err
+	hook.Dir = dir
+	return nil
+}
+
+// validNames checks the names of objects. An empty one stands for a flag that was not given.
+func validNames(flag string, names ...string) error {
+	for _, name := range names {
+		if name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 {
+			return fmt.Errorf("%s %q is not a valid name", flag, name)
 		}
-		flux.Secrets[secret.Namespace] = lists.Set(append(flux.Secrets[secret.Namespace], secret.Name))
 	}
 	return nil
 }
 
-// discoverFlux takes the source and the Secrets' names from the live Kustomization.
-func (o *preflightInitOptions) discoverFlux(ctx context.Context) error {
-	cluster, err := openCluster(o.config)
-	if errors.Is(err, errNoCluster) {
-		o.source = "GitRepository/" + o.hook.Flux.Namespace + "/" + o.hook.Flux.Namespace
-		fmt.Fprintf(o.ErrOut, "No cluster is configured: assuming --source %s and no --secret.\n", o.source)
-		return nil
-	} else if err != nil {
-		return err
+// validDNSLabel is like validNames for namespaces and Services, whose names have no dots.
+func validDNSLabel(flag, name string) error {
+	if name != "" && len(validation.IsDNS1123Label(name)) > 0 {
+		return fmt.Errorf("%s: %q is not a valid name", flag, name)
 	}
-	read := preflight.NewReader(cluster)
-	live, err := read.Require(ctx, preflight.KustomizationRef(o.hook.Target.Namespace, o.hook.Target.Name))
-	if err != nil {
-		return err
+	return nil
+}
+
+// discover completes the hook, from the cluster if there is one.
+func (o *preflightInitOptions) discover(ctx context.Context) error {
+	var cluster *inspect.Cluster
+	var err error
+	if !o.offline {
+		cluster, err = o.inspectCluster(ctx)
 	}
-	source := preflight.SourceOf(live)
-	o.source = path.Join(source.Kind, source.Namespace, source.Name)
-	o.hook.Flux.ServiceAccount = live.Get("spec", "serviceAccountName").Text()
-	secrets, err := preflight.SecretsOf(ctx, read, live)
-	for _, secret := range secrets {
-		o.secrets = append(o.secrets, path.Join(secret.Namespace, secret.Name))
+	switch {
+	case errors.Is(err, errNoCluster):
+		fmt.Fprintln(o.ErrOut, "No cluster is configured: assuming a stock installation.")
+	case err != nil && o.hook.Flux != nil:
+		return fmt.Errorf("%w; to generate the files without the cluster, pass --source", err)
+	case err != nil:
+		fmt.Fprintf(o.ErrOut, "Warning: assuming a stock installation, because the cluster could not be read. (%v)\n", err)
+	}
+	notes, err := o.hook.Complete(ctx, cluster)
+	for _, note := range notes {
+		fmt.Fprintln(o.ErrOut, note)
 	}
 	return err
 }
-
-func (o *preflightInitOptions) completeArgoCD(context.Context) (err error) {
-	argo := o.hook.ArgoCD
-	if err := validNamespace("--argocd-namespace", argo.Namespace); err != nil {
-		return err
-	}
-	if len(validation.IsDNS1123Subdomain(argo.Project)) > 0 {
-		return fmt.Errorf("--project %q is not a valid name", argo.Project)
-	}
-	if argo.Server, err = preflight.ParseServer(cmp.Or(o.server, "argocd-server."+argo.Namespace+".svc")); err != nil {
-		return fmt.Errorf("--argocd-server: %w", err)
-	}
-	o.hook.Target, err = parseName("--application", o.target, argo.Namespace)
-	return err
-}
-
-// plainPath needs no quotes in YAML or in a shell.
-var plainPath = regexp.MustCompile(`^[\w.][\w./-]*$`)
 
 func (o *preflightInitOptions) run() error {
 	hook := o.hook
-	hook.Namespace = cmp.Or(*o.config.Namespace, hook.Target.Namespace)
-	if err := validNamespace("--namespace", hook.Namespace); err != nil {
-		return err
-	}
-	hook.Dir = path.Clean(filepath.ToSlash(cmp.Or(hook.Dir, "rollout-pin/"+hook.Target.Name)))
-	if hook.Dir == "." || !fs.ValidPath(hook.Dir) || !plainPath.MatchString(hook.Dir) {
-		return fmt.Errorf("--dir %q: name a folder below the root of the repository, using letters, digits and . _ - /", o.hook.Dir)
-	}
 	files, instructions, err := hook.Generate()
 	if err != nil {
 		return err

@@ -22,7 +22,11 @@ func (o *preflightOptions) summary(doc *report.Check, err error) preflight.Summa
 		s.Verdict, s.Reasons = "the revision could not be checked", []string{"error: " + clean(err.Error())}
 		return s
 	}
-	s.Verdict = clean(cmp.Or(strings.TrimPrefix(doc.Verdict(), "not allowed: "), "the revision has no pools"))
+	noPools := "the revision has no pools"
+	if o.idle > 0 {
+		noPools = "the revision upgrades no HelmRelease with pools, and has no other pools"
+	}
+	s.Verdict = clean(cmp.Or(strings.TrimPrefix(doc.Verdict(), "not allowed: "), noPools))
 	code := o.check.exitCode(doc)
 	if code == exitOK {
 		s.Status = "PASSED"

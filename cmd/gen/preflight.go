@@ -25,7 +25,7 @@ func preflight(dir string) error {
 		if err := os.Chdir(filepath.Join(dir, controller)); err != nil {
 			return err
 		}
-		command := "rollout-pin preflight init " + controller + " --overwrite --image registry.example.com/rollout-pin:v0.1.0 " + flags
+		command := "rollout-pin preflight init " + controller + " --offline --overwrite --image registry.example.com/rollout-pin:v0.1.0 " + flags
 		if plugin.Main(context.Background(), strings.Fields(command), nil, io.Discard, os.Stderr) != 0 {
 			return fmt.Errorf("%s failed", command)
 		}

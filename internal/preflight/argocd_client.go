@@ -33,12 +33,13 @@ func ParseServer(address string) (*url.URL, error) {
 }
 
 // NewArgoCD returns a client that trusts the PEM certificates in ca, or the system's if ca is nil.
-func NewArgoCD(server *url.URL, token string, ca []byte) (*ArgoCD, error) {
+// The server's certificate must be valid for serverName, or for its host if that is "".
+func NewArgoCD(server *url.URL, serverName, token string, ca []byte) (*ArgoCD, error) {
 	token = strings.TrimSpace(token)
 	if token == "" || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }) {
 		return nil, errors.New("the Argo CD token is empty or malformed; set --argocd-token-file or ARGOCD_AUTH_TOKEN to the output of argocd proj role create-token --token-only")
 	}
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
+	config := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: serverName}
 	if ca != nil {
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(ca) {
@@ -54,7 +55,7 @@ func (a *ArgoCD) get(ctx context.Context, path string, query url.Values, into an
 	address.RawQuery = query.Encode()
 	body, err := download(ctx, a.client, address.String(), a.token)
 	if _, untrusted := errors.AsType[*tls.CertificateVerificationError](err); untrusted {
-		return fmt.Errorf("%w; pass the server's current CA with --argocd-ca-file", err)
+		return fmt.Errorf("%w; %s", err, certificateAdvice(err))
 	}
 	switch {
 	case errors.Is(err, statusError(http.StatusUnauthorized)):
@@ -71,4 +72,14 @@ func (a *ArgoCD) get(ctx context.Context, path string, query url.Values, into an
 		return errors.New("the answer is not from the Argo CD API; check --argocd-server")
 	}
 	return nil
+}
+
+func certificateAdvice(err error) string {
+	if _, otherName := errors.AsType[x509.HostnameError](err); otherName {
+		return "pass one of the certificate's names with --argocd-server-name"
+	}
+	if invalid, ok := errors.AsType[x509.CertificateInvalidError](err); ok && invalid.Reason == x509.Expired {
+		return "Argo CD does not renew its self-signed certificate, and preflight doctor says how to replace it"
+	}
+	return "pass the server's current CA with --argocd-ca-file"
 }

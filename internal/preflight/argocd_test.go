@@ -42,7 +42,7 @@ func runningSync(t *testing.T, trusted bool, handler http.HandlerFunc) (*Sync, e
 	}
 	address, err := ParseServer(server.URL)
 	require.NoError(t, err)
-	client, err := NewArgoCD(address, testToken+"\n", ca)
+	client, err := NewArgoCD(address, "", testToken+"\n", ca)
 	require.NoError(t, err)
 	return client.RunningSync(t.Context(), types.NamespacedName{Namespace: "team", Name: "app"})
 }

@@ -22,6 +22,8 @@ type Reconciliation struct {
 	read          Reader
 	kustomization *checks.Object
 	source        checks.Reference
+	// runner is the Kustomization that runs the Job.
+	runner checks.Reference
 }
 
 // NextReconciliation downloads the revision that the target Kustomization is about to
@@ -38,12 +40,14 @@ func NextReconciliation(ctx context.Context, read Reader, target checks.Referenc
 		return nil, err
 	}
 	r.Revision = artifactRevision(source)
+	r.runner = KustomizationRef(target.Namespace, RunnerName(target.Name))
 	skip := []checks.Reference{target}
 	if preflight != nil {
 		if err := r.verify(preflight); err != nil {
 			return nil, err
 		}
-		skip = append(skip, preflight.Reference())
+		r.runner = preflight.Reference()
+		skip = append(skip, r.runner)
 	}
 	if r.Files, err = downloadFiles(ctx, source); err != nil {
 		return nil, err
@@ -56,10 +60,18 @@ func NextReconciliation(ctx context.Context, read Reader, target checks.Referenc
 		return nil, fmt.Errorf("%s changed its source during the check", describe(target))
 	case isRemote(r.kustomization):
 		return nil, fmt.Errorf("%s applies to another cluster (spec.kubeConfig), which the preflight cannot read; run check in CI instead", describe(target))
-	case preflight != nil && !slices.Contains(dependencies(r.kustomization), preflight.Reference()):
+	case preflight != nil && !dependsOn(r.kustomization, r.get(ctx), preflight.Reference()):
 		r.Warning = fmt.Sprintf("%s does not wait for this result. Add %s to its dependsOn, without a readyExpr.", describe(target), preflight.Name)
 	}
 	return r, nil
+}
+
+// get treats an object that cannot be read as missing, which can only add a warning or a wait.
+func (r *Reconciliation) get(ctx context.Context) getter {
+	return func(ref checks.Reference) *checks.Object {
+		object, _ := r.read(ctx, ref)
+		return object
+	}
 }
 
 func (r *Reconciliation) verify(preflight *checks.Object) error {
@@ -141,7 +153,7 @@ func (w *waiter) await(ctx context.Context, ref checks.Reference) error {
 			return err
 		}
 		suspended, _ := k.Get("spec", "suspend").Bool()
-		if suspended || SourceOf(k) != w.source || slices.ContainsFunc(dependencies(k), w.isBlocked) || hasApplied(k, w.Revision) {
+		if suspended || SourceOf(k) != w.source || hasApplied(k, w.Revision) || dependsOn(k, w.get(ctx), w.blocked...) {
 			return nil
 		}
 		source, err := w.read.Require(ctx, w.source)

@@ -46,7 +46,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, tr
 		secret, _ := sources.get(ref) // the render reports a refusal, if it needs the Secret
 		return secret, secret != nil
 	})
-	plan.Warnings = r.warnings(plan.units, desired)
+	plan.Warnings = r.warnings(plan.units, desired, r.get(ctx))
 	plan.dropIdleReleases()
 	return plan, nil
 }
@@ -80,13 +80,21 @@ func (p *Plan) dropIdleReleases() {
 		request, forced := u.Definition.Annotation(forceAt)
 		handled, _ := live.Annotation(forceAt)
 		if unitID(live.parent.Object) == u.Parent.ID && len(live.Get("status", "history").Items()) > 0 && (!forced || request == handled) {
+			p.Idle++
 			u.Objects, live.idle = nil, true
 		}
 	}
 }
 
 // warnings lists the ways around the gate that this setup has.
-func (r *Reconciliation) warnings(units []*render.Unit, desired *checks.Snapshot) (warnings []string) {
+func (r *Reconciliation) warnings(units []*render.Unit, desired *checks.Snapshot, live getter) (warnings []string) {
+	// A dependency counts as the revision defines it.
+	next := func(ref checks.Reference) *checks.Object {
+		if object, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered {
+			return object
+		}
+		return live(ref)
+	}
 	if r.Warning != "" {
 		warnings = append(warnings, r.Warning)
 	}
@@ -95,9 +103,9 @@ func (r *Reconciliation) warnings(units []*render.Unit, desired *checks.Snapshot
 			continue
 		}
 		def := u.Definition.Object
-		waits := def.Group() == kustomizeGroup && len(dependencies(def)) > 0
+		waits := dependsOn(def, next, r.runner, r.kustomization.Reference(), runnerOf(def))
 		if def.Reference() != r.kustomization.Reference() && SourceOf(def) == r.source && !waits {
-			warnings = append(warnings, u.String()+" reads the source by itself, so Flux applies edits of its files without waiting for this result.")
+			warnings = append(warnings, u.String()+" reads the source by itself, so Flux applies edits of its files without waiting for this result. Fix: "+waitAdvice(def, r.runner)+".")
 		}
 		for _, ref := range valueRefs(def) {
 			if next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered && next.Mentions(manifest.Ciphertext) {

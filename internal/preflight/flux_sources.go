@@ -87,16 +87,21 @@ func (s *liveSources) chart(release, source *checks.Object) ([]byte, error) {
 	return s.charts.get(live.Reference(), func() ([]byte, error) { return downloadArtifact(s.ctx, live) })
 }
 
-// specDefaults are the values that Flux's CRDs fill in.
-var specDefaults = []string{"version=*", "reconcileStrategy=ChartVersion", "provider=generic", "provider=cosign", "mode=HEAD", "force=false", "optional=false", "suspend=false"}
+// specDefaults are the values that Flux's CRDs fill in, or that its controllers omit.
+var specDefaults = []string{
+	"version=*", "reconcileStrategy=ChartVersion", "provider=generic", "provider=cosign", "mode=HEAD", "force=false", "optional=false", "suspend=false",
+	"deletionPropagation=background", "ignoreMissingValuesFiles=false",
+}
 
 // sameSpec compares the specs of Flux objects, apart from timing and defaults.
 func sameSpec(a, b checks.Value) bool {
-	// A HelmChart is in the namespace of its source, and does not repeat it.
+	// A HelmChart is in the namespace of its source, and repeats neither that nor its apiVersion.
 	isChart := a.Find("chart").IsScalar()
 	skip := func(key string, value checks.Value) bool {
-		return strings.HasSuffix(strings.ToLower(key), "interval") || key == "timeout" || isChart && key == "namespace" ||
-			slices.Contains(specDefaults, key+"="+value.Text())
+		if key == "namespace" || key == "apiVersion" {
+			return isChart
+		}
+		return strings.HasSuffix(strings.ToLower(key), "interval") || key == "timeout" || slices.Contains(specDefaults, key+"="+value.Text())
 	}
 	exact := func(keys ...string) bool {
 		return manifest.Canonical(a.Find(keys...)) == manifest.Canonical(b.Find(keys...))

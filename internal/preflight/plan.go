@@ -17,6 +17,8 @@ import (
 type Plan struct {
 	// Warnings name what can reach machines without being gated.
 	Warnings []string
+	// Idle counts the HelmReleases that are left out because they will not be upgraded.
+	Idle int
 
 	units  []*render.Unit
 	owners []*owner

@@ -34,12 +34,17 @@ func NewReader(cluster *source.Cluster) Reader {
 	}
 }
 
+// ForbiddenError is a read that RBAC refused.
+type ForbiddenError struct{ ref checks.Reference }
+
+func (e *ForbiddenError) Error() string { return "get " + describe(e.ref) + ": forbidden" }
+
 func forbidden(ref checks.Reference) error {
 	command := "preflight init again"
 	if ref.Kind == "Secret" {
 		command += " with --secret " + path.Join(ref.Namespace, ref.Name)
 	}
-	return fmt.Errorf("get %s: forbidden; run %s and apply its RBAC", describe(ref), command)
+	return fmt.Errorf("%w; run %s and apply its RBAC", &ForbiddenError{ref}, command)
 }
 
 // Require gets an object that must exist.

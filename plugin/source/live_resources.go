@@ -155,7 +155,7 @@ func TopologyResources() []Resource {
 		{Group: clusterGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "running-worker-version"},
 		{Group: clusterGroup, Name: "machines", Kind: "Machine", List: true, Evidence: "cluster-stability"},
 		{Group: clusterGroup, Name: "machinesets", Kind: "MachineSet", List: true, Optional: true, Evidence: "machine-sets"},
-		referred(infraGroup), referred(bootstrapGroup), referred(controlPlaneGroup),
+		referred(infraGroup), referred(bootstrapGroup), referred(controlPlaneGroup), referred("vmware." + infraGroup),
 		{Version: "v1", Name: "nodes", Kind: "Node", List: true, ClusterScoped: true, Evidence: "machine-pool-kubelets"},
 		{
 			Group: "apiextensions.k8s.io", Version: "v1", Name: "customresourcedefinitions", Kind: "CustomResourceDefinition",
