@@ -38,6 +38,12 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - vmware.infrastructure.cluster.x-k8s.io
+  resources:
+  - '*'
+  verbs:
+  - get
+- apiGroups:
   - ""
   resources:
   - nodes

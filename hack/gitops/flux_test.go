@@ -94,6 +94,7 @@ func TestFlux(t *testing.T) {
 		g.requireBlocked(t, "inner", "manual", "Namespace", "delete")
 		f.write(t, "clusters/nested.yaml", nested)
 	})
+	step(t, "a nested Kustomization that depends on the preflight waits for it", f.testNestedDependency)
 	step(t, "HelmReleases", f.testHelmReleases)
 	step(t, "a parent that waits for its children only delays a revision", func(t *testing.T) {
 		f.write(t, "root/root.yaml", kustomization("root", "prune: true", "wait: true", "timeout: 30s"))

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -36,7 +37,7 @@ func (d *Deliveries) ReachesMachines(unit *checks.Object) bool {
 		return false
 	}
 	refs, _ := inventory(unit) // the Job reports an invalid one
-	return slices.ContainsFunc(refs, func(ref checks.Reference) bool { return manifest.Describes(ref.GroupKind) }) ||
+	return slices.ContainsFunc(refs, func(ref checks.Reference) bool { return kinds.Describes(ref.GroupKind) }) ||
 		slices.ContainsFunc(d.pools, (&owner{Object: unit}).installed)
 }
 

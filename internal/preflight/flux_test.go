@@ -52,6 +52,36 @@ kind: Kustomization
 metadata: {name: clusters, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/name: root, kustomize.toolkit.fluxcd.io/namespace: ns}}
 spec: {sourceRef: {kind: GitRepository, name: fleet}, dependsOn: [{name: preflight}]}`
 
+// addons waits for the preflight, and so has not applied the new revision.
+func addons(source string) string {
+	return `
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: addons, namespace: ns}
+spec: {sourceRef: {kind: GitRepository, name: ` + source + `}, dependsOn: [{name: clusters}, {name: preflight}]}`
+}
+
+func TestSameSpec(t *testing.T) {
+	value := func(text string) checks.Value {
+		ref := reference("", "Spec", "", "a")
+		object, _ := readerOf(t, "{apiVersion: v1, kind: Spec, metadata: {name: a}, spec: "+text+"}")(t.Context(), ref)
+		return object.Get("spec")
+	}
+	for _, c := range []struct {
+		written, live string
+		same          bool
+	}{
+		{"{uninstall: {keepHistory: true}}", "{uninstall: {keepHistory: true, deletionPropagation: background}}", true},
+		{"{uninstall: {deletionPropagation: orphan}}", "{uninstall: {deletionPropagation: background}}", false},
+		{"{chart: a, ignoreMissingValuesFiles: false, sourceRef: {apiVersion: v1, name: b}}", "{chart: a, sourceRef: {name: b}}", true},
+		{"{chart: a, ignoreMissingValuesFiles: true}", "{chart: a}", false},
+		{"{values: {deletionPropagation: background}}", "{values: {}}", false},
+	} {
+		require.Equal(t, c.same, sameSpec(value(c.written), value(c.live)), c.written)
+	}
+}
+
 func TestNextReconciliation(t *testing.T) {
 	var archive strings.Builder
 	compressed := gzip.NewWriter(&archive)
@@ -70,6 +100,9 @@ func TestNextReconciliation(t *testing.T) {
 		{title: "ready"},
 		{title: "unhealthy parent", from: `status: "True"`, to: "reason: HealthCheckFailed"},
 		{title: "readyExpr", from: "{name: preflight}", to: "{name: preflight, readyExpr: x}", warning: "does not wait"},
+		{title: "unrelated dependency", from: "[{name: preflight}]", to: "[{name: root}]", warning: "does not wait"},
+		{title: "chain", from: "[{name: preflight}]}", to: "[{name: addons}]}" + addons("fleet")},
+		{title: "chain through another source", from: "[{name: preflight}]}", to: "[{name: addons}]}" + addons("other"), warning: "does not wait"},
 		{title: "wrong digest", from: "/archive", to: "/other", err: "wrong digest"},
 		{title: "no digest", from: "DIGEST", err: "cannot verify"},
 		{title: "empty", from: "/archive", to: "/empty", err: "is empty"},

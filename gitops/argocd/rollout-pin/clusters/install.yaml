@@ -41,6 +41,12 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - vmware.infrastructure.cluster.x-k8s.io
+  resources:
+  - '*'
+  verbs:
+  - get
+- apiGroups:
   - ""
   resources:
   - nodes
@@ -137,7 +143,7 @@ spec:
     - {protocol: TCP, port: 53}
     - {protocol: UDP, port: 5353}
     - {protocol: TCP, port: 5353}
-  # The Kubernetes API and HTTPS. Add your API server's port if it is another one.
+  # The Kubernetes API and HTTPS.
   - ports:
     - {protocol: TCP, port: 443}
     - {protocol: TCP, port: 6443}

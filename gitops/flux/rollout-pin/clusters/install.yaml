@@ -41,6 +41,12 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - vmware.infrastructure.cluster.x-k8s.io
+  resources:
+  - '*'
+  verbs:
+  - get
+- apiGroups:
   - ""
   resources:
   - nodes
@@ -154,7 +160,7 @@ spec:
     - {protocol: TCP, port: 53}
     - {protocol: UDP, port: 5353}
     - {protocol: TCP, port: 5353}
-  # The Kubernetes API and HTTPS. Add your API server's port if it is another one.
+  # The Kubernetes API and HTTPS.
   - ports:
     - {protocol: TCP, port: 443}
     - {protocol: TCP, port: 6443}
@@ -164,8 +170,17 @@ spec:
         matchLabels:
           kubernetes.io/metadata.name: flux-system
       podSelector:
-        matchExpressions:
-        - {key: app, operator: In, values: [source-controller, source-watcher]}
+        matchLabels:
+          app: source-controller
+    ports:
+    - {protocol: TCP, port: 9090}
+  - to:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: flux-system
+      podSelector:
+        matchLabels:
+          app: source-watcher
     ports:
     - {protocol: TCP, port: 9090}
 ---

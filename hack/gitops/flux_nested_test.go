@@ -1,0 +1,42 @@
+package gitops
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// testNestedDependency continues with the Kustomization clusters/nested and its pool inner.
+func (f *flux) testNestedDependency(t *testing.T) {
+	g := gated{f.repo, f}
+	dependOn := func(name string) {
+		nested := kustomization("nested", "prune: true", "targetNamespace: team", "dependsOn: [{name: "+name+", namespace: flux-system}]")
+		f.write(t, "clusters/nested.yaml", strings.Replace(nested, "name: fleet", "name: fleet, namespace: flux-system", 1))
+		g.requireApplied(t)
+	}
+	version := func() string {
+		return f.shell(t, "kubectl get -n team machinedeployment/inner -o 'jsonpath={.spec.template.spec.version}'")
+	}
+	doctor := func() string {
+		return f.shell(t, "kubectl rollout-pin preflight doctor --kustomization clusters || true")
+	}
+
+	// A dependency on anything else does not count.
+	dependOn("root")
+	require.Contains(t, f.kubelet.lastMessage(), "Kustomization clusters/nested reads the source by itself")
+	require.Contains(t, doctor(), "add {name: clusters-preflight, namespace: flux-system} to its spec.dependsOn")
+
+	dependOn("clusters-preflight")
+	require.NotContains(t, f.kubelet.lastMessage(), "reads the source by itself")
+	require.Contains(t, doctor(), "Problems: 0.")
+
+	f.write(t, "nested/inner.yaml", pool("inner", "v1.32.9", "1"))
+	message := g.requireBlocked(t, "inner", "v1.32.9")
+	f.shell(t, `kubectl wait -n clusters kustomization/nested --timeout=3m --for='jsonpath={.status.conditions[?(@.type=="Ready")].reason}=DependencyNotReady'`)
+	require.Equal(t, "v1.32.1", version())
+
+	g.approveAsTold(t, message, fromGit)
+	g.requireApplied(t)
+	eventually(t, "the nested Kustomization", func() bool { return version() == "v1.32.9" })
+}

@@ -1,0 +1,218 @@
+package livetest
+
+import (
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/base64"
+	"encoding/pem"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+const year = 365 * 24 * time.Hour
+
+type certificate struct {
+	*x509.Certificate
+	key *ecdsa.PrivateKey
+	pem string
+}
+
+// issue makes a certificate, which is self-signed without a CA, and is a CA without names.
+func issue(t *testing.T, ca *certificate, valid time.Duration, names ...string) *certificate {
+	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+	require.NoError(t, err)
+	c := &certificate{key: key, Certificate: &x509.Certificate{
+		Subject: pkix.Name{Organization: append([]string{"test"}, names...)}, DNSNames: names, IsCA: len(names) == 0, BasicConstraintsValid: true,
+		NotBefore: time.Now().Add(-2 * year), NotAfter: time.Now().Add(valid),
+	}}
+	if ca == nil {
+		ca = c
+	}
+	der, err := x509.CreateCertificate(rand.Reader, c.Certificate, ca.Certificate, key.Public(), ca.key)
+	require.NoError(t, err)
+	c.pem = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}))
+	return c
+}
+
+func tlsSecret(namespace, name string, c *certificate) string {
+	return fmt.Sprintf("---\napiVersion: v1\nkind: Secret\nmetadata: {namespace: %s, name: %s}\nstringData: {tls.crt: %q, tls.key: private}\n", namespace, name, c.pem)
+}
+
+// selfSigned is what argocd-server generates, whatever its Service is called.
+func selfSigned(t *testing.T, namespace string, valid time.Duration) string {
+	return tlsSecret(namespace, "argocd-secret", issue(t, nil, valid, "localhost", "argocd-server", "argocd-server."+namespace+".svc"))
+}
+
+// argoInstance is what differs between the ways to install Argo CD.
+type argoInstance struct {
+	namespace, service, selector, serviceMetadata, account string
+	clusterAdmin                                           bool
+}
+
+// deploy creates the instance, and an Application of the project infra that has the namespace's name.
+func (o operator) deploy(a argoInstance) {
+	o.define("", "Application.argoproj.io/v1alpha1", "AppProject.argoproj.io/v1alpha1")
+	labels := "labels: {app.kubernetes.io/part-of: argocd, app.kubernetes.io/component: server}"
+	stream := namespaces(a.namespace, a.namespace+"-pools") +
+		server(a.namespace, a.service, labels+", "+a.serviceMetadata, a.selector, "{name: http, port: 80, targetPort: 8080}, {name: https, port: 443, targetPort: 8080}",
+			"env: [{name: ARGOCD_SERVER_INSECURE, valueFrom: {configMapKeyRef: {name: argocd-cmd-params-cm, key: server.insecure, optional: true}}}]") + `---
+apiVersion: v1
+kind: Service
+metadata: {namespace: HOME, name: ` + a.service + `-metrics, ` + labels + `}
+spec: {ports: [{port: 8083}]}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {namespace: HOME, name: controller, labels: {app.kubernetes.io/part-of: argocd, app.kubernetes.io/component: application-controller}}
+spec:
+  selector: {matchLabels: {app: controller}}
+  template: {metadata: {labels: {app: controller}}, spec: {serviceAccountName: ` + a.account + `, containers: [{name: main, image: main}]}}
+---
+apiVersion: argoproj.io/v1alpha1
+kind: AppProject
+metadata: {namespace: HOME, name: infra}
+spec:
+  destinations: [{server: "*", namespace: "*-pools"}]
+  roles: [{name: gate, policies: ["p, proj:infra:gate, applications, get, infra/HOME, allow"], jwtTokens: [{id: first, iat: 1}]}]
+---
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {namespace: HOME, name: HOME}
+spec: {project: infra}
+status: {controllerNamespace: HOME}
+`
+	o.put(strings.ReplaceAll(stream, "HOME", a.namespace))
+	if a.clusterAdmin {
+		o.kubectl("", "create", "clusterrolebinding", "controller-"+a.namespace, "--clusterrole=cluster-admin", "--serviceaccount="+a.namespace+":"+a.account)
+	}
+}
+
+// storeToken runs the printed commands that create the Job's Secret, with a stand-in for argocd.
+func (o operator) storeToken(printed string) {
+	o.t.Helper()
+	token := "header." + base64.RawURLEncoding.EncodeToString([]byte(`{"sub": "proj:infra:gate", "jti": "first"}`)) + ".signature"
+	commands := regexp.MustCompile(`(?m)^ +(argocd|kubectl (get|create) secret) .*`).FindAllString(printed, -1)
+	o.shell("", "argocd() { echo "+token+"; }\n"+strings.Join(commands, "\n")+" --dry-run=client -o yaml | kubectl apply -f -")
+}
+
+func TestPreflightOnStockArgoCD(t *testing.T) {
+	o := newOperator(t, "--application", "stock", "-n", "stock-pools")
+	o.deploy(argoInstance{namespace: "stock", service: "argocd-server", selector: "app.kubernetes.io/name: argocd-server", account: "argocd-application-controller", clusterAdmin: true})
+	o.put(selfSigned(t, "stock", year))
+	o.requireProblems("no preflight Job checks it")
+
+	printed := o.generate("argocd")
+	require.Contains(t, printed, "argocd proj role create infra ")
+	require.Contains(t, o.files(), "--argocd-server=https://argocd-server.stock.svc\n")
+	require.NotRegexp(t, "server-name|kind: Role\n|ingress:", o.files())
+	o.requireProblems("ServiceAccount stock-pools/rollout-pin-stock does not exist", "key token of Secret", "key ca.crt of Secret")
+	o.storeToken(o.install("argocd"))
+	o.requireProblems()
+
+	// The certificate is never renewed, and a new one is not the one that the Job trusts.
+	o.put(selfSigned(t, "stock", -time.Hour))
+	o.requireProblems("Argo CD never renews it", "does not verify the certificate")
+	require.Contains(t, o.generate("argocd"), "Warning: Argo CD's certificate expired")
+	o.put(selfSigned(t, "stock", year))
+	o.storeToken(printed)
+
+	o.patch("stock", "application/stock", `{"status": {"operationState": {"phase": "Succeeded"}, "resources": [{"group": "argoproj.io", "kind": "Application", "namespace": "stock", "name": "child"}]}}`)
+	o.put(`
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {namespace: stock, name: child}
+status: {resources: [{group: hypershift.openshift.io, kind: NodePool, namespace: stock-pools, name: a}]}`)
+	o.patch("stock", "appproject/infra", `{"spec": {"destinations": [{"namespace": "other"}], "roles": [{"name": "gate"}]}}`)
+	o.generate("argocd", "--report-only", "--image-pull-secret", "pull")
+	o.requireProblems("did not run the Job", "its child Application stock/child", "is not a destination", "was revoked", "may not get the Application", "--report-only", "pull Secret stock-pools/pull")
+
+	r := run(t, "preflight", "doctor", "--kubeconfig", o.admin)
+	require.Equal(t, 1, r.code, r.errOut)
+	require.Contains(t, r.out, "Application stock/child applies clusters or pools, and no preflight checks it")
+}
+
+func TestPreflightOnTheHelmChartOfArgoCD(t *testing.T) {
+	o := newOperator(t, "--application", "chart", "-n", "chart-pools")
+	o.deploy(argoInstance{
+		namespace: "chart", service: "argo-cd-argocd-server", account: "argocd-application-controller", clusterAdmin: true,
+		selector: "app.kubernetes.io/name: argocd-server, app.kubernetes.io/instance: argo-cd",
+	})
+	o.put(selfSigned(t, "chart", year))
+	printed := o.install("argocd")
+	o.storeToken(printed)
+	require.Contains(t, o.files(), "--argocd-server=https://argo-cd-argocd-server.chart.svc\n")
+	require.Contains(t, o.files(), "--argocd-server-name=argocd-server\n")
+	o.requireProblems()
+	o.shell("", "sed -i.old /server-name/d rollout-pin/chart/hook/job.yaml")
+	o.requireProblems("is not valid for argo-cd-argocd-server.chart.svc")
+
+	// A certificate from cert-manager takes precedence, and its CA outlives a renewal.
+	ca := issue(t, nil, year)
+	renew := func() {
+		o.put(tlsSecret("chart", "argocd-server-tls", issue(t, ca, 24*time.Hour, "*.example.com")))
+		o.patch("chart", "secret/argocd-server-tls", fmt.Sprintf(`{"stringData": {"ca.crt": %q}}`, ca.pem))
+	}
+	renew()
+	o.storeToken(o.install("argocd"))
+	renew()
+	o.requireProblems()
+
+	o.put(ownNamespaceOnly("chart"))
+	o.requireProblems("do not admit the Job to port 8080")
+	o.install("argocd")
+	o.requireProblems()
+
+	o.kubectl("", "create", "configmap", "-n", "chart", "argocd-cmd-params-cm", "--from-literal=server.insecure=true")
+	o.requireProblems("runs with --insecure")
+	r := run(t, "preflight", "init", "argocd", "--kubeconfig", o.admin, "--image", "rp:1", "--application", "chart")
+	require.Equal(t, 2, r.code)
+	require.Contains(t, r.errOut, "pass the HTTPS address of its ingress")
+	o.kubectl("", "create", "configmap", "-n", "chart", "argocd-cm", "--from-literal=url=https://argocd.example.com")
+	o.generate("argocd")
+	require.Contains(t, o.files(), "--argocd-server=https://argocd.example.com\n")
+}
+
+func TestPreflightOnOpenShiftGitOps(t *testing.T) {
+	o := newOperator(t, "--application", "gitops", "-n", "gitops-pools")
+	o.deploy(argoInstance{
+		namespace: "gitops", service: "team-server", selector: "app.kubernetes.io/name: team-server", account: "team-argocd-application-controller",
+		serviceMetadata: `annotations: {service.beta.openshift.io/serving-cert-secret-name: argocd-server-tls},
+  ownerReferences: [{apiVersion: argoproj.io/v1beta1, kind: ArgoCD, name: team, uid: "1"}]`,
+	})
+	ca := issue(t, nil, year)
+	o.put(tlsSecret("gitops", "argocd-secret", issue(t, nil, year, "team")) + tlsSecret("gitops", "argocd-server-tls", issue(t, ca, year, "team-server.gitops.svc")))
+	o.kubectl(ca.pem, "create", "configmap", "-n", "gitops-pools", "openshift-service-ca.crt", "--from-file=service-ca.crt=/dev/stdin")
+
+	// What a stock installation needs does not work here.
+	o.storeToken(o.install("argocd", "--offline", "--argocd-namespace", "gitops"))
+	o.requireProblems("Service gitops/argocd-server, which does not exist", "may not create and replace Job")
+	o.shell("", "sed -i.old s/argocd-server.gitops/team-server.gitops/ rollout-pin/gitops/hook/job.yaml")
+	o.requireProblems("do not cover port 8080 of the pods of Service gitops/team-server", "does not verify the certificate", "may not create and replace Job")
+
+	printed := o.install("argocd")
+	require.NotContains(t, printed, "ca.crt")
+	o.requireProblems()
+	first := o.files()
+	o.generate("argocd")
+	require.Equal(t, first, o.files(), "what the first run applied does not change the second")
+
+	o.kubectl("", "label", "namespace", "gitops-pools", "argocd.argoproj.io/managed-by=gitops")
+	o.generate("argocd")
+	require.NotContains(t, o.files(), "kind: Role\n")
+
+	// Who may not read everything is told what was left out.
+	reader := kubeconfig(t, o.plane, "job-reader")
+	o.kubectl("", "create", "rolebinding", "-n", "gitops-pools", "job-reader", "--clusterrole=cluster-admin", "--user=job-reader")
+	require.Eventually(t, func() bool {
+		r := run(t, append([]string{"preflight", "doctor", "--kubeconfig", reader}, o.target...)...)
+		return r.code == 3 && strings.Contains(r.out, "not checked  rbac")
+	}, 20*time.Second, 100*time.Millisecond)
+}

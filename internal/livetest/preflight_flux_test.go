@@ -1,0 +1,106 @@
+package livetest
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+const shardedFlux = `---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {namespace: flux, name: kustomize-controller-blue}
+spec:
+  selector: {matchLabels: {app: kustomize-controller-blue}}
+  template:
+    metadata: {labels: {app: kustomize-controller-blue}}
+    spec: {containers: [{name: manager, image: main, args: ["--watch-label-selector=example.com/shard=blue", --default-service-account=tenant]}]}
+---
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {namespace: tenant, name: fleet}
+status: {artifact: {url: "http://source-controller-blue.flux.svc.cluster.local./gitrepository/tenant/fleet/a.tar.gz"}}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {namespace: tenant, name: sharded, labels: {example.com/shard: blue}}
+spec:
+  sourceRef: {kind: GitRepository, name: fleet}
+  dependsOn: [{name: sharded-preflight}]
+  postBuild: {substituteFrom: [{kind: Secret, name: variables}]}
+status:
+  inventory:
+    entries:
+    - id: tenant_nested_kustomize.toolkit.fluxcd.io_Kustomization
+    - id: tenant_pool_helm.toolkit.fluxcd.io_HelmRelease
+    - id: tenant_addon_helm.toolkit.fluxcd.io_HelmRelease
+`
+
+const nestedUnits = `
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {namespace: tenant, name: nested}
+spec: {sourceRef: {kind: GitRepository, name: fleet}, dependsOn: [{name: cert-manager}]}
+status: {inventory: {entries: [{id: tenant_a_cluster.x-k8s.io_MachineDeployment}]}}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {namespace: tenant, name: pool}
+spec: {chart: {spec: {chart: pool, version: 1.x, sourceRef: {kind: HelmRepository, name: charts}}}}
+status: {inventory: {entries: [{id: tenant_b_cluster.x-k8s.io_MachineDeployment}]}}
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {namespace: tenant, name: addon}
+spec: {chart: {spec: {chart: addon, sourceRef: {kind: HelmRepository, name: charts}}}}
+status: {inventory: {entries: [{id: tenant_c_apps_Deployment}]}}
+`
+
+func TestPreflightOnShardedFlux(t *testing.T) {
+	o := newOperator(t, "--kustomization", "tenant/sharded")
+	o.define("", "Kustomization.kustomize.toolkit.fluxcd.io/v1", "GitRepository.source.toolkit.fluxcd.io/v1", "HelmRelease.helm.toolkit.fluxcd.io/v2")
+	o.put(namespaces("flux", "tenant") + shardedFlux)
+	for _, name := range []string{"source-controller", "source-controller-blue"} {
+		o.put(server("flux", name, "", "app: "+name, "{name: http, port: 80, targetPort: http}", "ports: [{name: http, containerPort: 9090}]"))
+	}
+
+	// Without Flux's policies, one of ours would cut off the other clients.
+	require.Contains(t, o.install("flux"), "Flux applies the Job as ServiceAccount tenant/tenant")
+	require.Contains(t, o.files(), "example.com/shard: blue")
+	require.Empty(t, o.kubectl("", "get", "networkpolicy", "-n", "flux", "-o", "name"))
+	o.requireProblems("ServiceAccount tenant/tenant may not create and replace Job")
+	o.kubectl("", "create", "rolebinding", "-n", "tenant", "tenant", "--clusterrole=cluster-admin", "--serviceaccount=tenant:tenant")
+	o.shell("", "kubectl apply -f rollout-pin/sharded/hook")
+	o.requireProblems()
+
+	o.put(ownNamespaceOnly("flux"))
+	o.requireProblems("the policies of Service flux/source-controller-blue (allow-egress) do not admit the Job")
+	o.install("flux")
+	o.requireProblems()
+	first := o.files()
+	o.generate("flux")
+	require.Equal(t, first, o.files(), "what the first run applied does not change the second")
+	o.kubectl("", "delete", "networkpolicy", "-n", "flux", "allow-egress")
+	o.requireProblems("cuts off their other clients")
+	o.put(ownNamespaceOnly("flux"))
+
+	// A provider that is installed later, in a group of its own.
+	o.define("cluster.x-k8s.io/v1beta1: v1", "AgentMachineTemplate.agents.example.com/v1")
+	o.requireProblems("may not get agentmachinetemplates.agents.example.com")
+	o.install("flux")
+	o.requireProblems()
+
+	o.put(nestedUnits)
+	o.requireProblems("Kustomization tenant/nested reads the source by itself", `HelmRelease tenant/pool has the chart version range "1.x"`)
+	o.patch("tenant", "helmrelease/pool", `{"spec": {"chart": {"spec": {"version": "1.2.3"}}}}`)
+	o.patch("tenant", "kustomization/nested", `{"spec": {"dependsOn": [{"name": "sharded"}]}}`)
+	o.requireProblems()
+
+	o.patch("tenant", "gitrepository/fleet", `{"spec": {"sparseCheckout": ["clusters", "./rollout-approvals/"]}}`)
+	require.Contains(t, o.generate("flux"), "spec.sparseCheckout leaves rollout-pin/sharded/hook out")
+	o.patch("tenant", "gitrepository/fleet", fmt.Sprintf(`{"spec": {"sparseCheckout": null, "ignore": %q}}`, "/*\n!/rollout-pin"))
+	o.patch("tenant", "kustomization/sharded", `{"spec": {"dependsOn": [{"name": "sharded-preflight", "readyExpr": "true"}], "postBuild": {"substituteFrom": [{"kind": "Secret", "name": "new"}]}}}`)
+	o.patch("tenant", "kustomization/sharded-preflight", `{"metadata": {"labels": null}, "spec": {"wait": false}}`)
+	o.requireProblems("leaves rollout-approvals out of the artifact", "tenant/sharded does not wait for the preflight", "--secret tenant/new", "is not in the shard", "does not wait for the Job")
+}
