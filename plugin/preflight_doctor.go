@@ -79,6 +79,9 @@ func (o *preflightDoctorOptions) Validate() error {
 
 // Run examines the cluster.
 func (o *preflightDoctorOptions) Run(ctx context.Context) error {
+	if _, err := o.settings(); err != nil {
+		return err
+	}
 	jobs, err := o.readJobs()
 	if err != nil {
 		return err
@@ -139,5 +142,5 @@ func (sh *shared) inspectCluster(ctx context.Context) (*inspect.Cluster, error) 
 	return inspect.Connect(ctx, sh.config, cluster)
 }
 
-// approvalsDir is relative to the root of the repository.
+// approvalsDir is relative to the root of the repository. The settings must be loaded.
 func (sh *shared) approvalsDir() string { return cmp.Or(sh.loaded.ApprovalsDir, defaultApprovalsDir) }

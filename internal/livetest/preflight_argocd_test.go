@@ -195,7 +195,7 @@ func TestPreflightOnOpenShiftGitOps(t *testing.T) {
 	o.storeToken(o.install("argocd", "--offline", "--argocd-namespace", "gitops"))
 	o.requireProblems("Service gitops/argocd-server, which does not exist", "may not create and replace Job")
 	o.shell("", "sed -i.old s/argocd-server.gitops/team-server.gitops/ rollout-pin/gitops/hook/job.yaml")
-	o.requireProblems("do not cover port 8080 of the pods of Service gitops/team-server", "does not verify the certificate", "may not create and replace Job")
+	o.requireProblems("do not cover port 8080 of the pods of Service gitops/team-server", "does not verify the certificate", "may not create and replace Job", "the API server on port")
 
 	printed := o.install("argocd")
 	require.NotContains(t, printed, "ca.crt")
