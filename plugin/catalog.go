@@ -29,14 +29,14 @@ type section struct {
 func sections() []section {
 	check, all := []string{"check", "fn"}, []string{"explain", "check", "lint", "fn"}
 	return []section{
-		{checks.Metas(hazards.Rules()), []string{"explain"}},
-		{checks.Metas(machinepool.Rules()), []string{"lint"}},
+		{checks.Metas(hazards.Rules()), []string{"explain", "fn"}},
+		{checks.Metas(machinepool.Rules()), []string{"lint", "fn"}},
 		{checks.Metas(render.Rules()), []string{"render-version", "fn"}},
 		{checks.Metas(topology.Rules()), check},
 		{checks.Metas(rollout.Rules()), check},
 		{append(checks.Metas(gate.Rules()), gate.Weakened()), check},
 		{delivery.Rules(), check},
-		{checks.Metas(pools.Rules()), []string{"explain"}},
+		{checks.Metas(pools.Rules()), []string{"explain", "fn"}},
 		{checks.Metas(nodepools.Rules()), check},
 		{checks.Metas(manifest.Rules()), []string{"check", "lint", "fn"}},
 		{checks.ConfigRules(), all},
@@ -51,12 +51,23 @@ var allRules = sync.OnceValue(func() []checks.Meta {
 	var out []checks.Meta
 	for _, s := range sections() {
 		for _, m := range s.rules {
-			m.RunsIn = s.runIn
+			m.RunsIn = slices.Clone(s.runIn)
+			if notInFunction[m.ID] != "" {
+				m.RunsIn = slices.DeleteFunc(m.RunsIn, func(command string) bool { return command == "fn" })
+			}
 			if m.CEL != "" {
-				m.RunsIn = append(slices.Clone(s.runIn), "admission")
+				m.RunsIn = append(m.RunsIn, "admission")
 			}
 			out = append(out, m)
 		}
 	}
 	return slices.Clip(out)
 })
+
+// notInFunction lists the rules that the function cannot report, each with its reason.
+var notInFunction = map[string]string{
+	"render/single-bundle":    "the items are always one render, so the warning would be in every build",
+	"render/unequal-bundles":  "it compares several renders of one case, and the items are one",
+	"rollout/gate-weakened":   "it compares the settings of two git revisions, and a function has one configuration",
+	"rollout/unstable-render": "it renders a chart twice, and the items are rendered already",
+}

@@ -2,6 +2,8 @@ package plugin
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -17,12 +20,14 @@ import (
 // are left out: they could be secret.
 func (c *fnCall) results(doc *report.Check) framework.Results {
 	open := lists.Filter(doc.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil })
-	return append(lists.Map(open, c.result), lists.Map(doc.NotEvaluated(), func(n checks.NotEvaluated) *framework.Result {
-		return &framework.Result{
-			Message: "not evaluated: " + n.Because, Severity: framework.Info, ResourceRef: resourceRef(n.Object),
-			Tags: map[string]string{"notEvaluated": n.ID, "how": n.How},
-		}
-	})...)
+	return slices.Concat(lists.Map(open, c.result), lists.Map(c.states, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
+}
+
+func notEvaluatedResult(n checks.NotEvaluated) *framework.Result {
+	return &framework.Result{
+		Message: "not evaluated: " + n.Because, Severity: framework.Info, ResourceRef: resourceRef(n.Object),
+		Tags: map[string]string{"notEvaluated": n.ID, "how": n.How},
+	}
 }
 
 func (c *fnCall) result(f *checks.Finding) *framework.Result {
@@ -37,6 +42,7 @@ func (c *fnCall) result(f *checks.Finding) *framework.Result {
 		r.Tags["assumed"] = "true"
 	}
 	if f.Object == nil {
+		c.locateInModule(r, f)
 		return r
 	}
 	if f.Field != "" {
@@ -44,6 +50,32 @@ func (c *fnCall) result(f *checks.Finding) *framework.Result {
 	}
 	r.File = c.file(f.Object)
 	return r
+}
+
+// modulePosition is the place of a finding in a module file, "" for any other finding.
+func modulePosition(f *checks.Finding) string {
+	inModule := module.IsModuleFile(f.File) || len(f.Path) > 0 // a data flow may begin in a template
+	if f.Object != nil || !inModule {
+		return ""
+	}
+	return fmt.Sprintf("%s:%d:%d", f.File, f.Line, f.Column)
+}
+
+// locateInModule points a result at its module file, or at the key of the ConfigMap that holds the file.
+func (c *fnCall) locateInModule(r *framework.Result, f *checks.Finding) {
+	position := modulePosition(f)
+	if position == "" {
+		return
+	}
+	r.Tags["position"] = position
+	for name, configMap := range c.modules {
+		if file, ok := strings.CutPrefix(f.File, name+"/"); ok {
+			r.ResourceRef, r.File = resourceRef(configMap.Ref()), itemFile(configMap)
+			r.Field = &framework.Field{Path: "data[" + strings.ReplaceAll(file, "/", keySeparator) + "]"}
+			return
+		}
+	}
+	r.File = &framework.File{Path: f.File}
 }
 
 // sanitizeStrings removes secrets and CI commands from results, which kpt prints as they are.
@@ -113,12 +145,15 @@ func (c *fnCall) lines(doc *report.Check) string {
 				parts = append(parts, "("+file.Path+")")
 			}
 		}
-		for _, part := range []string{f.Subject, f.Field} {
+		for _, part := range []string{modulePosition(f), f.Subject, f.Field} {
 			if part != "" {
 				parts = append(parts, part)
 			}
 		}
 		b.WriteString(report.Clean(strings.Join(parts, " ")+": "+f.Message) + "\n")
+	}
+	for _, s := range c.states {
+		b.WriteString(report.Clean(s.line()) + "\n")
 	}
 	for _, n := range doc.NotEvaluated() {
 		b.WriteString(report.Clean("not evaluated "+n.ID+": "+n.Because) + "\n")
@@ -127,4 +162,9 @@ func (c *fnCall) lines(doc *report.Check) string {
 		b.WriteString(report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]) + "\n")
 	}
 	return b.String()
+}
+
+// inputMissing says that a group had nothing, or not everything, to evaluate.
+func inputMissing(object *checks.ObjectRef, because, how string) checks.Result {
+	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "input", Object: object, Because: because, How: how}}}
 }

@@ -1,7 +1,6 @@
 package plugin
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 
@@ -9,8 +8,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
@@ -39,17 +36,4 @@ func functionSettings(v checks.Value) (*config.Loaded, error) {
 		return loaded, nil
 	}
 	return nil, errors.New(name + " must be a " + config.Kind + ", a " + render.PinKind + " or a ConfigMap with flat keys")
-}
-
-// useSettings takes over what a functionConfig says about `check`.
-func (o *checkOptions) useSettings(s *config.Loaded) error {
-	var err error
-	if o.settings.Profile, err = topology.ParseProfile(cmp.Or(s.Profile, string(topology.CAEP))); err != nil {
-		return fmt.Errorf("profile: %w", err)
-	}
-	o.profile = string(o.settings.Profile)
-	o.settings.MaxMinorSkew = s.MaxMinorSkew
-	o.limits = gate.Limits{NoRollout: enabled(s.NoRollout), RequireApproval: enabled(s.RequireApproval), MaxMachines: s.MaxMachines}
-	o.settings.Gates, err = topology.ParseGates(s.Gates())
-	return err
 }
