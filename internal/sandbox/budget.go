@@ -108,7 +108,8 @@ func (b *Budget) abort(err error) {
 	runtime.Goexit()
 }
 
-func (b *Budget) exceed(format string, args ...any) {
+// Exceed ends the render with an error about a limit.
+func (b *Budget) Exceed(format string, args ...any) {
 	err := limitError(b.at.file, format, args...)
 	err.Line = b.at.line
 	if b.outermost != "" && b.outermost != b.at.file {
@@ -126,7 +127,7 @@ func (b *Budget) checkTime() {
 	}
 	left := maxCPU - (threadCPUTime() - b.cpuAtStart)
 	if left <= 0 {
-		b.exceed("rendering exceeds the limit of %s of CPU time", maxCPU)
+		b.Exceed("rendering exceeds the limit of %s of CPU time", maxCPU)
 	}
 	b.nextCPUCheck = time.Now().Add(left)
 }
@@ -134,21 +135,22 @@ func (b *Budget) checkTime() {
 // Step charges one iteration or call.
 func (b *Budget) Step() {
 	if b.steps++; b.steps > maxSteps {
-		b.exceed("rendering exceeds the limit of %d loop iterations and template calls", maxSteps)
+		b.Exceed("rendering exceeds the limit of %d loop iterations and template calls", maxSteps)
 	}
 	b.checkTime()
 }
 
-func (b *Budget) write(size int) {
+// Write charges bytes of output.
+func (b *Budget) Write(size int) {
 	if b.output += size; b.output > maxOutputBytes {
-		b.exceed("the output exceeds the limit of %d MiB", maxOutputBytes>>20)
+		b.Exceed("the output exceeds the limit of %d MiB", maxOutputBytes>>20)
 	}
 }
 
 // Allocate charges bytes of memory.
 func (b *Budget) Allocate(size int) {
 	if b.allocated += size; b.allocated > maxAllocated {
-		b.exceed("the computed values exceed the limit of %d MiB", maxAllocated>>20)
+		b.Exceed("the computed values exceed the limit of %d MiB", maxAllocated>>20)
 	}
 	b.checkTime()
 }
@@ -157,13 +159,13 @@ func (b *Budget) Allocate(size int) {
 // It takes a float because products of a template's numbers overflow an int.
 func (b *Budget) CheckSize(size float64) {
 	if size > maxValueBytes {
-		b.exceed("a value exceeds the limit of %d MiB", maxValueBytes>>20)
+		b.Exceed("a value exceeds the limit of %d MiB", maxValueBytes>>20)
 	}
 }
 
 func (b *Budget) checkNodes(nodes int) {
 	if nodes > maxNodes {
-		b.exceed("a document exceeds the limit of %d values", maxNodes)
+		b.Exceed("a document exceeds the limit of %d values", maxNodes)
 	}
 }
 
@@ -180,7 +182,7 @@ func (b *Budget) measure(values ...reflect.Value) extent {
 
 func (b *Budget) addExtent(e *extent, v reflect.Value, depth int) {
 	if depth > maxValueDepth {
-		b.exceed("a value contains itself or exceeds the limit of %d levels", maxValueDepth)
+		b.Exceed("a value contains itself or exceeds the limit of %d levels", maxValueDepth)
 	}
 	v = reflect.Indirect(concrete(v))
 	e.nodes++
@@ -236,15 +238,21 @@ func (b *Budget) Probes() template.FuncMap {
 		probeEnter: b.enter,
 		probeLeave: b.leave,
 		probeLoop:  b.loop,
-		probeText:  func(size int) string { b.write(size); return "" },
+		probeText:  func(size int) string { b.Write(size); return "" },
 		// A reflect.Value stays addressable, so String methods of pointers still apply.
-		probePrint:  func(v reflect.Value) reflect.Value { b.write(b.measure(v).bytes); return v },
+		probePrint:  func(v reflect.Value) reflect.Value { b.Write(b.measure(v).bytes); return v },
 		probeResult: func(v reflect.Value) reflect.Value { b.Allocate(shallowSize(v)); return v },
 		probeEncode: b.Encode,
 		probeDecode: b.Decode,
 		probeTpl:    b.tpl,
 	}
 }
+
+// Enter charges the call of a template that is not instrumented. Leave ends it.
+func (b *Budget) Enter(file string, nesting int) { b.enter(file, 0, nesting) }
+
+// Leave ends the call that Enter charged.
+func (b *Budget) Leave() { b.leave() }
 
 func (b *Budget) enter(file string, line, nesting int) string {
 	if len(b.stack) == 0 {
@@ -253,7 +261,7 @@ func (b *Budget) enter(file string, line, nesting int) string {
 	b.stack = append(b.stack, frame{caller: b.at, nesting: b.nesting})
 	b.loop(file, line)
 	if b.nesting += nesting; b.nesting > maxNesting {
-		b.exceed("templates exceed the limit of %d nested calls and blocks; look for endless recursion", maxNesting)
+		b.Exceed("templates exceed the limit of %d nested calls and blocks; look for endless recursion", maxNesting)
 	}
 	return ""
 }
@@ -290,7 +298,7 @@ func (b *Budget) tpl(text string) string {
 	b.Allocate(len(text)*len(b.stack) + 1024*strings.Count(text, "{{"))
 	p, err := Instrument("", text)
 	if refused, ok := errors.AsType[*Error](err); ok {
-		b.exceed("tpl: %s", refused.Message)
+		b.Exceed("tpl: %s", refused.Message)
 	}
 	if err != nil {
 		return text // Helm reports the syntax error

@@ -10,7 +10,7 @@ import (
 func (b *Budget) Decode(text string) string {
 	e, err := decodedExtent(text)
 	if err != nil {
-		b.exceed("%v", err)
+		b.Exceed("%v", err)
 	}
 	b.Allocate(e.bytes + e.nodes*3*elementBytes)
 	return text
@@ -21,10 +21,10 @@ func (b *Budget) CheckOutput(file, text string) {
 	b.at, b.outermost = position{file: file}, file
 	e, err := decodedExtent(text)
 	if err != nil {
-		b.exceed("the output is too large: %v", err)
+		b.Exceed("the output is too large: %v", err)
 	}
 	if b.outputNodes += e.nodes; b.outputNodes > maxOutputNodes {
-		b.exceed("the output exceeds the limit of %d lines and values", maxOutputNodes)
+		b.Exceed("the output exceeds the limit of %d lines and values", maxOutputNodes)
 	}
 }
 

@@ -93,7 +93,7 @@ func (b *Budget) checkMerge(target, source reflect.Value, depth int) {
 		return
 	}
 	if depth > maxValueDepth {
-		b.exceed("a value contains itself or exceeds the limit of %d levels", maxValueDepth)
+		b.Exceed("a value contains itself or exceeds the limit of %d levels", maxValueDepth)
 	}
 	b.Step()
 	b.Allocate(source.Len() * 2 * elementBytes)

@@ -34,8 +34,8 @@ var argumentProbes = map[string]string{
 }
 
 const (
-	// maxActions bounds the parser, which recurses once per nested action.
-	maxActions = 50_000
+	// MaxActions bounds the parser, which recurses once per nested action.
+	MaxActions = 50_000
 	mainTree   = probePrefix + "main"
 )
 
@@ -61,8 +61,8 @@ func (p *Program) SourceLine(line int) int {
 // Instrument adds probes to a template. file is empty for the text given to `tpl`.
 // The error is an *Error if the template is refused, and the parser's otherwise.
 func Instrument(file, source string) (*Program, error) {
-	if strings.Count(source, "{{") > maxActions {
-		return nil, limitError(file, "the template has more than %d actions", maxActions)
+	if strings.Count(source, "{{") > MaxActions {
+		return nil, limitError(file, "the template has more than %d actions", MaxActions)
 	}
 	if strings.Contains(source, probePrefix) {
 		return nil, &Error{File: file, Message: "names that start with " + probePrefix + " are reserved"}

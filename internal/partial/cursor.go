@@ -1,0 +1,264 @@
+package partial
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// cursor splits a text into documents, and finds the field of each line by its indentation.
+// A YAML parser cannot do that, since the branches that are not taken are in the text too.
+// Each of those is read by a copy of the cursor.
+type cursor struct {
+	drafts *[]*draft
+	draft  *draft
+	// absent is true for a copy.
+	absent bool
+	guards []mark
+	levels []level
+	// inBlock is true while lines belong to a block scalar.
+	inBlock bool
+	line    pendingLine
+}
+
+// level is a key or list item that encloses the current line.
+type level struct {
+	indent int
+	key    string
+	isItem bool
+	// items counts its own list items.
+	items int
+}
+
+type pendingLine struct {
+	line
+	// own is true once this cursor has written something that counts.
+	own bool
+	// structural are the holes that may be any fields at this indentation.
+	structural []mark
+	leaves     []leaf
+}
+
+func documents(t Text) []Document {
+	var drafts []*draft
+	c := &cursor{drafts: &drafts}
+	c.startDocument()
+	c.read(t)
+	c.endLine()
+	var out []Document
+	for _, d := range drafts {
+		if len(d.lines) > 0 {
+			out = append(out, d.document())
+		}
+	}
+	return out
+}
+
+func (c *cursor) startDocument() {
+	c.draft, c.levels, c.inBlock = new(draft), []level{{indent: -1}}, false
+	*c.drafts = append(*c.drafts, c.draft)
+}
+
+// read takes the pieces up to the end of the current branch, and returns those after it.
+func (c *cursor) read(t Text) Text {
+	for len(t) > 0 {
+		p := t[0]
+		switch t = t[1:]; p.kind {
+		case closing:
+			return t
+		case opening:
+			t = c.readBranch(p, t)
+		default:
+			c.write(p)
+		}
+	}
+	return nil
+}
+
+func (c *cursor) readBranch(p piece, t Text) Text {
+	guards := append(slices.Clip(c.guards), mark{id: p.id, causes: p.causes, guard: true})
+	if !p.absent {
+		outer := c.guards
+		c.guards = guards
+		t = c.read(t)
+		c.guards = outer
+		return t
+	}
+	other := *c
+	other.absent, other.guards, other.levels = true, guards, slices.Clone(c.levels)
+	other.line.own, other.line.marks, other.line.structural, other.line.leaves = false, slices.Clone(c.line.marks), nil, nil
+	t = other.read(t)
+	other.endLine()
+	// What follows a separator at the end of the branch is another document than what preceded it.
+	if other.draft != c.draft && !c.draft.present && strings.TrimSpace(c.line.shown) == "" {
+		c.startDocument()
+	}
+	return t
+}
+
+func (c *cursor) write(p piece) {
+	text := strings.ReplaceAll(p.text, noValue, "")
+	atStart := strings.Trim(c.line.shown, " -") == ""
+	if p.invented && strings.TrimSpace(text) == "" && !atStart {
+		text = filler
+	}
+	if p.encoded != nil && p.encoded.leaves != nil && strings.TrimSpace(c.line.shown) == "" && !c.withinBlock(len(c.line.shown)) {
+		c.line.leaves, p.kind = append(c.line.leaves, p.encoded.leaves...), literal
+	}
+	m := mark{id: p.id, causes: p.causes, standIn: !c.absent && (p.invented || p.causes.Has(Encrypted|Lookup))}
+	segments := strings.Split(text, "\n")
+	for i, segment := range segments {
+		if i > 0 {
+			c.endLine()
+		}
+		blank := strings.TrimSpace(segment) == ""
+		if p.kind == literal {
+			c.line.text += segment
+		} else if !blank || i == len(segments)-1 {
+			if atStart || i > 0 {
+				c.line.structural = append(c.line.structural, m)
+			}
+			c.line.text, c.line.marks, blank = c.line.text+"\x00", append(c.line.marks, m), false
+		}
+		if c.line.shown += segment; !blank {
+			c.claimLine()
+		}
+	}
+}
+
+// claimLine makes the current line depend on the conditions around the cursor.
+func (c *cursor) claimLine() {
+	c.line.own = true
+	for _, guard := range c.guards {
+		if !slices.Contains(c.line.marks, guard) {
+			c.line.marks = append(c.line.marks, guard)
+		}
+	}
+}
+
+func (c *cursor) endLine() {
+	if c.inBlock && strings.TrimSpace(c.line.shown) == "" && len(c.guards) > 0 {
+		c.claimLine() // a blank line is content there
+	}
+	l := c.line
+	c.line, l.absent = pendingLine{}, c.absent
+	if rest, separates := strings.CutPrefix(l.shown, "---"); separates {
+		c.startDocument()
+		l.shown, l.text = strings.TrimLeft(rest, " "), strings.TrimLeft(strings.TrimPrefix(l.text, "---"), " ")
+	}
+	if !c.absent {
+		c.draft.text.WriteString(l.shown + "\n")
+	}
+	content := strings.TrimLeft(l.shown, " ")
+	indent, blank := len(l.shown)-len(content), strings.TrimSpace(content) == ""
+	inBlock := c.inBlock && blank || c.withinBlock(indent)
+	var parent []string
+	switch {
+	case inBlock && blank && len(l.structural) > 0 && !c.withinBlock(indent):
+		l.path = c.pathAbove(indent)
+	case inBlock:
+		l.path = c.pathAbove(maxIndent)
+	case blank && len(l.structural) == 0, strings.HasPrefix(content, "#") && len(l.structural) == 0:
+		return
+	case blank, strings.HasPrefix(content, "#"):
+		l.path = c.pathAbove(indent)
+	default:
+		parent = c.enter(indent, content, l.own && c.absent)
+		l.path = c.pathAbove(maxIndent)
+		c.draft.present = c.draft.present || !c.absent
+	}
+	if l.own {
+		c.record(l, parent, !inBlock && !blank)
+	}
+}
+
+func (c *cursor) withinBlock(indent int) bool {
+	return c.inBlock && indent > c.levels[len(c.levels)-1].indent
+}
+
+// maxIndent is deeper than any line.
+const maxIndent = 1 << 24
+
+func (c *cursor) record(l pendingLine, parent []string, startsField bool) {
+	guards := slices.DeleteFunc(slices.Clone(l.marks), func(m mark) bool { return !m.guard })
+	add := func(path []string, marks ...mark) {
+		c.draft.lines = append(c.draft.lines, line{path: untilAbsentItem(path), marks: slices.Concat(guards, marks), absent: l.absent})
+	}
+	l.path = untilAbsentItem(l.path)
+	c.draft.lines = append(c.draft.lines, l.line)
+	if startsField && len(l.structural) > 0 {
+		add(parent, l.structural...)
+	}
+	for _, leaf := range l.leaves {
+		standIn := !l.absent && (leaf.invented || leaf.causes.Has(Encrypted|Lookup))
+		add(slices.Concat(parent, leaf.path), mark{id: hash(append([]string{leaf.id}, leaf.path...)...), causes: leaf.causes, standIn: standIn})
+	}
+}
+
+// absentItem is the index of a list item in a branch that is not taken.
+const absentItem = "-"
+
+// untilAbsentItem cuts a path after such an item. Those of one list are one field, which
+// keeps their order in its token.
+func untilAbsentItem(path []string) []string {
+	if i := slices.Index(path, absentItem); i >= 0 {
+		return path[:i+1]
+	}
+	return path
+}
+
+// pathAbove is the path of the levels that enclose a line with an indentation.
+func (c *cursor) pathAbove(indent int) (path []string) {
+	for _, l := range c.levels[1:] {
+		if l.indent < indent {
+			path = append(path, l.key)
+		}
+	}
+	return path
+}
+
+// enter moves to the field that a line starts. It returns the path of the map or list that
+// holds it.
+func (c *cursor) enter(indent int, content string, absent bool) (parent []string) {
+	content = strings.TrimRight(content, " \t\r")
+	startsItem := isItem(content)
+	for {
+		top := c.levels[len(c.levels)-1]
+		// The items of a list may have the indentation of its key.
+		if top.indent < indent || top.indent == indent && startsItem && !top.isItem {
+			break
+		}
+		c.levels = c.levels[:len(c.levels)-1]
+	}
+	parent = c.pathAbove(maxIndent)
+	for isItem(content) {
+		list := &c.levels[len(c.levels)-1]
+		key := absentItem
+		if !absent {
+			key, list.items = strconv.Itoa(list.items), list.items+1
+		}
+		c.levels = append(c.levels, level{indent: indent, key: key, isItem: true})
+		rest := strings.TrimLeft(content[1:], " ")
+		indent, content = indent+len(content)-len(rest), rest
+	}
+	if key, value, ok := cutKey(content); ok {
+		c.levels, content = append(c.levels, level{indent: indent, key: key}), value
+	}
+	c.inBlock = strings.HasPrefix(content, "|") || strings.HasPrefix(content, ">")
+	return parent
+}
+
+func isItem(content string) bool { return content == "-" || strings.HasPrefix(content, "- ") }
+
+func cutKey(content string) (key, value string, ok bool) {
+	if content == "" || content[0] == '{' || content[0] == '[' {
+		return "", "", false
+	}
+	if quote := content[:1]; quote == `"` || quote == "'" {
+		key, value, _ = strings.Cut(content[1:], quote)
+		value, ok = strings.CutPrefix(value, ":")
+	} else {
+		key, value, ok = strings.Cut(content+" ", ": ")
+	}
+	return key, strings.TrimSpace(value), ok
+}

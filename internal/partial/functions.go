@@ -1,0 +1,219 @@
+package partial
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// function calls a function. Those that only pass values on are evaluated here, so that the
+// known parts of their arguments stay known. The others give an unknown result if anything
+// in their arguments is unknown.
+func (e *Evaluator) function(name string, args []any) (any, error) {
+	for i := range args {
+		args[i] = e.resolve(args[i])
+	}
+	name = baseName(name)
+	for _, family := range []func(string, []any) (any, bool, error){e.logicFunction, e.mapFunction, e.listFunction, e.textFunction} {
+		if result, handled, err := family(name, args); handled {
+			return result, err
+		}
+	}
+	return e.opaqueFunction(name, args)
+}
+
+// baseName drops "must" from the functions that this package evaluates. Such a variant differs
+// only in how it fails.
+func baseName(name string) string {
+	switch name {
+	case "mustMerge", "mustMergeOverwrite", "mustDeepCopy", "mustAppend", "mustPush", "mustPrepend", "mustFirst", "mustLast", "mustToYaml", "mustToJson":
+		return strings.ToLower(name[4:5]) + name[5:]
+	}
+	return name
+}
+
+func (e *Evaluator) opaqueFunction(name string, args []any) (any, error) {
+	return e.apply(name, args, func(args []any) (any, error) { return e.call(name, args) })
+}
+
+// apply computes an operation, or its stand-in if something in the arguments is unknown.
+func (e *Evaluator) apply(name string, args []any, operation func([]any) (any, error)) (any, error) {
+	if e.known(args) {
+		return operation(args)
+	}
+	given := e.summarize(args)
+	standIns := given.standIn.([]any)
+	for i, arg := range args {
+		if standIns[i] == nil && uncertain(arg) && given.invented {
+			standIns[i] = filler
+		}
+	}
+	u := derive(given, name)
+	var err error
+	if u.standIn, err = operation(standIns); err != nil {
+		u.standIn, u.invented = nil, true
+	}
+	// These never turn a text into an empty one.
+	if slices.Contains([]string{"b64enc", "quote", "squote", "upper", "lower", "sha256sum"}, name) && len(args) == 1 {
+		source, _ := args[0].(*unknown)
+		u.filled = source != nil && source.filled && source.typed
+		u.typed = u.filled
+	}
+	return u, nil
+}
+
+// call invokes a function with the arguments as they are.
+func (e *Evaluator) call(name string, args []any) (any, error) {
+	function := e.functions[name]
+	if function == nil {
+		function = func(args ...any) (any, error) { return e.Other(name, args) }
+	}
+	result, err := e.invoke(name, reflect.ValueOf(function), args)
+	if m, ok := result.(map[string]any); ok && (name == "dict" || strings.HasPrefix(name, "from")) {
+		e.created(m)
+	}
+	return result, err
+}
+
+// invoke converts arguments and results as text/template does.
+func (e *Evaluator) invoke(name string, function reflect.Value, args []any) (result any, err error) {
+	t := function.Type()
+	fixed := t.NumIn()
+	if t.IsVariadic() {
+		fixed--
+	}
+	if len(args) < fixed || len(args) > fixed && !t.IsVariadic() {
+		return nil, e.errorf("wrong number of args for %s: want %d got %d", name, fixed, len(args))
+	}
+	in := make([]reflect.Value, len(args))
+	for i, arg := range args {
+		want := t.In(min(i, t.NumIn()-1))
+		if i >= fixed {
+			want = want.Elem()
+		}
+		if in[i], err = e.convert(arg, want); err != nil {
+			return nil, err
+		}
+	}
+	defer func() {
+		if cause := recover(); cause != nil {
+			result, err = nil, e.errorf("error calling %s: %v", name, cause)
+		}
+	}()
+	out := function.Call(in)
+	if len(out) == 2 && !out[1].IsNil() {
+		return nil, e.errorf("error calling %s: %v", name, out[1].Interface())
+	}
+	return out[0].Interface(), nil
+}
+
+func (e *Evaluator) convert(arg any, want reflect.Type) (reflect.Value, error) {
+	v, zero := reflect.ValueOf(arg), reflect.Zero(want)
+	switch {
+	case arg == nil && slices.Contains([]reflect.Kind{reflect.Interface, reflect.Map, reflect.Slice, reflect.Pointer}, want.Kind()):
+		return zero, nil
+	case arg == nil:
+		return v, e.errorf("invalid value; expected %s", want)
+	case v.Type().AssignableTo(want):
+		return v, nil
+	case v.Kind() == reflect.Int && (zero.CanInt() || zero.CanUint() || zero.CanFloat()): // a constant takes the type that is wanted
+		return v.Convert(want), nil
+	case v.Kind() == reflect.Pointer && v.Type().Elem().AssignableTo(want):
+		return v.Elem(), nil
+	}
+	return v, e.errorf("wrong type for value; expected %s; got %s", want, v.Type())
+}
+
+func (e *Evaluator) logicFunction(name string, args []any) (result any, handled bool, err error) {
+	switch n := len(args); {
+	case (name == "not" || name == "empty") && n == 1:
+		result = e.boolean(e.truth(args[0]).not())
+	case name == "default" && n == 2:
+		result = e.choose(e.truth(args[1]), args[1], args[0])
+	case name == "coalesce":
+		for _, arg := range slices.Backward(args) {
+			result = e.choose(e.truth(arg), arg, result)
+		}
+	case name == "ternary" && n == 3 && uncertain(args[2]):
+		result = e.choose(e.branchOn(args[2]), args[0], args[1])
+	case name == "ternary" && n == 3:
+		result, err = e.call(name, args)
+	case name == "required" && n == 2:
+		result, err = e.required(args[0], args[1])
+	case name == "fail" && n == 1:
+		err = e.failure(args[0])
+	case slices.Contains([]string{"kindIs", "kindOf", "typeIs", "typeIsLike", "typeOf"}, name) && n > 0:
+		result, err = e.typeFunction(name, args[:n-1], args[n-1])
+	case name == "lookup" && n == 4:
+		result = e.lookup(args)
+	default:
+		return nil, false, nil
+	}
+	return result, true, err
+}
+
+func (e *Evaluator) failure(message any) error {
+	failed := e.errorf("%s", fmt.Sprint(e.summarize(message).standIn))
+	failed.Requested = true
+	return failed
+}
+
+func (e *Evaluator) required(message, v any) (any, error) {
+	switch v := e.resolve(v).(type) {
+	case *choice:
+		return e.each(v, func(side any) (any, error) { return e.required(message, side) })
+	case *unknown:
+		if v.standIn == nil || same(v.standIn, "") {
+			given := *v
+			given.standIn, given.invented = nil, true
+			return &given, nil
+		}
+	case nil:
+		return nil, e.failure(message)
+	case string:
+		if v == "" {
+			return nil, e.failure(message)
+		}
+	}
+	return v, nil
+}
+
+func (e *Evaluator) typeFunction(name string, leading []any, v any) (any, error) {
+	switch u := e.resolve(v).(type) {
+	case *choice:
+		return e.each(u, func(side any) (any, error) { return e.typeFunction(name, leading, side) })
+	case Text:
+		v = ""
+	case *unknown:
+		if v = u; u.typed {
+			v = u.standIn
+		}
+	default:
+		v = u
+	}
+	args := append(slices.Clone(leading), v)
+	if slices.ContainsFunc(args, uncertain) {
+		return e.opaqueFunction(name, args)
+	}
+	return e.call(name, args)
+}
+
+// listFunction handles the functions that do not look at the elements of a list.
+func (e *Evaluator) listFunction(name string, args []any) (result any, handled bool, err error) {
+	inspected := args
+	switch name {
+	case "list", "tuple":
+		inspected = nil
+	case "append", "push", "prepend":
+		inspected = args[:min(1, len(args))]
+	case "concat", "first", "last", "rest", "initial", "reverse", "slice", "len":
+	default:
+		return nil, false, nil
+	}
+	if slices.ContainsFunc(inspected, uncertain) {
+		return nil, false, nil
+	}
+	result, err = e.call(name, args)
+	return result, true, err
+}
