@@ -88,7 +88,7 @@ func decide(r *rollout.Rollout, owner topology.Owner, o topology.Outcome) {
 	case r.Beside: // the outcome is that of a change which does not happen
 	case o.Refused && (o.Stuck == "" || !owner.Rolls):
 		r.Rolls, r.How, r.Due, r.Stuck = rollout.Refused, "", time.Time{}, false
-	case r.ByImage: // no version changes the answer
+	case r.ByImage, r.Hosted: // no version changes the answer
 	case owner.Rolls && r.Empty():
 		r.Rolls, r.How, r.Because = rollout.No, "", []rollout.Cause{}
 	case owner.Rolls:
