@@ -33,6 +33,9 @@ func run(args []string) error {
 		if err := writeChanged("docs/providers.md", provider.Markdown()); err != nil {
 			return err
 		}
+		if err := writeChanged("docs/controller-upgrades.md", provider.ControllersMarkdown()); err != nil {
+			return err
+		}
 		text, err := reference("testdata/cases")
 		if err != nil {
 			return err

@@ -13,7 +13,7 @@ import (
 
 const groupSuffix = ".cluster.x-k8s.io"
 
-//go:embed contract.yaml data/*.yaml
+//go:embed contract.yaml data/*.yaml controllers/*.yaml
 var files embed.FS
 
 type groupKind struct{ group, kind string }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 )
 
 func TestDescriptionsAreValid(t *testing.T) {
@@ -61,4 +63,30 @@ func TestPageIsFresh(t *testing.T) {
 	page, err := os.ReadFile("../../docs/providers.md")
 	require.NoError(t, err)
 	assert.Equal(t, string(Markdown()), string(page), "run: make generate")
+	page, err = os.ReadFile("../../docs/controller-upgrades.md")
+	require.NoError(t, err)
+	assert.Equal(t, string(ControllersMarkdown()), string(page), "run: make generate")
+}
+
+func TestAdvisoriesAreValid(t *testing.T) {
+	for _, c := range Controllers() {
+		assert.NotEmpty(t, c.Manages, c.Name)
+		assert.NotEmpty(t, c.Aliases, c.Name)
+		for _, a := range c.Advisories {
+			assert.NotEmpty(t, c.Reviewed, c.Name)
+			assert.NotEmpty(t, a.Summary, a.ID)
+			assert.Regexp(t, `^https://github.com/`, a.Source, a.ID)
+			assert.Contains(t, []Effect{Replace, Unknown}, a.Effect, a.ID)
+			assert.Equal(t, len(a.To) == 0, a.From.Constraints == nil, "%s needs both from and to, or neither", a.ID)
+			assert.NotEqual(t, len(a.Fixed) == 0, a.Workaround == "", "%s needs fixed or a workaround", a.ID)
+			for _, fixed := range a.Fixed {
+				assert.False(t, a.Affects(version.Read(fixed)), "%s affects %s", a.ID, fixed)
+			}
+			if a.When != nil {
+				_, err := a.When.program()
+				assert.NoError(t, err, a.ID)
+				assert.NotEmpty(t, a.Note, a.ID)
+			}
+		}
+	}
 }

@@ -15,7 +15,8 @@ import (
 // Condition is a CEL expression. As in a CRD, self and oldSelf are the two sides,
 // here after conversion and defaulting; on create they are equal. For a pool, cluster
 // is the whole object of [State.Cluster] in the base, empty when it is not known.
-// name is the object's name. minor(v) and newer(a, b) read versions.
+// name is the object's name. minor(v) and newer(a, b) read versions. An advisory has
+// the variables of [Subject] instead.
 type Condition struct {
 	// program is compiled on first use: most runs need few conditions, or none.
 	program func() (cel.Program, error)
@@ -46,6 +47,10 @@ type variables struct {
 
 // holds is true for a nil condition. It fails if a field is absent or of another type.
 func (c *Condition) holds(v variables) (bool, error) {
+	return c.eval(Object{"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "name": v.name})
+}
+
+func (c *Condition) eval(vars Object) (bool, error) {
 	if c == nil {
 		return true, nil
 	}
@@ -53,7 +58,7 @@ func (c *Condition) holds(v variables) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	out, _, err := program.Eval(Object{"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "name": v.name})
+	out, _, err := program.Eval(vars)
 	return out == types.True, err
 }
 
@@ -68,6 +73,8 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 	return cel.NewEnv(
 		cel.OptionalTypes(), cel.Variable("self", object), cel.Variable("oldSelf", object), cel.Variable("cluster", object),
 		cel.Variable("name", cel.StringType),
+		cel.Variable("infrastructure", object), cel.Variable("configs", cel.ListType(object)), cel.Variable("haproxy", cel.StringType),
+		cel.Variable("outdated", cel.BoolType), cel.Variable("settings", cel.ListType(cel.StringType)),
 		versionFunction("minor", []*cel.Type{cel.StringType}, cel.IntType, func(v []version.Version) ref.Val {
 			return types.Int(v[0].Minor())
 		}),

@@ -12,7 +12,8 @@ const introduction = `# Providers
 
 What ~check~ and ~explain~ know about Cluster API providers. ~make generate~ writes this page
 from [internal/provider/data](../internal/provider/data); [CONTRIBUTING.md](../CONTRIBUTING.md)
-shows how to add a provider. For kubeadm and MachineDeployments see [rollouts.md](rollouts.md).
+shows how to add a provider. For kubeadm and MachineDeployments see [rollouts.md](rollouts.md),
+and for upgrades of the providers themselves [controller-upgrades.md](controller-upgrades.md).
 
 The descriptions were read from source at the revisions below. No provider's controller was run,
 and what a cloud service does to nodes is inferred from the API calls. Refusals cover the main

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
 // The functions here take a HostedCluster and tell how its nodes reach the API server,
@@ -79,4 +80,24 @@ func sharedIngress(hc checks.Value) bool {
 
 func controlPlaneImage(hc checks.Value) string {
 	return cmp.Or(hc.Follow("spec.controlPlaneRelease.image").Text(), hc.Follow("spec.release.image").Text())
+}
+
+// HAProxySource says who chooses the HAProxy image of a pool: "annotation", "operator" or
+// "release", or "none" if its nodes run no HAProxy. It is empty if that depends on a
+// HostedCluster which is nil.
+func HAProxySource(pool, hostedCluster *checks.Object) string {
+	image, _ := pool.Annotation(nodepool.AnnotationProxyImage)
+	switch {
+	case strings.TrimSpace(image) != "":
+		return "annotation"
+	case hostedCluster == nil && pool.Get("spec", "platform", "type").Text() == "Azure":
+		return ""
+	case hostedCluster == nil:
+		return "release"
+	case proxiesAPI(hostedCluster.Value):
+		return "none"
+	case sharedIngress(hostedCluster.Value):
+		return "operator"
+	}
+	return "release"
 }

@@ -1,0 +1,111 @@
+package provider
+
+import (
+	"encoding/json"
+	"slices"
+
+	goversion "github.com/hashicorp/go-version"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+)
+
+// Advisory is a change of a controller that upstream confirms to replace machines.
+//
+// It applies to an upgrade from a version in From to one in To, or else to a new value of
+// Setting. With neither, it applies to every new build.
+type Advisory struct {
+	ID string `json:"id"`
+	// Summary says what happens, as a clause.
+	Summary string  `json:"summary"`
+	From    Range   `json:"from"`
+	To      []Range `json:"to"`
+	// Setting is a flag with its dashes, or an environment variable.
+	Setting string `json:"setting"`
+	// Kinds limit it to pools with one of these kinds, as in Controller.Manages.
+	Kinds []string `json:"kinds"`
+	// When reads the variables of [Subject]. If it needs one that is not known, the effect is Unknown.
+	When *Condition `json:"when"`
+	// Note says When in words.
+	Note string `json:"note"`
+	// Effect is Replace or Unknown.
+	Effect Effect `json:"effect"`
+	// ManagementSide changes are deferred by HyperShift operators of the generations B and C.
+	ManagementSide bool `json:"managementSide"`
+	// Fixed are the first good releases of each branch, in ascending order. Without any,
+	// Workaround says what to do.
+	Fixed      []string `json:"fixed"`
+	Workaround string   `json:"workaround"`
+	Source     string   `json:"source"`
+}
+
+// Range is a set of versions, such as ">= 1.11.0, < 1.11.4". A pre-release counts as its release.
+type Range struct{ goversion.Constraints }
+
+// UnmarshalJSON reads the range from a string.
+func (r *Range) UnmarshalJSON(data []byte) error {
+	var text string
+	err := json.Unmarshal(data, &text)
+	if err == nil {
+		r.Constraints, err = goversion.NewConstraint(text)
+	}
+	return err
+}
+
+// Contains is false for a version that is not known.
+func (r Range) Contains(v version.Version) bool {
+	core, err := goversion.NewVersion(v.Core())
+	return !v.IsZero() && err == nil && r.Check(core)
+}
+
+// Affects reports whether a version is one of those in To.
+func (a *Advisory) Affects(v version.Version) bool {
+	return slices.ContainsFunc(a.To, func(r Range) bool { return r.Contains(v) })
+}
+
+// Remedy names the first good release after a version, or else the workaround.
+func (a *Advisory) Remedy(v version.Version) string {
+	for _, fixed := range a.Fixed {
+		if version.Newer(version.Read(fixed), v, version.CoreOnly) {
+			return "take " + fixed + " instead"
+		}
+	}
+	return a.Workaround
+}
+
+// Subject is the pool that the condition of an advisory is asked about. Each field is a
+// variable, and is absent if it is nil or empty.
+type Subject struct {
+	// Kinds are those of the pool, its infrastructure and its bootstrap configuration. They are no variable.
+	Kinds []string
+	// Self is the whole pool, and Infrastructure the object that its infrastructureRef names.
+	Self, Infrastructure Object
+	// Configs are the bootstrap configurations of all Machines of a control plane.
+	Configs []Object
+	// HAProxy says who chooses the HAProxy image of a NodePool: annotation, operator, release or none.
+	HAProxy string
+	// Outdated is true if the linked Cluster API would replace Machines that the running one keeps.
+	Outdated bool
+	// Settings name the flags and variables of the new controller. They are never absent.
+	Settings []string
+}
+
+// Holds reports whether the advisory is about a pool. It fails if the input does not tell.
+func (a *Advisory) Holds(s Subject) (bool, error) {
+	if len(a.Kinds) > 0 && !matchesAny(a.Kinds, s.Kinds...) {
+		return false, nil
+	}
+	vars := Object{"outdated": s.Outdated, "settings": s.Settings}
+	if s.Self != nil {
+		vars["self"] = s.Self
+	}
+	if s.Infrastructure != nil {
+		vars["infrastructure"] = s.Infrastructure
+	}
+	if s.Configs != nil {
+		vars["configs"] = s.Configs
+	}
+	if s.HAProxy != "" {
+		vars["haproxy"] = s.HAProxy
+	}
+	return a.When.eval(vars)
+}

@@ -1,0 +1,113 @@
+package provider
+
+import (
+	"fmt"
+	"io/fs"
+	gopath "path"
+	"slices"
+	"strings"
+	"sync"
+
+	"sigs.k8s.io/yaml"
+)
+
+// Controller is an entry of a file in controllers/: a component that manages machines.
+type Controller struct {
+	// Name is the value of the label cluster.x-k8s.io/provider, and Labels are its other values.
+	Name   string   `json:"name"`
+	Labels []string `json:"labels"`
+	// Aliases are names for the command line. Controllers that are released together share one.
+	Aliases []string `json:"aliases"`
+	// Images are patterns for the last part of the image's repository.
+	Images []string `json:"images"`
+	// Deployment is NAMESPACE/NAME in a default installation.
+	Deployment string `json:"deployment"`
+	// Subscriptions are the OLM packages that install it.
+	Subscriptions []string `json:"subscriptions"`
+	// Manages are patterns for the kind of a pool, of its infrastructure or of its bootstrap
+	// configuration, in any case. ClusterClass stands for every pool of a topology.
+	Manages []string `json:"manages"`
+	// Reviewed is the newest release whose history was read; empty if none was.
+	Reviewed   string      `json:"reviewed"`
+	Advisories []*Advisory `json:"advisories"`
+}
+
+// Controllers lists the described controllers by name. Callers must not modify them.
+func Controllers() []*Controller { return builtinControllers() }
+
+var builtinControllers = sync.OnceValue(func() []*Controller {
+	list, err := loadControllers(files)
+	if err != nil {
+		panic(err) // the files are embedded, and the tests load them
+	}
+	return list
+})
+
+func loadControllers(fsys fs.FS) ([]*Controller, error) {
+	names, err := fs.Glob(fsys, "controllers/*.yaml")
+	if err != nil {
+		return nil, err
+	}
+	var all []*Controller
+	for _, name := range names {
+		text, err := fs.ReadFile(fsys, name)
+		if err != nil {
+			return nil, err
+		}
+		var list []*Controller
+		if err := yaml.UnmarshalStrict(text, &list); err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		all = append(all, list...)
+	}
+	slices.SortFunc(all, func(a, b *Controller) int { return strings.Compare(a.Name, b.Name) })
+	return all, nil
+}
+
+// ControllerLabelled finds a controller by its provider label, such as infrastructure-aws.
+// It is nil for providers that manage no machines.
+func ControllerLabelled(label string) *Controller {
+	for _, c := range Controllers() {
+		if c.Name == label || slices.Contains(c.Labels, label) {
+			return c
+		}
+	}
+	if strings.HasPrefix(label, "runtime-extension-") {
+		return &Controller{Name: label, Manages: []string{"ClusterClass"}}
+	}
+	for _, prefix := range []string{"infrastructure-", "control-plane-", "bootstrap-"} {
+		if name, ok := strings.CutPrefix(label, prefix); ok {
+			// clusterctl names many providers ORGANIZATION-NAME.
+			return &Controller{Name: label, Manages: []string{name[strings.LastIndex(name, "-")+1:] + "*"}}
+		}
+	}
+	return nil
+}
+
+// ControllersCalled lists the controllers with a name or an alias.
+func ControllersCalled(name string) []*Controller {
+	var out []*Controller
+	for _, c := range Controllers() {
+		if c.Name == name || slices.Contains(c.Aliases, name) || slices.Contains(c.Labels, name) {
+			out = append(out, c)
+		}
+	}
+	return out
+}
+
+// ManagesAny reports whether the controller works on one of the kinds.
+func (c *Controller) ManagesAny(kinds []string) bool { return matchesAny(c.Manages, kinds...) }
+
+// HasImage reports whether the last part of an image's repository is the controller's.
+func (c *Controller) HasImage(name string) bool { return matchesAny(c.Images, name) }
+
+func matchesAny(patterns []string, names ...string) bool {
+	for _, pattern := range patterns {
+		for _, name := range names {
+			if ok, _ := gopath.Match(strings.ToLower(pattern), strings.ToLower(name)); ok {
+				return true
+			}
+		}
+	}
+	return false
+}

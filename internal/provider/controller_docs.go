@@ -1,0 +1,69 @@
+package provider
+
+import (
+	"bytes"
+	_ "embed"
+	"fmt"
+	"strings"
+)
+
+//go:embed controller-upgrades.md
+var controllersIntroduction string
+
+// ControllersMarkdown renders docs/controller-upgrades.md.
+func ControllersMarkdown() []byte {
+	b := bytes.NewBufferString(controllersIntroduction)
+	b.WriteString("\n| Advisory | Component | Change | What happens | Pools | Verdict | What to do |\n|---|---|---|---|---|---|---|\n")
+	for _, c := range Controllers() {
+		for _, a := range c.Advisories {
+			fmt.Fprintf(b, "| [%s](%s) | `%s` | %s | %s | %s | %s | %s |\n", a.ID, a.Source, c.Name, a.trigger(), a.Summary, a.pools(), a.verdict(), a.advice())
+		}
+	}
+	b.WriteString("\n## Components\n\nAn alias selects every component that has it.\n\n| Component | Aliases | Manages | Advisories cover |\n|---|---|---|---|\n")
+	for _, c := range Controllers() {
+		covered := "no release"
+		if c.Reviewed != "" {
+			covered = "up to " + c.Reviewed
+		}
+		fmt.Fprintf(b, "| `%s` | %s | %s | %s |\n", c.Name, code(c.Aliases...), code(c.Manages...), covered)
+	}
+	return b.Bytes()
+}
+
+func (a *Advisory) trigger() string {
+	switch {
+	case a.Setting != "":
+		return code(a.Setting)
+	case len(a.To) == 0:
+		return "any new image"
+	}
+	var targets []string
+	for _, r := range a.To {
+		targets = append(targets, code(r.String()))
+	}
+	return code(a.From.String()) + " to " + strings.Join(targets, " or ")
+}
+
+func (a *Advisory) pools() string {
+	switch {
+	case a.When == nil:
+		return "all"
+	case len(a.Kinds) == 0:
+		return "if " + a.Note
+	}
+	return code(a.Kinds...) + ", if " + a.Note
+}
+
+func (a *Advisory) verdict() string {
+	if a.Effect == Replace {
+		return code("yes")
+	}
+	return code("unknown")
+}
+
+func (a *Advisory) advice() string {
+	if len(a.Fixed) == 0 {
+		return a.Workaround
+	}
+	return "take " + strings.Join(a.Fixed, " or ")
+}

@@ -1,0 +1,33 @@
+- name: infrastructure-azure
+  aliases: [azure, capz]
+  images: [cluster-api-azure-controller]
+  deployment: capz-system/capz-controller-manager
+  manages: [Azure*]
+  reviewed: v1.26.0
+  advisories:
+  - id: azure-default-image
+    summary: the default image moves from the Marketplace to a community gallery
+    from: < 1.18.0
+    to: [">= 1.18.0"]
+    kinds: [AzureMachinePool]
+    when: >-
+      !has(infrastructure.spec.?template.image)
+      && !self.spec.template.spec.version.matches(r"^v?1\.(27\.1[4-6]|28\.([1-9]|1[0-2])|29\.[1-7]|30\.[0-3])$")
+    note: the pool names no image, and its Kubernetes version is not one that keeps the Marketplace image
+    effect: unknown
+    workaround: set `template.image` to the image in the status first
+    source: https://github.com/kubernetes-sigs/cluster-api-provider-azure/issues/5229
+
+  - id: azure-windows-image
+    summary: the default Windows image changes from 2019 to 2022
+    from: ">= 1.18.0, < 1.25.0"
+    to: [">= 1.25.0"]
+    kinds: [AzureMachinePool]
+    when: >-
+      !has(infrastructure.spec.?template.image) && infrastructure.spec.?template.osDisk.osType == optional.of("Windows")
+      && !has(infrastructure.?metadata.annotations.windowsServerVersion)
+      && newer(self.spec.template.spec.version, "1.30.3")
+    note: a Windows pool above Kubernetes v1.30.3 names no image and has no `windowsServerVersion` annotation
+    effect: replace
+    workaround: "annotate the AzureMachinePool with `windowsServerVersion: windows-2019` first"
+    source: https://github.com/kubernetes-sigs/cluster-api-provider-azure/commit/ca71a3654

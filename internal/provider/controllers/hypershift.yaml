@@ -1,0 +1,49 @@
+- name: hypershift
+  aliases: [hypershift-operator]
+  images: [hypershift-operator, hypershift-rhel*-operator]
+  deployment: hypershift/operator
+  subscriptions: [multicluster-engine, advanced-cluster-management]
+  manages: [NodePool]
+  reviewed: v0.1.81
+  advisories:
+  - id: hypershift-haproxy
+    summary: the HAProxy image of the shared ingress changes, and it is part of the nodes' configuration
+    from: < 0.1.66
+    to: [">= 0.1.66"]
+    when: &shared haproxy == "operator"
+    note: &sharedNote the cluster uses the shared ingress, and the pool has no `haproxy-image` annotation
+    effect: replace
+    managementSide: true
+    workaround: &pin pin the current image with the NodePool annotation `hypershift.openshift.io/haproxy-image` if the release reads it
+    source: https://github.com/openshift/hypershift/commit/58a1171ef6
+
+  - id: hypershift-haproxy-build
+    summary: each build of the operator chooses the HAProxy image of the shared ingress
+    when: haproxy == "operator" && !("IMAGE_SHARED_INGRESS_HAPROXY" in settings)
+    note: the same, unless the operator has `IMAGE_SHARED_INGRESS_HAPROXY`
+    effect: unknown
+    managementSide: true
+    workaround: *pin
+    source: &resolve https://github.com/openshift/hypershift/blob/3ee9615567/hypershift-operator/controllers/nodepool/nodepool_controller.go
+
+  - id: hypershift-haproxy-variable
+    summary: the variable chooses the HAProxy image of the shared ingress
+    setting: IMAGE_SHARED_INGRESS_HAPROXY
+    when: *shared
+    note: *sharedNote
+    effect: unknown
+    managementSide: true
+    workaround: *pin
+    source: *resolve
+
+  - id: hypershift-registry-overrides
+    summary: registry overrides rewrite the HAProxy image that nodes take from the release
+    setting: --registry-overrides
+    when: >-
+      haproxy == "release"
+      && self.?metadata.annotations[?"hypershift.openshift.io/canonical-data-plane-images"] != optional.of("true")
+    note: the pool takes HAProxy from its release, and has no `canonical-data-plane-images` annotation
+    effect: unknown
+    managementSide: true
+    workaround: *pin
+    source: https://github.com/openshift/hypershift/commit/b12120c8de

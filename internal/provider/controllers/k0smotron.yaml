@@ -1,0 +1,28 @@
+- name: control-plane-k0smotron
+  aliases: [k0smotron, k0sproject-k0smotron]
+  # The last one is the label of the installation that runs all controllers in one Deployment.
+  labels: [control-plane-k0sproject-k0smotron, k0sproject-k0smotron]
+  images: [k0smotron]
+  deployment: k0smotron/k0smotron-controller-manager-control-plane
+  manages: [K0sControlPlane]
+  reviewed: v2.1.0
+  advisories:
+  - id: k0smotron-defaults
+    summary: the control plane gets the defaults of v1beta2, and the configuration recorded on its Machines does not
+    from: < 2.0.0
+    to: [= 2.0.0]
+    effect: replace
+    fixed: [v2.0.1]
+    source: https://github.com/k0sproject/k0smotron/issues/1478
+
+- name: bootstrap-k0smotron
+  aliases: [k0smotron, k0sproject-k0smotron]
+  labels: [bootstrap-k0sproject-k0smotron]
+  manages: [K0s*]
+  reviewed: v2.1.0
+
+- name: infrastructure-k0smotron
+  aliases: [k0smotron, k0sproject-k0smotron]
+  labels: [infrastructure-k0sproject-k0smotron]
+  manages: [RemoteMachine*]
+  reviewed: v2.1.0
