@@ -22,57 +22,111 @@ import (
 // supplier produces the manifests of a part that kustomize may not read itself.
 type supplier func() ([]byte, error)
 
-// supplierOf plans a chart in helmCharts or a remote base. It returns nil for other parts.
+// supplierOf plans a chart in helmCharts or a remote resource. It returns nil for other parts.
 func (r *recipe) supplierOf(s *origin, o kustomize.Omission) supplier {
+	g := r.graph
 	switch {
 	case o.Chart != nil && r.node.id.Kind != manifest.Kustomization.Kind: // Flux does not enable Helm
-		return r.inflation(s, o.Chart)
+		return r.inflation(s, o)
 	case o.Base != nil:
-		r.graph.NoteURL(o.Base.URL)
-		return func() ([]byte, error) { return r.graph.remoteBase(o.Base, 0) }
+		g.NoteURL(o.Base.URL)
+		r.willDownload(o.Name, func() { _, _ = g.downloadCommit(o.Base.URL, o.Base.Ref) })
+	case o.URL != "":
+		g.NoteURL(o.URL)
+		r.willDownload(o.Name, func() { _, _, _ = g.downloadFile(o.URL) })
+	default:
+		return nil
 	}
-	return nil
+	return func() ([]byte, error) { return g.remoteResource(o, 0) }
+}
+
+func (r *recipe) willDownload(name string, download func()) {
+	if !r.graph.unrelated(name) {
+		r.downloads = append(r.downloads, download)
+	}
+}
+
+// remotePatches plans the patches that a kustomization names by their URLs.
+func (r *recipe) remotePatches(plan *kustomize.Plan) {
+	g := r.graph
+	for _, patch := range plan.RemotePatches {
+		g.NoteURL(patch.URL)
+		r.willDownload(patch.URL, func() { _, _, _ = g.downloadFile(patch.URL) })
+	}
+	r.step(func(*output) { plan.SupplyPatches(g.remotePatch) })
+}
+
+func (g *Graph) remotePatch(url string) ([]byte, error) {
+	text, _, err := g.downloadFile(url)
+	if err != nil {
+		return nil, &remoteError{kustomize.NotFetched(url), url, err}
+	}
+	return text, nil
 }
 
 // maxRemoteDepth bounds remote bases that name further ones.
 const maxRemoteDepth = 4
 
-func (g *Graph) remoteBase(base *kustomize.RemoteBase, depth int) ([]byte, error) {
-	url := fetch.NormalizeURL(base.URL)
-	fail := func(cause error) ([]byte, error) {
-		return nil, &remoteError{"its base " + url + " is remote", url, cause}
+// remoteResource gets an entry of resources that is a git folder or a file. Some URLs may be either.
+func (g *Graph) remoteResource(o kustomize.Omission, depth int) ([]byte, error) {
+	if o.Base == nil {
+		return g.remoteFile(o)
 	}
-	if g.Remote == nil {
-		return fail(fetch.ErrDisabled)
+	t, err := g.downloadCommit(o.Base.URL, o.Base.Ref)
+	if err == nil {
+		return g.remoteBase(t, o.Base, depth)
 	}
-	dir, commit, err := g.Remote.Git(g.ctx, base.URL, base.Ref)
+	if o.URL != "" && o.Base.Ref == "" {
+		if text, notAFile := g.remoteFile(o); notAFile == nil {
+			return text, nil
+		}
+	}
+	return nil, remoteBaseError(o.Base, err)
+}
+
+func (g *Graph) remoteFile(o kustomize.Omission) ([]byte, error) {
+	text, f, err := g.downloadFile(o.URL)
+	if err == nil && f.Stats.Documents == 0 {
+		err = errors.New("it holds no Kubernetes objects")
+	}
 	if err != nil {
-		return fail(err)
+		return nil, &remoteError{o.Reason, o.Name, err}
 	}
-	t := g.commit(dir, commit)
-	if t == nil {
-		return fail(errors.New("its commit cannot be read"))
-	}
+	return text, nil
+}
+
+func remoteBaseError(base *kustomize.RemoteBase, cause error) error {
+	url := fetch.NormalizeURL(base.URL)
+	return &remoteError{"its base " + url + " is remote", url, cause}
+}
+
+func (g *Graph) remoteBase(t *revision.Tree, base *kustomize.RemoteBase, depth int) ([]byte, error) {
 	plan := kustomize.Load(t, g.store, (&origin{root: "."}).path(base.Dir), checks.Value{})
+	plan.SupplyPatches(g.remotePatch)
+	var failed error
 	for _, o := range plan.Omitted {
-		if o.Base == nil || depth == maxRemoteDepth {
-			return fail(errors.New(o.Reason))
+		isRemote := o.Base != nil || o.URL != ""
+		if !isRemote || depth == maxRemoteDepth {
+			return nil, remoteBaseError(base, errors.New(o.Reason))
 		}
-		text, err := g.remoteBase(o.Base, depth+1)
-		if err != nil {
-			return nil, err
-		}
+		// The others are tried too, so that one run names every refused host.
+		text, err := g.remoteResource(o, depth+1)
+		failed = cmp.Or(failed, err)
 		plan.Supply(o, text)
+	}
+	if failed != nil {
+		return nil, failed
 	}
 	text, fault := plan.YAML()
 	if fault != nil {
-		return fail(fault)
+		return nil, remoteBaseError(base, fault)
 	}
 	return text, nil
 }
 
 // inflation plans a chart as `kustomize build --enable-helm` renders it.
-func (r *recipe) inflation(s *origin, entry *kustomize.Chart) supplier {
+func (r *recipe) inflation(s *origin, o kustomize.Omission) supplier {
+	entry := o.Chart
 	spec, names, remote := entry.Spec, r.names, r.remote
 	var c *chart
 	if entry.Dir != "" {
@@ -81,6 +135,7 @@ func (r *recipe) inflation(s *origin, entry *kustomize.Chart) supplier {
 		content := r.content
 		c = r.remoteChart(spec.Find("repo").Text(), spec.Find("name").Text(), cmp.Or(spec.Find("version").Text(), "*"))
 		r.content = content
+		r.willDownload(o.Name, func() { _, _ = c.load() })
 	}
 	// The chart is only a part of the unit: the rest is rendered even if it is unrelated.
 	r.names, r.remote = names, remote

@@ -48,6 +48,8 @@ type gitSource struct {
 	name, url, ref string
 	// branch is true if ref is known to be a branch.
 	branch bool
+	// layer applies to an OCIRepository.
+	layer layerSelection
 }
 
 // revision gives the usual names of the default branch one spelling.
@@ -72,7 +74,7 @@ func (r *recipe) open(src gitSource, probe string) (*origin, error) {
 		src.branch = true
 	}
 	g.NoteURL(src.url)
-	s, err := g.open(src, url, probe)
+	s, err := g.open(src, url, probe, r.excluded())
 	if s == nil || !s.own {
 		r.dependOnRemote(src, probe)
 	}
@@ -83,7 +85,7 @@ func (r *recipe) open(src gitSource, probe string) (*origin, error) {
 	return s, err
 }
 
-func (g *Graph) open(src gitSource, url, probe string) (*origin, error) {
+func (g *Graph) open(src gitSource, url, probe string, excluded bool) (*origin, error) {
 	remote := cmp.Or(g.Remote, new(Remote))
 	local, mapped := remote.Local[url]
 	if mapped && local != g.GitDir {
@@ -97,7 +99,7 @@ func (g *Graph) open(src gitSource, url, probe string) (*origin, error) {
 	certain := mapped || slices.Contains(g.RemoteURLs, url)
 	if path.Join("/", probe) == "/" {
 		// Every repository has a root, so that proves nothing.
-		found = found && (slices.Contains(g.ownURLs, url) || len(g.ownURLs) == 0 && !strings.HasPrefix(src.url, "oci://") || src.name == "flux-system")
+		found = found && (slices.Contains(g.ownURLs, url) || len(g.ownURLs) == 0 && !isOCI(src.url) || src.name == "flux-system")
 	}
 	own := certain || found
 	if own && !src.branch && g.GitDir != "" {
@@ -111,13 +113,12 @@ func (g *Graph) open(src gitSource, url, probe string) (*origin, error) {
 	}
 	// A name that is no tag here may be a branch, for which the work tree stands.
 	err := fetch.ErrDisabled
-	if remote.Git != nil && strings.Contains(src.url, ":") && !strings.HasPrefix(src.url, "oci://") && (!own || !src.branch && pinned.MatchString(src.ref)) {
-		var dir, commit string
-		if dir, commit, err = remote.Git(g.ctx, src.url, cmp.Or(src.ref, "HEAD")); err == nil {
-			if t := g.commit(dir, commit); t != nil {
-				return &origin{tree: t, root: ".", label: url + "@" + src.ref + ":", own: own}, nil
-			}
-			err = errors.New("its commit cannot be read")
+	fixed := !src.branch && pinned.MatchString(src.ref)
+	needsDownload := fixed || !own
+	if needsDownload && !excluded {
+		var t *revision.Tree
+		if t, err = g.downloadSource(src); err == nil {
+			return &origin{tree: t, root: ".", label: url + "@" + src.ref + ":", own: own}, nil
 		}
 	}
 	if own {
@@ -126,7 +127,7 @@ func (g *Graph) open(src gitSource, url, probe string) (*origin, error) {
 	return nil, &remoteError{"its source " + cmp.Or(url, src.name) + " is not in this repository", url, err}
 }
 
-var pinned = regexp.MustCompile(`^([0-9a-f]{40,64}$|v?\d+\.\d+\.\d|semver:|refs/tags/)`)
+var pinned = regexp.MustCompile(`^([0-9a-f]{40,64}$|v?\d+\.\d+\.\d|semver:|sha256:|refs/tags/)`)
 
 func (g *Graph) commit(dir, ref string) *revision.Tree {
 	return g.commits.Get([2]string{dir, ref}, func() *revision.Tree { return revision.OptionalCommit(g.ctx, dir, ref) })
@@ -223,5 +224,5 @@ func unavailable(err error) Gap {
 	case errors.Is(remote.cause, fetch.ErrHostNotAllowed):
 		how = "allow the host with --fetch-allow"
 	}
-	return Gap{Reason: remote.Error(), Name: remote.name, How: how + ", or name it with --unrelated if it makes no machines"}
+	return Gap{Reason: remote.Error(), Name: remote.name, Err: remote.cause, How: how + ", or name it with --unrelated if it makes no machines"}
 }
