@@ -41,6 +41,8 @@ func (options Options) fate(was *target.Unit, o *checks.Object) (Action, string)
 		return Keep, was.String() + " stays in the cluster: " + why
 	case !cascades(was, o):
 		return Keep, was.String() + " is removed without its objects"
+	case action == MayDelete && why != "":
+		return action, was.String() + " may be removed, which deletes its objects: " + why
 	}
 	return action, was.String() + " is removed, which deletes its objects"
 }

@@ -2,6 +2,7 @@ package render
 
 import (
 	"errors"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -11,99 +12,159 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
-var errRearranged = errors.New("its source is assembled by an ArtifactGenerator, which is not evaluated")
+const externalArtifact = "ExternalArtifact"
 
-// generatedArtifact records the ArtifactGenerator behind an ExternalArtifact. The files of
-// s, which may be nil, stand for the artifact only if it copies folders of this repository
-// to their own paths. Otherwise it returns an error, and the unit depends on what is copied.
-func (r *recipe) generatedArtifact(ref checks.Reference, s *origin) error {
-	if ref.Kind != "ExternalArtifact" {
-		return nil
-	}
-	key := checks.Reference{GroupKind: manifest.ArtifactGenerator, Namespace: ref.Namespace}
-	generators := r.graph.find(r.node, key)
-	r.lookups = append(r.lookups, lookup{key, generators})
-	var copies []artifactCopy
-	for _, generator := range generators {
-		for _, artifact := range generator.Find("spec", "artifacts").Items() {
-			// With a pathPattern, the name is a template.
-			if name := artifact.Find("name").Text(); name == ref.Name || strings.Contains(name, "{") {
-				copies = append(copies, r.artifactCopies(generator.Object, artifact)...)
-			}
-		}
-	}
-	if len(copies) == 0 || s != nil && !slices.ContainsFunc(copies, func(c artifactCopy) bool { return !c.inPlace }) {
-		return nil
-	}
-	r.readCopies(copies)
-	return errRearranged
-}
+var errRearranged = errors.New("an ArtifactGenerator assembles its source in a way that is not supported")
 
 // artifactCopy is one copy operation of an ArtifactGenerator.
 type artifactCopy struct {
-	// from is nil unless the source is at hand.
-	from  *origin
-	files []string
-	// inPlace is true if a whole folder of this repository keeps its path.
-	inPlace bool
+	operation checks.Value
+	source    checks.Reference
+	// folder is the fixed part of the pattern to copy, and glob the rest.
+	folder, glob string
+	// settings are all that the generator says about the operation.
+	settings string
+	// templated is true if the generator fills placeholders into it.
+	templated bool
 }
 
-func (r *recipe) artifactCopies(generator *Object, artifact checks.Value) []artifactCopy {
-	const input = "the ArtifactGenerator of its source"
-	spec := generator.Find("spec")
-	r.unmodeledInput(input, generator.public(artifact, "revision", "originRevision")+generator.public(spec, "sources", "artifacts", "commonMetadata"))
+// generatorKey is the key in the pool for the generator of an artifact. Generators whose
+// artifacts have templates as names are found under "".
+func generatorKey(namespace, artifact string) checks.Reference {
+	return checks.Reference{GroupKind: manifest.ArtifactGenerator, Namespace: namespace, Name: artifact}
+}
+
+func generatorKeys(generator *Object) []checks.Reference {
+	if generator.Find("spec", "pathPattern").Exists() {
+		return []checks.Reference{generatorKey(generator.Namespace, "")}
+	}
+	return lists.Map(generator.Find("spec", "artifacts").Items(), func(artifact checks.Value) checks.Reference {
+		return generatorKey(generator.Namespace, artifact.Find("name").Text())
+	})
+}
+
+// artifactCopies lists the operations that make an ExternalArtifact, if its generator is in the input.
+func (r *recipe) artifactCopies(ref checks.Reference) []artifactCopy {
+	if ref.Kind != externalArtifact {
+		return nil
+	}
+	var generators []provided
+	for _, name := range []string{ref.Name, ""} {
+		if key := generatorKey(ref.Namespace, name); len(generators) == 0 {
+			generators = r.graph.find(r.node, key)
+			r.lookups = append(r.lookups, lookup{key, generators})
+		}
+	}
 	var copies []artifactCopy
-	for _, operation := range artifact.Find("copy").Items() {
-		alias, pattern, _ := strings.Cut(strings.TrimPrefix(operation.Find("from").Text(), "@"), "/")
-		folder, rest := doublestar.SplitPattern(pattern)
-		var c artifactCopy
-		for _, source := range spec.Find("sources").Items() {
-			if source.Find("alias").Text() != alias {
+	for _, generator := range generators {
+		spec := generator.Find("spec")
+		for _, artifact := range spec.Find("artifacts").Items() {
+			templated := spec.Find("pathPattern").Exists()
+			if !templated && artifact.Find("name").Text() != ref.Name {
 				continue
 			}
-			ref := sourceRef(generator, source)
-			if ref.Kind != "ExternalArtifact" { // generators could refer to each other without end
-				trial := r.trial(r.node.def)
-				c.from, _ = trial.artifact(ref, folder) // what is not at hand is not in place
-				r.lookups = append(r.lookups, trial.lookups...)
+			r.noteUnmodeled(generator.Object, spec, artifactGeneratorFields)
+			for _, operation := range artifact.Find("copy").Items() {
+				c := artifactCopy{operation: operation, templated: templated, settings: generator.public(operation) + artifact.Find("name").Text()}
+				alias, pattern, _ := strings.Cut(strings.TrimPrefix(operation.Find("from").Text(), "@"), "/")
+				c.folder, c.glob = doublestar.SplitPattern(pattern)
+				for _, source := range spec.Find("sources").Items() {
+					if source.Find("alias").Text() == alias {
+						c.source = sourceRef(generator.Object, source)
+					}
+				}
+				copies = append(copies, c)
 			}
-			r.unmodeledInput(input, generator.public(source)+r.sourceIdentity(ref))
 		}
-		if c.from != nil {
-			c.files = c.from.tree.Files(c.from.path(folder))
-			whole := rest == "**" && operation.Find("exclude").Blank() && operation.Find("strategy").Blank()
-			c.inPlace = whole && c.from.own && path.Clean(operation.Find("to").Text()) == path.Join("@artifact", folder)
-		}
-		copies = append(copies, c)
 	}
 	return copies
 }
 
-// sourceIdentity is the spec of a Flux source, without when and how it is read.
-func (r *recipe) sourceIdentity(ref checks.Reference) string {
-	found := r.graph.find(r.node, ref)
-	r.lookups = append(r.lookups, lookup{ref, found})
-	except := lists.Filter(scheduling, func(field string) bool { return field != "ignore" })
-	return strings.Join(lists.Map(found, func(p provided) string { return p.public(p.Find("spec"), except...) }), "")
+// root returns the folder of the source that the artifact's root stands for, if the
+// operation does nothing but copy a folder below it to the same relative path.
+func (c artifactCopy) root() (string, bool) {
+	// Generators could take each other's artifacts without end.
+	if c.templated || c.glob != "**" || c.source.Kind == externalArtifact {
+		return "", false
+	}
+	for key, v := range c.operation.Fields() {
+		if !slices.Contains([]string{"from", "to", "exclude"}, key) && v.Text() != "Overwrite" {
+			return "", false
+		}
+	}
+	to := strings.TrimPrefix(path.Clean(c.operation.Find("to").Text()), "@artifact")
+	root, ok := strings.CutSuffix("/"+c.folder, to)
+	return path.Join(".", root), ok
 }
 
-// readCopies makes the unit depend on the copied files if they can make machines. They
-// are not claimed, so that plain manifests among them still get verdicts.
-func (r *recipe) readCopies(copies []artifactCopy) {
-	machines := false
+// copies reports whether an operation with a root takes a file of its source.
+func (c artifactCopy) copies(name string) bool {
+	return revision.Within(name, c.folder) && !slices.ContainsFunc(manifest.Texts(c.operation.Find("exclude")), func(pattern string) bool {
+		if !strings.Contains(pattern, "/") {
+			return doublestar.MatchUnvalidated(pattern, path.Base(name))
+		}
+		return doublestar.MatchUnvalidated(pattern, name) || doublestar.MatchUnvalidated(pattern, strings.TrimPrefix(name, c.folder+"/"))
+	})
+}
+
+// commonRoot reports whether an artifact is a part of one folder of one source.
+func commonRoot(copies []artifactCopy) (string, bool) {
+	if len(copies) == 0 {
+		return "", false
+	}
+	first, _ := copies[0].root()
 	for _, c := range copies {
-		machines = machines || c.from == nil || slices.ContainsFunc(c.files, func(name string) bool {
-			text, _ := c.from.tree.ReadFile(name) // a file that cannot be read is not copied
-			return manifest.Mentioned(string(text)).Has(manifest.Clusters | manifest.Machines)
+		if root, ok := c.root(); !ok || root != first || c.source != copies[0].source {
+			return "", false
+		}
+	}
+	return first, true
+}
+
+// partOfSource returns the files of an artifact whose operations have a common root.
+func (r *recipe) partOfSource(copies []artifactCopy, root, probe string) (*origin, error) {
+	s, err := r.artifact(copies[0].source, path.Join(root, probe))
+	if err != nil || !s.own {
+		r.dependSecretly(lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
+	}
+	if err != nil {
+		return nil, err
+	}
+	part := *s
+	part.root = s.path(root)
+	part.tree = s.tree.Hide(func(name string, _ fs.FileMode) bool {
+		relative := strings.TrimPrefix(name, s.root+"/")
+		return !s.tree.IsFile(name) || !slices.ContainsFunc(copies, func(c artifactCopy) bool { return c.copies(relative) })
+	})
+	return &part, nil
+}
+
+// dependOnCopies makes a unit depend on the operations that make its source, and on their
+// files if those can make machines. They are not claimed, so that plain manifests among
+// them still get verdicts.
+func (r *recipe) dependOnCopies(copies []artifactCopy) {
+	files, machines := r.trial(r.node.def), false
+	for _, c := range copies {
+		r.dependSecretly(c.settings, r.lookUp(c.source).token)
+		if c.source.Kind == externalArtifact {
+			continue
+		}
+		s, err := files.artifact(c.source, c.folder)
+		if err != nil {
+			machines = true
+			continue
+		}
+		names := lists.Filter(s.tree.Files(s.path(c.folder)), configures)
+		files.read(s, names...)
+		machines = machines || slices.ContainsFunc(names, func(name string) bool {
+			text, _ := s.tree.ReadFile(name) // a file that cannot be read is not copied
+			return revision.IsArchive(name) || manifest.Mentioned(string(text)).Has(manifest.Clusters|manifest.Machines)
 		})
 	}
-	for _, c := range copies {
-		if machines && c.from != nil {
-			unclaimed := *c.from
-			unclaimed.own = false
-			r.read(&unclaimed, lists.Filter(c.files, configures)...)
-		}
+	if machines {
+		r.include(files)
 	}
 }

@@ -107,6 +107,7 @@ func (r *recipe) fluxChart(rel *release, spec checks.Value) error {
 		}
 	}
 	r.depend(ref.Kind, ref.Name)
+	r.dependOnCopies(r.artifactCopies(ref))
 	for _, source := range r.graph.find(r.node, ref) { // not a live one, which CI cannot see
 		r.depend(source.public(source.Find("spec", "url")))
 	}

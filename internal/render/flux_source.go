@@ -59,12 +59,17 @@ func (r *recipe) artifact(ref checks.Reference, probe string) (*origin, error) {
 		r.depend(spec.Find("ignore").Text())
 		return &origin{tree: t, root: ".", label: ref.Kind + "/" + ref.Name + ":"}, err
 	}
+	copies := r.artifactCopies(ref)
+	if root, ok := commonRoot(copies); ok {
+		return r.partOfSource(copies, root, probe)
+	}
 	s, err := r.open(src, probe)
 	if err != nil || !s.own {
 		r.depend(spec.Find("ignore").Text())
 	}
-	if generated := r.generatedArtifact(ref, s); generated != nil {
-		return nil, generated
+	if len(copies) > 0 {
+		r.dependOnCopies(copies)
+		return nil, errRearranged
 	}
 	if err != nil {
 		if include := spec.Find("include"); !include.Blank() {

@@ -35,6 +35,11 @@ func newPool(g *Graph) pool {
 				}
 				p[ref] = append(p[ref], provided{o, n})
 			}
+			if o.GroupKind() == manifest.ArtifactGenerator {
+				for _, key := range generatorKeys(o) {
+					p[key] = append(p[key], provided{o, n})
+				}
+			}
 			if o.Group() == manifest.FluxSource {
 				g.NoteURL(o.Find("spec", "url").Text())
 			}

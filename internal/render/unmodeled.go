@@ -39,6 +39,8 @@ var (
 		sync.name sync.kind sync.url sync.ref sync.path sync.interval sync.pullSecret sync.provider kustomize.patches
 		distribution components cluster sharding storage commonMetadata wait migrateResources`)
 
+	artifactGeneratorFields = strings.Fields(`sources artifacts commonMetadata`)
+
 	applicationFields = strings.Fields(`
 		source sources sourceHydrator.drySource destination project syncPolicy ignoreDifferences info revisionHistoryLimit`)
 
@@ -89,15 +91,10 @@ func (r *recipe) unmodeledField(o *Object, field checks.Value) {
 	if o != r.node.def {
 		name += " of its " + o.Kind
 	}
-	r.unmodeledInput(name, o.public(field))
-}
-
-// unmodeledInput records a text that may change the output in a way that no render shows.
-func (r *recipe) unmodeledInput(name, text string) {
 	if r.unmodeled == nil {
 		r.unmodeled = map[string]string{}
 	}
-	r.unmodeled[name] = manifest.Hash(r.unmodeled[name], text)
+	r.unmodeled[name] = manifest.Hash(r.unmodeled[name], o.public(field))
 	r.incidental += r.unmodeled[name]
 }
 
