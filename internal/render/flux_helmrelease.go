@@ -100,7 +100,7 @@ func (r *recipe) fluxChart(rel *release, spec checks.Value) error {
 	url := ""
 	if repository != nil {
 		url = repository.Find("spec", "url").Text()
-		r.noteChartSource(repository)
+		r.noteUnmodeled(repository, repository.Find("spec"), chartSourceFields)
 		if r.dependSecretly(repository.tokens()); ref.Kind == "OCIRepository" {
 			version, _ = revisionOf(repository.Find("spec"))
 			version = cmp.Or(strings.TrimPrefix(version, "semver:"), "latest")
@@ -112,6 +112,9 @@ func (r *recipe) fluxChart(rel *release, spec checks.Value) error {
 		r.depend(source.public(source.Find("spec", "url")))
 	}
 	rel.chart = r.remoteChart(url, name, version)
+	if ref.Kind == "OCIRepository" && repository != nil {
+		rel.chart = r.artifactChart(repository.Find("spec"))
+	}
 	if live := r.graph.Live; live != nil {
 		if archive, err := live.Chart(owner.Object, cmp.Or(direct, new(Object)).Object); archive != nil || err != nil {
 			rel.chart = &chart{load: func() (*helm.Chart, error) { return helm.LoadArchive(archive) }}

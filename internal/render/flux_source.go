@@ -46,9 +46,7 @@ func (r *recipe) artifact(ref checks.Reference, probe string) (*origin, error) {
 		spec = object.Find("spec")
 		src.url = cmp.Or(spec.Find("url").Text(), spec.Find("bucketName").Text())
 		src.ref, src.branch = revisionOf(spec)
-	}
-	if found.object != nil {
-		r.noteUnmodeled(found.object, spec, sourceFields)
+		src.layer = layerSelectionOf(spec)
 	}
 	if g.Live != nil {
 		t, err := g.Live.Artifact(ref, object)
@@ -64,6 +62,11 @@ func (r *recipe) artifact(ref checks.Reference, probe string) (*origin, error) {
 		return r.partOfSource(copies, root, probe)
 	}
 	s, err := r.open(src, probe)
+	if err == nil && isOCI(src.url) && r.revisions[len(r.revisions)-1].Exact {
+		r.noteUnmodeled(found.object, spec, downloadedSourceFields)
+	} else {
+		r.noteUnmodeled(found.object, spec, sourceFields)
+	}
 	if err != nil || !s.own {
 		r.depend(spec.Find("ignore").Text())
 	}

@@ -132,6 +132,7 @@ func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
 			n.run()
 		}
 	}
+	g.prefetch(first)
 	manifest.Each(first, build)
 	manifest.Each(rest, func(n *node) {
 		if gaps := lists.Pick(trials[n.chart], (*node).exceededLimit); len(gaps) == trialReleases {

@@ -27,6 +27,7 @@ func (r *recipe) kustomize(s *origin, dir string, root checks.Value, patches []c
 		r.dependSecretly(o.Digest)
 		return r.supplierOf(s, o)
 	})
+	r.remotePatches(plan)
 	r.step(func(out *output) {
 		part := new(output)
 		for i, o := range plan.Omitted {

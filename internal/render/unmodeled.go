@@ -35,6 +35,10 @@ var (
 		interval timeout type provider secretRef certSecretRef proxySecretRef serviceAccountName sts passCredentials insecure verify
 		accessFrom gitImplementation`)
 
+	// A download from a registry models two more.
+	downloadedSourceFields = slices.Concat(sourceFields, []string{"ref.semverFilter", "layerSelector.mediaType"})
+	chartSourceFields      = slices.Concat(downloadedSourceFields, []string{"layerSelector.operation"})
+
 	fluxInstanceFields = strings.Fields(`
 		sync.name sync.kind sync.url sync.ref sync.path sync.interval sync.pullSecret sync.provider kustomize.patches
 		distribution components cluster sharding storage commonMetadata wait migrateResources`)
@@ -96,23 +100,4 @@ func (r *recipe) unmodeledField(o *Object, field checks.Value) {
 	}
 	r.unmodeled[name] = manifest.Hash(r.unmodeled[name], o.public(field))
 	r.incidental += r.unmodeled[name]
-}
-
-const helmChartLayer = "application/vnd.cncf.helm.chart.content.v1.tar+gzip"
-
-// noteChartSource records what is not modeled about the repository of a published chart.
-func (r *recipe) noteChartSource(repository *Object) {
-	spec := repository.Find("spec")
-	known := append([]string{"layerSelector.operation"}, sourceFields...)
-	if spec.Find("layerSelector", "mediaType").Text() == helmChartLayer {
-		known = append(known, "layerSelector.mediaType")
-	}
-	r.noteUnmodeled(repository, spec, known)
-	if spec.Find("ref", "semverFilter").Text() != "" && r.graph.Live == nil {
-		r.step(func(out *output) {
-			if len(out.gaps) == 0 {
-				out.gaps = append(out.gaps, Gap{Reason: "the semverFilter of its source may select another version of the chart", How: reviewIt, Latent: true})
-			}
-		})
-	}
 }
