@@ -1,0 +1,14 @@
+apiVersion: hypershift.openshift.io/v1beta1
+kind: NodePool
+metadata:
+  name: workers
+  namespace: clusters
+spec:
+  clusterName: demo
+  replicas: 2
+  management:
+    upgradeType: Replace
+  platform:
+    type: KubeVirt
+  release:
+    image: quay.io/openshift-release-dev/ocp-release:4.18.5-x86_64

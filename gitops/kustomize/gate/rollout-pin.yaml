@@ -1,0 +1,16 @@
+apiVersion: rollout-pin.dev/v1alpha1
+kind: RolloutPin
+metadata:
+  name: rollout-pin
+  annotations:
+    config.kubernetes.io/function: |
+      exec:
+        path: kubectl-rollout_pin
+        args: [fn]
+spec:
+  emit: none
+  checks: [topology, machinepool, nodepool]
+  noRollout: true
+  prune: true
+  base:
+    files: [base.yaml]
