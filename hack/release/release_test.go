@@ -21,6 +21,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
+
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"
 )
 
 // built makes a release of one platform.
@@ -248,15 +250,19 @@ func TestImage(t *testing.T) {
 	require.Equal(t, "v0.1.0", file.Config.Labels["org.opencontainers.image.version"])
 }
 
-func TestImageRuns(t *testing.T) {
-	podman, err := exec.LookPath("podman")
-	if err != nil || os.Getuid() != 0 {
+// runner runs a program with some standard input, and returns all of its output.
+type runner func(in, program string, args ...string) (string, error)
+
+// loadImage loads the image of a copy of the release into podman. The copy's folder is first in PATH.
+func loadImage(t *testing.T) (dir string, run runner) {
+	t.Helper()
+	if _, err := exec.LookPath(podman); err != nil || os.Getuid() != 0 {
 		required(t, "podman", "podman is not in PATH, or this is not root")
 	}
-	dir := sharedRelease(t)
+	dir = sharedRelease(t)
 	conf := filepath.Join(dir, "containers.conf")
 	require.NoError(t, os.WriteFile(conf, []byte("[containers]\ndefault_ulimits = [\"nofile=1024:1024\", \"nproc=1024:1024\"]\n[engine]\nruntime = \"runc\"\ncgroup_manager = \"cgroupfs\"\nevents_logger = \"none\"\n"), 0o644))
-	run := func(in string, program string, args ...string) (string, error) {
+	run = func(in, program string, args ...string) (string, error) {
 		cmd := exec.Command(program, args...)
 		cmd.Env = append(os.Environ(), "CONTAINERS_CONF="+conf, "PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 		cmd.Stdin = strings.NewReader(in)
@@ -265,7 +271,14 @@ func TestImageRuns(t *testing.T) {
 	}
 	out, err := run("", podman, "load", "-i", filepath.Join(dir, "rollout-pin_image_amd64.tar"))
 	require.NoError(t, err, out)
-	out, err = run("", podman, "run", "--rm", "--network", "none", imageTag, "version")
+	return dir, run
+}
+
+const podman = "podman"
+
+func TestImageRuns(t *testing.T) {
+	dir, run := loadImage(t)
+	out, err := run("", podman, "run", "--rm", "--network", "none", imageTag, "version")
 	require.NoError(t, err, out)
 	require.Contains(t, out, "v0.1.0")
 	list := "apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems:\n- {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: a, namespace: b}, spec: {topology: {classRef: {name: c}, version: VERSION}}}\n"
