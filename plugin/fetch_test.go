@@ -1,0 +1,83 @@
+package plugin
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestFetchOfARemoteResource(t *testing.T) {
+	shop := inShop(t)
+	require.NoError(t, os.Remove("shop.yaml"))
+	t.Setenv("ROLLOUT_PIN_CACHE", t.TempDir())
+	var requests atomic.Int32
+	serve := func() string {
+		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			requests.Add(1)
+			switch version := path.Base(path.Dir(r.URL.Path)); version {
+			case "v1.0.0", "v1.0.1":
+				fmt.Fprint(w, shop)
+			case "v2.0.0":
+				fmt.Fprint(w, strings.ReplaceAll(shop, "replicas: ", "replicas: 1")+"\n")
+			case "v3.0.0":
+				fmt.Fprint(w, strings.ReplaceAll(shop, "version: v1.", "version: v1.1"))
+			default:
+				http.NotFound(w, r)
+			}
+		}))
+		t.Cleanup(s.Close)
+		return strings.TrimPrefix(s.URL, "http://")
+	}
+	use := func(releases ...string) {
+		text := "resources:\n"
+		for _, release := range releases {
+			text += "- http://" + release + "/shop.yaml\n"
+		}
+		require.NoError(t, os.WriteFile("kustomization.yaml", []byte(text), 0o600))
+	}
+	check := func(flags string) ran {
+		return runPiped(t, "", "check -f . --base-ref main --no-rollout --changed-only"+flags)
+	}
+	known, second, third := serve(), serve(), serve()
+	use(known + "/v1.0.0")
+	commitOnMain(t, ".")
+
+	require.NoError(t, os.WriteFile("README.md", []byte("text"), 0o600))
+	assert.Equal(t, exitOK, check(" --fetch").code)
+	use(known + "/v1.0.1")
+	assert.Equal(t, exitFindings, check("").code)
+	assert.Zero(t, requests.Load(), "neither the README nor a run without --fetch needs a download")
+	assert.Equal(t, exitOK, check(" --fetch").code)
+	assert.Equal(t, exitOK, check("").code, "from the cache")
+
+	use(known + "/v2.0.0")
+	assert.Equal(t, exitOK, check(" --fetch").code, "scaling")
+	use(known + "/v3.0.0")
+	got := check(" --fetch")
+	assert.Equal(t, exitFindings, got.code)
+	assert.Contains(t, got.out, "rollout/not-allowed")
+
+	use(known + "/v9.0.0")
+	got = check(" --fetch -o json")
+	assert.Equal(t, exitFindings, got.code)
+	assert.Regexp(t, `v9.0.0/shop.yaml: the server answered 404 Not Found`, got.out)
+
+	use(second+"/v1.0.0", third+"/v1.0.0")
+	before := requests.Load()
+	got = check(" --fetch -o json")
+	assert.Equal(t, exitFindings, got.code)
+	assert.Contains(t, got.out, "--fetch-allow "+min(second, third)+","+max(second, third))
+	require.NoError(t, os.WriteFile(".rollout-pin.yaml", []byte("fetchAllow: ['"+second+"']"), 0o600))
+	use(second + "/v1.0.0")
+	assert.Equal(t, exitFindings, check(" --fetch").code, "a change cannot allow its own host")
+	assert.Equal(t, before, requests.Load())
+	assert.Equal(t, exitOK, check(" --fetch --fetch-allow "+second).code)
+}
