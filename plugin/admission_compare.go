@@ -72,7 +72,7 @@ func (c *comparison) alone() []checks.Finding {
 	if c.old != nil {
 		before = base{kind: baseFiles, snapshot: empty.With(c.old)}
 	}
-	return c.options.check.judge(empty.With(c.object), before).Result.Findings
+	return c.options.check.judge(empty.With(c.object), before)
 }
 
 // because explains a row; seen tells that check finds it in the two objects alone.

@@ -110,7 +110,7 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	findings := o.check.judge(desired, base).Result.Findings
+	findings := o.check.judge(desired, base)
 	var tried []triedObject
 	for _, obj := range desired.All() {
 		t, err := o.try(ctx, obj, base, findings)
@@ -152,7 +152,10 @@ func (o *admissionTestOptions) try(ctx context.Context, obj *checks.Object, base
 	if w.New, err = policy.Stored(obj); err != nil {
 		return nil, err
 	}
-	old := either(obj.GroupKind(), obj.Namespace, obj.Name, base.snapshot)
+	var old *checks.Object
+	if base.snapshot != nil {
+		old, _ = base.snapshot.Get(obj.GroupKind(), obj.Namespace, obj.Name)
+	}
 	if old != nil {
 		if w.Old, err = policy.Stored(old); err != nil {
 			return nil, err

@@ -13,6 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -38,7 +40,13 @@ type checkOptions struct {
 	// only limits the groups that are judged; empty means all.
 	only []string
 
+	// machineKinds are the in-house kinds of the setting. LinkedKinds are those that
+	// unrendered units refer to, which are known only after a first reading.
+	machineKinds, linkedKinds []kinds.Link
+
 	approvals approvalOptions
+	// gaps are those of the last evaluation.
+	gaps []evaluate.Gap
 }
 
 const checkExample = `  # would the live cluster accept this change, and what would roll?
@@ -202,13 +210,16 @@ func (o *checkOptions) report(ctx context.Context) (*report.Check, error) {
 	if err := o.prepareGate(ctx); err != nil {
 		return nil, err
 	}
+	if err := o.findMachineKinds(ctx); err != nil {
+		return nil, err
+	}
 	files := o.checkFiles()
 	probe := watchInput(&files)
-	change, err := o.compare(ctx, files)
+	change, missing, err := o.compareLinked(ctx, files)
 	if err != nil {
 		return nil, o.maskError(err)
 	}
-	doc, err := o.evaluate(ctx, change, probe.empty(change.Scopes[0].Desired, o.ref != ""))
+	doc, err := o.evaluate(ctx, change, append(missing, probe.empty(change.Scopes[0].Desired, o.ref != "")...))
 	if err == nil {
 		o.explainEmpty(doc, change)
 	}

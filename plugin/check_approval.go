@@ -14,9 +14,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -33,14 +33,10 @@ type approvalOptions struct {
 	enforceWindows bool
 	// deliveredFrom is the folder to which a hook asks users to write approvals.
 	deliveredFrom string
-	// written finds the manifests of the target that is being checked. It may be nil.
-	written func(checks.Reference) approval.Written
 	// onlyDir is the approvalsDir setting: approvals in other folders do not count.
 	onlyDir string
 
 	ledger *approval.Ledger
-	// invalid is the first manifest that could not be decoded.
-	invalid error
 	// targets are the changes that the gate saw.
 	targets []*approval.Matcher
 	// pending are the pools and units that lack an approval.
@@ -92,62 +88,25 @@ func (a *approvalOptions) dir() string {
 	return cmp.Or(a.onlyDir, filepath.Join(root, defaultApprovalsDir))
 }
 
-// collect adds the approvals that come with the input to the ledger.
-func (a *approvalOptions) collect(in *gate.Input) {
+// gateApprovals completes the ledger with the approvals that no unit delivers.
+func (o *checkOptions) gateApprovals() (evaluate.Approvals, error) {
+	a := &o.approvals
 	if a.ledger == nil {
 		a.ledger = approval.NewLedger()
 	}
-	if a.onlyDir == "" {
-		a.invalid = cmp.Or(a.invalid, a.ledger.Add(slices.Concat(a.desired, in.New.Every(approval.Kind))))
+	out := evaluate.Approvals{Ledger: a.ledger, OnlyLedger: a.onlyDir != "", EnforceWindows: a.enforceWindows, Mask: o.maskSecrets}
+	if !o.limits.Active() {
+		return out, nil
 	}
 	a.ledger.AddBase(a.base)
-	if in.Base != nil {
-		a.ledger.AddBase(in.Base.Every(approval.Kind))
+	if out.OnlyLedger {
+		return out, nil
 	}
-	a.desired, a.base = nil, nil
+	return out, a.ledger.Add(a.desired)
 }
 
-// runGate applies the limits to one target. The rollouts of in are those of the document,
-// followed by its NodePools.
-func (o *checkOptions) runGate(doc *report.Check, in *gate.Input) checks.Result {
-	if !in.Active() {
-		return checks.Result{}
-	}
-	a := &o.approvals
-	a.collect(in)
-	matcher := &approval.Matcher{
-		Ledger: a.ledger, Change: in, Mask: o.maskSecrets, Written: a.written, Now: o.clock,
-		Live: a.enforceWindows || in.Base != nil && in.Base.Proves(), EnforceWindows: a.enforceWindows,
-	}
-	in.Approver, a.targets = matcher, append(a.targets, matcher)
-	for i, r := range in.Rollouts {
-		if !gate.NeedsApproval(r) {
-			continue
-		}
-		if i < len(doc.Rollouts) {
-			doc.Rollouts[i].Allowed = in.Allowed(r)
-		} else {
-			doc.NodePools[i-len(doc.Rollouts)].Allowed = in.Allowed(r)
-		}
-		free := !in.NoRollout && !in.RequireApproval && r.Rolls != rollout.Unknown && r.Machines != nil
-		a.track(matcher.PoolSubject(r), in.Approval(r), free || in.Permits(r))
-	}
-	for _, u := range in.Units {
-		answer := in.UnitApproval(u)
-		a.track(approval.UnitSubject(u), answer, answer.Reason != "")
-		if answer.Reason != "" {
-			a.approvedUnits = append(a.approvedUnits, u.Kind+" "+u.Name+" ("+answer.Reason+")")
-		}
-	}
-	return gate.Evaluate(in)
-}
-
-func (a *approvalOptions) track(s approval.Subject, answer gate.Approval, permitted bool) {
-	if !answer.Opens.IsZero() {
-		a.windows = append(a.windows, answer.Opens)
-	} else if !permitted {
-		a.pending = append(a.pending, s)
-	}
+func (a *approvalOptions) record(r evaluate.GateResult) {
+	a.targets, a.pending, a.approvedUnits, a.windows = r.Targets, r.Pending, r.ApprovedUnits, r.Windows
 }
 
 func (o *checkOptions) maskSecrets(text string) string {
@@ -166,7 +125,7 @@ func (o *checkOptions) maskError(err error) error {
 // document how to approve what is still refused.
 func (o *checkOptions) suppressGated(doc *report.Check, j judged) error {
 	a := &o.approvals
-	if err := cmp.Or(a.invalid, o.suppress(doc, j)); err != nil {
+	if err := o.suppress(doc, j); err != nil {
 		return err
 	}
 	if err := o.auditSuppressions(doc); err != nil {
@@ -177,7 +136,7 @@ func (o *checkOptions) suppressGated(doc *report.Check, j judged) error {
 		doc.Notes = append(doc.Notes, "The edit of the setting "+setting+" takes effect after the merge. Until then, use --"+setting+".")
 	}
 	if len(a.approvedUnits) > 0 {
-		doc.Notes = append(doc.Notes, "Approved without being rendered: "+lists.Few(lists.Distinct(a.approvedUnits), defaultLimit)+".")
+		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.Few(lists.Distinct(a.approvedUnits), defaultLimit)+".")
 	}
 	if len(a.windows) > 0 {
 		last := slices.MaxFunc(a.windows, time.Time.Compare).UTC().Format(time.RFC3339)

@@ -4,29 +4,87 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// checkReads selects the kinds that the rules of `check` look at.
+// checkReads selects the kinds that can matter to `check`. The reader also keeps objects of
+// any kind that embed a pool.
 func checkReads(gk checks.GroupKind) bool {
-	return manifest.DefinesUnit(gk) || topology.Needs(gk) || poolmanifest.Reads(gk) || nodepools.Reads(gk) || rollout.Reads(gk) || rollout.Misplaced(gk)
+	switch role := kinds.RoleOf(gk); {
+	case role == kinds.Product, role == kinds.NodeManager, gk == inputProviderKind:
+		return true
+	case manifest.DefinesUnit(gk), rollout.Misplaced(gk):
+		return true
+	}
+	return topology.Needs(gk) || poolmanifest.Reads(gk) || nodepools.Reads(gk) || rollout.Reads(gk)
+}
+
+// inputProviderKind is named by a ResourceSet without its group.
+var inputProviderKind = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSetInputProvider"}
+
+func (o *checkOptions) reads(gk checks.GroupKind) bool {
+	return checkReads(gk) || kinds.AnyHasKind(o.machineKinds, gk) || kinds.AnyHasKind(o.linkedKinds, gk)
 }
 
 func (o *checkOptions) checkFiles() source.Options {
 	files := o.fileOptions()
-	files.Kinds, files.Follow = checkReads, true
+	files.Kinds, files.Follow = o.reads, true
 	return files
+}
+
+// findMachineKinds joins the setting of both sides, so that a change cannot take a kind out.
+func (o *checkOptions) findMachineKinds(ctx context.Context) error {
+	for _, ref := range lists.Distinct([]string{"", o.ref}) {
+		settings, err := o.inputOptions.settingsAt(ctx, ref)
+		if err != nil {
+			return err
+		}
+		o.machineKinds = append(o.machineKinds, lists.Map(settings.MachineKinds, kinds.ParseKind)...)
+	}
+	return nil
+}
+
+// compareLinked compares again if an unrendered unit defines or refers to a kind that the
+// first reading dropped. A pipe cannot be read twice, which is then missing evidence.
+func (o *checkOptions) compareLinked(ctx context.Context, files source.Options) (*pipeline.Change, []checks.Problem, error) {
+	change, err := o.compare(ctx, files)
+	if err != nil || !change.HasBase() {
+		return change, nil, err
+	}
+	unread := evaluate.UnreadKinds(change, o.reads)
+	if len(unread) == 0 {
+		return change, nil, nil
+	}
+	if slices.ContainsFunc(slices.Concat(o.filenames, o.bases), isPipe) {
+		names := lists.Map(unread, func(l kinds.Link) string { return strings.TrimPrefix(l.Kind+"."+l.Group, ".") })
+		return change, []checks.Problem{{
+			Evidence: "input", Message: "a unit that is not rendered depends on objects of " + lists.Few(names, defaultLimit) + ", which were not read from the pipe",
+			How: "name these kinds in the setting machineKinds, or pass files",
+		}}, nil
+	}
+	o.linkedKinds = unread
+	change, err = o.compare(ctx, o.checkFiles())
+	return change, nil, err
+}
+
+func isPipe(name string) bool {
+	info, err := os.Stat(name)
+	return name == "-" || err == nil && info.Mode()&os.ModeNamedPipe != 0
 }
 
 // compare renders the input and its base, and applies one to the other.
@@ -72,6 +130,9 @@ func (o *checkOptions) inputs(ctx context.Context, files source.Options) (head, 
 	if head.Values, err = o.repository.valuesAt(ctx, ""); err != nil {
 		return head, base, err
 	}
+	if head.Lookup, err = o.lookupAt(ctx, ""); err != nil {
+		return head, base, err
+	}
 	if o.kind() != baseRef {
 		files.Filenames, files.Kustomize = o.bases, ""
 		// The units around such a base are those of the input, with the change in them.
@@ -81,6 +142,9 @@ func (o *checkOptions) inputs(ctx context.Context, files source.Options) (head, 
 	}
 	_, base = files.Pipeline()
 	base.NoteURL = o.repository.noteBaseURL
+	if base.Lookup, err = o.lookupAt(ctx, o.ref); err != nil {
+		return head, base, err
+	}
 	base.Values, err = o.repository.valuesAt(ctx, o.ref)
 	return head, base, err
 }

@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	targets "github.com/rollout-pin/kubectl-rollout-pin/internal/target"
@@ -17,12 +19,12 @@ import (
 
 // reportUnits accounts for the units and files of a change.
 func (o *checkOptions) reportUnits(doc *report.Check, change *pipeline.Change) {
-	gaps := map[*targets.Unit][]pipeline.Gap{}
-	for _, g := range change.Gaps {
-		if !g.Unit.Idle || g.Blocks {
+	gaps := map[*targets.Unit][]evaluate.Gap{}
+	for _, g := range o.gaps {
+		if !g.Unit.Idle || g.Blocks() {
 			gaps[g.Unit] = append(gaps[g.Unit], g)
 		}
-		if !g.Excluded && (g.Changed || g.Blocks || o.requireComplete && g.Unit.Definition == nil) {
+		if o.notesGap(g, change) {
 			doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{gapNote(g)}})
 		}
 	}
@@ -30,7 +32,10 @@ func (o *checkOptions) reportUnits(doc *report.Check, change *pipeline.Change) {
 	units := lists.Pick(targets.Awake(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
 		own := slices.Concat(gaps[u], gaps[u.Peer])
 		entry := unitEntry(u, own)
-		entry.Changed = entry.Changed && (entry.Rendered || change.Scopes[0].Base != nil)
+		entry.Changed = entry.Changed && (entry.Rendered || change.HasBase())
+		if entry.Changed && !entry.Rendered && !slices.ContainsFunc(own, evaluate.Gap.Blocks) {
+			entry.Skipped = true // it cannot reach a machine
+		}
 		return entry, u.InScope() && u.Name != "" && (!u.Idle || len(own) > 0) && (!change.ChangedOnly || entry.Changed)
 	})
 	// The manifests of one folder are one unit.
@@ -41,13 +46,23 @@ func (o *checkOptions) reportUnits(doc *report.Check, change *pipeline.Change) {
 		group[0].Changed = slices.ContainsFunc(group, func(u report.Unit) bool { return u.Changed })
 		return group[0]
 	})
-	if f := change.Files; f != nil {
-		doc.Files = &report.ChangedFiles{Changed: f.Changed, Unread: f.Unread, Excluded: f.Excluded}
-	}
 	doc.Notes = append(doc.Notes, o.repository.resolutions()...)
 }
 
-func gapNote(g pipeline.Gap) checks.NotEvaluated {
+// notesGap reports whether a gap is listed as not evaluated.
+func (o *checkOptions) notesGap(g evaluate.Gap, change *pipeline.Change) bool {
+	switch {
+	case g.Excluded:
+		return false
+	case g.Blocks():
+		return true
+	case g.Changed:
+		return g.Unit.Idle || !change.HasBase()
+	}
+	return o.requireComplete && g.Unit.Definition == nil
+}
+
+func gapNote(g evaluate.Gap) checks.NotEvaluated {
 	if def := g.Unit.Definition; def != nil {
 		return checks.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.How}
 	}
@@ -56,7 +71,7 @@ func gapNote(g pipeline.Gap) checks.NotEvaluated {
 
 // unitEntry describes a unit. One that is only partly rendered counts as changed if the
 // missing part is.
-func unitEntry(u *targets.Unit, gaps []pipeline.Gap) report.Unit {
+func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
 	out := report.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.String(), Changed: u.Changed(), Rendered: !u.Pending, Skipped: u.Pending}
 	if len(gaps) == 0 {
 		if u.Kind == string(discover.Manifests) {
@@ -64,9 +79,9 @@ func unitEntry(u *targets.Unit, gaps []pipeline.Gap) report.Unit {
 		}
 		return out
 	}
-	g := gaps[max(0, slices.IndexFunc(gaps, func(g pipeline.Gap) bool { return g.Blocks }))]
+	g := gaps[max(0, slices.IndexFunc(gaps, evaluate.Gap.Blocks))]
 	out.Reason, out.Skipped = g.Reason, g.Excluded
-	if out.Rendered = u.Changed() && !g.Changed && !g.Blocks && len(u.Objects) > 0; !out.Rendered {
+	if out.Rendered = u.Changed() && !g.Changed && !g.Blocks() && len(u.Objects) > 0; !out.Rendered {
 		out.Changed = g.Changed
 	}
 	return out
@@ -75,7 +90,7 @@ func unitEntry(u *targets.Unit, gaps []pipeline.Gap) report.Unit {
 // explainEmpty says why a report has no answer about any pool.
 func (o *checkOptions) explainEmpty(doc *report.Check, change *pipeline.Change) {
 	explained := slices.ContainsFunc(doc.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "input" }) ||
-		slices.ContainsFunc(change.Gaps, func(g pipeline.Gap) bool { return g.Changed || g.Unit.Definition != nil })
+		slices.ContainsFunc(o.gaps, func(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil })
 	if explained || !doc.Empty() || len(doc.Result.Findings) > 0 || change.ChangedOnly {
 		return
 	}
@@ -90,7 +105,7 @@ func (o *checkOptions) explainEmpty(doc *report.Check, change *pipeline.Change) 
 	case has(poolKind):
 		return
 	case has(func(gk checks.GroupKind) bool {
-		return gk == manifest.ClusterClass || strings.HasSuffix(gk.Kind, "Template")
+		return gk == manifest.ClusterClass || kinds.IsTemplate(gk)
 	}):
 		note.Because = "no Cluster in the input or the base uses these ClusterClasses and templates, so their effect is unknown"
 		note.How = "use --base live, or add the folder of the Clusters with --filename"
@@ -99,4 +114,9 @@ func (o *checkOptions) explainEmpty(doc *report.Check, change *pipeline.Change) 
 	}
 	fmt.Fprintln(o.inputOptions.ErrOut, "Nothing to check: "+note.Because+".")
 	doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{note}})
+}
+
+// poolKind selects what the rules about MachinePools judge without a pool.
+func poolKind(gk checks.GroupKind) bool {
+	return poolmanifest.Reads(gk) && gk.Kind != "Cluster" && gk.Kind != "ClusterClass"
 }

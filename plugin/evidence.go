@@ -10,57 +10,10 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file finds the evidence without which a gate must not pass: live objects that
-// could not be read, and input that a failed render left empty.
-
-// notEvaluated lists missing evidence in a report, whether or not a gate is set.
-func notEvaluated(missing []checks.Problem) []checks.NotEvaluated {
-	return lists.Map(missing, func(p checks.Problem) checks.NotEvaluated {
-		return checks.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How}
-	})
-}
-
-// statusKinds describe progress and health. No verdict depends on them: a comparison of
-// two git revisions has none of them either. Every other kind is needed.
-var statusKinds = []string{"Node", "Machine", "MachineSet", "CustomResourceDefinition", "ExtensionConfig", "IgnitionPayload"}
-
-// refusedReads lists the refused live reads that a verdict depends on. The snapshot is
-// that of the base, and may be nil.
-func refusedReads(desired, live *checks.Snapshot) []checks.Problem {
-	if live == nil {
-		return nil
-	}
-	var out []checks.Problem
-	for _, p := range live.Problems() {
-		if p.Kind.Kind != "" && verdictNeeds(p, desired, live) {
-			out = append(out, checks.Problem{
-				Kind: p.Kind, Evidence: "live-read", How: p.How,
-				Message: "the change was not compared with the live " + p.Kind.Kind + " objects, which could not be read",
-			})
-		}
-	}
-	return lists.Distinct(out)
-}
-
-func verdictNeeds(p checks.Problem, desired, live *checks.Snapshot) bool {
-	switch {
-	case slices.Contains(statusKinds, p.Kind.Kind):
-		return false
-	case len(desired.List(p.Kind, "")) > 0:
-		return true
-	case p.Kind.Kind == "ClusterClass":
-		clusters := checks.GroupKind{Group: p.Kind.Group, Kind: "Cluster"}
-		return slices.ContainsFunc(slices.Concat(desired.List(clusters, ""), live.List(clusters, "")), func(c *checks.Object) bool {
-			return c.Get("spec", "topology").Exists()
-		})
-	}
-	// The MachineDeployment behind a HyperShift NodePool only shows its progress.
-	return p.Evidence != "workload"
-}
+// This file finds input that a failed render left empty, which must not pass a gate.
 
 // probeSize is how much of an input is searched for its first manifest.
 const probeSize = 256 << 10

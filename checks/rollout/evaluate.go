@@ -102,11 +102,12 @@ func answers(in Input) ([]Rollout, checks.Result) {
 	m := newModel(in)
 	result := checks.Run(Rules(), m)
 	result.NotEvaluated = append(result.NotEvaluated, m.dangling()...)
-	result.NotEvaluated = append(result.NotEvaluated, m.unusedClasses()...)
 	for _, o := range in.Removed {
 		m.pools = append(m.pools, m.pruned(o))
 	}
 	for _, p := range m.pools {
+		p.Inputs = m.inputs(p)
+		p.deleteUnsized()
 		result.NotEvaluated = append(result.NotEvaluated, p.missing...)
 	}
 	return m.rollouts(), result

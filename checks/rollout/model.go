@@ -40,6 +40,8 @@ type model struct {
 	rivals map[*checks.Object][]*checks.Object
 	// madeObjects are the observed objects that topologies made.
 	madeObjects map[ownedKey]*checks.Object
+	// inputsOfClasses caches classInputs, by the new and the old class.
+	inputsOfClasses map[[2]className][]checks.Reference
 	// mark is the room in which creations are written, one after the other.
 	mark []byte
 	// types caches field names for plain objects, which are evaluated one at a time.

@@ -175,18 +175,21 @@ func (p *pool) lack(n checks.NotEvaluated) {
 	p.missing = append(p.missing, n)
 }
 
-// generated reports whether a topology makes the object, so that an edit of it
-// does not last.
+// generated reports whether a topology makes the object, so that an edit of it does not
+// last. Anybody can write the label into a manifest, so it proves nothing by itself.
 func (m *model) generated(o *checks.Object) bool {
-	if _, owned := o.Label(ownedLabel); owned || !m.controls(o.GroupKind()) {
-		return owned // people may add pools of their own to any Cluster
+	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
+	if !exists {
+		old = o
 	}
+	_, owned := old.Label(ownedLabel)
 	for _, s := range []*checks.Snapshot{m.New, m.Base} {
-		if c, ok := s.Get(clusterKind, o.Namespace, m.clusters.Of(o)); ok && c.Get("spec", "topology").Exists() {
-			return true
+		if c, ok := s.Get(clusterKind, o.Namespace, m.clusters.Of(o)); ok {
+			// People may add pools of their own to any Cluster, but no control plane.
+			return c.Get("spec", "topology").Exists() && (owned || m.controls(o.GroupKind()))
 		}
 	}
-	return false
+	return owned && old.Get("metadata", "resourceVersion").Exists()
 }
 
 // holdsKind reports whether the base has another object of the kind for the same

@@ -42,6 +42,31 @@ var replicasReset = Rule{Meta: checks.Meta{
 	out.Report(f)
 })}
 
+// deleteUnsized makes a deletion of a dropped size whose default removes machines. Unlike a
+// lower number, nobody asked for it.
+func (p *pool) deleteUnsized() {
+	had, at := p.unsized()
+	if !at.Present() || p.sizeIsPlaceholder() {
+		return
+	}
+	left, _ := p.defaulted(had)
+	if left >= had {
+		return
+	}
+	gone := had - left
+	if p.Rolls != No {
+		gone = had // the rest is replaced
+	}
+	cause := Cause{Path: at.Path() + ".replicas", From: strconv.Itoa(had), Position: p.new.At(at)}
+	p.Rolls, p.How, p.Machines, p.UnderWay = Yes, Deleted, &gone, false
+	p.Because = append([]Cause{cause}, p.Because...)
+}
+
+// sizeIsPlaceholder reports whether replicas is missing only for want of a variable's value.
+func (p *pool) sizeIsPlaceholder() bool {
+	return slices.ContainsFunc(p.new.Placeholders, func(v checks.Placeholder) bool { return v.Use == checks.Dropped })
+}
+
 // undone is how many machines an autoscaler made of a MachineDeployment, and the lower
 // number that the manifest asks for; absent when there is none. Those of topologies cannot
 // have both.

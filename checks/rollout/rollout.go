@@ -64,6 +64,10 @@ type Rollout struct {
 	Machines *int `json:"machines,omitempty"`
 	// Most is how many an autoscaler may make of them, 0 when that is not known.
 	Most int `json:"-"`
+	// ScaledDown is how many machines a lower size removes. That is no rollout.
+	ScaledDown int `json:"scaledDown,omitempty"`
+	// Inputs are the other objects that the verdict rests on, on either side.
+	Inputs []checks.Reference `json:"-"`
 	// Because names what the user wrote. It is empty when nothing changes.
 	Because []Cause `json:"because"`
 	// TemplateChanges are the effects of those causes on the templates that a topology generates.

@@ -4,7 +4,6 @@
 package discover
 
 import (
-	"cmp"
 	"errors"
 	"io/fs"
 	"path"
@@ -100,7 +99,20 @@ var markers = map[string]Kind{
 }
 
 // IsMarker reports whether a file makes its folder something that has to be rendered.
-func IsMarker(name string) bool { return markers[path.Base(name)] != "" || kustomize.IsFile(name) }
+func IsMarker(name string) bool { return markerKind(name) != "" }
+
+// helmfileFolder holds helmfiles of any name.
+const helmfileFolder = "helmfile.d"
+
+func markerKind(name string) Kind {
+	if kustomize.IsFile(name) {
+		return Kustomize
+	}
+	if path.Base(path.Dir(name)) == helmfileFolder && slices.Contains([]string{".yaml", ".yml", ".gotmpl"}, path.Ext(name)) {
+		return Helmfile
+	}
+	return markers[path.Base(name)]
+}
 
 // IsManifest reports whether a file in a folder is read as manifests.
 func IsManifest(name string) bool {
@@ -163,8 +175,12 @@ func (w *walker) file(name string, unlisted bool) {
 	// Objects are often kept in files called kustomization.yaml or fleet.yaml.
 	marker := IsMarker(name) && len(w.store.File(w.tree, name).Objects) == 0
 	switch {
+	case marker && path.Base(path.Dir(name)) == helmfileFolder:
+		if w.first(path.Dir(name) + "/*") { // the folder is one unit
+			w.add(Candidate{Kind: markerKind(name), File: name})
+		}
 	case marker:
-		w.add(Candidate{Kind: cmp.Or(markers[path.Base(name)], Kustomize), File: name})
+		w.add(Candidate{Kind: markerKind(name), File: name})
 	case IsManifest(name):
 		w.add(Candidate{Kind: Manifests, File: name, Unlisted: unlisted})
 	default:

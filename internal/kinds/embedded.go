@@ -42,7 +42,8 @@ func MayEmbed(text []byte) bool {
 // Embeds reports whether an object carries the manifest of a pool, control plane, cluster,
 // class or template, as a value or as text. A reference to one has no spec, and does not count.
 func Embeds(o *checks.Object) bool {
-	if o.Kind == "CustomResourceDefinition" {
+	// A Secret is not searched: an approval would have to store a digest of its values.
+	if o.Kind == "CustomResourceDefinition" || o.Kind == "Secret" {
 		return false
 	}
 	for key, field := range o.Fields() {

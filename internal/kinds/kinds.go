@@ -117,3 +117,18 @@ func OwnsMachines(gk checks.GroupKind) bool { return HasVerdict(gk) || RoleOf(gk
 func MachineRelated(o *checks.Object) bool {
 	return InAPI(o.Group()) || RoleOf(o.GroupKind()) == Product || Embeds(o)
 }
+
+// MayDescribe is for a selector, which may name the group, the kind or both.
+func MayDescribe(group, kind string) bool {
+	if group != "" {
+		return Describes(checks.GroupKind{Group: group})
+	}
+	for _, candidate := range []string{ClusterAPI, HyperShift} {
+		switch RoleOf(checks.GroupKind{Group: candidate, Kind: kind}) {
+		case Unclassified, Auxiliary:
+		default:
+			return true
+		}
+	}
+	return false
+}

@@ -3,6 +3,7 @@ package kinds
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 )
@@ -20,6 +21,34 @@ func (l Link) HasKind(gk checks.GroupKind) bool {
 // tools disagree on its default.
 func (l Link) Names(ref checks.Reference) bool {
 	return l.HasKind(ref.GroupKind) && matches(l.Name, ref.Name)
+}
+
+// AnyHasKind reports whether one of the links may name objects of a kind.
+func AnyHasKind(links []Link, gk checks.GroupKind) bool {
+	return slices.ContainsFunc(links, func(l Link) bool { return l.HasKind(gk) })
+}
+
+// ParseKind reads "Kind.group", as kubectl writes a kind.
+func ParseKind(text string) Link {
+	kind, group, _ := strings.Cut(text, ".")
+	return Link{Group: group, Kind: kind}
+}
+
+// NodeContent lists the ConfigMaps and Secrets whose content HyperShift puts on the nodes of
+// a NodePool or HostedCluster.
+func NodeContent(o *checks.Object) []checks.Reference {
+	spec := o.Find("spec")
+	configs := slices.Concat(spec.Find("config").Items(), spec.Find("tuningConfig").Items())
+	configs = append(configs, spec.Find("additionalTrustBundle"), spec.Find("configuration", "proxy", "trustedCA"))
+	var out []checks.Reference
+	for kind, refs := range map[string][]checks.Value{"ConfigMap": configs, "Secret": {spec.Find("sshKey")}} {
+		for _, ref := range refs {
+			if name := ref.Find("name").Text(); name != "" {
+				out = append(out, checks.Reference{GroupKind: checks.GroupKind{Kind: kind}, Namespace: o.Namespace, Name: name})
+			}
+		}
+	}
+	return out
 }
 
 func matches(wanted, is string) bool { return wanted == "" || wanted == is }

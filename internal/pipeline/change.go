@@ -38,21 +38,20 @@ type Change struct {
 	// Scopes are evaluated one by one. There is at least one.
 	Scopes []*Scope
 	Units  *target.Comparison
-	// Gaps are the selected parts that could not be rendered.
-	Gaps []Gap
-	// Files is nil unless two revisions are compared.
-	Files *FileCounts
+	// Files are those that differ. Unless two revisions are compared, they are only the
+	// ones that discovery skips.
+	Files map[string]ChangedFile
 	Stats checks.ReadStats
 
 	head, base *Side
-	// files is nil unless both sides are revisions of the same paths.
-	files    map[string]ChangedFile
-	outcomes []*apply.Outcome
+	// revisions is true if both sides are revisions of the same paths.
+	revisions bool
+	outcomes  []*apply.Outcome
 }
 
 // Compare renders as much of both revisions as the mode needs, and compares them.
 func (r *Revisions) Compare(mode Mode) (*Change, error) {
-	c := &Change{Mode: mode, head: r.Head, base: r.Base, files: r.Files}
+	c := &Change{Mode: mode, head: r.Head, base: r.Base, Files: r.Files, revisions: true}
 	options := apply.Options{Unowned: apply.MayDelete}
 	if mode.Prune {
 		options.Unowned = apply.Delete
@@ -72,8 +71,8 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		c.outcomes = apply.All(c.Units, options)
 		needed := c.needed()
 		if len(needed) == 0 {
-			c.Files = c.countFiles()
-			return c, c.finish()
+			c.finish()
+			return c, nil
 		}
 		if err := cmp.Or(r.Base.complete(needed), r.Head.complete(needed)); err != nil {
 			return nil, err
@@ -82,7 +81,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 }
 
 func (c *Change) fileChanged(name string) bool {
-	_, changed := c.files[name]
+	_, changed := c.Files[name]
 	return changed
 }
 
@@ -116,7 +115,8 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 		u.InputsChanged = true
 	}
 	c.outcomes = apply.All(c.Units, options)
-	return c, c.finish()
+	c.finish()
+	return c, nil
 }
 
 // needsUnit reports whether plain manifests have anything that the rules cannot take as it is.
@@ -138,8 +138,17 @@ func applied(o *checks.Object) bool {
 
 // Whole reports whether what the base lacks does not exist.
 func (c *Change) Whole() bool {
-	return c.Live || c.files != nil || c.Prune || c.base != nil && slices.ContainsFunc(c.Units.Base, func(u *target.Unit) bool { return u.Definition != nil && len(u.Objects) > 0 })
+	return c.Live || c.revisions || c.Prune || c.base != nil && slices.ContainsFunc(c.Units.Base, func(u *target.Unit) bool { return u.Definition != nil && len(u.Objects) > 0 })
 }
+
+// HasBase is false if nothing exists yet.
+func (c *Change) HasBase() bool { return c.base != nil }
+
+// BaseIsPlain reports whether the base is a cluster, a dump or manifests without units.
+func (c *Change) BaseIsPlain() bool { return c.base != nil && c.base.Plain != nil }
+
+// ComparesRevisions reports whether both sides are revisions of the same paths.
+func (c *Change) ComparesRevisions() bool { return c.revisions }
 
 // Problems lists the files of plain input that could not be read.
 func (c *Change) Problems() []checks.Problem {
@@ -149,8 +158,7 @@ func (c *Change) Problems() []checks.Problem {
 	return c.head.Plain.Problems()
 }
 
-func (c *Change) finish() error {
+func (c *Change) finish() {
 	c.Stats = c.head.Stats()
 	c.Scopes = c.scopes()
-	return c.findGaps()
 }

@@ -174,7 +174,7 @@ func (l *location) describe(in Input, t *revision.Tree) render.Input {
 }
 
 func (in Input) render(t *revision.Tree) render.Input {
-	return render.Input{Tree: t, Variables: in.Variables, Secret: in.Secret, Values: in.Values, NoteURL: in.NoteURL, Ignored: in.Ignored}
+	return render.Input{Tree: t, Variables: in.Variables, Secret: in.Secret, Values: in.Values, Lookup: in.Lookup, NoteURL: in.NoteURL, Ignored: in.Ignored}
 }
 
 // roots are the folders that may be the root of the repository that Flux or Argo CD reads.

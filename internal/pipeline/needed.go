@@ -59,7 +59,7 @@ func (c *Change) needed() []*render.Unit {
 	if isolated && !hyperShift && len(homes) < 2 {
 		return nil
 	}
-	classChanged := len(c.changedClasses()) > 0
+	classChanged := len(c.ClassEdits()) > 0
 	return pending(func(u *target.Unit) bool { return u.Content != 0 || classChanged && u.InScope() })
 }
 

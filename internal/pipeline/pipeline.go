@@ -24,6 +24,8 @@ type Input struct {
 	Secret    func(name, value string) bool
 	// Values are the values files of charts that no unit names.
 	Values []render.File
+	// Lookup is that of render.Input.
+	Lookup []render.File
 	// NoteURL is that of render.Input.
 	NoteURL func(string)
 	// Stream reads Filenames.
@@ -116,7 +118,7 @@ func (s *Side) Snapshot() *checks.Snapshot {
 		for _, gap := range u.Gaps {
 			if !gap.Excluded && (!gap.Latent || u.Idle) && !reported[gap.Position] {
 				reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
-				b.Problem(checks.Problem{Position: gap.Position, Message: describe(u, gap), How: gap.How, Idle: u.Idle})
+				b.Problem(checks.Problem{Position: gap.Position, Message: Describe(u, gap), How: gap.How, Idle: u.Idle})
 			}
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -18,12 +17,6 @@ type Revisions struct {
 	Head, Base *Side
 	// Files are those that differ, by the name that the user would give them.
 	Files map[string]ChangedFile
-}
-
-// ChangedFile is a file that differs between two revisions.
-type ChangedFile struct {
-	name       string
-	head, base *render.Graph
 }
 
 // LoadRevisions finds the units of the work tree and of ref. Compare renders them. The
@@ -95,36 +88,4 @@ func (r *Revisions) add(ctx context.Context, renderer *render.Renderer, head, ba
 		r.Files[head.Display(name)] = ChangedFile{name, r.Head.Graphs[last], r.Base.Graphs[last]}
 	}
 	return nil
-}
-
-// FileCounts accounts for the changed files that the user selected.
-type FileCounts struct{ Changed, Unread, Excluded int }
-
-func (c *Change) countFiles() *FileCounts {
-	read, excluded := map[string]bool{}, map[string]bool{}
-	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
-		skipped := u.Changed() && slices.ContainsFunc(u.Gaps, func(g render.Gap) bool { return g.Excluded })
-		if skipped && u.Definition != nil {
-			excluded[u.Position().File] = true
-		}
-		for _, name := range u.Inputs {
-			if _, changed := c.files[name]; changed {
-				read[name], excluded[name] = read[name] || !u.Idle, excluded[name] || skipped
-			}
-		}
-	}
-	counts := new(FileCounts)
-	for name, f := range c.files {
-		if !f.head.Selected(f.name) {
-			continue
-		}
-		used, known := read[name]
-		switch counts.Changed++; {
-		case excluded[name], f.head.Ignored(f.name):
-			counts.Excluded++
-		case !used && (known || !f.head.Read(f.name) && !f.base.Read(f.name)):
-			counts.Unread++
-		}
-	}
-	return counts
 }

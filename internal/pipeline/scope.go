@@ -39,6 +39,18 @@ func (s *Scope) Reports(o *checks.Object) bool { return !s.silent[o.Reference()]
 // Ambiguous reports whether a name needs the folder to be understood.
 func (s *Scope) Ambiguous(ref checks.Reference) bool { return s.ambiguous[ref] }
 
+// Outcomes lists what happens to each object. Plain input has none.
+func (s *Scope) Outcomes() []*apply.Outcome { return s.list }
+
+// Outcome is what happens to one object, nil if it is on neither side.
+func (s *Scope) Outcome(ref checks.Reference) *apply.Outcome { return s.outcomes[ref] }
+
+// Dependencies are the references between the objects of both sides. Plain input has none.
+func (s *Scope) Dependencies() *manifest.Dependencies { return s.deps }
+
+// Reached reports whether an object changes, or something that it depends on.
+func (s *Scope) Reached(ref checks.Reference) bool { return s.affected[ref] }
+
 // Used reports whether a pool may refer to the object.
 func (s *Scope) Used(o *checks.Object) bool {
 	return s.deps == nil || len(s.deps.Users(o.Reference())) > 1
@@ -82,7 +94,9 @@ func (s *Scope) narrow() {
 		return o.Desired
 	})
 	if base := s.change.base; base != nil && base.Plain != nil {
-		objects = append(objects, lists.Filter(base.Plain.All(), func(o *checks.Object) bool { return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass })...)
+		objects = append(objects, lists.Filter(base.Plain.All(), func(o *checks.Object) bool {
+			return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass
+		})...)
 	}
 	s.deps = manifest.NewDependencies(objects)
 	s.affected = s.deps.Users(refs((*apply.Outcome).Changes)...)
@@ -133,7 +147,7 @@ func (s *Scope) build(several bool) {
 			s.Removed, old = append(s.Removed, old[0]), nil
 		case kinds.HasVerdict(o.GroupKind) && o.GroupKind != manifest.HostedCluster:
 			old = nil
-		case o.GroupKind == manifest.ClusterClass || kinds.Describes(o.GroupKind) && strings.HasSuffix(o.Kind, "Template"):
+		case o.GroupKind == manifest.ClusterClass || kinds.IsTemplate(o.GroupKind):
 			s.Gone = append(s.Gone, old[0])
 		}
 		for _, object := range now {

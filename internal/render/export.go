@@ -65,7 +65,7 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 	if n.def == nil && g.exportIdle(n, u) {
 		return u
 	}
-	if n.ignored || u.Excluded && u.Pending && n.remote {
+	if u.Excluded && u.Pending && n.remote {
 		u.Pending, u.Gaps = false, []Gap{{Position: u.Position(), Reason: "it is excluded by --ignore or --unrelated", Digest: n.digest, Excluded: true}}
 	} else if n.output != nil {
 		g.exportOutput(n.output, u)
@@ -76,9 +76,6 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 func (g *Graph) exportOutput(out *output, u *Unit) {
 	u.Complete, u.Chart = out.complete, out.chart
 	for _, o := range out.objects {
-		if u.Definition != nil && g.Ignored(o.Origin.File) {
-			continue
-		}
 		template := o.Origin.Template
 		if template != "" && template == o.Origin.File {
 			template = g.Display(template)
@@ -90,7 +87,10 @@ func (g *Graph) exportOutput(out *output, u *Unit) {
 		u.Objects = append(u.Objects, o)
 	}
 	for _, gap := range out.gaps {
-		gap.Excluded = u.Excluded || g.unrelated(gap.Name) || gap.File != "" && g.Ignored(gap.File)
+		// A chart that nothing installs is discovered through its templates. Any other unit
+		// reads its files whatever --ignore says.
+		ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
+		gap.Excluded = u.Excluded || g.unrelated(gap.Name) || ignored
 		if gap.File = g.position(gap.File); gap.File == "" {
 			gap.Position = u.Position()
 		}
@@ -176,7 +176,10 @@ func (g *Graph) Approvals() []*checks.Object {
 	})
 }
 
-// Read reports whether a file was parsed as Kubernetes objects, of whatever kind.
-func (g *Graph) Read(name string) bool {
-	return discover.IsManifest(name) && g.Tree.IsFile(name) && g.store.File(g.Tree, name).Stats.Documents > 0
+// Manifests parses a file. It returns nil for one that is missing or is no manifest.
+func (g *Graph) Manifests(name string) *manifest.File {
+	if !discover.IsManifest(name) || !g.Tree.IsFile(name) {
+		return nil
+	}
+	return g.store.File(g.Tree, name)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
@@ -152,7 +153,7 @@ func (r *recipe) bundle(s *origin, c discover.Candidate) {
 	})
 	r.read(s, files...)
 	r.claims = nil
-	r.gap(Gap{Reason: "Rancher Fleet bundles with charts and helmfiles are not supported", How: renderIt, Name: config.Find("helm", "chart").Text()})
+	r.gap(Gap{Reason: "Rancher Fleet bundles with charts and helmfiles are not supported", How: renderIt, Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config)})
 }
 
 // configures reports whether a file near an unrendered unit may change its output.
@@ -187,5 +188,12 @@ func (r *recipe) foreign() {
 		walk(def.Find("spec"))
 	}
 	name := cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text())
-	r.gap(Gap{Reason: "objects of " + def.Group() + " are not supported", How: renderIt, Name: name})
+	r.gap(Gap{Reason: "objects of " + def.Group() + " are not supported", How: renderIt, Name: name, Uses: foreignInputs(def)})
+}
+
+// foreignInputs are the inputs of such a definition that its digest does not cover.
+func foreignInputs(def *Object) []kinds.Link {
+	return lists.Filter(kinds.Links(def.Find("spec")), func(l kinds.Link) bool {
+		return l.Kind != manifest.ConfigMap.Kind && l.Kind != manifest.Secret.Kind
+	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
@@ -242,7 +243,7 @@ func (out *output) finish(namespace, digest string) {
 	out.defaultNamespace(namespace)
 	out.objects = slices.DeleteFunc(out.objects, func(o *Object) bool {
 		gap, bad := Malformed(o.Object)
-		if bad && o.Group() != "" {
+		if bad && o.Group() != "" && kinds.RoleOf(o.GroupKind()) != kinds.NodeManager {
 			gap.Digest = manifest.Hash(manifest.Canonical(o.Value))
 			out.gaps = append(out.gaps, gap)
 		}

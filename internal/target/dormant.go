@@ -79,3 +79,13 @@ func (c *Comparison) findDormant() {
 		}
 	}
 }
+
+// findUnpairedDormant marks the definitions in a folder that the change switches on, if the
+// head has their names in other targets only. Nothing delivered them, so nothing is removed.
+func (c *Comparison) findUnpairedDormant() {
+	for _, u := range c.Base {
+		if u.Peer == nil && u.Owner != nil && u.Owner.Dormant {
+			u.Dormant = true
+		}
+	}
+}

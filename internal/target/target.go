@@ -80,6 +80,7 @@ func Compare(head, base []*render.Unit, single bool) *Comparison {
 		c.assign()
 	}
 	c.pair()
+	c.findUnpairedDormant()
 	c.collect()
 	return c
 }

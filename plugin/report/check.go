@@ -1,10 +1,7 @@
 package report
 
 import (
-	"cmp"
 	"encoding/json"
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -14,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 )
 
 // Check is the document of `check`.
@@ -33,6 +31,8 @@ type Check struct {
 	New bool
 	// Units are what delivers the manifests of a repository.
 	Units []Unit
+	// Changes has the disposition of everything that changed.
+	Changes []evaluate.Change
 	// Files is nil unless the base is a git revision.
 	Files *ChangedFiles
 	// Notes are sentences about how the input was read, such as a resolved version range.
@@ -41,6 +41,9 @@ type Check struct {
 	BaseRef string
 	// Approve are alternative command lines that approve what the gate refuses.
 	Approve []string
+	// FailOn and RequireComplete are the flags that say what makes the run fail.
+	FailOn          string
+	RequireComplete bool
 	// decided is set once every Cluster was.
 	decided bool
 }
@@ -58,100 +61,51 @@ func NewCheck(profile string, clusters []CheckedCluster, found checks.Result) *C
 	return &Check{Base: Base{Name: "check", Result: found}, Profile: profile, Clusters: clusters}
 }
 
+// CheckOf makes the document of an evaluation, whose verdicts are final.
+func CheckOf(profile string, r *evaluate.Result) *Check {
+	d := &Check{Base: Base{Name: "check"}, Profile: profile, Changes: r.Changes, Notes: r.Notes, decided: true}
+	d.setVerdicts(&r.Verdicts)
+	d.Summary.Objects = r.Objects
+	if f := r.Files; f != nil {
+		d.Files = &ChangedFiles{Changed: f.Changed, Unread: f.Unread, Excluded: f.Excluded}
+	}
+	return d
+}
+
+func (d *Check) verdictsSoFar() *evaluate.Verdicts {
+	clusters := lists.Map(d.Clusters, func(c CheckedCluster) upgrade.Judged { return upgrade.Judged(c) })
+	return &evaluate.Verdicts{Clusters: clusters, Rollouts: d.Rollouts, NodePools: d.NodePools, Classes: d.Classes, Result: d.Result}
+}
+
+func (d *Check) setVerdicts(v *evaluate.Verdicts) {
+	d.Clusters = lists.Map(v.Clusters, func(c upgrade.Judged) CheckedCluster { return CheckedCluster(c) })
+	d.Rollouts, d.NodePools, d.Classes, d.Result = v.Rollouts, v.NodePools, v.Classes, v.Result
+}
+
 // Join adds what was found in the environment of a folder. Several says which objects
 // have a namesake in another folder: of those the ones count for which something changes.
 func (d *Check) Join(other *Check, folder string, several func(checks.Reference) bool) {
-	for i := range other.Clusters {
-		if c := &other.Clusters[i]; several(c.New.Reference()) {
-			c.Folder = folder
-		}
-	}
-	for i := range other.Rollouts {
-		r := &other.Rollouts[i]
-		own := checks.Reference{GroupKind: checks.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
-		cluster := checks.Reference{GroupKind: checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}, Namespace: r.Namespace, Name: r.Cluster}
-		if several(own) || several(cluster) {
-			r.Folder = folder
-		}
-	}
-	for i := range other.Result.Findings {
-		if f := &other.Result.Findings[i]; f.Object != nil && several(f.Object.Reference()) {
-			f.Folder = folder
-		}
-	}
-	d.Merge(other.Result)
+	v := d.verdictsSoFar()
+	v.Join(other.verdictsSoFar(), folder, several)
+	d.setVerdicts(v)
 	d.decided = other.decided
-	if d.Classes == nil {
-		d.Classes = map[[2]string]string{}
-	}
-	maps.Copy(d.Classes, other.Classes)
-	d.Clusters = join(d.Clusters, other.Clusters, func(a, b CheckedCluster) int { return a.New.Ref().Compare(b.New.Ref()) },
-		func(c CheckedCluster) bool { return c.Kind == topology.Unchanged })
-	d.Rollouts = join(d.Rollouts, other.Rollouts, func(a, b rollout.Rollout) int {
-		a.Folder, b.Folder = "", ""
-		return a.Compare(&b)
-	}, func(r rollout.Rollout) bool { return r.Rolls == rollout.No })
-	slices.SortStableFunc(d.Rollouts, func(a, b rollout.Rollout) int { return a.Compare(&b) })
-	d.NodePools = join(d.NodePools, other.NodePools, func(a, b nodepools.Change) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-	}, func(c nodepools.Change) bool { return rollout.Answer(c.Rolls) == rollout.No })
 }
 
-// join sorts two lists into one. Of those that compare as equal the idle ones go.
-func join[T any](a, b []T, compare func(a, b T) int, idle func(T) bool) []T {
-	rank := func(t T) int {
-		if idle(t) {
-			return 1
-		}
-		return 0
-	}
-	out := slices.Concat(a, b)
-	slices.SortStableFunc(out, func(a, b T) int { return cmp.Or(compare(a, b), rank(a)-rank(b)) })
-	return slices.CompactFunc(out, func(a, b T) bool { return compare(a, b) == 0 && (idle(a) || idle(b)) })
-}
-
-// Seal counts.
+// Seal counts. A document that a program put together from the rules is decided first.
 func (d *Check) Seal() {
 	d.Base.Seal()
-	d.Decide()
+	if !d.decided {
+		d.Decide()
+	}
 }
 
 // Decide tells the changes that the findings so far refuse, and gives everything
-// that owns machines one verdict.
+// that owns machines one verdict. The commands of this module do not need it.
 func (d *Check) Decide() {
-	about := map[checks.ObjectRef][]checks.Finding{}
-	for _, f := range d.Result.Findings {
-		if f.Object != nil && f.Severity == checks.Error {
-			about[*f.Object] = append(about[*f.Object], f)
-		}
-	}
-	judged, news := make([]upgrade.Judged, len(d.Clusters)), !d.decided
-	files := map[checks.ObjectRef][]string{}
-	for _, c := range d.Clusters {
-		if ref := *c.New.Ref(); len(about[ref]) > 0 {
-			files[ref] = append(files[ref], c.New.Origin.File)
-		}
-	}
-	for i := range d.Clusters {
-		c := &d.Clusters[i]
-		refused, stuck := c.Refused, c.Stuck
-		c.Judge(lists.Filter(about[*c.New.Ref()], func(f checks.Finding) bool { return !ofNamesake(f, c, files[*c.New.Ref()]) }))
-		judged[i], news = upgrade.Judged(*c), news || refused != c.Refused || stuck != c.Stuck
-	}
-	if news {
-		d.Rollouts = upgrade.Join(judged, d.Rollouts)
-	}
+	v := d.verdictsSoFar()
+	v.Decide()
+	d.setVerdicts(v)
 	d.decided = true
-}
-
-// ofNamesake reports whether an error is about another Cluster of the same name, which
-// stands in another folder or goes to another management cluster.
-// Files are those of all Clusters of that name.
-func ofNamesake(f checks.Finding, c *CheckedCluster, files []string) bool {
-	if f.Folder != "" {
-		return f.Folder != c.Folder
-	}
-	return f.File != c.New.Origin.File && slices.Contains(files, f.File)
 }
 
 // SummaryLine says what rolls, and on a line of its own what was looked at and found.
@@ -204,11 +158,12 @@ func (d *Check) jsonView() any {
 		Rollouts   []rollout.Rollout  `json:"rollouts"`
 		NodePools  []nodepools.Change `json:"nodePools,omitempty"`
 		Units      []Unit             `json:"units,omitempty"`
+		Changes    []evaluate.Change  `json:"changes,omitempty"`
 		Files      *ChangedFiles      `json:"files,omitempty"`
 		Notes      []string           `json:"notes,omitempty"`
 		Approve    []string           `json:"approve,omitempty"`
 		reportTail
-	}{d.head(), d.Profile, rollout.ClusterAPI, NonNil(clusters), NonNil(d.Rollouts), d.NodePools, d.Units, d.Files, d.Notes, d.Approve, d.tail()}
+	}{d.head(), d.Profile, rollout.ClusterAPI, NonNil(clusters), NonNil(d.Rollouts), d.NodePools, d.Units, d.Changes, d.Files, d.Notes, d.Approve, d.tail()}
 }
 
 // fate says in one sentence what keeps the change from being planned, empty when
@@ -248,7 +203,7 @@ func (d *Check) reported() []CheckedCluster {
 
 // Empty reports whether there is nothing to speak about.
 func (d *Check) Empty() bool {
-	return len(d.Clusters)+len(d.Rollouts)+len(d.NodePools)+len(d.unrendered(true)) == 0
+	return len(d.Clusters)+len(d.Rollouts)+len(d.NodePools)+len(d.unrendered(true))+len(d.unaccounted()) == 0
 }
 
 // Names lists clusters, pools and plain objects whose machines roll, as `kubectl -o name`

@@ -50,7 +50,7 @@ func (d *Check) impact() impact {
 func asRollout(n nodepools.Change) rollout.Rollout {
 	return rollout.Rollout{
 		Kind: nodePoolKind, Namespace: n.Namespace, Name: n.Name, Rolls: rollout.Answer(n.Rolls), How: n.How,
-		Machines: n.Machines, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Allowed: n.Allowed,
+		Machines: n.Machines, ScaledDown: n.ScaledDown, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Allowed: n.Allowed,
 	}
 }
 

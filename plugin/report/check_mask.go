@@ -47,6 +47,9 @@ func (d *Check) Mask(conceal func(string) string) {
 	for i := range d.Units {
 		apply(&d.Units[i].Reason)
 	}
+	for i := range d.Changes {
+		apply(&d.Changes[i].Reason)
+	}
 	d.Notes = lists.Map(d.Notes, conceal)
 }
 

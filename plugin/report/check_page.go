@@ -52,6 +52,7 @@ func (d *Check) page(style Style, pools, findings func(*page)) string {
 	}
 	pools(p)
 	findings(p)
+	p.dispositions(d)
 	p.paragraph(d.coverage(style)...)
 	for i, command := range d.Approve {
 		p.paragraph(approveIntro(i))

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -8,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 )
 
 // Verdict says in one line what the change does to machines, and whether the gate refuses
@@ -15,9 +17,6 @@ import (
 func (d *Check) Verdict() string {
 	m := d.impact()
 	text := d.summary(m, extent)
-	if refused := m[rollout.Refused]; len(refused) > 0 {
-		text += "; the change would be refused for " + count(len(lists.Groups(refused, ownerName)), "Cluster")
-	}
 	if slices.ContainsFunc(d.Result.Findings, func(f checks.Finding) bool { return f.Suppressed == nil && gate.Enforces(f.Rule) }) {
 		return joined(": ", "not allowed", text)
 	}
@@ -35,7 +34,36 @@ func (d *Check) answer() string {
 	})
 }
 
+// summary begins with what makes the run fail, so that it never reads as an all-clear then.
 func (d *Check) summary(m impact, describe func([]rollout.Rollout) string) string {
+	parts := append([]string{d.effects(m, describe)}, d.caveats()...)
+	refusal := ""
+	if refused := m[rollout.Refused]; len(refused) > 0 {
+		refusal = "the change would be refused for " + count(len(lists.Groups(refused, ownerName)), "Cluster")
+	}
+	if strings.HasPrefix(parts[0], "nothing rolls") {
+		return joined("; ", append([]string{cmp.Or(refusal, d.failure())}, parts...)...)
+	}
+	return joined("; ", append(parts, refusal)...)
+}
+
+// failure is empty if the run passes.
+func (d *Check) failure() string {
+	errors, warnings, infos := checks.Count(d.Result.Findings)
+	switch {
+	case errors > 0:
+		return "the change has " + count(errors, "error")
+	case warnings > 0 && (d.FailOn == "warning" || d.FailOn == "info"):
+		return "the change has " + count(warnings, "warning")
+	case infos > 0 && d.FailOn == "info":
+		return "the change has " + count(infos, "info")
+	case d.RequireComplete && len(d.Result.NotEvaluated) > 0:
+		return "not everything was evaluated"
+	}
+	return ""
+}
+
+func (d *Check) effects(m impact, describe func([]rollout.Rollout) string) string {
 	var parts []string
 	add := func(verb string, answer rollout.Answer) {
 		if list := m[answer]; len(list) > 0 {
@@ -82,6 +110,9 @@ func (d *Check) unknowns(m impact) string {
 	if n := len(d.unrendered(true)); n > 0 {
 		parts = append(parts, count(n, "changed unit")+" could not be rendered")
 	}
+	if list := d.unaccounted(); len(list) > 0 {
+		parts = append(parts, someOf(list, 1, evaluate.Change.Title)+" could not be evaluated")
+	}
 	gateLacksEvidence := func(f checks.Finding) bool { return f.Rule == "rollout/not-known" }
 	if len(parts) == 0 && (d.noted("live-read", "empty-input", "snapshot-fields", "snapshot-checksums") > 0 || slices.ContainsFunc(d.Result.Findings, gateLacksEvidence)) {
 		return "evidence is missing"
@@ -98,8 +129,6 @@ func (d *Check) allClear() string {
 		return "nothing rolls in what could be read; " + count(unread, "part") + " of the input could not"
 	case d.noted("input") > 0 && d.Empty():
 		return ""
-	case d.noted("input") > 0:
-		return "nothing rolls in the Clusters that are known; a changed class has none"
 	case d.New:
 		return "nothing rolls, since --base none says that nothing exists yet"
 	}

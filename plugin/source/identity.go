@@ -2,6 +2,7 @@ package source
 
 import (
 	"bytes"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"strings"
 	"sync"
 
@@ -124,6 +125,7 @@ func unwanted(kinds func(checks.GroupKind) bool) dropFunc {
 	if kinds == nil {
 		return nil
 	}
+	wrappers := readsWrappers(kinds)
 	return func(apiVersion, kind string, text []byte) bool {
 		group, _, found := strings.Cut(apiVersion, "/")
 		if !found {
@@ -131,6 +133,13 @@ func unwanted(kinds func(checks.GroupKind) bool) dropFunc {
 		}
 		return !strings.HasSuffix(kind, "List") && !kinds(checks.GroupKind{Group: group, Kind: kind}) &&
 			!bytes.Contains(text, []byte(DesiredLabel)) &&
+			(!wrappers || !machine.MayEmbed(text)) &&
 			(kind != "Deployment" || !bytes.Contains(text, []byte("capi-controller-manager"))) // see wantedManager
 	}
+}
+
+// readsWrappers reports whether a selection has the known kinds that embed pools. Then it
+// also gets an object of any other kind that does.
+func readsWrappers(kinds func(checks.GroupKind) bool) bool {
+	return kinds(checks.GroupKind{Group: "work.open-cluster-management.io", Kind: "ManifestWork"})
 }

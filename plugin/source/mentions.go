@@ -3,6 +3,9 @@ package source
 import (
 	"regexp"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 )
 
 var (
@@ -31,7 +34,8 @@ func mentions(text []byte, drop dropFunc) bool {
 		}
 		seen[string(m)] = true
 		for _, kind := range kinds {
-			if !drop(string(m), kind, nil) {
+			// Other node managers are only named in the report.
+			if !drop(string(m), kind, nil) && machine.RoleOf(checks.GroupKind{Group: group, Kind: kind}) != machine.NodeManager {
 				return true
 			}
 		}

@@ -2,6 +2,7 @@ package source
 
 import (
 	"cmp"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -102,7 +103,7 @@ func (c *collector) filled(o *checks.Object) {
 		c.desired(o)
 		return
 	}
-	if c.kinds != nil && !c.kinds(o.GroupKind()) && !ambiguous(o) && !wantedManager(c.kinds, o) {
+	if !c.wants(o) {
 		return
 	}
 	if manifest.ClusterScoped(o.GroupKind()) {
@@ -113,6 +114,16 @@ func (c *collector) filled(o *checks.Object) {
 	o.Duplicates = checks.RepeatedKeys(o.Value, c.origin)
 	trim(o, c.shapes)
 	c.out.objects = append(c.out.objects, o)
+}
+
+func (c *collector) wants(o *checks.Object) bool {
+	switch {
+	case c.kinds == nil, c.kinds(o.GroupKind()):
+		return true
+	case ambiguous(o), wantedManager(c.kinds, o):
+		return true
+	}
+	return readsWrappers(c.kinds) && machine.Embeds(o)
 }
 
 // whole takes a list that was not cut.

@@ -3,7 +3,7 @@ package gate
 import "github.com/rollout-pin/kubectl-rollout-pin/checks"
 
 // Unit is a changed HelmRelease, Kustomization, Application or the like that could not be
-// rendered, so that nothing is known about its pools.
+// rendered, so that nothing is known about its pools, or another change that no rule evaluated.
 type Unit struct {
 	Kind, Namespace, Name, Target string
 	// Message names the unit and says why it was not rendered; How says what to do.

@@ -45,6 +45,10 @@ type Change struct {
 	How string `json:"how"`
 	// Machines is how many the pool has or asks for; nil when that is not known.
 	Machines *int `json:"machines,omitempty"`
+	// ScaledDown is how many machines a lower size removes. That is no rollout.
+	ScaledDown int `json:"scaledDown,omitempty"`
+	// Inputs are the other objects that the verdict rests on, on either side.
+	Inputs []checks.Reference `json:"-"`
 	// Reasons says what makes nodes roll, and what does not although it changes.
 	Reasons []string `json:"reasons"`
 	// Cause is the first of the reasons that decides, empty when nothing rolls.

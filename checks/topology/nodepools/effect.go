@@ -60,7 +60,8 @@ func (p *pool) change() Change {
 			out.Reasons = append(out.Reasons, b.String()+": the rollout waits until this is resolved")
 		}
 	}
-	out.Forecast = p.forecast(effects)
+	out.Forecast, out.Inputs = p.forecast(effects), p.inputs()
+	p.deleteUnsized(&out)
 	return out
 }
 

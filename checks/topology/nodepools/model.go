@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 )
 
 // pool is a NodePool with both sides of the change.
@@ -263,4 +265,15 @@ func (p *pool) finding(at checks.Value, format string, args ...any) checks.Findi
 		Message: fmt.Sprintf(format, args...),
 		Object:  p.object.Ref(), Field: at.Path(), Position: p.object.At(at),
 	}
+}
+
+// inputs lists the other objects that the verdict about the pool rests on.
+func (p *pool) inputs() []checks.Reference {
+	out := []checks.Reference{{GroupKind: nodepool.HostedClusterKind, Namespace: p.object.Namespace, Name: clusterName(p.object)}}
+	for _, o := range []*checks.Object{p.object, p.old, p.cluster.object, p.cluster.old} {
+		if o != nil {
+			out = append(out, kinds.NodeContent(o)...)
+		}
+	}
+	return lists.Distinct(out)
 }

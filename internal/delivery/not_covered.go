@@ -1,0 +1,32 @@
+package delivery
+
+import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+
+func nodeClass(image string) checks.Example {
+	files := func(image string) string {
+		return pool("prod-md-0", "prod") + "---\n" +
+			checks.ExampleObject("karpenter.k8s.aws/v1", "EC2NodeClass", "general", "spec:\n  amiSelectorTerms:\n  - alias: "+image+"\n")
+	}
+	return checks.Example{
+		Args:  "check -f new.yaml --base base.yaml",
+		Files: "-- new.yaml --\n" + files(image) + "-- base.yaml --\n" + files("al2023@v20250101"),
+	}
+}
+
+var notCovered = checks.Meta{
+	ID: "rollout/not-covered", Severity: checks.Warning,
+	Title: "An object of another node manager changes",
+	Why: "Karpenter, the Machine Config Operator, the OpenShift Machine API, Hive, Gardener and Crossplane replace or restart nodes by their own rules. " +
+		"These are not evaluated, so the verdict says nothing about those nodes.",
+	Fix:    "Review the change with the documentation of that node manager. To stop such changes, use --fail-on warning.",
+	Source: "our own: a gate says what it leaves out",
+	Fails:  nodeClass("al2023@v20250601"),
+	Passes: nodeClass("al2023@v20250101"),
+}
+
+// NotCovered reports a changed object of a node manager that is not evaluated.
+func NotCovered(o *checks.Object, why string) checks.Finding {
+	f := notCovered.Finding(o.Kind + " " + o.Name + " is not evaluated: " + why)
+	f.Object, f.Position = o.Ref(), o.At(o.Value)
+	return *f
+}

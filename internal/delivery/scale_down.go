@@ -1,0 +1,37 @@
+package delivery
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+)
+
+func scaledTo(replicas string) checks.Example {
+	before := pool("prod-md-0", "prod")
+	return checks.Example{
+		Args:  "check -f new.yaml --base base.yaml",
+		Files: "-- new.yaml --\n" + strings.Replace(before, "replicas: 4", "replicas: "+replicas, 1) + "-- base.yaml --\n" + before,
+	}
+}
+
+var scaleDown = checks.Meta{
+	ID: "rollout/scale-down", Severity: checks.Warning,
+	Title: "A lower size deletes more machines than it may seem",
+	Why: "A lower size is no rollout, and passes the gate. But a pool at zero runs nothing, a smaller control plane tolerates fewer failures, " +
+		"a maximum below the current size takes effect at once, and replicas overrides the autoscaler on every apply.",
+	Fix:    "Make sure that the machines are meant to go. To stop such changes, use --fail-on warning.",
+	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
+	Fails:  scaledTo("0"),
+	Passes: scaledTo("3"),
+}
+
+// ScaleDown reports the size of a pool, which is written at a value of an object.
+func ScaleDown(o *checks.Object, at checks.Value, r *rollout.Rollout, why string) checks.Finding {
+	f := scaleDown.Finding(r.Label() + " of " + r.Owner() + ": " + why)
+	f.Object, f.Field, f.Position = o.Ref(), at.Path(), o.At(at)
+	if o.Kind != r.Kind {
+		f.Subject = r.Subject()
+	}
+	return *f
+}

@@ -1,0 +1,187 @@
+package evaluate
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+)
+
+// FileCounts sums up the changed files that the user selected.
+type FileCounts struct{ Changed, Unread, Excluded int }
+
+// fileChange is everything that the disposition of a file depends on.
+type fileChange struct {
+	// reader is the unit that reads the file, with the strictest disposition of its changed
+	// parts. It is nil if no unit does.
+	reader *Change
+	// ignored is true if --ignore names the file.
+	ignored bool
+	// stray names a pool or unit that the file changes, although no unit reads it.
+	stray string
+	// parsed is true if the file holds Kubernetes objects.
+	parsed bool
+}
+
+// disposition applies the first rule that fits.
+func (c fileChange) disposition() (Disposition, string) {
+	switch {
+	case c.reader != nil && c.reader.Disposition == Evaluated:
+		return Evaluated, "its objects are compared"
+	case c.reader != nil:
+		return c.reader.Disposition, "it belongs to " + c.reader.Title()
+	case c.ignored:
+		return Excluded, "it matches --ignore"
+	case c.stray != "":
+		return Unaccounted, "it changes " + c.stray + ", but no unit reads it"
+	case c.parsed:
+		return Outside, "none of its objects is machine-related"
+	}
+	return Outside, "no unit reads it"
+}
+
+// accountForFiles gives each changed file its disposition. The counts are nil unless two
+// revisions are compared.
+func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Change, *FileCounts) {
+	readers, idle := fileReaders(change, gaps)
+	var out []Change
+	counts := new(FileCounts)
+	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
+		file := change.Files[name]
+		if !file.Selected() {
+			continue
+		}
+		c := fileChange{reader: readers[name], ignored: file.Ignored(), parsed: file.Parsed()}
+		if c.reader == nil && !c.ignored && !idle[name] {
+			c.stray = strayObject(file, options)
+		}
+		entry := Change{Type: File, Name: name, OfUnit: c.reader != nil}
+		entry.Disposition, entry.Reason = c.disposition()
+		if c.stray != "" {
+			entry.subject = &subject{Unit: gate.Unit{
+				Kind: "File", Name: name, Position: checks.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
+				Message: name + ": " + entry.Reason, How: "name it with --filename, leave it out with --ignore, or " + reviewIt,
+			}}
+		}
+		out = append(out, entry)
+
+		counts.Changed++
+		switch {
+		case entry.Disposition == Excluded:
+			counts.Excluded++
+		case idle[name], c.stray != "", c.reader == nil && !c.parsed:
+			counts.Unread++
+		}
+	}
+	if !change.ComparesRevisions() {
+		return out, nil
+	}
+	return out, counts
+}
+
+// fileReaders finds the units that read each changed file. Idle are the files that only
+// undelivered units read.
+func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*Change, idle map[string]bool) {
+	if len(change.Files) == 0 {
+		return nil, nil
+	}
+	strictest := map[*target.Unit]Gap{}
+	for _, g := range gaps {
+		if !g.Changed {
+			continue
+		}
+		if known, seen := strictest[g.Unit]; !seen || g.Disposition < known.Disposition {
+			strictest[g.Unit] = g
+		}
+	}
+	readers, idle = map[string]*Change{}, map[string]bool{}
+	delivered := map[string]bool{}
+	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+		g, incomplete := strictest[u]
+		if !incomplete {
+			g, incomplete = strictest[u.Peer]
+		}
+		names := u.Inputs
+		if incomplete && u.Definition != nil {
+			names = append(slices.Clip(names), u.Position().File)
+		}
+		for _, name := range names {
+			if _, changed := change.Files[name]; !changed {
+				continue
+			}
+			delivered[name] = delivered[name] || !u.Idle
+			idle[name] = !delivered[name]
+			switch {
+			case incomplete:
+				readers[name] = stricterReader(readers[name], unitChange(g))
+			case !u.Idle:
+				readers[name] = stricterReader(readers[name], Change{Disposition: Evaluated})
+			}
+		}
+	}
+	return readers, idle
+}
+
+// readerOrder puts first what a user most needs to know about a file that several units read.
+var readerOrder = []Disposition{Unaccounted, Excluded, Evaluated, NoEffect}
+
+func stricterReader(known *Change, other Change) *Change {
+	if known != nil && slices.Index(readerOrder, known.Disposition) <= slices.Index(readerOrder, other.Disposition) {
+		return known
+	}
+	return &other
+}
+
+// strayObject names something machine-related that a file edits or removes. A new object has
+// no machines yet.
+func strayObject(file pipeline.ChangedFile, options Options) string {
+	before, after := file.Manifests()
+	if before == nil {
+		return ""
+	}
+	if after != nil && after.Err != nil && after.Content.Has(manifest.Clusters|manifest.Machines) {
+		return "text that names Cluster API or HyperShift"
+	}
+	for _, old := range before.Objects {
+		unit := manifest.IsUnit(old)
+		if !unit && !options.describesMachines(old) {
+			continue
+		}
+		changed := sameName(after, old)
+		if changed == nil && !unit {
+			return old.Kind + " " + old.Name
+		}
+		if changed != nil && len(changedFields(old, changed)) > 0 {
+			return old.Kind + " " + old.Name
+		}
+	}
+	if file.PatchesMachines() {
+		return "a patch for pools"
+	}
+	return ""
+}
+
+func (o Options) describesMachines(object *checks.Object) bool {
+	gk := object.GroupKind()
+	if kinds.RoleOf(gk) == kinds.Auxiliary {
+		return false
+	}
+	return kinds.MachineRelated(object) || kinds.AnyHasKind(o.MachineKinds, gk)
+}
+
+func sameName(file *manifest.File, o *checks.Object) *checks.Object {
+	if file == nil {
+		return nil
+	}
+	for _, other := range file.Objects {
+		if other.Reference() == o.Reference() {
+			return other
+		}
+	}
+	return nil
+}

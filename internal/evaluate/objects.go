@@ -1,0 +1,340 @@
+package evaluate
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+)
+
+// This file finds the changed objects and the facts about them. object_rules.go decides.
+
+// objectKey identifies an object among those of all management clusters.
+type objectKey struct {
+	checks.Reference
+	target target.Key
+}
+
+// accountant knows the verdicts of all management clusters: a class that one delivers may be
+// used in another.
+type accountant struct {
+	Options
+	change *pipeline.Change
+	scopes []*scope
+	// lost are the units that have no output and fail the gate for their objects.
+	lost      unitSet
+	coverage  map[objectKey]coverage
+	relations *relations
+	// approvedWithUnits are the edits of classes that are a part of the approval of
+	// units which may hold their Clusters.
+	approvedWithUnits map[objectKey]bool
+}
+
+func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, options Options) []Change {
+	if !change.HasBase() {
+		return nil
+	}
+	a := &accountant{
+		Options: options, change: change, scopes: scopes, lost: lostUnits(gaps),
+		coverage: map[objectKey]coverage{}, approvedWithUnits: map[objectKey]bool{},
+		relations: newRelations(change, scopes, options.MachineKinds),
+	}
+	for _, g := range lists.Filter(gaps, Gap.Blocks) {
+		for _, edit := range g.classes {
+			a.approvedWithUnits[objectKey{edit.Object.Reference(), edit.Target}] = true
+		}
+	}
+	for _, s := range scopes {
+		a.cover(s)
+	}
+	var out []Change
+	for _, s := range scopes {
+		refused := s.refusedObjects()
+		for _, c := range a.changedObjects(s) {
+			c.refused = refused[c.object().Reference()]
+			a.addFacts(s, c)
+			if entry := a.entry(s, c); entry.Disposition != Outside || c.base != clusterBase {
+				out = append(out, entry) // a cluster is not asked for unrelated objects, so all look new
+			}
+		}
+	}
+	return out
+}
+
+func (s *scope) key(ref checks.Reference) objectKey {
+	if o := s.Outcome(ref); o != nil {
+		return objectKey{ref, o.Target}
+	}
+	return objectKey{Reference: ref}
+}
+
+// cover records which objects the verdicts of a scope are about, and which they read.
+func (a *accountant) cover(s *scope) {
+	raise := func(ref checks.Reference, to coverage) {
+		key := s.key(ref)
+		a.coverage[key] = max(a.coverage[key], to)
+	}
+	pools := s.pools(s.desired, s.base)
+	for i := range pools {
+		r := &pools[i]
+		raise(definitionOf(r), ownVerdict)
+		for _, input := range append([]checks.Reference{clusterOf(r)}, r.Inputs...) {
+			if r.How == rollout.Deleted && s.takesMachines(input) {
+				raise(input, ownVerdict)
+			} else {
+				raise(input, verdictInput)
+			}
+		}
+	}
+	for _, c := range s.Clusters {
+		raise(c.New.Reference(), ownVerdict)
+	}
+	for _, f := range s.Findings {
+		if f.Rule == "rollout/owned-by-topology" {
+			raise(f.Object.Reference(), ownVerdict) // the topology reverts the edit
+		}
+	}
+}
+
+// takesMachines reports whether an object is deleted, and verdicts count that as a deletion
+// of its users' machines.
+func (s *scope) takesMachines(ref checks.Reference) bool {
+	o := s.Outcome(ref)
+	if o == nil || o.Action < apply.MayDelete {
+		return false
+	}
+	return slices.Contains([]kinds.Role{kinds.Cluster, kinds.InfrastructureCluster, kinds.InfrastructurePool}, kinds.RoleOf(ref.GroupKind))
+}
+
+// changedObjects lists what differs in a scope. A definition of a unit is left to the unit.
+func (a *accountant) changedObjects(s *scope) []*objectChange {
+	var out []*objectChange
+	if len(s.Outcomes()) == 0 {
+		for _, o := range s.desired.All() {
+			if c := compareObjects(find(o.Reference(), s.base), o, ""); c != nil {
+				out = append(out, c)
+			}
+		}
+		return out
+	}
+	for _, o := range s.Outcomes() {
+		object := lastManifest(o)
+		switch {
+		case !o.Changes(), object == nil, !s.Reports(object):
+		case a.lost.hold(o), a.relations.isUnit(object):
+		default:
+			if c := s.changeOf(o); c != nil {
+				out = append(out, c)
+			}
+		}
+	}
+	return out
+}
+
+func (s *scope) changeOf(o *apply.Outcome) *objectChange {
+	old, changed := cmp.Or(find(o.Reference, s.base), first(o.Old)), find(o.Reference, s.desired)
+	if o.Action >= apply.MayDelete {
+		return &objectChange{action: deleted, old: old}
+	}
+	if changed == nil {
+		return nil // it is left out for want of a name, which fails the gate
+	}
+	if o.Action == apply.Keep && len(changedFields(old, changed)) == 0 {
+		return &objectChange{action: kept, old: old, new: changed}
+	}
+	return compareObjects(old, changed, cmp.Or(o.Doubt, ambiguity(o)))
+}
+
+// ambiguity is set if only a later definition of an object changes, which no rule would see.
+func ambiguity(o *apply.Outcome) string {
+	if o.Action == apply.Update && len(o.Desired) > 1 && definedDifferently(o.Desired) {
+		return "it is defined several times with different content"
+	}
+	return ""
+}
+
+// compareObjects returns nil if nothing changes. Old is nil for a new object.
+func compareObjects(old, changed *checks.Object, doubt string) *objectChange {
+	if old == nil {
+		return &objectChange{action: created, new: changed, doubt: doubt}
+	}
+	fields := changedFields(old, changed)
+	if len(fields) == 0 && doubt == "" {
+		return nil
+	}
+	return &objectChange{action: updated, old: old, new: changed, fields: fields, doubt: doubt}
+}
+
+func (a *accountant) addFacts(s *scope, c *objectChange) {
+	o := c.object()
+	key := s.key(o.Reference())
+	c.excluded, c.coverage, c.base = !a.Selects(o), a.coverage[key], s.baseKind(c)
+	a.relations.classify(c)
+	if c.coverage == ownVerdict || c.role == kinds.Auxiliary {
+		return
+	}
+	if c.role == kinds.Unrelated && c.relation == "" {
+		return
+	}
+	for _, other := range a.scopes {
+		if other.key(o.Reference()) == key {
+			other.addUsers(c)
+		}
+	}
+}
+
+func (s *scope) baseKind(c *objectChange) baseKind {
+	switch {
+	case s.change.ComparesRevisions():
+		return wholeBase
+	case s.live, observed(c.old):
+		return clusterBase
+	case s.whole, len(s.base.List(c.object().GroupKind(), "")) > 0:
+		return wholeBase
+	}
+	return partialBase
+}
+
+// addUsers looks for the pools and clusters of a scope that depend on an object.
+func (s *scope) addUsers(c *objectChange) {
+	ref := c.object().Reference()
+	s.findDependencies()
+	for user := range s.before.Users(ref) {
+		if user != ref && kinds.OwnsMachines(user.GroupKind) {
+			c.users = max(c.users, formerUsers)
+		}
+	}
+	for user := range s.after.Users(ref) {
+		switch o := find(user, s.desired, s.base); {
+		case user == ref, o == nil:
+		case user.GroupKind == manifest.ClusterClass:
+			c.ofClass = true
+		case !kinds.OwnsMachines(user.GroupKind):
+		case user.GroupKind == manifest.HostedCluster && c.action != deleted: // its NodePools count
+		case s.judges(o):
+			c.users = currentUsers
+		default:
+			c.users = max(c.users, excludedUsers)
+		}
+	}
+}
+
+func (s *scope) findDependencies() {
+	if s.after != nil {
+		return
+	}
+	before := slices.Concat(s.base.All(), s.Deleted())
+	after := s.desired.All()
+	for _, o := range s.base.All() {
+		outcome := s.Outcome(o.Reference())
+		gone := outcome != nil && outcome.Action >= apply.MayDelete
+		if !gone && find(o.Reference(), s.desired) == nil {
+			after = append(after, o)
+		}
+	}
+	s.before, s.after = manifest.NewDependencies(before), manifest.NewDependencies(after)
+}
+
+// entry gives an object its disposition, and an unaccounted one the subject to approve.
+func (a *accountant) entry(s *scope, c *objectChange) Change {
+	o := c.object()
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: s.Folder, Position: c.position(), object: o}
+	out.Disposition, out.Reason = c.disposition()
+	if out.Disposition != Unaccounted {
+		return out
+	}
+	how := reviewIt
+	if c.action == updated && c.rollsUsers() {
+		how = "use --base live, or add the folder with its users with --filename; or " + reviewIt
+	}
+	out.Reason += s.classElsewhere(o)
+	if a.approvedWithUnits[s.key(o.Reference())] {
+		return out
+	}
+	out.subject = &subject{coveredBy: deliveringUnit(s, o), Unit: gate.Unit{
+		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: s.Folder, Object: o, Position: out.Position,
+		Message: out.Title() + ": " + out.Reason, How: how, Digest: a.digest(s, c),
+	}}
+	if c.new != nil {
+		out.subject.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
+	}
+	return out
+}
+
+// position is that of the first field that may matter.
+func (c *objectChange) position() checks.Position {
+	for _, f := range c.fields {
+		if c.mayAct(f) && !c.harmlessField(f) {
+			return c.new.At(f.new)
+		}
+	}
+	o := c.object()
+	return o.At(o.Get("metadata", "name"))
+}
+
+// classElsewhere tells of a Cluster that looks for a class of this name in another namespace.
+func (s *scope) classElsewhere(class *checks.Object) string {
+	if class.GroupKind() != manifest.ClusterClass {
+		return ""
+	}
+	for _, c := range s.Clusters {
+		wanted := checks.ClassOf(c.New.Object)
+		if wanted.Name == class.Name && find(wanted, s.desired, s.base) == nil {
+			return "; Cluster " + c.New.Namespace + "/" + c.New.Name + " looks for a class of this name in namespace " + wanted.Namespace
+		}
+	}
+	return ""
+}
+
+// digest identifies the state that an approval is for. It depends on the manifest alone, so
+// that CI and a hook agree, and on no value of a Secret.
+func (a *accountant) digest(s *scope, c *objectChange) string {
+	ref := c.object().Reference()
+	if c.action == deleted {
+		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
+	}
+	written := &render.Object{Object: cmp.Or(find(ref, s.opened), c.new)}
+	if o := s.Outcome(ref); o != nil && len(o.Head) > 0 {
+		written = o.Head[0].Object
+	}
+	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
+	var metadata []string
+	for _, section := range []string{"labels", "annotations"} {
+		for key, value := range written.Find("metadata", section).Fields() {
+			if c.mayAct(field{path: []string{"metadata", section, key}}) {
+				metadata = append(metadata, key+"="+value.Text())
+			}
+		}
+	}
+	parts = append(parts, lists.Set(metadata)...)
+	_, tokens := s.Written(ref)
+	for _, path := range slices.Sorted(maps.Keys(tokens)) {
+		parts = append(parts, path, tokens[path])
+	}
+	return manifest.Hash(lists.Map(parts, a.Approvals.mask)...)
+}
+
+// deliveringUnit is the unit whose approval covers an object: it may not have rendered
+// where the approval was recorded.
+func deliveringUnit(s *scope, object *checks.Object) []gate.Unit {
+	o := s.Outcome(object.Reference())
+	if o == nil {
+		return nil
+	}
+	members := slices.Concat(o.Head, o.Base)
+	if len(members) == 0 || members[0].Unit.Definition == nil {
+		return nil
+	}
+	u := members[0].Unit
+	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: unitDigests(s.change, s.Folder)(u.Key())}}
+}

@@ -1,0 +1,44 @@
+package pipeline
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+)
+
+// ClassEdit is a changed spec of a ClusterClass, or of one of its templates.
+type ClassEdit struct {
+	Target      target.Key
+	Old, Object *checks.Object
+	// Doubt is that of apply.Outcome.
+	Doubt string
+	// Digest identifies the new spec without the values of Secrets.
+	Digest string
+}
+
+// ClassEdits lists the edits that reach Clusters which may not be visible.
+func (c *Change) ClassEdits() []ClassEdit {
+	parts := map[checks.Reference]bool{}
+	for _, o := range c.outcomes {
+		if o.GroupKind == manifest.ClusterClass {
+			for _, ref := range append(lists.Concat(o.Desired, manifest.References), o.Reference) {
+				parts[ref] = true
+			}
+		}
+	}
+	return lists.Distinct(lists.Pick(c.outcomes, func(o *apply.Outcome) (ClassEdit, bool) {
+		// A live base has the Clusters themselves.
+		if !parts[o.Reference] || !o.Changes() || len(o.Old) == 0 || len(o.Desired) == 0 || c.Live {
+			return ClassEdit{}, false
+		}
+		digest := manifest.Hash(lists.Map(o.Head, func(m target.Member) string {
+			if m.Unit.Chart != "" || o.Doubt != "" {
+				return m.Unit.Approval
+			}
+			return m.Name + m.PublicSpec()
+		})...)
+		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.Doubt, digest}, o.Doubt != "" || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
+	}))
+}

@@ -1,0 +1,39 @@
+package pipeline
+
+import (
+	"errors"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+// Describe says which part of a unit was not rendered, and why.
+func Describe(u *render.Unit, gap render.Gap) string {
+	switch {
+	case u.Definition == nil && (u.Kind == string(discover.Manifests) || u.Kind == string(discover.Kustomize) || u.Kind == string(discover.Link)):
+		return gap.Reason
+	case gap.Latent:
+		return u.String() + " was not fully evaluated: " + gap.Reason
+	}
+	return u.String() + " was not rendered: " + gap.Reason
+}
+
+// Fatal reports whether a gap ends the run if no base revision shows that the unit once rendered.
+func Fatal(u *render.Unit, gap render.Gap) bool {
+	return gap.Broken && !gap.Values && !gap.Excluded &&
+		(u.Content.Has(machineContent) || u.Kind == string(discover.Manifests) || errors.Is(gap.Err, tree.ErrLimit))
+}
+
+// Fault is the error for a gap that ends the run.
+func Fault(u *render.Unit, gap render.Gap) *manifest.Error {
+	problem := gap.Reason
+	if u.Definition != nil {
+		problem += " (in " + u.String() + ")"
+	}
+	if !gap.Broken {
+		problem += "; " + gap.How
+	}
+	return &manifest.Error{Position: gap.Position, Problem: problem, Err: gap.Err}
+}

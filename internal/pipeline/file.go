@@ -1,0 +1,87 @@
+package pipeline
+
+import (
+	"path"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+)
+
+// ChangedFile is a file that differs between the sides.
+type ChangedFile struct {
+	name       string
+	head, base *render.Graph
+}
+
+// Selected reports whether --filename names the file or a folder above it.
+func (f ChangedFile) Selected() bool { return f.head.Selected(f.name) }
+
+// Ignored reports whether --ignore names the file.
+func (f ChangedFile) Ignored() bool { return f.head.Ignored(f.name) }
+
+// InBase is false for a new file.
+func (f ChangedFile) InBase() bool { return f.base.Tree.IsFile(f.name) }
+
+// Texts returns the content on both sides. It is empty where the file does not exist.
+func (f ChangedFile) Texts() (before, after []byte) {
+	before, _ = f.base.Tree.ReadFile(f.name)
+	after, _ = f.head.Tree.ReadFile(f.name)
+	return before, after
+}
+
+// Manifests parses the file. A side is nil if it lacks the file, or if that is no manifest.
+func (f ChangedFile) Manifests() (before, after *manifest.File) {
+	return f.base.Manifests(f.name), f.head.Manifests(f.name)
+}
+
+func (f ChangedFile) sides() []*manifest.File {
+	before, after := f.Manifests()
+	return lists.Filter([]*manifest.File{before, after}, func(side *manifest.File) bool { return side != nil })
+}
+
+// Parsed reports whether a side holds Kubernetes objects, of whatever kind.
+func (f ChangedFile) Parsed() bool {
+	return slices.ContainsFunc(f.sides(), func(side *manifest.File) bool { return side.Stats.Documents > 0 })
+}
+
+// Content says what the file holds on either side.
+func (f ChangedFile) Content() (c manifest.Content) {
+	for _, side := range f.sides() {
+		c |= side.Content
+	}
+	return c
+}
+
+// Digest identifies the new content.
+func (f ChangedFile) Digest() string { return manifest.Hash(f.name, f.head.Tree.ID(f.name)) }
+
+// PatchesMachines reports whether the file is a kustomization with patches for a
+// machine-related kind, or one of those patches.
+func (f ChangedFile) PatchesMachines() bool {
+	for dir := range revision.Ancestors(f.name) {
+		name := kustomize.File(f.head.Tree, dir)
+		file := f.head.Manifests(name)
+		if file == nil {
+			continue
+		}
+		document := file.Document()
+		for _, patch := range slices.Concat(document.Find("patches").Items(), document.Find("patchesJson6902").Items()) {
+			own := name == f.name || path.Join(dir, patch.Find("path").Text()) == f.name
+			if own && patchesMachines(patch) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func patchesMachines(patch checks.Value) bool {
+	to := patch.Find("target")
+	return kinds.MayDescribe(to.Find("group").Text(), to.Find("kind").Text()) || kinds.Mentioned(patch.Find("patch").Text())
+}

@@ -1,0 +1,53 @@
+package report
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+)
+
+// unaccounted lists the changed objects and files that no rule evaluated.
+func (d *Check) unaccounted() []evaluate.Change {
+	return lists.Filter(d.Changes, evaluate.Change.NeedsApproval)
+}
+
+// caveats are what a verdict leaves out although the change passes the gate.
+func (d *Check) caveats() []string {
+	var parts []string
+	scaled := 0
+	for i := range d.Rollouts {
+		scaled += d.Rollouts[i].ScaledDown
+	}
+	for i := range d.NodePools {
+		scaled += d.NodePools[i].ScaledDown
+	}
+	if scaled > 0 {
+		parts = append(parts, "scales down by "+count(scaled, "machine"))
+	}
+	if list := d.disposed(evaluate.NotCovered); len(list) > 0 {
+		parts = append(parts, "not covered: "+someOf(list, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))
+	}
+	if list := d.disposed(evaluate.Excluded); len(list) > 0 {
+		parts = append(parts, count(len(list), "change")+" excluded")
+	}
+	return parts
+}
+
+// disposed lists the changes with a disposition, without the files that their units stand for.
+func (d *Check) disposed(as evaluate.Disposition) []evaluate.Change {
+	return lists.Filter(d.Changes, func(c evaluate.Change) bool { return c.Disposition == as && !c.OfUnit })
+}
+
+// dispositions writes, under -o wide, why each change passes or fails.
+func (p *page) dispositions(d *Check) {
+	if !p.Wide || len(d.Changes) == 0 {
+		return
+	}
+	p.gap()
+	p.line(p.Bold("Changes"))
+	for _, same := range lists.Groups(d.Changes, func(c evaluate.Change) evaluate.Disposition { return c.Disposition }) {
+		p.line("  " + same[0].Disposition.String())
+		for _, c := range same {
+			p.line(p.Wrap(Clean(joined(" in ", c.Title(), c.Target)+": "+c.Reason), "    ", "      "))
+		}
+	}
+}
