@@ -35,7 +35,7 @@ func (p *plane) testChanges(t *testing.T) {
 		name  string
 		text  func(*testing.T) string
 		edits []edit
-	}{{"plain", shop, plainEdits}, {"topology", managed, topologyEdits}} {
+	}{{"plain", shop, plainEdits}, {"topology", managedWithNames, topologyEdits}} {
 		t.Run(fleet.name, func(t *testing.T) {
 			objects := complete(decode(t, []byte(fleet.text(t))))
 			few(objects, objects)
@@ -59,6 +59,31 @@ func (p *plane) testChanges(t *testing.T) {
 	}
 	t.Log("changes by verdict:", count)
 	require.LessOrEqual(t, count[rollout.Unknown]*10, *changes, "too much is left open")
+}
+
+// managedWithNames has patches that write the names of generated templates into bootstrap
+// data, as the classes of the Azure provider do.
+func managedWithNames(t *testing.T) string {
+	return rewrite(t, managed(t), []string{"  - name: audit\n", `  - name: template names
+    definitions:
+    - selector:
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+        kind: KubeadmConfigTemplate
+        matchResources: {machineDeploymentClass: {names: ["*"]}}
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/preKubeadmCommands
+        valueFrom: {template: '[echo {{ .builtin.machineDeployment.infrastructureRef.name }}]'}
+    - selector:
+        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+        kind: KubeadmControlPlaneTemplate
+        matchResources: {controlPlane: true}
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/kubeadmConfigSpec/postKubeadmCommands
+        valueFrom: {template: '[echo {{ .builtin.controlPlane.machineTemplate.infrastructureRef.name }}]'}
+  - name: audit
+`})
 }
 
 // change lets `check` and the controllers judge a change, and reports whether it was

@@ -138,7 +138,7 @@ kinds:
   group: infrastructure
   role: cluster
   harmless: [additionalTags, bastionSpec, cloudProviderConfigOverrides, failureDomains, networkSpec]
-  defaults: {azureEnvironment: AzurePublicCloud}
+  defaults: {azureEnvironment: AzurePublicCloud, controlPlaneEnabled: true}
   immutable:
     always: [location, azureEnvironment, networkSpec.privateDNSZoneName, networkSpec.privateDNSZoneResourceGroup]
     whileSet: [resourceGroup, subscriptionID, controlPlaneEndpoint, bastionSpec.azureBastion, networkSpec.privateDNSZone,

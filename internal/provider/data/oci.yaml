@@ -54,7 +54,7 @@ kinds:
   group: infrastructure
   role: hostedControlPlane
   versions: [v1beta1, v1beta2]
-  harmless: [addons, clusterOptions, clusterType, imagePolicyConfig, kmsKeyId]
+  harmless: [addons, clusterOptions, clusterType, id, imagePolicyConfig, kmsKeyId]
 
 - kind: OCICluster
   group: infrastructure
