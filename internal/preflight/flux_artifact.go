@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"github.com/opencontainers/go-digest"
+	"github.com/zeebo/blake3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
@@ -39,9 +41,10 @@ func downloadArtifact(ctx context.Context, source *checks.Object) ([]byte, error
 	if artifact.Get("url").Text() == "" {
 		return nil, fmt.Errorf("%s has no artifact; check its Ready condition", name)
 	}
-	want, err := digest.Parse(artifact.Get("digest").Text())
+	want := digest.Digest(artifact.Get("digest").Text())
+	sum, err := digester(want)
 	if err != nil {
-		return nil, fmt.Errorf("cannot verify the artifact of %s: %w; its digest must be sha256, sha384 or sha512", name, err)
+		return nil, fmt.Errorf("cannot verify the artifact of %s: %w; its digest must be sha256, sha384, sha512 or blake3", name, err)
 	}
 	archive, err := download(ctx, newHTTPClient(nil), artifact.Get("url").Text(), "")
 	if errors.Is(err, statusError(http.StatusNotFound)) {
@@ -50,8 +53,19 @@ func downloadArtifact(ctx context.Context, source *checks.Object) ([]byte, error
 	if err != nil {
 		return nil, fmt.Errorf("download the artifact of %s: %w", name, err)
 	}
-	if got := want.Algorithm().FromBytes(archive); got != want {
+	if got := sum(archive); got != want {
 		return nil, fmt.Errorf("the artifact of %s has the wrong digest: expected %s, got %s", name, want, got)
 	}
 	return archive, nil
+}
+
+// digester returns the function that made a digest. No release of go-digest has BLAKE3.
+func digester(d digest.Digest) (func([]byte) digest.Digest, error) {
+	if strings.HasPrefix(d.String(), "blake3:") {
+		return func(data []byte) digest.Digest { return digest.Digest(fmt.Sprintf("blake3:%x", blake3.Sum256(data))) }, nil
+	}
+	if err := d.Validate(); err != nil {
+		return nil, err
+	}
+	return d.Algorithm().FromBytes, nil
 }

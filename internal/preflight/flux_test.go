@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"compress/gzip"
 	"context"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/opencontainers/go-digest"
 	"github.com/stretchr/testify/require"
+	"github.com/zeebo/blake3"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -104,6 +106,8 @@ func TestNextReconciliation(t *testing.T) {
 		{title: "chain", from: "[{name: preflight}]}", to: "[{name: addons}]}" + addons("fleet")},
 		{title: "chain through another source", from: "[{name: preflight}]}", to: "[{name: addons}]}" + addons("other"), warning: "does not wait"},
 		{title: "wrong digest", from: "/archive", to: "/other", err: "wrong digest"},
+		{title: "blake3", from: "DIGEST", to: fmt.Sprintf("blake3:%x", blake3.Sum256([]byte(archive.String())))},
+		{title: "wrong blake3", from: "DIGEST", to: "blake3:00", err: "wrong digest"},
 		{title: "no digest", from: "DIGEST", err: "cannot verify"},
 		{title: "empty", from: "/archive", to: "/empty", err: "is empty"},
 		{title: "unreachable", from: "/archive", to: "/down", err: "is unreachable"},
