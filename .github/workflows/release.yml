@@ -48,10 +48,12 @@ jobs:
       env:
         TOKEN: ${{ github.token }}
       run: |
-        reference=$(cat rollout-pin_image.txt)
-        skopeo login --username "$GITHUB_ACTOR" --password-stdin "${reference%%/*}" <<<"$TOKEN"
-        skopeo copy --all --preserve-digests --digestfile "$RUNNER_TEMP/digest" oci:image "docker://${reference%@*}"
-        test "$(cat "$RUNNER_TEMP/digest")" = "${reference#*@}"
+        image=ghcr.io/${GITHUB_REPOSITORY,,}:$GITHUB_REF_NAME
+        skopeo login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$TOKEN"
+        # skopeo may rewrite the index, so its digest is known only after the push.
+        skopeo copy --all --digestfile "$RUNNER_TEMP/digest" oci:image "docker://$image"
+        echo "$image@$(cat "$RUNNER_TEMP/digest")" >rollout-pin_image.txt
+        sha256sum rollout-pin_image.txt >>checksums.txt
     - name: Create the release
       env:
         GH_TOKEN: ${{ github.token }}

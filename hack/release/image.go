@@ -21,10 +21,6 @@ import (
 const (
 	imageProgram = "usr/local/bin/kubectl-rollout_pin"
 	imageTag     = "localhost/rollout-pin:dev"
-	// imageRepository is where the release workflow pushes the image.
-	imageRepository = "ghcr.io/rollout-pin/kubectl-rollout-pin"
-	// imageFile holds the reference of the pushed image, with its digest.
-	imageFile = "rollout-pin_image.txt"
 	// Container functions are run as user nobody, which engines look up here.
 	passwd = "root:x:0:0:root:/:/sbin/nologin\nnobody:x:65534:65534:nobody:/:/sbin/nologin\n"
 	group  = "root:x:0:\nnobody:x:65534:\n"
@@ -62,18 +58,8 @@ func (r *release) writeImage(work string, sums map[string]string) error {
 		return err
 	}
 	// Tools copy one entry of a layout, so the index of both architectures is its only entry.
-	if _, err := layout.Write(dir, mutate.AppendManifests(empty.Index, mutate.IndexAddendum{Add: index})); err != nil {
-		return err
-	}
-	digest, err := index.Digest()
-	if err != nil {
-		return err
-	}
-	reference := imageRepository + ":" + r.version + "@" + digest.String() + "\n"
-	if err := writeFile(filepath.Join(r.out, imageFile), []byte(reference)); err != nil {
-		return err
-	}
-	return r.addSums(sums, imageFile)
+	_, err := layout.Write(dir, mutate.AppendManifests(empty.Index, mutate.IndexAddendum{Add: index}))
+	return err
 }
 
 // imageOf puts the program on an empty base: there is nothing else in it to

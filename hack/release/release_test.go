@@ -16,7 +16,6 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
-	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/layout"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/stretchr/testify/require"
@@ -123,7 +122,7 @@ func TestChecksumsCoverEveryFile(t *testing.T) {
 	require.NoError(t, err)
 	files, err := filepath.Glob(filepath.Join(dir, "rollout-pin*"))
 	require.NoError(t, err)
-	require.Len(t, files, 5)
+	require.Len(t, files, 4)
 	for _, file := range files {
 		sum, err := sha256File(file)
 		require.NoError(t, err)
@@ -218,12 +217,10 @@ func TestImage(t *testing.T) {
 	require.NoError(t, err)
 	entries, err := path.ImageIndex()
 	require.NoError(t, err)
-	published, err := os.ReadFile(filepath.Join(dir, imageFile))
+	top, err := entries.IndexManifest()
 	require.NoError(t, err)
-	_, digest, _ := strings.Cut(strings.TrimSpace(string(published)), ":v0.1.0@")
-	hash, err := v1.NewHash(digest)
-	require.NoError(t, err)
-	index, err := entries.ImageIndex(hash)
+	require.Len(t, top.Manifests, 1)
+	index, err := entries.ImageIndex(top.Manifests[0].Digest)
 	require.NoError(t, err)
 	wrapper, err := index.IndexManifest()
 	require.NoError(t, err)
