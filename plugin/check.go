@@ -14,7 +14,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -39,10 +38,6 @@ type checkOptions struct {
 	selects  func(*checks.Object) bool
 	// only limits the groups that are judged; empty means all.
 	only []string
-
-	// machineKinds are the in-house kinds of the setting. LinkedKinds are those that
-	// unrendered units refer to, which are known only after a first reading.
-	machineKinds, linkedKinds []kinds.Link
 
 	approvals approvalOptions
 	// gaps are those of the last evaluation.
@@ -208,9 +203,6 @@ func (o *checkOptions) report(ctx context.Context) (*report.Check, error) {
 		return nil, err
 	}
 	if err := o.prepareGate(ctx); err != nil {
-		return nil, err
-	}
-	if err := o.findMachineKinds(ctx); err != nil {
 		return nil, err
 	}
 	files := o.checkFiles()

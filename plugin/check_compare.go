@@ -38,7 +38,7 @@ func checkReads(gk checks.GroupKind) bool {
 var inputProviderKind = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSetInputProvider"}
 
 func (o *checkOptions) reads(gk checks.GroupKind) bool {
-	return checkReads(gk) || kinds.AnyHasKind(o.machineKinds, gk) || kinds.AnyHasKind(o.linkedKinds, gk)
+	return checkReads(gk) || o.hasMachineKind(gk)
 }
 
 func (o *checkOptions) checkFiles() source.Options {
@@ -49,6 +49,7 @@ func (o *checkOptions) checkFiles() source.Options {
 
 // findMachineKinds joins the setting of both sides, so that a change cannot take a kind out.
 func (o *checkOptions) findMachineKinds(ctx context.Context) error {
+	o.machineKinds = nil
 	for _, ref := range lists.Distinct([]string{"", o.ref}) {
 		settings, err := o.inputOptions.settingsAt(ctx, ref)
 		if err != nil {
@@ -121,7 +122,11 @@ func (o *checkOptions) compare(ctx context.Context, files source.Options) (*pipe
 			return nil, err
 		}
 	}
-	return pipeline.Compare(now, before, mode)
+	change, err := pipeline.Compare(now, before, mode)
+	if err == nil && o.kind() == baseFiles && o.limits.Active() {
+		err = change.CompareSkipped(ctx, options, head, base)
+	}
+	return change, err
 }
 
 // inputs describes both sides. A revision has its own variables and values files.

@@ -70,6 +70,9 @@ func (o *repositoryOptions) allowed(host string) bool {
 // declare itself unrelated, so those settings are the base revision's.
 func (o *checkOptions) pipelineOptions(ctx context.Context) (pipeline.Options, error) {
 	r := &o.repository
+	if err := o.findMachineKinds(ctx); err != nil {
+		return pipeline.Options{}, err
+	}
 	options, _ := o.checkFiles().Pipeline()
 	settings, err := o.inputOptions.settingsAt(ctx, o.ref)
 	if err != nil {

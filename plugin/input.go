@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -26,6 +27,9 @@ type inputOptions struct {
 	clock     time.Time
 
 	selectionOptions
+	// machineKinds are the in-house kinds of the setting. LinkedKinds are those that
+	// unrendered units refer to, which are known only after a first reading.
+	machineKinds, linkedKinds []kinds.Link
 }
 
 func (o *inputOptions) addFlags(fs *pflag.FlagSet) {

@@ -18,6 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -95,8 +97,8 @@ func (o *inputOptions) liveBase(ctx context.Context, desired *checks.Snapshot) (
 	for _, obj := range desired.All() {
 		n.add(obj)
 	}
-	wanted := n.listings()
-	if len(wanted) == 0 {
+	wanted, named := n.listings(), o.comparedByName(desired)
+	if len(wanted)+len(named) == 0 {
 		return checks.NewBuilder().Snapshot(), nil
 	}
 	c, err := openCluster(o.config)
@@ -113,19 +115,37 @@ func (o *inputOptions) liveBase(ctx context.Context, desired *checks.Snapshot) (
 	for _, kind := range r.Absent() {
 		fmt.Fprintf(o.ErrOut, "The cluster does not serve %s yet, so they are treated as new, as with --base none.\n", kind)
 	}
-	if !n.topology {
-		return r.Snapshot(), nil
+	if n.topology {
+		named = append(named, rollout.References(desired, r.Snapshot())...)
 	}
 	c.Versions = map[checks.GroupKind]string{}
 	for _, gk := range desired.Kinds() {
 		c.Versions[gk] = desired.List(gk, "")[0].Version()
 	}
-	more, err := c.FollowAll(ctx, rollout.References(desired, r.Snapshot()), source.TemplateEvidence)
+	more, err := c.FollowAll(ctx, named, source.TemplateEvidence)
 	if err != nil {
 		return nil, err
 	}
 	r.Add(more)
 	return r.Snapshot(), nil
+}
+
+// comparedByName lists the machine-related objects of kinds that no rule reads. Without
+// their live state, an edit would look like a new object.
+func (o *inputOptions) comparedByName(desired *checks.Snapshot) []checks.Reference {
+	var out []checks.Reference
+	for _, object := range desired.All() {
+		switch gk := object.GroupKind(); {
+		case kinds.InAPI(gk.Group), manifest.IsUnit(object):
+		case gk == inputProviderKind, o.hasMachineKind(gk), kinds.MachineRelated(object):
+			out = append(out, object.Reference())
+		}
+	}
+	return out
+}
+
+func (o *inputOptions) hasMachineKind(gk checks.GroupKind) bool {
+	return kinds.AnyHasKind(o.machineKinds, gk) || kinds.AnyHasKind(o.linkedKinds, gk)
 }
 
 // baseNeeds is what the input is about, with the namespaces where its other side

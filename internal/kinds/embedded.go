@@ -76,47 +76,65 @@ func holdsManifest(v checks.Value) bool {
 
 // Embedded text is often a template, so it is searched and not parsed.
 var (
-	documentSeparator = regexp.MustCompile(`(?m)^\s*---`)
-	apiVersionField   = regexp.MustCompile(`apiVersion["']?\s*:\s*["']?([\w.-]+/v\w+)`)
-	kindField         = regexp.MustCompile(`\bkind["']?\s*:\s*["']?(\w+)`)
-	specField         = regexp.MustCompile(`\bspec["']?\s*:`)
+	apiVersionField = regexp.MustCompile(`apiVersion["']?\s*:\s*["']?([\w.-]+/v\w+)`)
+	kindField       = regexp.MustCompile(`\bkind["']?\s*:\s*["']?(\w+)`)
+	specField       = regexp.MustCompile(`\bspec["']?\s*:`)
 )
+
+// mapping is what the lines at one indentation say so far.
+type mapping struct {
+	indentation      int
+	apiVersion, kind string
+	hasSpec          bool
+}
 
 func textHoldsManifest(text string) bool {
 	if !strings.Contains(text, "apiVersion") || !Mentioned(text) {
 		return false
 	}
-	for _, document := range documentSeparator.Split(text, -1) {
-		if specField.MatchString(document) && namesMachineKind(document) {
+	var open []mapping
+	for line := range strings.Lines(text) {
+		content := strings.TrimLeft(line, " \t-")
+		indentation := len(line) - len(content)
+		switch {
+		case strings.HasPrefix(strings.TrimSpace(line), "---"):
+			open = nil
+			continue
+		case strings.TrimSpace(content) == "", strings.HasPrefix(content, "{{"), strings.HasPrefix(content, "{%"), content[0] == '#':
+			continue
+		}
+		keep := indentation
+		if strings.Contains(line[:indentation], "-") {
+			keep-- // the next item of a list
+		}
+		for len(open) > 0 && open[len(open)-1].indentation > keep {
+			open = open[:len(open)-1]
+		}
+		if len(open) == 0 || open[len(open)-1].indentation < indentation {
+			open = append(open, mapping{indentation: indentation})
+		}
+		if open[len(open)-1].add(content) {
 			return true
 		}
 	}
 	return false
 }
 
-func namesMachineKind(document string) bool {
-	apiVersions, names := distinctMatches(apiVersionField, document), distinctMatches(kindField, document)
-	for apiVersion := range apiVersions {
-		for kind := range names {
-			if describesMachines(apiVersion, kind) {
-				return true
-			}
+// add takes a line, which in flow style may be a whole manifest, and reports whether the
+// mapping is now that of a machine-related object.
+func (m *mapping) add(line string) bool {
+	for _, match := range apiVersionField.FindAllStringSubmatch(line, -1) {
+		if m.apiVersion = match[1]; Mentioned(m.apiVersion) {
+			break
 		}
 	}
-	return false
-}
-
-// maxDistinct bounds the pairs that are tried in one document.
-const maxDistinct = 1000
-
-func distinctMatches(pattern *regexp.Regexp, text string) map[string]bool {
-	out := map[string]bool{}
-	for _, m := range pattern.FindAllStringSubmatch(text, -1) {
-		if len(out) < maxDistinct {
-			out[m[1]] = true
+	m.hasSpec = m.hasSpec || specField.MatchString(line)
+	for _, match := range kindField.FindAllStringSubmatch(line, -1) {
+		if m.kind = match[1]; describesMachines(m.apiVersion, m.kind) {
+			break
 		}
 	}
-	return out
+	return m.hasSpec && describesMachines(m.apiVersion, m.kind)
 }
 
 func describesMachines(apiVersion, kind string) bool {

@@ -53,13 +53,15 @@ func TestRoleOf(t *testing.T) {
 func TestEmbeds(t *testing.T) {
 	const pool = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, spec: {replicas: 1}}`
 	for text, want := range map[string]bool{
-		`{kind: Template, objects: [` + pool + `]}`:                                                                       true,
-		`{kind: ConfigMap, data: {pool: "` + pool + `"}}`:                                                                 true,
-		`{kind: Job, metadata: {annotations: {applied: "` + pool + `"}}}`:                                                 false,
-		`{kind: CustomResourceDefinition, spec: {example: ` + pool + `}}`:                                                 false,
-		`{kind: ClusterRole, rules: [{apiGroups: [cluster.x-k8s.io], resources: [machines]}]}`:                            false,
-		`{kind: Backup, spec: {target: {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, name: a}}}`:                  false,
-		`{kind: Policy, spec: {of: {apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineHealthCheck, spec: {maxAge: 1}}}}`: false,
+		`{kind: Template, objects: [` + pool + `]}`:                                                                                       true,
+		`{kind: ConfigMap, data: {pool: "` + pool + `"}}`:                                                                                 true,
+		`{kind: Job, metadata: {annotations: {applied: "` + pool + `"}}}`:                                                                 false,
+		`{kind: CustomResourceDefinition, spec: {example: ` + pool + `}}`:                                                                 false,
+		`{kind: ClusterRole, rules: [{apiGroups: [cluster.x-k8s.io], resources: [machines]}]}`:                                            false,
+		`{kind: Backup, spec: {target: {apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, name: a}}}`:                                  false,
+		`{kind: Policy, spec: {of: {apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineHealthCheck, spec: {maxAge: 1}}}}`:                 false,
+		`{kind: ConfigMap, data: {a: "items:\n- kind: Cluster\n{{ if .a }}\n  apiVersion: cluster.x-k8s.io/v1beta2\n  spec:\n    a: b"}}`: true,
+		`{kind: ConfigMap, data: {a: "spec:\n  refs:\n  - apiVersion: cluster.x-k8s.io/v1beta2\n    kind: Cluster\n  - spec: {}"}}`:       false,
 	} {
 		require.Equal(t, want, Embeds(object(t, text)), text)
 	}

@@ -133,6 +133,7 @@ func (r *recipe) fill() {
 func (r *recipe) bundle(s *origin, c discover.Candidate) {
 	dir, config := path.Dir(c.File), r.graph.store.File(s.tree, c.File).Document()
 	files := lists.Filter(s.tree.Files(dir), configures)
+	r.immediate = true // the gap names inputs that may change while the bundle does not
 	if c.Kind == discover.Fleet && !strings.Contains(manifest.Canonical(config), `"chart":`) && !s.tree.IsFile(path.Join(dir, discover.ChartFile)) {
 		// The manifests are units of their own. Only the bundle's options are unknown.
 		r.read(s, c.File)
@@ -169,6 +170,7 @@ func configures(name string) bool {
 // Secret that it may name.
 func (r *recipe) foreign() {
 	def := r.node.def
+	r.immediate = true // the gap names inputs that may change while the definition does not
 	r.dependOn(def.Find("spec"), scheduling...)
 	var walk func(checks.Value)
 	walk = func(v checks.Value) {
