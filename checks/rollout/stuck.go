@@ -37,24 +37,37 @@ const (
 )
 
 // stuck reports whether the preflight checks of MachineSets let a rollout make no Machine
-// as long as the versions are as the change leaves them. Pools of a topology are not touched
-// before their version comes, and of pins other rules speak.
-func (m *model) stuck(p *pool) bool {
-	on, said := m.Gates[preflightGate]
-	if p.Kind != deploymentKind.Kind || !p.Replaces() || said && !on || p.topology != nil {
-		return false
+// as long as the versions are as the change leaves them.
+func (m *model) stuck(p *pool) bool { return p.Replaces() && m.failingPreflight(p) != "" }
+
+// failingPreflight names the check that blocks every new Machine of a pool, "" for none. Pools
+// of a topology are not touched before their version comes, and of pins other rules speak.
+func (m *model) failingPreflight(p *pool) string {
+	if on, said := m.Gates[preflightGate]; said && !on {
+		return ""
+	}
+	if p.Kind != deploymentKind.Kind || p.topology != nil {
+		return ""
 	}
 	pool, server := m.sides(p)
 	if pool.IsZero() || server.IsZero() || version.SameString(pool, server) {
-		return false
+		return ""
 	}
 	skipped := m.skipped(p)
-	runs := func(check string) bool { return !slices.Contains(skipped, check) && !slices.Contains(skipped, "All") }
-	if managed(m.after.find(clusterKind, p.Namespace, p.Cluster)) && runs("ControlPlaneVersionSkew") {
-		return true
-	}
 	byKubeadm := checks.RefKind(bootstrapOf(p)) == checks.GroupKind{Group: "bootstrap." + clusterGroup, Kind: "KubeadmConfigTemplate"}
-	return tooFar(pool, server) && runs("KubernetesVersionSkew") || pool.Minor() != server.Minor() && byKubeadm && runs("KubeadmVersionSkew")
+	for _, check := range []struct {
+		name  string
+		fails bool
+	}{
+		{"KubernetesVersionSkew", tooFar(pool, server)},
+		{"KubeadmVersionSkew", byKubeadm && pool.Minor() != server.Minor()},
+		{"ControlPlaneVersionSkew", managed(m.after.find(clusterKind, p.Namespace, p.Cluster))},
+	} {
+		if check.fails && !slices.Contains(skipped, check.name) && !slices.Contains(skipped, "All") {
+			return check.name
+		}
+	}
+	return ""
 }
 
 // skipped are the preflight checks that an annotation switches off: that of the pool, or

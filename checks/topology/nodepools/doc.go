@@ -55,6 +55,8 @@ type Change struct {
 	Cause string `json:"-"`
 	// Allowed is the reason that somebody gave for it where rollouts need one.
 	Allowed string `json:"allowed,omitempty"`
+	// Upgrade identifies the controller changes that may roll the pool: see rollout.Rollout.
+	Upgrade string `json:"-"`
 	// Forecast plays the change through the operator's passes; nil where the base
 	// does not show the pool as it runs.
 	Forecast *nodepool.Forecast `json:"forecast,omitempty"`
@@ -62,7 +64,7 @@ type Change struct {
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []checks.Rule[*Input] {
-	return append(releaseRules(), immutable, rollingUpdate, invalidConfig, contentOnly)
+	return append(releaseRules(), immutable, rollingUpdate, invalidConfig, contentOnly, hostedRefused, hostedMinorSkipped)
 }
 
 // Evaluate tells what happens to each pool that the change concerns, sorted by
