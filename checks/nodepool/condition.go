@@ -1,13 +1,11 @@
 package nodepool
 
 import (
-	"cmp"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // Types of NodePool conditions that the explanation reads.
@@ -40,44 +38,13 @@ var stopping = []string{
 var afterPause = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
 
 // Condition is one entry of status.conditions.
-type Condition struct {
-	Type, Status, Reason, Message string
-	// ObservedGeneration is 0 when absent.
-	ObservedGeneration int
-	// Changed is lastTransitionTime, zero when absent or unreadable.
-	Changed time.Time
-	// Value is the place in the object, for positions.
-	Value checks.Value
-}
-
-// True and False compare the status; a failure may also have an empty one.
-func (c Condition) True() bool { return c.Status == "True" }
-
-// False reports whether the status is False.
-func (c Condition) False() bool { return c.Status == "False" }
-
-// Summary is the message on one line or, without one, the type, status and reason.
-func (c Condition) Summary() string {
-	return cmp.Or(strings.Join(strings.Fields(c.Message), " "), strings.TrimSuffix(c.Type+" is "+c.Status+": "+c.Reason, ": "))
-}
+type Condition = health.Condition
 
 // Conditions are the conditions of one object, in its order.
 type Conditions []Condition
 
 // ReadConditions reads a list of conditions, as found below status.
-func ReadConditions(list checks.Value) Conditions {
-	var out Conditions
-	for _, item := range list.Items() {
-		c := Condition{
-			Type: item.Find("type").Text(), Status: item.Find("status").Text(),
-			Reason: item.Find("reason").Text(), Message: item.Find("message").Text(),
-			Changed: item.Find("lastTransitionTime").Time(), Value: item,
-		}
-		c.ObservedGeneration, _ = item.Find("observedGeneration").Int()
-		out = append(out, c)
-	}
-	return out
-}
+func ReadConditions(list checks.Value) Conditions { return health.Read(list) }
 
 // Get finds a condition by type.
 func (cs Conditions) Get(typ string) (Condition, bool) {

@@ -151,9 +151,9 @@ func requestConstraints(p *Pool) []constraint {
 }
 
 // driftConstraints read ConfigUpdatePending, which only dual-hash operators
-// write and which is True only while nothing updates. What exactly it compares
-// the full hash with is not public: the completed hash or the deployed one. So
-// only what holds for both is used.
+// write and which is True only while nothing updates. Generation B compares
+// the full hash with the completed one; generation C's code is not public, and may
+// compare it with the deployed one. So only what holds for both is used.
 func driftConstraints(p *Pool) []constraint {
 	c, ok := p.Current(configUpdatePending)
 	if !ok {

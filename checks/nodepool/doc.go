@@ -14,6 +14,8 @@
 //   - Decide, a pure function, is applied to every world (decide.go), as are
 //     the gates and secret verdicts (gate.go, verdict.go); what all worlds
 //     agree on is certain, the rest is "unknown" (explanation.go);
+//   - package health finds blockers and stalls, as for any Cluster API pool
+//     (stuck.go);
 //   - package hazards, a list of rules over explained pools, adds the findings.
 //
 // Symbols, as the field uses them: H is the full payload hash wanted now, R

@@ -24,6 +24,7 @@ func (p *Pool) Explain() {
 	default:
 		p.explainState()
 	}
+	p.diagnose()
 	examinePayload(p)
 	if !p.Brief {
 		p.Next = append(nextActions(p), payloadActions(p)...)
@@ -52,6 +53,7 @@ func (p *Pool) explainState() {
 	p.EffectiveHash = agreedHash(n.possible)
 	p.Gates = joinGates(p, n.possible)
 	p.Verdicts = verdicts(p, n.possible)
+	p.rollsByConditions()
 	if !p.Brief {
 		p.Routes = routes(n.possible)
 		p.Decision = steps(p, n.possible)

@@ -14,6 +14,9 @@ func (p *Pool) Headline() string {
 	} else if ok {
 		text = "T" + b.String()[1:] + "; the pool has been edited since, so the next reconcile may succeed. " + text
 	}
+	if problem := p.Health().Headline(); problem != "" {
+		text += " " + problem
+	}
 	switch {
 	case !p.Paused() || p.Deleting():
 	case p.Outdated == No && p.Rollout.Active == No:
@@ -56,6 +59,8 @@ func (p *Pool) steadySentence() string {
 		return fmt.Sprintf("Machines are rolling back to the completed payload %s, although no condition shows an update.", hash)
 	case p.WorkloadExists == No && p.Automated:
 		return fmt.Sprintf("No change was requested, but the workload is missing: the next reconcile recreates it with payload %s.", hash)
+	case p.Health().Headline() != "":
+		return fmt.Sprintf("The nodes have the current payload %s.", hash)
 	}
 	return fmt.Sprintf("Nothing is pending: the nodes have the current payload %s.", hash)
 }
@@ -69,8 +74,10 @@ func (p *Pool) completedDriftSentence() string {
 
 func (p *Pool) undeterminedSentence() string {
 	text := fmt.Sprintf("The input is consistent with %d states: %s.", len(p.Candidates), JoinStates(p.Candidates))
-	if p.Rollout.Active == Yes {
-		text = "Machines are being " + verb(p) + p.upgradeText() + ". " + text
+	if p.isNew() {
+		text = "The pool is getting its first machines. " + text
+	} else if p.Rollout.Active == Yes {
+		text = "The pool is rolling: machines are being " + verb(p) + p.progress() + p.upgradeText() + ". " + text
 	}
 	if p.EffectiveHash != "" {
 		text += " In each of them the operator maintains the secrets of " + p.EffectiveHash + "."

@@ -40,7 +40,7 @@ func TestUndeterminedSentenceBeginsWithWhatIsSeen(t *testing.T) {
 	p.Candidates = []State{NewRollout, Rolling}
 	assert.Equal(t, "The input is consistent with 2 states: NewRollout, Rolling.", p.undeterminedSentence())
 	p.Rollout.Active = Yes
-	assert.Contains(t, p.undeterminedSentence(), "Machines are being replaced. The input")
+	assert.Contains(t, p.undeterminedSentence(), "The pool is rolling: machines are being replaced. The input")
 	p.Versions = Versions{Requested: known("4.19.0", ""), Completed: known("4.18.5", "")}
 	assert.Contains(t, p.undeterminedSentence(), "replaced, and release 4.19.0 was requested to replace 4.18.5. The input")
 }

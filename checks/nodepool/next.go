@@ -18,6 +18,7 @@ func nextActions(p *Pool) []string {
 	if b, ok := p.Blocked(); ok && b.Holds() {
 		out = append(out, fmt.Sprintf("Every reconcile stops at condition %s (%s) until the cause is fixed; then:", b.Type, b.Reason))
 	}
+	out = append(out, p.Health().Advice()...)
 	out = append(out, stateActions(p)...)
 	return append(out, templateActions(p)...)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 // Pass is what the input shows of the operator's last pass over a pool. All
@@ -83,6 +84,11 @@ var payloadFields = [][]string{
 	{"imageContentSources"},
 	{"networking", "apiServer"},
 	{"platform", "aws", "endpointAccess"},
+}
+
+// PayloadFields lists the paths of the fields of a HostedCluster that a payload is made of.
+func PayloadFields() []string {
+	return lists.Map(payloadFields, func(field []string) string { return "spec." + strings.Join(field, ".") })
 }
 
 // editedInput finds an edit that the pool's generation does not show: of its

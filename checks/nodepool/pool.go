@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // Pool is one NodePool with everything of the input that belongs to it and,
@@ -66,6 +67,9 @@ type Pool struct {
 
 	// Brief pools are explained without Decision, Routes and Next, which no rule reads.
 	Brief bool
+
+	// health is filled by Explain, except for a pool that cannot be read.
+	health *health.Report
 
 	// Evidence and Explanation are filled by Explain.
 	Evidence

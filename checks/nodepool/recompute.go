@@ -7,8 +7,8 @@ import (
 )
 
 // recomputeRollout finds the rollout hash wanted now where that follows from
-// payloads. How an operator build computes rollout hashes is not published;
-// the completed payload calibrates it: a formula counts only when it gives the
+// payloads. Only generation B's formula is published, and builds may differ from it,
+// so the completed payload calibrates it: a formula counts only when it gives the
 // recorded baseline.
 func recomputeRollout(p *Pool) {
 	if p.Hashes.Rollout.Known || !p.Versions.Requested.Set() || p.HostedCluster == nil || ContentCounts(p.Object) {

@@ -56,6 +56,18 @@ func active(p *Pool, r Rollout) Answer {
 	return AnswerOf(p.UpgradeType == "InPlace" || !settled || !same)
 }
 
+// rollsByConditions fills in that a pool is rolling where the workload is missing from the
+// input, but the operator reports an update. It runs after the state is decided, because the
+// conditions do not say whether the workload has been written yet.
+func (p *Pool) rollsByConditions() {
+	if p.Rollout.Active != Unknown || p.Paused() || !p.Hashes.Completed.Set() {
+		return
+	}
+	if c, _ := p.Current(UpdatingTemplate); c.True() || updateRuns(p) {
+		p.Rollout.Active = Yes
+	}
+}
+
 // replaceComplete is the operator's formula for a MachineDeployment: every
 // replica counter equals the wanted number and the status is of the present
 // generation. v1beta1 objects with the native counters must agree in both.
@@ -128,14 +140,6 @@ func blockers(p *Pool, r Rollout) []string {
 	}
 	if p.Workload.OnDelete {
 		out = append(out, "strategy OnDelete: machines are replaced only when you delete them")
-	}
-	for _, m := range p.Machines {
-		if c, ok := m.Drain(); ok {
-			out = append(out, "Machine/"+m.Object.Name+" is waiting for its node to drain: "+c.Message)
-		}
-		if why := p.MachineProblem(m); why != "" {
-			out = append(out, "Machine/"+m.Object.Name+" "+why)
-		}
 	}
 	return out
 }

@@ -131,7 +131,7 @@ func TestOldKubeadmConfigs(t *testing.T) {
 			p := explained(t, oldPlane, test.changes...)
 			got := summary(p)
 			for _, f := range p.Findings {
-				if f.Rule == stalled.ID {
+				if f.Rule == "rollout/stalled" {
 					continue // the sample's machines are months old
 				}
 				require.Equal(t, "rollout/engine-newer", f.Rule)

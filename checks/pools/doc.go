@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // State is where a pool stands.
@@ -113,18 +114,18 @@ const (
 
 // Reasons of a Block.
 const (
-	ByDrain          = "drain"
-	ByInfrastructure = "infrastructure"
-	ByBootstrap      = "bootstrap"
-	ByNode           = "node"
-	ByPreflight      = "preflight"
-	ByRemediation    = "remediation"
-	ByHook           = "hook"
-	ByQuota          = "quota"
-	ByUpdate         = "update"
-	ByPause          = "paused"
-	BySelector       = "selector"
-	ByTopology       = "topology"
+	ByDrain          = health.ByDrain
+	ByInfrastructure = health.ByInfrastructure
+	ByBootstrap      = health.ByBootstrap
+	ByNode           = health.ByNode
+	ByPreflight      = health.ByPreflight
+	ByRemediation    = health.ByRemediation
+	ByHook           = health.ByHook
+	ByQuota          = health.ByQuota
+	ByUpdate         = health.ByUpdate
+	ByPause          = health.ByPause
+	BySelector       = health.BySelector
+	ByTopology       = health.ByTopology
 )
 
 // Block is something observed that holds the next step.
@@ -134,15 +135,6 @@ type Block struct {
 	Object string `json:"object"`
 	// Message is in the words of the controller.
 	Message string `json:"message"`
-
-	at place
-	// final: nobody tries again.
-	final bool
-	// decisive: the blocker itself proves that the pool is not at rest, whatever the
-	// status counters say.
-	decisive bool
-	// remedy replaces the general advice for the reason.
-	remedy string
 }
 
 // place is a value of an object, for positions.

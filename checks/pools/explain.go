@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // Explain reads the evidence of a linked pool and decides. It fills the pool and
@@ -20,6 +21,7 @@ func (p *Pool) Explain() {
 	p.Why, p.WaitingFor, p.BlockedBy, p.History = []Cause{}, []string{}, []Block{}, []Revision{}
 	if len(p.Object.Duplicates) > 0 {
 		p.Findings = checks.DuplicateKeys([]*checks.Object{p.Object})
+		p.health = &health.Report{} // nothing that the object says can be trusted
 	} else {
 		p.read()
 	}
@@ -30,8 +32,11 @@ func (p *Pool) Explain() {
 	}
 	p.Rollout.Active, p.Rollout.Complete = p.active(), p.complete()
 	p.upgrade()
+	if p.health.Pool != nil {
+		p.diagnose()
+	}
 	p.Next = p.next()
-	p.Merge(checks.Run(Rules(), p))
+	p.Merge(checks.Run(rules, p))
 	p.Sort()
 }
 
@@ -47,10 +52,7 @@ func (p *Pool) read() {
 	}
 	p.readTopology()
 	p.waits()
-	p.blocks()
-	if !p.moves() {
-		p.latent, p.BlockedBy = append(p.latent, p.BlockedBy...), []Block{}
-	}
+	p.findBlockers()
 	if p.owner == nil && p.Cluster != "" && !p.said("Paused") && !p.fleet.Complete(ClusterKind, p.Namespace) {
 		p.lack("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether it is paused or being deleted",
 			"add the Cluster to the input: kubectl get clusters -n "+p.Namespace+" -o yaml")
@@ -101,17 +103,7 @@ func (p *Pool) paused() (by place, ok bool) {
 
 // moves reports whether anything shows that machines are out of date, too few, too
 // many or not available.
-func (p *Pool) moves() bool {
-	if p.changes() || slices.ContainsFunc(p.machines, dying) || slices.ContainsFunc(p.BlockedBy, func(b Block) bool { return b.decisive }) {
-		return true
-	}
-	total, available := &p.total, p.Rollout.Available
-	if !p.counted {
-		total, available = counter(p.Object, "replicas"), counter(p.Object, "availableReplicas")
-	}
-	desired := deref(cmp.Or(p.Rollout.Desired, total))
-	return total != nil && *total != desired || available != nil && *available < desired
-}
+func (p *Pool) moves() bool { return p.health.Moves() }
 
 func (p *Pool) old() int { return deref(p.Rollout.Old) }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // facts are what a state is decided from.
@@ -35,8 +36,6 @@ type facts struct {
 	// that runs, would replace machines, and how many.
 	unasked []string
 	spared  int
-	// latent are blockers that hold nothing now, but would hold the next rollout.
-	latent []Block
 	// outdatedNewest is the controller's latest MachineSet or Machine if even that does
 	// not match the spec, else nil.
 	outdatedNewest *checks.Object
@@ -52,7 +51,7 @@ var counterNames = map[string][]string{
 // counter reads a counter of the status, nil when it is not there. The newer ones
 // stand in another place in the older API version.
 func counter(o *checks.Object, name string) *int {
-	for _, path := range statusPaths {
+	for _, path := range health.StatusPaths {
 		for _, field := range counterNames[name] {
 			if n, ok := o.Get(path...).Get(field).Int(); ok {
 				return &n
@@ -116,16 +115,8 @@ func (p *Pool) referenced(ref checks.Value) *checks.Object {
 	return o
 }
 
-var statusPaths = [][]string{{"status", "v1beta2"}, {"status"}, {"status", "deprecated", "v1beta1"}}
-
 // conditions of an object, those of the newer kind first.
-func conditions(o *checks.Object) nodepool.Conditions {
-	var out nodepool.Conditions
-	for _, path := range statusPaths {
-		out = append(out, nodepool.ReadConditions(o.Get(path...).Get("conditions"))...)
-	}
-	return out
-}
+func conditions(o *checks.Object) nodepool.Conditions { return health.Conditions(o) }
 
 // current reports whether the controller has seen the object as it is.
 func current(o *checks.Object) bool {

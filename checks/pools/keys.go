@@ -3,6 +3,7 @@ package pools
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 const (
@@ -25,13 +26,11 @@ var (
 )
 
 const (
-	pausedAnnotation      = "cluster.x-k8s.io/paused"
+	pausedAnnotation      = health.PausedAnnotation
 	revisionAnnotation    = "machinedeployment.clusters.x-k8s.io/revision"
 	holdAnnotation        = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
 	deferAnnotation       = "topology.cluster.x-k8s.io/defer-upgrade"
 	concurrencyAnnotation = "topology.cluster.x-k8s.io/upgrade-concurrency"
-	preDrainHook          = "pre-drain.delete.hook.machine.cluster.x-k8s.io"
-	preTerminateHook      = "pre-terminate.delete.hook.machine.cluster.x-k8s.io"
 	deploymentLabel       = "cluster.x-k8s.io/deployment-name"
 	topologyOwnedLabel    = "topology.cluster.x-k8s.io/owned"
 )

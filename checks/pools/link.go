@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // Pool is a control plane, MachineDeployment or MachinePool with what belongs to
@@ -24,6 +25,7 @@ type Pool struct {
 	// sets are the MachineSets, machines the Machines that belong to the pool.
 	sets, machines []*checks.Object
 	facts
+	health *health.Report
 }
 
 // Now is the time that the pool is judged at.

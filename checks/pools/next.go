@@ -4,12 +4,17 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // next says in plain sentences what happens next, and who has to do it.
 func (p *Pool) next() []string {
 	switch p.State {
 	case Deleting:
+		if p.health.Stuck.Ailment == health.StuckDeletion {
+			return append(p.health.Advice(), "the "+p.Kind+" is deleted once its machines are gone and its finalizers are removed")
+		}
 		return []string{"the machines are deleted, then the " + p.Kind}
 	case Paused:
 		by, _ := p.paused()
@@ -19,7 +24,7 @@ func (p *Pool) next() []string {
 		}
 		return []string{out}
 	case Blocked:
-		return p.unblock()
+		return p.health.Advice()
 	case Waiting:
 		return p.await()
 	case WillRoll:
@@ -73,53 +78,6 @@ func (p *Pool) later() []string {
 	return []string{}
 }
 
-// advice says what ends a Block.
-var advice = map[string]string{
-	ByDrain:          "the drain continues once the pods can be evicted: add replicas, relax the PodDisruptionBudget, or set nodeDrainTimeout",
-	ByInfrastructure: "the provider has not provisioned the machine: check the infrastructure object and the provider's logs",
-	ByBootstrap:      "the machine is waiting for bootstrap data: check its bootstrap config",
-	ByNode:           "the machine has no healthy node: check its console and kubelet logs",
-	ByPreflight:      "no machine is added or removed until the preflight check passes",
-	ByRemediation:    "the unhealthy machine is replaced first",
-	ByHook:           "the hook's owner must remove its annotation from the Machine",
-	ByUpdate:         "the update extension failed or is blocking the rollout: check its logs and those of Cluster API",
-	ByQuota:          "raise the quota or free up capacity; the provider retries automatically",
-	ByPause:          "remove the annotation " + pausedAnnotation + " to let the controller continue",
-	BySelector:       "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
-	ByTopology:       "fix the error in the Cluster's TopologyReconciled condition; the topology controller retries automatically",
-}
-
-const (
-	providerHookAdvice = "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs"
-	volumeAdvice       = "deletion continues once the volumes are detached: check the node's VolumeAttachments and the CSI driver, or set nodeVolumeDetachTimeout (nodeVolumeDetachTimeoutSeconds in v1beta2)"
-)
-
-func (b Block) advice() string {
-	switch {
-	case b.final && b.at.object.GroupKind() == machineKind:
-		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
-	case b.final:
-		return "the failure is terminal: fix the cause, then check the controller's logs"
-	case b.remedy != "":
-		return b.remedy
-	case b.Reason == ByInfrastructure && dying(b.at.object):
-		return "the provider has not deleted the machine: check the infrastructure object and the provider's logs"
-	}
-	return advice[b.Reason]
-}
-
-func (p *Pool) unblock() []string {
-	out := []string{}
-	said := map[string]bool{}
-	for _, b := range p.BlockedBy {
-		if !said[b.advice()] {
-			said[b.advice()] = true
-			out = append(out, b.Object+": "+b.advice())
-		}
-	}
-	return out
-}
-
 func (p *Pool) await() []string {
 	out := []string{}
 	for _, w := range p.WaitingFor {
@@ -144,8 +102,18 @@ func are(n int) string {
 	return fmt.Sprintf("%d machines are", n)
 }
 
-// Headline is the state in one sentence.
+// Headline is the state in one sentence, followed by any problem that the state does not show.
 func (p *Pool) Headline() string {
+	if p.health == nil || p.is(Blocked, Paused) || p.health.Headline() == "" {
+		return p.stateSentence()
+	}
+	if p.is(Settled) && p.managed == "" {
+		return "No rollout is in progress, but " + p.health.Headline()
+	}
+	return p.stateSentence() + " " + p.health.Headline()
+}
+
+func (p *Pool) stateSentence() string {
 	progress := fmt.Sprintf("%d of %d machines are up to date", deref(p.Rollout.UpToDate), p.total)
 	if p.Rollout.UpToDate == nil {
 		progress = "the number of up-to-date machines is unknown"
@@ -185,17 +153,11 @@ func (p *Pool) Headline() string {
 	if _, status := p.topologyCondition(); status == topologyFails {
 		return "No rollout is in progress, but the Cluster's topology fails to reconcile, so changes may be pending."
 	}
-	if len(p.latent) > 0 {
-		return "No rollout is in progress, but " + p.latent[0].Object + " has a problem that may block the next one."
-	}
 	return fmt.Sprintf("%s up to date and available: nothing rolls.", strings.ToUpper(are(p.total)[:1])+are(p.total)[1:])
 }
 
 func (p *Pool) blockedHeadline(progress string) string {
-	by := p.BlockedBy[0].Object + " (" + p.BlockedBy[0].Reason + ")"
-	if more := len(p.BlockedBy) - 1; more > 0 {
-		by += fmt.Sprintf(" and %d more", more)
-	}
+	by := p.health.BlockerNames()
 	switch {
 	case p.changes():
 		return "Rollout blocked by " + by + ": " + progress + "."

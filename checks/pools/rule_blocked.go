@@ -36,14 +36,5 @@ var blocked = checks.Rule[*Pool]{Meta: checks.Meta{
 	if !p.changes() {
 		what = "the pool"
 	}
-	out.Report(p.blockFinding(what+" is blocked by "+strings.Join(reasons, ", ")+"; ", p.BlockedBy))
+	out.Report(p.health.BlockerFinding(what+" is blocked by "+strings.Join(reasons, ", ")+"; ", p.health.Blockers))
 }}
-
-// blockFinding names the first blocker in the message and the others as related.
-func (p *Pool) blockFinding(prefix string, blocks []Block) checks.Finding {
-	f := p.finding(blocks[0].at, prefix+blocks[0].Object+": "+blocks[0].Message)
-	for _, b := range blocks[1:] {
-		f.Related = append(f.Related, checks.Related{Subject: b.Object, Message: b.Message, Position: b.at.object.At(b.at.value)})
-	}
-	return f
-}

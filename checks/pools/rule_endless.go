@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 var endless = checks.Rule[*Pool]{Meta: checks.Meta{
@@ -33,7 +34,7 @@ var endless = checks.Rule[*Pool]{Meta: checks.Meta{
 	}
 	generation, _ := p.Object.Get("metadata", "generation").Int()
 	// The margin covers a controller that acted on a cached copy of the previous spec.
-	switch edited := specEdited(p.Object); {
+	switch edited := health.SpecEdited(p.Object); {
 	case generation == 1, !edited.IsZero() && made(o).Sub(edited) > time.Minute:
 		report("the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)")
 	case edited.IsZero() && p.replacedTwice():
@@ -69,14 +70,6 @@ func (p *Pool) rolloutBegan() time.Time {
 		if c.Type == "RollingOut" && c.True() || c.Type == "MachinesSpecUpToDate" && c.False() {
 			return c.Changed
 		}
-	}
-	return time.Time{}
-}
-
-// specEdited is when a manager of the spec last wrote the object, zero if not recorded.
-func specEdited(o *checks.Object) time.Time {
-	if e := editor(o, "spec"); e != nil {
-		return parseTime(e.At)
 	}
 	return time.Time{}
 }

@@ -8,9 +8,11 @@ import (
 )
 
 // Rules lists the rules over explained pools.
-func Rules() []checks.Rule[*Pool] {
-	return []checks.Rule[*Pool]{blocked, willBlock, topologyNotReconciled, stalled, endless, onDeleteOld, pausedChange, engineNewer, mixedContent}
-}
+func Rules() []checks.Rule[*Pool] { return slices.Clone(rules) }
+
+var rules = append([]checks.Rule[*Pool]{
+	blocked, deletionBlocked, topologyNotReconciled, endless, onDeleteOld, pausedChange, engineNewer, mixedContent,
+}, healthRules()...)
 
 // finding makes a finding about the pool that points at a value.
 func (p *Pool) finding(at place, message string) checks.Finding {

@@ -66,7 +66,11 @@ func rulesOf(p *Pool) []string {
 	return lists.Map(p.Findings, func(f checks.Finding) string { return f.Rule })
 }
 
-const pause = pausedAnnotation + ": ''"
+const (
+	pause            = pausedAnnotation + ": ''"
+	preDrainHook     = "pre-drain.delete.hook.machine.cluster.x-k8s.io"
+	preTerminateHook = "pre-terminate.delete.hook.machine.cluster.x-k8s.io"
+)
 
 // faults each put one blocker, or a failing topology, into an incident.
 var faults = []func(*incident){
@@ -139,13 +143,13 @@ func TestIncidents(t *testing.T) {
 		"preflight without the MachineSet":  {incident{v1beta1: true, noSet: true, noCounters: true, pool: cond("MachineSetReady", "False", "PreflightCheckFailed", "")}, Blocked, blocked.ID, "preflight"},
 		"volume":                            {incident{deleting: true, machine: cond("Deleting", "True", "WaitingForVolumeDetach", "")}, Blocked, blocked.ID, "nodeVolumeDetachTimeout"},
 		"selector":                          {incident{lagging: true, unlabelled: true}, Blocked, blocked.ID, "selector pool=a does not match 1 of the 2"},
-		"paused Machine at rest":            {incident{annotation: pause}, Settled, willBlock.ID, "Machine/m0"},
+		"paused Machine at rest":            {incident{annotation: pause}, Settled, "rollout/will-block", "Machine/m0"},
 		"failing topology at rest":          {incident{cluster: topology("ReconcileFailed", "bad patch")}, Settled, topologyNotReconciled.ID, "bad patch"},
 		"failing topology in an upgrade":    {incident{upgrade: true, cluster: topology("ReconcileFailed", "bad patch")}, Blocked, blocked.ID, "bad patch"},
 		"hook named only in the message":    {incident{upgrade: true, cluster: topology("ClusterUpgrading", "* Following hooks are blocking upgrade: BeforeClusterUpgrade")}, Blocked, blocked.ID, "lifecycle hook"},
 		"another pool upgrades":             {incident{cluster: topology("ClusterUpgrading", "")}, Settled, "", ""},
 		"upgrade on hold":                   {incident{upgrade: true, cluster: topology("MachineDeploymentsUpgradePending", "")}, Waiting, "", "on hold"},
-		"no known cause":                    {incident{deleting: true, machine: cond("Custom", "False", "Odd", "")}, Scaling, stalled.ID, "for 3h30m .*Custom is False: Odd"},
+		"no known cause":                    {incident{deleting: true, machine: cond("Custom", "False", "Odd", "")}, Scaling, "rollout/stalled", "for 3h30m .*Custom is False: Odd"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := explained(t, test.in.String())

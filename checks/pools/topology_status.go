@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // topologyStatus is what the Cluster's condition TopologyReconciled means for a pool.
@@ -59,12 +60,12 @@ func (p *Pool) blockedByTopology() {
 	}
 	switch c, status := p.topologyCondition(); {
 	case status == topologyFails:
-		p.block(p.owner, c, ByTopology)
+		p.health.Block(p.owner, c, ByTopology)
 	case len(p.WaitingFor) > 0: // it is not this pool's turn anyway
 	case status == topologyPaused && current(p.owner):
-		p.block(p.owner, c, ByPause)
+		p.health.Block(p.owner, c, ByPause)
 	case status == topologyHooked && p.lasting(c):
-		p.block(p.owner, c, ByHook).remedy = "the upgrade continues when the lifecycle hook stops blocking: check the Runtime Extension or annotation that the message names"
+		p.health.Block(p.owner, c, ByHook).Remedy = "the upgrade continues when the lifecycle hook stops blocking: check the Runtime Extension or annotation that the message names"
 	case status == topologyHooked:
 		p.WaitingFor = append(p.WaitingFor, ForHook)
 	case status == topologyOnHold:
@@ -82,12 +83,12 @@ var topologyNotReconciled = checks.Rule[*Pool]{Meta: checks.Meta{
 		"status: {conditions: [{type: TopologyReconciled, status: \"False\", reason: ReconcileFailed, message: failed to apply patches}]}\n---"),
 	Passes: example(samplePlane),
 }, Check: func(p *Pool, out *checks.Sink) {
-	for _, b := range p.BlockedBy {
-		if b.at.object == p.owner && p.is(Blocked) {
+	for _, b := range p.health.Blockers {
+		if b.Object == p.owner && p.is(Blocked) {
 			return // reported as rollout/blocked
 		}
 	}
 	if c, status := p.topologyCondition(); !p.is(Deleting) && (status == topologyFails || status == topologyHooked && p.lasting(c)) {
-		out.Report(p.finding(place{p.owner, c.Value}, "changes to Cluster "+p.Cluster+" may not have reached this pool: "+conditionText(c)))
+		out.Report(p.finding(place{p.owner, c.Value}, "changes to Cluster "+p.Cluster+" may not have reached this pool: "+health.Quote(c)))
 	}
 }}

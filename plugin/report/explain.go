@@ -163,6 +163,7 @@ type explainItem struct {
 	Outdated              nodepool.Answer       `json:"outdated"`
 	Hashes                nodepool.Hashes       `json:"hashes"`
 	Versions              nodepool.Versions     `json:"versions"`
+	Why                   []pools.Cause         `json:"why"`
 	Decision              []nodepool.Step       `json:"decision"`
 	Gates                 nodepool.Gates        `json:"gates"`
 	Secrets               []nodepool.Verdict    `json:"secrets"`
@@ -184,7 +185,7 @@ func newExplainItem(p *nodepool.Pool) explainItem {
 		HostedCluster: p.ClusterName, ControlPlaneNamespace: p.ControlPlaneNamespace,
 		Platform: p.Platform, UpgradeType: p.UpgradeType, OperatorGeneration: p.Operator,
 		State: p.State, Candidates: NonNil(p.Candidates), EffectiveHash: p.EffectiveHash, Outdated: p.Outdated,
-		Hashes: p.Hashes, Versions: p.Versions, Decision: NonNil(p.Decision), Gates: p.Gates,
+		Hashes: p.Hashes, Versions: p.Versions, Why: pools.WhyOfNodePool(p), Decision: NonNil(p.Decision), Gates: p.Gates,
 		Secrets: NonNil(p.Verdicts), Rollout: p.Rollout, Payload: payload, LastPass: p.Pass, Next: NonNil(p.Next),
 		Findings: NonNil(p.Findings), NotEvaluated: NonNil(p.NotEvaluated),
 	}

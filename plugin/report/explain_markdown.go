@@ -45,7 +45,7 @@ func (l *line) tale() (why, next []string) {
 		}
 		return why, l.own.Next
 	case l.pool != nil:
-		return []string{l.pool.Headline()}, l.pool.Next
+		return append([]string{l.pool.Headline()}, nodePoolCauses(l.pool)...), l.pool.Next
 	}
 	return l.why, l.next
 }

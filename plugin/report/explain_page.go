@@ -3,11 +3,13 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 )
 
 // story is the page of one pool.
@@ -72,11 +74,28 @@ var questionText = map[nodepool.Question]string{
 	nodepool.AskTargetDeployed:    "Is the current payload deployed?",
 }
 
+// nodePoolCauses are the edits behind a rollout, with who made them.
+func nodePoolCauses(p *nodepool.Pool) []string {
+	causes := pools.WhyOfNodePool(p)
+	out := causeTexts(causes)
+	switch {
+	case len(causes) == 0, slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil }):
+	case p.Object.Get("metadata", "managedFields").Exists():
+		out = append(out, "no edit in the input matches that time: check the ConfigMaps that the pool names, and whether the operator was upgraded")
+	default:
+		out = append(out, "to see the edit and its author, export the objects with --show-managed-fields")
+	}
+	return out
+}
+
 func (s *story) decision() {
 	if len(s.pool.Decision) == 0 {
 		return
 	}
 	s.heading("Why")
+	for _, text := range nodePoolCauses(s.pool) {
+		s.line(s.Wrap(Clean(text), "  - ", "    "))
+	}
 	for _, step := range s.pool.Decision {
 		question := questionText[nodepool.Question(step.Question)]
 		s.line("  " + question + " " + s.Bold(s.answer(step.Answer)))

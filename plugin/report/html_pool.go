@@ -38,6 +38,9 @@ func (c htmlCard) Outside() string {
 	return question + " " + answer + "."
 }
 
+// Causes are the edits behind a rollout.
+func (c htmlCard) Causes() []string { return nodePoolCauses(c.Pool) }
+
 // cardStep is a question as the page words it.
 type cardStep struct {
 	Question, Answer, Because string

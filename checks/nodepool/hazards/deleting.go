@@ -4,7 +4,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 const deletionLine = "  deletionTimestamp: 2026-09-20T09:00:00Z\n"
@@ -31,7 +33,7 @@ var deleting = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 var deletionBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/deletion-blocked", Severity: checks.Warning,
 	Title:  "The pool's deletion is blocked",
-	Why:    "The operator waits for the pool's last machine before it deletes secrets and drops the finalizer. Older operators also stop when the pull secret is gone, because they look it up before they clean up.",
+	Why:    "The operator waits for the pool's last machine before it deletes secrets and drops the finalizer. Without a known blocker, the rule waits until nothing has been deleted for 30 minutes, or for an hour if only the HostedCluster is being deleted. Older operators also stop when the pull secret is gone, because they look it up before they clean up.",
 	Fix:    "Find out why the listed machines remain (drain, cloud errors). Restore the pull secret until the deletion finishes.",
 	Source: "HyperShift, reports 411 and 1216",
 	Fails: example("", samplePool+machineList+machineItem("workers-1", "user-data-workers-c3481e6f", ""),
@@ -43,13 +45,13 @@ var deletionBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	}
 	var reasons []string
 	f := finding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"), "")
-	if n := len(p.Machines); n > 0 {
-		var names []string
-		for _, m := range p.Machines {
-			names = append(names, m.Object.Name)
-			f.Related = append(f.Related, related(m.Object, m.Object.Get("metadata", "name"), "Machine/"+m.Object.Name, "still exists"))
+	if report := p.Health(); report.Stuck.Ailment == health.StuckDeletion {
+		f = report.StuckFinding()
+		reasons = append(reasons, f.Message)
+		if n := len(p.Machines); n > 0 {
+			names := lists.Map(p.Machines, func(m *nodepool.Machine) string { return m.Object.Name })
+			reasons = append(reasons, several(n, "machine")+" left ("+lists.Few(names, 10)+")")
 		}
-		reasons = append(reasons, several(n, "machine")+" left ("+strings.Join(names, ", ")+")")
 	}
 	if name, gone := pullSecretGone(p); gone && len(p.Secrets) > 0 {
 		reasons = append(reasons, "pull secret "+name+" is missing while "+several(len(p.Secrets), "secret")+" of the pool remain (whether that blocks depends on the operator's release)")

@@ -12,7 +12,7 @@ import (
 var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/drain-blocked", Severity: checks.Warning,
 	Title:  "Machines wait for their nodes to be drained",
-	Why:    "The rollout continues only after the pods are evicted. A PodDisruptionBudget that allows no eviction blocks it indefinitely unless a drain timeout is set.",
+	Why:    "The rollout continues only after the pods are evicted. A PodDisruptionBudget that allows no eviction blocks it indefinitely unless a drain timeout is set. A drain counts after ten minutes, or as soon as an eviction is refused.",
 	Fix:    "Add replicas, relax the PodDisruptionBudget, or set spec.nodeDrainTimeout on the NodePool.",
 	Source: "Cluster API machine deletion: DrainingSucceeded (v1beta1), Deleting with reason DrainingNode (v1beta2)",
 	Fails: example("", sampleSettled+"---\n"+machineList+
@@ -27,20 +27,20 @@ var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	var names []string
 	f := checks.Finding{}
 	var budgets []string
-	for _, m := range p.Machines {
-		c, draining := m.Drain()
-		if !draining {
+	for _, b := range p.Health().Blockers {
+		if !b.IsDrain() {
 			continue
 		}
 		if len(names) == 0 {
-			f = finding(p, m.Object, c.Value, "")
+			f = finding(p, b.Object, b.At, "")
 		}
-		names = append(names, m.Object.Name)
-		f.Related = append(f.Related, related(m.Object, c.Value, "Machine/"+m.Object.Name, c.Message))
-		budgets = append(budgets, budgetNames(c.Message)...)
+		names = append(names, b.Object.Name)
+		f.Related = append(f.Related, b.Related())
+		budgets = append(budgets, budgetNames(b.Message)...)
 	}
 	if len(names) > 0 {
 		f.Message = several(len(names), "machine") + " still draining: " + strings.Join(names, ", ") + blamed(budgets)
+		f.Related = append(f.Related, p.Health().Symptoms()...)
 		out.Report(f)
 		return
 	}

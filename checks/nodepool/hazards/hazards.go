@@ -5,6 +5,7 @@ package hazards
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
 // hazards lists the rules over explained pools in the order of the interface.
@@ -38,10 +39,17 @@ func unlessEnded(check func(p *nodepool.Pool, out *checks.Sink)) func(*nodepool.
 // Rules lists the rules over explained pools. The list must not be changed.
 func Rules() []checks.Rule[*nodepool.Pool] { return hazards }
 
-// Explain explains a pool and adds what the rules find. Different pools can be
-// explained at the same time.
+// ManifestRules lists the rules that need nothing but manifests. They also run in check,
+// on pools that are linked but not explained.
+func ManifestRules() []checks.Rule[*nodepool.Pool] {
+	return []checks.Rule[*nodepool.Pool]{nameTooLong, ambiguousNamespace, controllerAnnotationInGit}
+}
+
+// Explain explains a pool and adds what the rules find, including those that it shares with
+// Cluster API pools. Different pools can be explained at the same time.
 func Explain(p *nodepool.Pool) {
 	p.Explain()
 	p.Result.Merge(checks.Run(hazards, p))
+	p.Result.Merge(checks.Run(health.Rules(), p.Health()))
 	p.Result.Sort()
 }

@@ -28,7 +28,7 @@ var inPlaceFailure = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 			return
 		}
 	}
-	if c, ok := inPlaceCondition(p); ok {
+	if c, ok := p.InPlaceFailure(); ok {
 		f := finding(p, p.Object, c.Value, "the in-place upgrade failed: "+nodepool.Quoted(cmp.Or(c.Message, c.Reason)))
 		f.Subject = p.WorkloadName()
 		out.Report(f)
@@ -38,13 +38,3 @@ var inPlaceFailure = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		out.Skip(lackWorkload(p))
 	}
 }}
-
-// inPlaceCondition finds the condition that reports the failure.
-func inPlaceCondition(p *nodepool.Pool) (nodepool.Condition, bool) {
-	for _, typ := range []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion} {
-		if c, ok := p.Conditions.Get(typ); ok && c.False() && c.Reason == nodepool.InPlaceFailed {
-			return c, true
-		}
-	}
-	return nodepool.Condition{}, false
-}

@@ -9,22 +9,25 @@ import (
 
 var machinesStuck = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/machines-stuck", Severity: checks.Warning,
-	Title:  "Machines do not join the cluster or do not finish deleting",
-	Why:    "A rollout or scaling waits for each Machine. One that is paused, cannot be provisioned, or waits for a volume or a deletion hook blocks the rest.",
-	Fix:    "Fix the cause in the Machine's condition. The controllers then continue automatically.",
-	Source: "Cluster API conditions of Machines, in both API versions",
+	Title:  "Machines are not created, do not join, are unhealthy or do not finish deleting",
+	Why:    "A rollout or scaling waits for each Machine. One that is paused, cannot be provisioned, has no healthy node, or waits for remediation, a volume or a deletion hook blocks the rest. So does a MachineSet whose preflight check fails.",
+	Fix:    "Fix the cause in the quoted condition. The controllers then continue automatically.",
+	Source: "Cluster API conditions of Machines and MachineSets, in both API versions",
 	Fails: example("", sampleSettled+"---\n"+machineList+machineItem("workers-1", "user-data-workers-c3481e6f",
 		"  status: {conditions: [{type: InfrastructureReady, status: \"False\", message: quota exceeded}]}\n")),
 	Passes: example("", sampleSettled),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
 	var list []checks.Related
-	for _, m := range p.Machines {
-		if why := p.MachineProblem(m); why != "" {
-			list = append(list, related(m.Object, m.Object.Get("status"), "Machine/"+m.Object.Name, why))
+	for _, b := range p.Health().Blockers {
+		if !b.IsDrain() {
+			list = append(list, related(b.Object, b.At, b.Subject(), nodepool.Describe(b)))
 		}
 	}
 	if len(list) > 0 {
-		out.Report(checks.Finding{Object: p.Object.Ref(), Position: list[0].Position, Message: list[0].Subject + " " + list[0].Message, Related: list[1:]})
+		out.Report(checks.Finding{
+			Object: p.Object.Ref(), Position: list[0].Position, Message: list[0].Subject + " " + list[0].Message,
+			Related: append(list[1:], p.Health().Symptoms()...),
+		})
 	}
 })}
 
@@ -44,6 +47,9 @@ var ignitionNotReached = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	c, _ := p.Current(nodepool.ReachedIgnition)
 	if !c.False() || c.Reason != "ignitionNotReached" || c.Changed.IsZero() || !p.Automated || p.Paused() {
 		return
+	}
+	if _, invalid := p.InvalidPayload(); invalid {
+		return // the server has nothing to serve, so the network is not to blame
 	}
 	if waited := ignitionWait(p, c.Changed); waited >= ignitionTimeout {
 		out.Report(finding(p, p.Object, c.Value, "no new machine has reached the ignition server for "+span(waited)+

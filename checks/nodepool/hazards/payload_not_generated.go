@@ -19,7 +19,11 @@ var payloadNotGenerated = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Passes: example("", samplePool+sampleWorkload, "  conditions:\n", "  conditions:\n"+
 		condition("ValidGeneratedPayload", "True", "AsExpected", "")),
 }, Check: func(p *nodepool.Pool, out *checks.Sink) {
-	if p.Ended() || p.EffectiveHash == "" {
+	if p.Ended() {
+		return
+	}
+	if p.EffectiveHash == "" {
+		reportInvalidPayload(p, out)
 		return
 	}
 	token, there := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
@@ -42,7 +46,11 @@ var payloadNotGenerated = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 // payload than it would make now, the condition may speak of one that is never
 // made; the same goes for a token secret that is still to come.
 func reportPayloadCondition(p *nodepool.Pool, out *checks.Sink, there bool) {
-	if drifting(p) || p.State == nodepool.ContinuedRollout || p.State == nodepool.AdoptedRollout || p.State == nodepool.Undetermined {
+	switch p.State {
+	case nodepool.ManagementDrift, nodepool.CompletedDrift:
+		return
+	case nodepool.ContinuedRollout, nodepool.AdoptedRollout, nodepool.Undetermined:
+		reportInvalidPayload(p, out)
 		return
 	}
 	c, ok := p.Current(nodepool.ValidPayload)
@@ -57,6 +65,13 @@ func reportPayloadCondition(p *nodepool.Pool, out *checks.Sink, there bool) {
 		f := finding(p, p.Object, c.Value, notGenerated(p.EffectiveHash, c.Reason, c.Message))
 		f.Subject = nodepool.SecretName(nodepool.TokenSecret, p.Name, p.EffectiveHash)
 		out.Report(f)
+	}
+}
+
+// reportInvalidPayload reports a rejected payload whose hash is not certain.
+func reportInvalidPayload(p *nodepool.Pool, out *checks.Sink) {
+	if c, invalid := p.InvalidPayload(); invalid {
+		out.Report(finding(p, p.Object, c.Value, notGenerated("for the current configuration", c.Reason, c.Message)))
 	}
 }
 

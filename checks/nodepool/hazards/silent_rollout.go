@@ -33,7 +33,7 @@ var silentRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 // silentReason picks the likely one of the five reasons.
 func silentReason(p *nodepool.Pool) string {
 	h := p.Evidence.Hashes
-	if _, failed := inPlaceCondition(p); failed {
+	if _, failed := p.InPlaceFailure(); failed {
 		return "an in-place upgrade failed"
 	}
 	if _, a := templateChange(p); a == nodepool.Yes {

@@ -30,6 +30,9 @@ func undeterminedMessage(p *nodepool.Pool) string {
 	if p.EffectiveHash != "" {
 		text += ", all of which maintain the secrets of " + p.EffectiveHash
 	}
+	if p.Rollout.Active == nodepool.Yes && p.Hashes.Completed.Set() {
+		text = "the pool is rolling, and " + text
+	}
 	d := p.Decider
 	switch {
 	case d != nil && d.Left == 0:

@@ -32,8 +32,9 @@ func (c Cluster) Rollout(version, stream string) (RolloutInputs, error) {
 	}, nil
 }
 
-// RolloutFormula is one way an operator build may compute rollout hashes. None
-// is published; a formula counts only after Calibrate has found it.
+// RolloutFormula is one way an operator build may compute rollout hashes. Generation
+// B's is "1-none": RolloutHash in config.go of openshift/hypershift b137169b4a. Generation
+// C's is not published, so a formula counts only after Calibrate has found it.
 type RolloutFormula struct {
 	// ID names the formula in reports.
 	ID string

@@ -1,0 +1,119 @@
+package health
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// Rules lists the rules that apply to diagnosed pools of every kind. Blockers and stuck
+// deletions have a rule id for each kind of pool, so callers report those.
+func Rules() []checks.Rule[*Report] { return rules }
+
+var rules = []checks.Rule[*Report]{willBlock, stalled, remediationLoop, unhealthy}
+
+var willBlock = checks.Rule[*Report]{Meta: checks.Meta{
+	ID: "rollout/will-block", Severity: checks.Warning,
+	Title:  "A problem would block the next rollout",
+	Why:    "A paused Machine, an unhealthy node or an etcd cluster that cannot be inspected blocks nothing while no machine has to be replaced. It can stop the next upgrade, scaling or remediation.",
+	Fix:    "Fix the problem before the next change to the pool.",
+	Source: "Cluster API conditions, preflight checks and annotation cluster.x-k8s.io/paused",
+	Fails:  example("  name: md-0-a-0\n", "  name: md-0-a-0\n  annotations: {cluster.x-k8s.io/paused: \"\"}\n"),
+	Passes: example(),
+}, Check: func(r *Report, out *checks.Sink) {
+	if len(r.Latent) > 0 && !r.Deleting() {
+		out.Report(r.BlockerFinding("the next rollout may be blocked by ", r.Latent))
+	}
+}}
+
+var stalled = checks.Rule[*Report]{Meta: checks.Meta{
+	ID: "rollout/stalled", Severity: checks.Warning,
+	Title:  "A pool has made no progress for a long time",
+	Why:    "The pool has work left and no known blocker, but no machine was created or deleted and no condition changed for two hours, or for one hour while a condition is failing.",
+	Fix:    "Check the listed conditions, then check that the controllers of Cluster API, the provider and HyperShift are running and read their logs. For an in-place update of a NodePool, check the nodes' machineconfiguration.openshift.io annotations.",
+	Source: "Timestamps and conditions of the pool, its MachineSets and its Machines",
+	Fails:  example("  replicas: 1\n  selector", "  replicas: 2\n  selector", "conditions: []", `conditions: [{type: ScalingUp, status: "True", lastTransitionTime: "2026-09-20T07:00:00Z"}]`),
+	Passes: example(),
+}, Check: reportAilment(Stall)}
+
+var remediationLoop = checks.Rule[*Report]{Meta: checks.Meta{
+	ID: "rollout/remediation-loop", Severity: checks.Warning,
+	Title:  "New machines are replaced before they join",
+	Why:    "A MachineHealthCheck deletes a machine that has no node when its startup timeout ends. If every replacement fails in the same way, the pool always looks as if a machine were just booting. The sign is a machine that was created an hour or more after the pool began to wait for a node.",
+	Fix:    "Read the console and bootstrap logs of the newest machine before it is deleted. If machines are merely slow, raise nodeStartupTimeout. If you have just replaced the machine yourself, wait for it to join.",
+	Source: "Creation times of Machines and MachineSets; annotation controlplane.cluster.x-k8s.io/remediation-for",
+	Fails: example("availableReplicas: 1", "availableReplicas: 0", "2026-03-02T08:00", "2026-09-20T10:25", "  nodeRef: {name: node-0}\n", "",
+		"conditions: []", `conditions: [{type: Available, status: "False", lastTransitionTime: "2026-09-20T07:00:00Z"}]`),
+	Passes: example(),
+}, Check: reportAilment(RemediationLoop)}
+
+func reportAilment(a Ailment) func(*Report, *checks.Sink) {
+	return func(r *Report, out *checks.Sink) {
+		if r.Stuck.Ailment == a {
+			out.Report(r.StuckFinding())
+		}
+	}
+}
+
+var unhealthy = checks.Rule[*Report]{Meta: checks.Meta{
+	ID: "rollout/unhealthy", Severity: checks.Warning,
+	Title:  "A condition has been failing for too long",
+	Why:    "A condition of the pool or one of its machines has been unhealthy for longer than a boot, a drain or a repair takes. Examples are a failed health check that is not remediated, a node that is not ready, and an instance that cannot be provisioned.",
+	Fix:    "Fix the cause that the quoted condition names. If the input has no Machines, add them to see which machine is affected.",
+	Source: "Condition types of Cluster API and HyperShift, each with its healthy value and time limit",
+	Fails:  example(`{type: HealthCheckSucceeded, status: "True"`, `{type: HealthCheckSucceeded, status: "False", message: the node reports KernelDeadlock`),
+	Passes: example(),
+}, Check: func(r *Report, out *checks.Sink) {
+	problems := r.unexplained()
+	if len(problems) == 0 {
+		return
+	}
+	first := problems[0]
+	all := details(nil, append(problems, r.causesOutside()...))
+	f := r.Finding(first, first.Subject()+" has been unhealthy for "+r.ago(first.since)+": "+all[0].Message)
+	f.Related = all[1:]
+	out.Report(f)
+}}
+
+// sample is a healthy MachineDeployment with one machine.
+const sample = `apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata: {name: md-0, namespace: default, resourceVersion: "1"}
+spec:
+  clusterName: shop
+  replicas: 1
+  selector: {}
+  template: {spec: {clusterName: shop, version: v1.33.1}}
+status: {replicas: 1, availableReplicas: 1, conditions: []}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineSet
+metadata:
+  name: md-0-a
+  namespace: default
+  creationTimestamp: "2026-03-01T08:00:00Z"
+  ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, name: md-0, controller: true}]
+spec: {clusterName: shop, replicas: 1, selector: {}, template: {spec: {clusterName: shop, version: v1.33.1}}}
+status: {replicas: 1, availableReplicas: 1}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Machine
+metadata:
+  name: md-0-a-0
+  namespace: default
+  creationTimestamp: "2026-03-02T08:00:00Z"
+  ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: md-0-a, controller: true}]
+spec: {clusterName: shop, version: v1.33.1}
+status:
+  nodeRef: {name: node-0}
+  conditions:
+  - {type: HealthCheckSucceeded, status: "True", lastTransitionTime: "2026-09-20T06:00:00Z"}
+`
+
+// example explains the sample after replacements, given as pairs.
+func example(changes ...string) checks.Example {
+	return checks.Example{
+		Args:  "explain -f pool.yaml --now 2026-09-20T10:30:00Z",
+		Files: "-- pool.yaml --\n" + strings.NewReplacer(changes...).Replace(sample),
+	}
+}
