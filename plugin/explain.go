@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -37,6 +38,7 @@ type explainOptions struct {
 	answerFilter
 	liveOptions
 	shardOptions
+	upgradeOptions
 
 	selection selection
 	params    nodepool.Parameters
@@ -83,6 +85,9 @@ unreleased designs that defer management-side changes until the next rollout.`,
   kubectl rollout-pin explain -A --since yesterday.tar.gz
   kubectl rollout-pin explain md/shop-md-0 --history
 
+  # what an upgrade with clusterctl would roll
+  kubectl rollout-pin explain -A --upgrade cluster-api=v1.11.4
+
   # try it without a cluster
   kubectl rollout-pin explain --demo`,
 		SuggestFor: []string{"get", "describe", "status", "why", "history", "wait", "events", "top", "pools", "nodepools", "np", "md"},
@@ -114,6 +119,7 @@ unreleased designs that defer management-side changes until the next rollout.`,
 	fs.BoolVar(&o.demo, "demo", false, "explain a built-in sample fleet")
 	o.liveOptions.addFlags(fs)
 	o.shardOptions.addFlags(fs)
+	o.upgradeOptions.addFlags(fs)
 	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "sort the table by "+strings.Join(report.SortKeys(), ", ")+", or a field such as .metadata.name")
 	fs.BoolVar(&o.table.NoHeaders, "no-headers", false, "print only the table rows")
 	fs.BoolVar(&o.table.ShowLabels, "show-labels", false, "add a column with each pool's labels")
@@ -136,7 +142,7 @@ func (o *explainOptions) Complete(args []string) error {
 	if o.selection.matches, err = o.matcher(); err != nil {
 		return err
 	}
-	return errors.Join(o.completeParameters(), o.shardOptions.complete(len(args) > 0))
+	return errors.Join(o.completeParameters(), o.upgradeOptions.complete(), o.shardOptions.complete(len(args) > 0))
 }
 
 func (o *explainOptions) completeParameters() error {
@@ -263,7 +269,9 @@ func oneOrigin(s *checks.Snapshot) error {
 }
 
 // explained reports whether objects of the kind can matter to an explanation.
-func explained(gk checks.GroupKind) bool { return nodepool.Relevant(gk) || pools.Relevant(gk) }
+func explained(gk checks.GroupKind) bool {
+	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk)
+}
 
 // unreadable lists files below directories that could not be read although the
 // rest was.

@@ -73,6 +73,9 @@ func (o *explainOptions) look(ctx context.Context, flags *genericclioptions.Conf
 	if err := v.addOrigins(ctx, c); err != nil {
 		return nil, err
 	}
+	if err := v.addInstallations(ctx, v, c); err != nil {
+		return nil, err
+	}
 	if o.payloads {
 		err = v.addPayloads(ctx, c)
 	}
@@ -161,6 +164,7 @@ func (v *view) document() *report.Explain {
 	stats := v.snapshot.Stats()
 	doc := &report.Explain{Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard}
 	doc.Result.NotEvaluated = unreadable(v.snapshot)
+	doc.Result.Merge(v.upgradeResult(v))
 	if v.unread != "" {
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
 			ID: "pool-origins", Because: v.unread, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
