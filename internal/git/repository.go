@@ -32,6 +32,11 @@ func (r Repository) Shallow(ctx context.Context) bool {
 	return r.text(ctx, "rev-parse", "--is-shallow-repository") == "true"
 }
 
+// Partial reports whether the clone was made with --filter, and so may lack files.
+func (r Repository) Partial(ctx context.Context) bool {
+	return r.text(ctx, "config", "--get-regexp", `^(remote\..*\.partialclonefilter|extensions\.partialclone)$`) != ""
+}
+
 // Remotes lists the names of the remotes, origin first.
 func (r Repository) Remotes(ctx context.Context) []string {
 	names := strings.Fields(r.text(ctx, "remote"))
@@ -46,7 +51,8 @@ func (r Repository) Remotes(ctx context.Context) []string {
 func (r Repository) DefaultBranch(ctx context.Context) string {
 	usual := []string{"main", "master", "trunk", "develop"}
 	var candidates []string
-	for _, remote := range r.Remotes(ctx) {
+	// Some CI systems fetch into origin's branches without configuring that remote.
+	for _, remote := range slices.Compact(append([]string{"origin"}, r.Remotes(ctx)...)) {
 		candidates = append(candidates, r.text(ctx, "symbolic-ref", "--quiet", "--short", "refs/remotes/"+remote+"/HEAD"))
 		for _, name := range usual {
 			candidates = append(candidates, remote+"/"+name)
