@@ -95,6 +95,7 @@ func commands(sh *shared) []*cobra.Command {
 		newRenderVersionCommand(sh),
 		newFnCommand(sh),
 		newSnapshotCommand(sh),
+		newInitCommand(sh),
 		newCheckCommand(sh),
 		newApproveCommand(sh),
 		newPreflightCommand(sh),

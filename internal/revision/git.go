@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
@@ -44,6 +45,18 @@ type blobs struct {
 	out *bufio.Reader
 	// stop ends the process.
 	stop context.CancelFunc
+	// submodules are the readers of those that are checked out.
+	submodules map[string]*blobs
+}
+
+func (b *blobs) submodule(name string) *blobs {
+	if b.submodules == nil {
+		b.submodules = map[string]*blobs{}
+	}
+	if b.submodules[name] == nil {
+		b.submodules[name] = &blobs{ctx: b.ctx, dir: filepath.Join(b.dir, name), required: b.required}
+	}
+	return b.submodules[name]
 }
 
 func (b *blobs) start() error {

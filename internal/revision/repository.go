@@ -17,7 +17,7 @@ var gitModes = map[string]fs.FileMode{"120000": fs.ModeSymlink, "160000": Submod
 // Commit presents a revision of the repository at dir. It can be read until ctx ends.
 func Commit(ctx context.Context, dir, ref string) (*Tree, error) {
 	x := index{}
-	if err := x.addCommit(ctx, dir, ref, "", ref); err != nil {
+	if err := x.addCommit(&blobs{ctx: ctx, dir: dir, required: ref}, ref, ""); err != nil {
 		return nil, cmp.Or(ctx.Err(), git.Repository{Dir: dir}.Unreadable(ctx, ref))
 	}
 	return x.tree(), nil
@@ -27,20 +27,20 @@ func Commit(ctx context.Context, dir, ref string) (*Tree, error) {
 // repository lacks it, and RequireContent does not apply.
 func OptionalCommit(ctx context.Context, dir, ref string) *Tree {
 	x := index{}
-	if x.addCommit(ctx, dir, ref, "", "") != nil {
+	if x.addCommit(&blobs{ctx: ctx, dir: dir}, ref, "") != nil {
 		return nil
 	}
 	return x.tree()
 }
 
-func (x index) addCommit(ctx context.Context, dir, ref, prefix, required string) error {
-	out, err := Git(ctx, dir, "ls-tree", "-r", "-z", "--full-tree", "--end-of-options", ref)
-	read := (&blobs{ctx: ctx, dir: dir, required: required}).read
+func (x index) addCommit(objects *blobs, ref, prefix string) error {
+	out, err := Git(objects.ctx, objects.dir, "ls-tree", "-r", "-z", "--full-tree", "--end-of-options", ref)
+	read := objects.read
 	for record := range records(out) {
 		head, name, _ := strings.Cut(record, "\t")
 		fields := strings.Fields(head) // mode, type, id
 		mode, id := gitModes[fields[0]], fields[2]
-		if mode == Submodule && checkedOut(dir, name) && x.addCommit(ctx, filepath.Join(dir, name), id, prefix+name+"/", required) == nil {
+		if mode == Submodule && checkedOut(objects.dir, name) && x.addCommit(objects.submodule(name), id, prefix+name+"/") == nil {
 			continue
 		}
 		x.add(prefix+name, mode, id, read)

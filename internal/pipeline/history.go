@@ -1,0 +1,59 @@
+package pipeline
+
+import (
+	"context"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+)
+
+// History loads many revisions of one folder in a git repository. They share a renderer, so
+// a file or a unit is parsed or rendered once for as long as it stays the same.
+type History struct {
+	location *location
+	renderer *render.Renderer
+	commits  *revision.Commits
+}
+
+// OpenHistory prepares to read a folder until ctx ends.
+func OpenHistory(ctx context.Context, o Options, folder string) (*History, error) {
+	locations, err := locate([]string{folder})
+	if err != nil {
+		return nil, err
+	}
+	l := locations[0]
+	if !l.git {
+		return nil, manifest.Errorf(checks.Position{File: folder}, "is not in a git repository")
+	}
+	return &History{location: l, renderer: l.renderer(ctx, o), commits: revision.OpenCommits(ctx, l.top)}, nil
+}
+
+// Revisions is LoadRevisions with a commit in place of the work tree. Ask for older commits
+// first: whether a change breaks a unit is settled when the unit is first rendered.
+func (h *History) Revisions(ctx context.Context, head, base Input, commit, parent string) (*Revisions, error) {
+	before, err := h.commits.Tree(parent)
+	if err != nil {
+		return nil, err
+	}
+	now, err := h.commits.Tree(commit)
+	if err != nil {
+		return nil, err
+	}
+	out := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
+	return out, out.add(ctx, h.renderer, h.location.input(head, now), h.location.input(base, before), parent)
+}
+
+// WorkTree renders the folder as it is on disk.
+func (h *History) WorkTree(ctx context.Context, in Input) (*Side, error) {
+	t, err := revision.WorkTree(ctx, h.location.top)
+	if err != nil {
+		return nil, err
+	}
+	side := new(Side)
+	if err := side.add(ctx, h.renderer, h.location.input(in, t)); err != nil {
+		return nil, err
+	}
+	return side, side.Render(isSelected)
+}

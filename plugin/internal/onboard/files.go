@@ -1,0 +1,216 @@
+package onboard
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+)
+
+// The CI systems.
+const (
+	GitHub = "github"
+	GitLab = "gitlab"
+	// NoCI writes only the settings.
+	NoCI = "none"
+)
+
+// The files, from the root of the repository.
+const (
+	githubWorkflow = ".github/workflows/rollouts.yml"
+	gitlabJob      = ".gitlab/rollout-pin.yml"
+	gitlabPipeline = ".gitlab-ci.yml"
+	gitlabInclude  = "include:\n- local: " + gitlabJob + "\n"
+)
+
+// DetectCI goes by the CI files of a repository, then by its remote. It is "" without a sign of either system.
+func DetectCI(ctx context.Context, root string) string {
+	hasGitHub, hasGitLab := exists(root, ".github/workflows"), exists(root, gitlabPipeline)
+	host := ""
+	if remotes := (git.Repository{Dir: root}).Remotes(ctx); len(remotes) > 0 {
+		url, _ := git.Run(ctx, root, "config", "--get", "remote."+remotes[0]+".url") // without one there is no host
+		host = fetch.Host(url)
+	}
+	switch {
+	case hasGitLab && !hasGitHub:
+		return GitLab
+	case hasGitHub && !hasGitLab:
+		return GitHub
+	case strings.Contains(host, GitLab):
+		return GitLab
+	case strings.Contains(host, GitHub):
+		return GitHub
+	}
+	return ""
+}
+
+func exists(root, name string) bool {
+	_, err := os.Lstat(filepath.Join(root, name))
+	return err == nil
+}
+
+// Setup is what --write puts into a repository.
+type Setup struct {
+	// Root is the root of the repository, and Manifests the folder to check, as a path from it.
+	Root, Manifests string
+	CI              string
+	// These settings were given as flags, so the replay had them too.
+	Unrelated, IgnorePaths, FetchAllow []string
+	Proposals                          []Proposal
+}
+
+// File is a file of the setup. Its path starts at the root of the repository.
+type File struct {
+	Path string `json:"path"`
+	// Written is false if the file existed, and was left as it is.
+	Written bool `json:"written"`
+
+	text string
+}
+
+// Write creates the files that do not exist yet, either all or none. It returns what is left to do.
+func (s Setup) Write() (files []File, notes []string, err error) {
+	root, err := os.OpenRoot(s.Root)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer root.Close()
+	files = s.files()
+	for i := range files {
+		if exists(s.Root, files[i].Path) {
+			continue
+		}
+		if err := create(root, files[i]); err != nil {
+			return nil, nil, errors.Join(fmt.Errorf("write %s: %w", files[i].Path, err), remove(root, files))
+		}
+		files[i].Written = true
+	}
+	return files, s.nextSteps(root, files), nil
+}
+
+func (s Setup) files() []File {
+	files := []File{{Path: config.FileName, text: s.settings()}}
+	// A new file would hide one with the other suffix.
+	if other := strings.TrimSuffix(config.FileName, ".yaml") + ".yml"; exists(s.Root, other) && !exists(s.Root, config.FileName) {
+		files[0].Path = other
+	}
+	switch s.CI {
+	case GitHub:
+		files = append(files, File{Path: githubWorkflow, text: ci.GitHubWorkflow(s.Manifests)})
+	case GitLab:
+		files = append(files, File{Path: gitlabJob, text: ci.GitLabJob(s.Manifests)}, File{Path: gitlabPipeline, text: gitlabInclude})
+	}
+	return files
+}
+
+func create(root *os.Root, file File) error {
+	if err := root.MkdirAll(path.Dir(file.Path), 0o755); err != nil {
+		return pathCause(err)
+	}
+	f, err := root.OpenFile(file.Path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if err != nil {
+		return pathCause(err)
+	}
+	_, err = f.WriteString(file.text)
+	if err = errors.Join(err, f.Close()); err != nil {
+		return errors.Join(err, root.Remove(file.Path))
+	}
+	return nil
+}
+
+func pathCause(err error) error {
+	if cause, ok := errors.AsType[*fs.PathError](err); ok {
+		return cause.Err
+	}
+	return err
+}
+
+func remove(root *os.Root, files []File) (err error) {
+	for _, f := range files {
+		if f.Written {
+			err = errors.Join(err, root.Remove(f.Path))
+		}
+	}
+	return err
+}
+
+func (s Setup) nextSteps(root *os.Root, files []File) []string {
+	var steps []string
+	if settings := files[0]; !settings.Written {
+		steps = append(steps, "Check that "+settings.Path+" has noRollout: true and fetch: true, and the settings that you gave as flags.")
+	} else if len(s.Proposals) > 0 {
+		steps = append(steps, "Review the proposals for unrelated in "+settings.Path+".")
+	}
+	switch s.CI {
+	case GitHub:
+		steps = append(steps, "Commit the files, and make the job a required check of the default branch.")
+	case GitLab:
+		if text, _ := root.ReadFile(gitlabPipeline); !strings.Contains(string(text), gitlabJob) {
+			steps = append(steps, "Add `- local: "+gitlabJob+"` to the list `include` in "+gitlabPipeline+".")
+		}
+		steps = append(steps, "Commit the files, and switch on \"Pipelines must succeed\" for merge requests.")
+	}
+	return steps
+}
+
+func (s Setup) settings() string {
+	var b strings.Builder
+	b.WriteString(`# Settings of kubectl rollout-pin. "kubectl rollout-pin config print" lists all of them.
+
+# Fail a change that may replace or delete machines, until "kubectl rollout-pin approve" has recorded it.
+noRollout: true
+
+# Download remote charts and sources, from the hosts that the base revision uses.
+fetch: true
+`)
+	writeList(&b, "fetchAllow", s.FetchAllow)
+	writeList(&b, "ignorePaths", s.IgnorePaths)
+	writeList(&b, "unrelated", s.Unrelated)
+	if len(s.Proposals) == 0 {
+		return b.String()
+	}
+	b.WriteString(`
+# These units could not be read, so a change of one fails the gate. Uncomment an entry only
+# if you know that it makes no machines: its changes then pass unexamined.
+`)
+	if len(s.Unrelated) == 0 {
+		b.WriteString("# unrelated:\n")
+	}
+	for _, p := range s.Proposals {
+		fmt.Fprintf(&b, "# - %s%s\n", strconv.Quote(p.Glob), p.remark())
+	}
+	return b.String()
+}
+
+func writeList(b *strings.Builder, name string, items []string) {
+	if len(items) > 0 {
+		fmt.Fprintf(b, "\n%s:\n", name)
+	}
+	for _, item := range items {
+		fmt.Fprintf(b, "- %s\n", strconv.Quote(item))
+	}
+}
+
+func (p Proposal) remark() string {
+	var parts []string
+	if p.Blocked > 0 {
+		parts = append(parts, "blocked "+count(p.Blocked, "commit"))
+	}
+	if p.NeedsDownload {
+		parts = append(parts, "needed only if it cannot be downloaded")
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return " # " + strings.Join(parts, "; ")
+}

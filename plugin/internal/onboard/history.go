@@ -1,0 +1,145 @@
+package onboard
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+)
+
+// Result is what the gate would have said about a commit.
+type Result string
+
+// The results. All but Passes block the commit.
+const (
+	Passes Result = "passes"
+	// Rolls means that machines are replaced or deleted, which is what the gate is for.
+	Rolls Result = "rolls"
+	// NeedsDownload means that a changed chart or source was not at hand.
+	NeedsDownload Result = "needs download"
+	// NotKnown means that the effect could not be determined.
+	NotKnown Result = "not known"
+	// Invalid means that the commit breaks a build or a rule.
+	Invalid Result = "invalid"
+)
+
+// Commit is a commit with the gate's answer.
+type Commit struct {
+	ID      string    `json:"id"`
+	Parent  string    `json:"parent"`
+	Time    time.Time `json:"time"`
+	Subject string    `json:"subject"`
+	Result  Result    `json:"result"`
+	// Verdict is that of `check`, and Reasons are the findings that fail it.
+	Verdict string   `json:"verdict,omitempty"`
+	Reasons []string `json:"reasons,omitempty"`
+	// NewHosts are the hosts that the parent did not use, and that no setting allows.
+	NewHosts []string `json:"newHosts,omitempty"`
+
+	// globs are the entries of unrelated that would excuse the units which block it.
+	globs []string
+}
+
+// Short abbreviates the id of a commit.
+func Short(id string) string { return id[:min(len(id), 10)] }
+
+// LastCommits lists up to n commits of HEAD, the newest first. A merge counts as one change, as
+// its pull request did. The note says why there are fewer, if that is the clone's fault.
+func LastCommits(ctx context.Context, dir string, n int) (commits []Commit, note string, err error) {
+	commits = []Commit{}
+	repository := git.Repository{Dir: dir}
+	switch {
+	case n == 0:
+		return commits, "", nil
+	case repository.Commit(ctx, "HEAD") == "":
+		return commits, "The repository has no commits yet, so there is nothing to replay.", ctx.Err()
+	case repository.Partial(ctx):
+		return commits, "This is a partial clone, which lacks the files of older commits, so none was replayed. Clone without --filter to see what the gate would have blocked.", nil
+	}
+	log, err := git.Run(ctx, dir, "log", "--first-parent", "--no-show-signature", "--encoding=UTF-8", "-z", "--max-count="+strconv.Itoa(n), "--format=%H%n%P%n%ct%n%s", "HEAD", "--")
+	if err != nil {
+		return nil, "", fmt.Errorf("list the commits: %w", err)
+	}
+	for record := range strings.SplitSeq(log, "\x00") {
+		fields := strings.SplitN(record, "\n", 4)
+		if len(fields) < 4 || fields[1] == "" {
+			continue // the first commit has no base
+		}
+		parent, _, _ := strings.Cut(fields[1], " ")
+		seconds, _ := strconv.ParseInt(fields[2], 10, 64) // a commit may lack its time
+		commits = append(commits, Commit{ID: fields[0], Parent: parent, Time: time.Unix(seconds, 0).UTC(), Subject: fields[3]})
+	}
+	switch {
+	case len(commits) < n && repository.Shallow(ctx):
+		note = fmt.Sprintf("This is a shallow clone, so only %d of %d commits could be replayed. Run `git fetch --unshallow` for the rest.", len(commits), n)
+	case len(commits) == 0:
+		note = "The repository has only its first commit, so there is nothing to replay."
+	}
+	return commits, note, nil
+}
+
+// Answer is what `check` says about a commit.
+type Answer struct {
+	// Err is set if the run would have ended with exit code 2.
+	Err     error
+	Verdict string
+	// Rolls is true if a pool is certain to be replaced or deleted.
+	Rolls bool
+	// Failing are the findings that fail the run.
+	Failing []*checks.Finding
+	Gaps    []evaluate.Gap
+	// Incomplete is true if the run fails only under requireComplete.
+	Incomplete bool
+	NewHosts   []string
+}
+
+const notKnownRule = "rollout/not-known"
+
+// Record notes the answer about a commit. mask hides the values of Secrets.
+func (c *Commit) Record(a Answer, mask func(string) string) {
+	c.Result, c.Verdict, c.NewHosts = a.result(), mask(a.Verdict), lists.Map(a.NewHosts, mask)
+	if a.Err != nil {
+		c.Reasons = []string{mask(a.Err.Error())}
+	}
+	if a.Incomplete {
+		c.Reasons = []string{"something was not evaluated, and the setting requireComplete is on"}
+	}
+	// What is certain comes first.
+	known := lists.Filter(a.Failing, func(f *checks.Finding) bool { return f.Rule != notKnownRule })
+	for _, f := range slices.Concat(known, a.Failing) {
+		c.Reasons = append(c.Reasons, mask(f.Rule+": "+f.Message))
+	}
+	c.Reasons = lists.Distinct(c.Reasons)
+	for _, gap := range a.Gaps {
+		if gap.Blocks() && c.Result != Passes {
+			c.globs = append(c.globs, unrelatedGlob(gap.Unit.Unit, gap.Gap))
+		}
+	}
+}
+
+func (a Answer) result() Result {
+	certain := func(f *checks.Finding) bool { return f.Rule != notKnownRule }
+	offline := func(g evaluate.Gap) bool { return g.Blocks() && errors.Is(g.Err, fetch.ErrDisabled) }
+	switch {
+	case a.Err != nil:
+		return Invalid
+	case len(a.Failing) == 0 && !a.Incomplete:
+		return Passes
+	case a.Rolls:
+		return Rolls
+	case slices.ContainsFunc(a.Failing, certain):
+		return Invalid
+	case slices.ContainsFunc(a.Gaps, offline):
+		return NeedsDownload
+	}
+	return NotKnown
+}

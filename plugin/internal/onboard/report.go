@@ -1,0 +1,18 @@
+// Package onboard is the logic of `init`: it surveys a repository, replays its history through
+// the gate, and writes the settings and the CI job.
+package onboard
+
+// Report is what `init` found and did.
+type Report struct {
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Survey
+	// Commits are those that were replayed, the newest first.
+	Commits []Commit `json:"commits"`
+	// Proposals are candidates for the setting unrelated.
+	Proposals []Proposal `json:"proposedUnrelated"`
+	// Files is empty without --write.
+	Files []File `json:"files"`
+	// Notes say what limits the rest, and what is left to do.
+	Notes []string `json:"notes"`
+}

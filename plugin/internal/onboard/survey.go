@@ -1,0 +1,128 @@
+package onboard
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+)
+
+// Survey is what the work tree delivers.
+type Survey struct {
+	// ManagementClusters are those that get a cluster or a pool.
+	ManagementClusters []ManagementCluster `json:"managementClusters"`
+	Unreadable         []Unreadable        `json:"unreadable"`
+}
+
+// ManagementCluster is named by its folder and destination, or "" if nothing tells it from others.
+type ManagementCluster struct {
+	Name     string `json:"name"`
+	Clusters int    `json:"clusters"`
+	Pools    []Pool `json:"pools"`
+}
+
+// Pool is a pool or a control plane, as an object or as a part of a Cluster's topology.
+type Pool struct {
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace"`
+	Cluster   string `json:"cluster,omitempty"`
+	Name      string `json:"name"`
+}
+
+// Unreadable is a unit, or a part of one, that could not be rendered.
+type Unreadable struct {
+	Unit string `json:"unit"`
+	checks.Position
+	Reason string `json:"reason"`
+	Remedy string `json:"remedy"`
+	// NeedsDownload is true if --fetch would try to get it.
+	NeedsDownload bool `json:"needsDownload,omitempty"`
+
+	// glob is the entry of the setting unrelated that would excuse it, "" if none is proposed.
+	glob string
+}
+
+// NewSurvey describes a rendered revision. mask hides the values of Secrets in names and messages.
+func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
+	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}}
+	byName := map[string]*ManagementCluster{}
+	for _, u := range target.Compare(side.Selected(), nil, false).Head {
+		for _, o := range u.Objects {
+			if !kinds.HasVerdict(o.GroupKind()) {
+				continue
+			}
+			name := mask(u.Target.String())
+			if byName[name] == nil {
+				byName[name] = &ManagementCluster{Name: name, Pools: []Pool{}}
+			}
+			byName[name].add(o.Object, mask)
+		}
+		for _, gap := range u.Gaps {
+			// A latent gap leaves nothing out until what it covers changes.
+			if gap.Excluded || gap.Latent && !u.Idle {
+				continue
+			}
+			s.Unreadable = append(s.Unreadable, unreadable(u.Unit, gap, mask))
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		m := byName[name]
+		slices.SortFunc(m.Pools, func(a, b Pool) int {
+			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
+		})
+		m.Pools = slices.Compact(m.Pools)
+		s.ManagementClusters = append(s.ManagementClusters, *m)
+	}
+	s.Unreadable = append(s.Unreadable[:0:0], lists.Distinct(s.Unreadable)...)
+	return s
+}
+
+func (m *ManagementCluster) add(o *checks.Object, mask func(string) string) {
+	add := func(kind, cluster, name string) {
+		m.Pools = append(m.Pools, Pool{Kind: kind, Namespace: mask(o.Namespace), Cluster: mask(cluster), Name: mask(name)})
+	}
+	if kinds.RoleOf(o.GroupKind()) != kinds.Cluster {
+		add(o.Kind, o.Find("spec", "clusterName").Text(), o.Name)
+		return
+	}
+	m.Clusters++
+	topology := o.Find("spec", "topology")
+	if topology.Exists() {
+		add("ControlPlane", o.Name, "control-plane")
+	}
+	for _, pool := range topology.Find("workers", "machineDeployments").Items() {
+		add("MachineDeployment", o.Name, pool.Find("name").Text())
+	}
+	for _, pool := range topology.Find("workers", "machinePools").Items() {
+		add("MachinePool", o.Name, pool.Find("name").Text())
+	}
+}
+
+func unreadable(u *render.Unit, gap render.Gap, mask func(string) string) Unreadable {
+	out := Unreadable{
+		Unit: mask(u.String()), Position: gap.Position, Reason: mask(gap.Reason), Remedy: mask(gap.How),
+		NeedsDownload: errors.Is(gap.Err, fetch.ErrDisabled),
+	}
+	out.File = mask(out.File)
+	if glob := unrelatedGlob(u, gap); mask(glob) == glob {
+		out.glob = glob
+	}
+	return out
+}
+
+// Pools counts those of all management clusters.
+func (s Survey) Pools() int {
+	n := 0
+	for _, m := range s.ManagementClusters {
+		n += len(m.Pools)
+	}
+	return n
+}

@@ -1,0 +1,170 @@
+package onboard
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// How many items a list names, unless the output is wide.
+const (
+	fewPools   = 3
+	fewUnits   = 5
+	fewReasons = 2
+)
+
+// Print writes the report for people. With wide, no list is cut short.
+func (r *Report) Print(w io.Writer, wide bool) error {
+	p := &printer{wide: wide}
+	p.pools(r.Survey)
+	p.unreadable(r.Unreadable)
+	p.history(r.Commits)
+	p.files(r.Files)
+	if len(r.Notes) > 0 {
+		p.line("")
+	}
+	for _, note := range r.Notes {
+		p.line(note)
+	}
+	_, err := io.WriteString(w, p.out.String())
+	return err
+}
+
+type printer struct {
+	out  strings.Builder
+	wide bool
+}
+
+// line keeps text that a commit or a manifest chose on its line.
+func (p *printer) line(text string) {
+	indent := len(text) - len(strings.TrimLeft(text, " "))
+	p.out.WriteString(text[:indent] + report.Clean(text[indent:]) + "\n")
+}
+
+func (p *printer) list(indent string, items []string, few int) {
+	if !p.wide && len(items) > few+1 {
+		items = append(items[:few:few], fmt.Sprintf("and %d more (-o wide lists all)", len(items)-few))
+	}
+	for _, item := range items {
+		p.line(indent + item)
+	}
+}
+
+func count(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return strconv.Itoa(n) + " " + noun
+}
+
+func (p *printer) pools(s Survey) {
+	switch {
+	case s.Pools() == 0 && len(s.Unreadable) > 0:
+		p.line("Found no pools of Cluster API or HyperShift in what could be read. They may be in the units below.")
+		return
+	case s.Pools() == 0:
+		p.line("Found no pools of Cluster API or HyperShift, so the gate has nothing to protect here.")
+		return
+	}
+	p.line("Found " + count(s.Pools(), "pool") + " for " + count(len(s.ManagementClusters), "management cluster") + ":")
+	table := tabwriter.NewWriter(&p.out, 0, 0, 3, ' ', 0)
+	fmt.Fprintln(table, "  MANAGEMENT CLUSTER\tCLUSTERS\tPOOLS\tNAMES")
+	for _, m := range s.ManagementClusters {
+		names := lists.Map(m.Pools, Pool.title)
+		limit := fewPools
+		if p.wide {
+			limit = len(names)
+		}
+		fmt.Fprintf(table, "  %s\t%d\t%d\t%s\n", report.Clean(cmp.Or(m.Name, "(default)")), m.Clusters, len(names), report.Clean(lists.Few(names, limit)))
+	}
+	_ = table.Flush() // a strings.Builder does not fail
+}
+
+func (p Pool) title() string {
+	if strings.HasPrefix(p.Name, p.Cluster) {
+		return p.Name
+	}
+	return path.Join(p.Cluster, p.Name)
+}
+
+func (p *printer) unreadable(all []Unreadable) {
+	if len(all) == 0 {
+		return
+	}
+	units := lists.Distinct(lists.Map(all, func(u Unreadable) string { return u.Unit }))
+	p.line("")
+	p.line("Could not read " + count(len(units), "unit") + ". A change of one may fail the gate.")
+	for _, same := range lists.Groups(all, func(u Unreadable) string { return u.Remedy }) {
+		p.list("  ", lists.Map(same, Unreadable.describe), fewUnits)
+		p.line("    Remedy: " + same[0].Remedy + ".")
+	}
+}
+
+func (u Unreadable) describe() string {
+	at := u.File
+	if u.Line > 0 {
+		at += ":" + strconv.Itoa(u.Line)
+	}
+	return u.Unit + " (" + at + "): " + u.Reason
+}
+
+// blockedResults are in the order of the output, each with its heading.
+var blockedResults = []struct {
+	result  Result
+	heading string
+}{
+	{Rolls, "Machines are replaced or deleted, so an approval is needed"},
+	{Invalid, "A build or a rule fails"},
+	{NotKnown, "The effect is not known; these may be false alarms"},
+	{NeedsDownload, "A download is needed; run init --fetch to see what the CI job will say"},
+}
+
+func (p *printer) history(commits []Commit) {
+	if len(commits) == 0 {
+		return
+	}
+	blocked := lists.Filter(commits, func(c Commit) bool { return c.Result != Passes })
+	p.line("")
+	p.line(fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d.", count(len(commits), "commit"), len(blocked), len(commits)-len(blocked)))
+	for _, group := range blockedResults {
+		same := lists.Filter(blocked, func(c Commit) bool { return c.Result == group.result })
+		if len(same) == 0 {
+			continue
+		}
+		p.line("")
+		p.line(group.heading + " (" + count(len(same), "commit") + "):")
+		for _, c := range same {
+			p.line("  " + Short(c.ID) + " " + c.Time.Format("2006-01-02") + " " + c.Subject)
+			p.list("    ", c.Reasons, fewReasons)
+		}
+	}
+	introducing := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })
+	if len(introducing) > 0 {
+		hosts := lists.Concat(introducing, func(c Commit) []string { return c.NewHosts })
+		slices.Sort(hosts)
+		p.line("")
+		p.line(count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), fewUnits) +
+			"). CI downloads from a new host only if the setting fetchAllow of the base names it.")
+	}
+}
+
+func (p *printer) files(files []File) {
+	if len(files) > 0 {
+		p.line("")
+	}
+	for _, f := range files {
+		if f.Written {
+			p.line("Wrote " + f.Path + ".")
+		} else {
+			p.line("Kept " + f.Path + ", which exists.")
+		}
+	}
+}
