@@ -5,7 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -26,7 +29,7 @@ type approveOptions struct {
 	check *checkOptions
 
 	reason, notBefore, until, dir string
-	dryRun                        bool
+	dryRun, removeExpired         bool
 	pools                         []string
 
 	opens, closes time.Time
@@ -42,7 +45,8 @@ func newApproveCommand(sh *shared) *cobra.Command {
 		Short: "Record an approval for the rollouts and deletions that a change causes",
 		Long: `Record an approval for each pool that a change replaces or deletes, and for each
 changed unit that cannot be rendered. Commit the files with the change. Another edit
-that rolls the pool invalidates its approval; scaling does not.
+that rolls the pool invalidates its approval; scaling does not. A valid approval is
+kept unless you name its pool or give a window.
 
 POOL is the name of a pool, a Cluster or a unit, CLUSTER/POOL, or a glob. POOL@DIGEST,
 as a blocked preflight hook prints it, needs no input.`,
@@ -50,7 +54,10 @@ as a blocked preflight hook prints it, needs no input.`,
   kubectl rollout-pin approve -f . --base-ref origin/main --reason "kernel update"
 
   # approve one pool for a maintenance window
-  kubectl rollout-pin approve -f . --base-ref origin/main --reason "CHG-1042" --not-before 2030-03-02T22:00:00Z --until 4h shop/md-0`,
+  kubectl rollout-pin approve -f . --base-ref origin/main --reason "CHG-1042" --not-before 2030-03-02T22:00:00Z --until 4h shop/md-0
+
+  # remove the approvals whose window has closed
+  kubectl rollout-pin approve --remove-expired`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.pools = args
 			if err := cmp.Or(o.check.Complete(cmd), o.Validate()); err != nil {
@@ -62,15 +69,16 @@ as a blocked preflight hook prints it, needs no input.`,
 	fs, ofCheck := cmd.Flags(), pflag.NewFlagSet("check", pflag.ContinueOnError)
 	o.check.addFlags(ofCheck)
 	ofCheck.VisitAll(func(f *pflag.Flag) {
-		if slices.Contains(repeatedFlags, f.Name) || f.Name == "now" {
+		if !slices.Contains(checkOnlyFlags(), f.Name) {
 			fs.AddFlag(f)
 		}
 	})
 	fs.StringVar(&o.reason, "reason", "", "why the machines may be replaced (required)")
 	fs.StringVar(&o.notBefore, "not-before", "", "start of the window: an RFC 3339 time, a date, or a duration from now")
-	fs.StringVar(&o.until, "until", "", "end of the window: an RFC 3339 time, the last day, or a duration from its start")
+	fs.StringVar(&o.until, "until", "", "end of the window: an RFC 3339 time, the last day, or a duration from its start such as 4h or 7d")
 	fs.StringVar(&o.dir, "dir", "", "folder to write to (default: where the pool's last approval is, else "+defaultApprovalsDir+" in the repository)")
 	fs.BoolVar(&o.dryRun, "dry-run", false, "print what would be approved and write nothing")
+	fs.BoolVar(&o.removeExpired, "remove-expired", false, "approve nothing, and remove the approvals whose window has closed")
 	return cmd
 }
 
@@ -79,9 +87,15 @@ func (o *approveOptions) byDigest() bool {
 	return slices.ContainsFunc(o.pools, func(arg string) bool { return strings.Contains(arg, "@") })
 }
 
+func (o *approveOptions) hasWindow() bool { return o.notBefore != "" || o.until != "" }
+
 // Validate checks the reason and the window.
 func (o *approveOptions) Validate() (err error) {
 	switch o.reason = strings.TrimSpace(o.reason); {
+	case o.removeExpired && (o.reason != "" || len(o.pools) > 0 || o.hasWindow()):
+		return errors.New("--remove-expired approves nothing: run it without --reason, a window or pools")
+	case o.removeExpired:
+		return nil
 	case o.reason == "":
 		return errors.New("--reason is required: say why the machines may be replaced")
 	case len(o.reason) > maxReason:
@@ -116,53 +130,129 @@ func windowTime(flag, text string, from time.Time, intoDay time.Duration) (time.
 	if day, err := time.Parse(time.DateOnly, text); err == nil {
 		return day.Add(intoDay), nil
 	}
-	if d, err := time.ParseDuration(text); err == nil {
+	if d, err := parseDuration(text); err == nil {
 		return from.Add(d).Truncate(time.Second), nil
 	}
-	return time.Time{}, fmt.Errorf("%s %q: use a time such as 2030-03-02T22:00:00Z, a date such as 2030-03-02, or a duration such as 4h", flag, text)
+	return time.Time{}, fmt.Errorf("%s %q: use a time such as 2030-03-02T22:00:00Z, a date such as 2030-03-02, or a duration such as 4h or 7d", flag, text)
+}
+
+var leadingDays = regexp.MustCompile(`^(\d{1,4})d(\d.*)?$`)
+
+// parseDuration is time.ParseDuration with days of 24 hours, as in 7d or 1d12h.
+func parseDuration(text string) (time.Duration, error) {
+	m := leadingDays.FindStringSubmatch(text)
+	if m == nil {
+		return time.ParseDuration(text)
+	}
+	days, _ := strconv.Atoi(m[1]) // the pattern has only digits
+	return time.ParseDuration(strconv.Itoa(24*days) + "h" + m[2])
+}
+
+// approvalPlan is what a run of approve does.
+type approvalPlan struct {
+	// records are written, and kept are subjects that have a valid approval.
+	records, kept []approvalRecord
 }
 
 // Run evaluates the change and records the approvals.
 func (o *approveOptions) Run(ctx context.Context) error {
 	o.check.limits.RequireApproval = true
-	plan := o.fromChange
-	if o.byDigest() {
-		plan = o.fromDigests
-	}
-	records, err := plan(ctx)
+	plan, err := o.plan(ctx)
 	if err != nil {
 		return err
 	}
-	store, err := openApprovalStore(&o.check.approvals, o.dir)
+	var others []string
+	if o.removeExpired {
+		root, _ := repositoryRoot()
+		others = o.check.approvalFiles(root)
+	}
+	store, err := openApprovalStore(&o.check.approvals, o.dir, others)
 	if err != nil {
 		return err
 	}
-	for _, r := range records {
+	store.ledger.History = o.check.approvalHistory(ctx, store.dir)
+	for i := range plan.records {
+		r := &plan.records[i]
 		r.Reason, r.NotBefore, r.Until = o.reason, o.opens, o.closes
+	}
+	if len(plan.records) == 0 && o.dir != "" {
+		plan = moveKept(plan.kept, store)
+	}
+	for _, r := range plan.records {
 		if err := store.put(r); err != nil {
 			return err
 		}
 	}
-	if o.check.ref != "" {
+	if o.removeExpired {
+		store.dropExpired(o.check.clock)
+	} else if o.check.ref != "" {
 		store.dropObsolete(o.check.approvals.targets)
 	}
 	edits, err := store.edits()
 	if err == nil && !o.dryRun {
 		err = applyFileEdits(edits)
 	}
-	if err == nil {
-		o.print(records, edits)
+	if err != nil {
+		return err
 	}
-	return err
+	o.print(plan, store.dropped, edits)
+	if len(plan.records) > 0 {
+		o.warnOfSharedChart(store.dir)
+	}
+	return nil
+}
+
+func (o *approveOptions) plan(ctx context.Context) (approvalPlan, error) {
+	switch {
+	case o.removeExpired:
+		return approvalPlan{}, o.check.prepareGate(ctx)
+	case o.byDigest():
+		records, err := o.fromDigests(ctx)
+		return approvalPlan{records: records}, err
+	}
+	return o.fromChange(ctx)
+}
+
+// moveKept is the plan for --dir when everything is approved. A hook asks for that if the
+// approvals are not among its manifests. They keep their reasons and windows.
+func moveKept(kept []approvalRecord, store *approvalStore) approvalPlan {
+	var plan approvalPlan
+	for _, r := range kept {
+		old, found := store.stored(r)
+		if !found || filepath.Dir(relativePath(old.Position.File)) == store.dir {
+			plan.kept = append(plan.kept, r)
+			continue
+		}
+		r.Reason, r.NotBefore, r.Until = old.Reason, old.NotBefore, old.Until
+		plan.records = append(plan.records, r)
+	}
+	return plan
+}
+
+// needed is a subject that needs an approval, with the answer of the gate.
+type needed struct {
+	approval.Subject
+	answer gate.Approval
+}
+
+func neededApprovals(target *approval.Matcher) []needed {
+	var out []needed
+	for _, r := range lists.Filter(target.Change.Rollouts, gate.NeedsApproval) {
+		out = append(out, needed{target.PoolSubject(r), target.Pool(r)})
+	}
+	for _, u := range target.Change.Units {
+		out = append(out, needed{approval.UnitSubject(u), target.Unit(u)})
+	}
+	return out
 }
 
 // fromChange makes a record for each selected subject that needs an approval.
-func (o *approveOptions) fromChange(ctx context.Context) ([]approvalRecord, error) {
+func (o *approveOptions) fromChange(ctx context.Context) (approvalPlan, error) {
+	var plan approvalPlan
 	doc, err := o.check.report(ctx)
 	if err != nil {
-		return nil, err
+		return plan, err
 	}
-	var records []approvalRecord
 	var ids []string
 	unmatched := slices.Clone(o.pools)
 	for _, target := range o.check.approvals.targets {
@@ -170,31 +260,36 @@ func (o *approveOptions) fromChange(ctx context.Context) ([]approvalRecord, erro
 		for _, obj := range target.Change.New.All() {
 			inUse[obj.Namespace] = inUse[obj.Namespace] || !approval.IsManifest(obj)
 		}
-		pools := lists.Map(lists.Filter(target.Change.Rollouts, gate.NeedsApproval), target.PoolSubject)
-		for _, s := range append(pools, lists.Map(target.Change.Units, approval.UnitSubject)...) {
+		for _, s := range neededApprovals(target) {
 			ids, unmatched = append(ids, s.ID), slices.DeleteFunc(unmatched, s.Named)
-			if len(o.pools) > 0 && !slices.ContainsFunc(o.pools, s.Named) {
+			named := slices.ContainsFunc(o.pools, s.Named)
+			if len(o.pools) > 0 && !named {
 				continue
 			}
-			r := approvalRecord{Entry: target.Ledger.Renew(s.Entry()), manifest: approval.ManifestName(s.Target, s.Namespace, s.Owner)}
+			r := approvalRecord{Entry: s.Entry(), manifest: approval.ManifestName(s.Target, s.Namespace, s.Owner)}
 			if s.Action == approval.Replace || inUse[s.Namespace] { // else the namespace may go with the change
 				r.namespace = s.Namespace
 			}
-			records = append(records, r)
+			if s.answer.Reason == "" || named || o.hasWindow() {
+				plan.records = append(plan.records, r)
+				continue
+			}
+			r.Reason = s.answer.Reason
+			plan.kept = append(plan.kept, r)
 		}
 		for _, p := range target.Change.Unseen {
-			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(p.Message))
+			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(o.check.maskSecrets(p.Message)))
 		}
 	}
 	if len(unmatched) > 0 {
-		return nil, fmt.Errorf("%q names nothing that this change rolls; it needs approval for: %s", unmatched[0], cmp.Or(lists.Few(ids, defaultLimit), "nothing"))
+		return plan, fmt.Errorf("%q names nothing that this change rolls; it needs approval for: %s", unmatched[0], cmp.Or(lists.Few(ids, defaultLimit), "nothing"))
 	}
 	if slices.ContainsFunc(doc.Findings(), func(f *checks.Finding) bool {
 		return f.Severity == checks.Error && f.Suppressed == nil && !gate.Approvable(f.Rule)
 	}) {
 		fmt.Fprintln(o.ErrOut, "The change has errors that an approval does not resolve. Run check to see them.")
 	}
-	return records, nil
+	return plan, nil
 }
 
 // fromDigests makes a record of each POOL@DIGEST.
@@ -210,39 +305,4 @@ func (o *approveOptions) fromDigests(ctx context.Context) ([]approvalRecord, err
 		records = append(records, approvalRecord{Entry: e, namespace: parts[1], manifest: approval.ManifestName("", parts[1], parts[2])})
 	}
 	return records, o.check.prepareGate(ctx)
-}
-
-// listedApprovals is how many approvals and files are printed by name.
-const listedApprovals = 15
-
-func (o *approveOptions) print(records []approvalRecord, edits []fileEdit) {
-	list := func(lines []string) {
-		if more := len(lines) - listedApprovals; more > 1 && !o.dryRun {
-			lines = append(lines[:listedApprovals], fmt.Sprintf("and %d more", more))
-		}
-		for _, line := range lines {
-			fmt.Fprintln(o.Out, "  "+report.Clean(line))
-		}
-	}
-	head, files := "Approved", "Commit these files with the change:"
-	if o.dryRun {
-		head, files = "Would approve", "Would change these files:"
-	}
-	if !o.opens.IsZero() {
-		head += " from " + o.opens.Format(time.RFC3339)
-	}
-	if !o.closes.IsZero() {
-		head += " until " + o.closes.Format(time.RFC3339)
-	}
-	if head += ":"; len(records) == 0 {
-		head = "Nothing to approve."
-	}
-	fmt.Fprintln(o.Out, head)
-	list(lists.Map(records, func(r approvalRecord) string {
-		return strings.TrimSuffix(strings.TrimLeft(string(r.Action)+" "+r.Subject+" in "+r.Target, " "), " in ")
-	}))
-	if len(edits) > 0 {
-		fmt.Fprintln(o.Out, files)
-		list(lists.Map(edits, fileEdit.String))
-	}
 }

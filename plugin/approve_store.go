@@ -10,8 +10,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -41,9 +43,12 @@ type approvalStore struct {
 	// bySubject and byName find the files that were there before.
 	bySubject map[string][]*approvalFile
 	byName    map[string]string
+	// dropped are the entries that were replaced or removed.
+	dropped []approval.Entry
 }
 
-func openApprovalStore(a *approvalOptions, dir string) (*approvalStore, error) {
+// openApprovalStore reads the files of the ledger, those in dir, and the others that are named.
+func openApprovalStore(a *approvalOptions, dir string, others []string) (*approvalStore, error) {
 	s := &approvalStore{
 		ledger: a.ledger, dir: relativePath(cmp.Or(dir, a.dir())), chosen: dir != "",
 		files: map[string]*approvalFile{}, bySubject: map[string][]*approvalFile{}, byName: map[string]string{},
@@ -52,7 +57,10 @@ func openApprovalStore(a *approvalOptions, dir string) (*approvalStore, error) {
 		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", dir, a.onlyDir)
 	}
 	beside, _ := filepath.Glob(filepath.Join(s.dir, "approval-*.yaml")) // a name that is no valid glob finds none
-	for _, name := range append(a.ledger.Files(), beside...) {
+	for _, name := range slices.Concat(a.ledger.Files(), beside, others) {
+		if _, seen := s.files[relativePath(name)]; seen {
+			continue
+		}
 		// Approvals inside rendered output or among other manifests are not ours to rewrite.
 		if f, err := s.open(relativePath(name)); err == nil && f.exists {
 			s.byName[filepath.Base(name)] = relativePath(name)
@@ -106,10 +114,30 @@ func (f *approvalFile) read(name string) (err error) {
 	return fmt.Errorf("%s holds something other than one approval ConfigMap: move it, or use --dir", name)
 }
 
-func (f *approvalFile) drop(obsolete func(approval.Entry) bool) {
-	before := len(f.entries)
+// drop removes entries from a file and returns them.
+func (s *approvalStore) drop(f *approvalFile, obsolete func(approval.Entry) bool) []approval.Entry {
+	dropped := lists.Filter(f.entries, obsolete)
 	f.entries = slices.DeleteFunc(f.entries, obsolete)
-	f.edited = f.edited || len(f.entries) < before
+	f.edited = f.edited || len(dropped) > 0
+	s.dropped = append(s.dropped, dropped...)
+	return dropped
+}
+
+// dropExpired removes the entries whose window has closed.
+func (s *approvalStore) dropExpired(now time.Time) {
+	for _, name := range slices.Sorted(maps.Keys(s.files)) {
+		s.drop(s.files[name], func(e approval.Entry) bool { return e.Expired(now) })
+	}
+}
+
+// stored finds the entry that a record would replace.
+func (s *approvalStore) stored(r approvalRecord) (approval.Entry, bool) {
+	for _, f := range s.bySubject[r.Subject] {
+		if i := slices.IndexFunc(f.entries, r.Supersedes); i >= 0 {
+			return f.entries[i], true
+		}
+	}
+	return approval.Entry{}, false
 }
 
 // put adds an entry in place of those that it supersedes.
@@ -129,10 +157,11 @@ func (s *approvalStore) put(r approvalRecord) error {
 	if old := s.files[previous]; old != nil && old != f { // two files must not define one ConfigMap
 		f.entries, old.entries, old.edited = append(f.entries, old.entries...), nil, true
 	}
+	replaced := s.ledger.Entries(r.Subject, r.Target)
 	for _, holder := range append(s.bySubject[r.Subject], f) {
-		holder.drop(r.Supersedes)
+		replaced = append(replaced, s.drop(holder, r.Supersedes)...)
 	}
-	f.entries, f.edited = append(f.entries, r.Entry), true
+	f.entries, f.edited = append(f.entries, s.ledger.Renew(r.Entry, replaced)), true
 	return nil
 }
 
@@ -144,7 +173,7 @@ func (s *approvalStore) dropObsolete(targets []*approval.Matcher) {
 		for _, r := range target.Change.Rollouts {
 			subject := target.PoolSubject(r)
 			for _, f := range s.bySubject[subject.ID] {
-				f.drop(func(e approval.Entry) bool {
+				s.drop(f, func(e approval.Entry) bool {
 					ours := f.edited || !s.ledger.Spent(e) || e.Action == approval.Delete && len(e.Sources) == 0
 					// An entry without an action has a hook's digest, which only that hook can verify.
 					return ours && e.Subject == subject.ID && e.Target == subject.Target && e.Action != "" && subject.Mismatch(e, false) != ""

@@ -20,8 +20,12 @@ func (sh *shared) settingsAt(ctx context.Context, ref string) (*config.Loaded, e
 	}
 	// The change may have added, moved or deleted the file, so the search starts over.
 	for dir := "."; ; dir = filepath.Join(dir, "..") {
-		name := filepath.Join(dir, config.FileName)
-		if data, err := source.ReadFile(ctx, ref, name); err == nil {
+		for _, base := range settingsNames {
+			name := filepath.Join(dir, base)
+			data, err := source.ReadFile(ctx, ref, name)
+			if err != nil {
+				continue
+			}
 			if settings, err := config.Parse(data, name); err == nil {
 				return settings, nil
 			}

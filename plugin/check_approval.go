@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -18,7 +16,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // defaultApprovalsDir is at the top of the repository, where no deletion of a Cluster
@@ -61,25 +58,7 @@ func (o *checkOptions) prepareGate(ctx context.Context) error {
 	if err := o.applyGateSettings(ctx); err != nil || !o.limits.Active() {
 		return err
 	}
-	a := &o.approvals
-	a.ledger = approval.NewLedger()
-	if _, err := os.Stat(a.dir()); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	opts := source.Options{Filenames: []string{a.dir()}, Recursive: true, Kinds: func(gk checks.GroupKind) bool { return gk == approval.Kind }}
-	current, err := source.Load(ctx, opts)
-	if err != nil {
-		return err
-	}
-	if _, inRepository := repositoryRoot(); o.ref != "" && inRepository {
-		opts.Revision, opts.Tolerant = o.ref, true
-		before, err := source.Load(ctx, opts)
-		if err != nil {
-			return err
-		}
-		a.ledger.AddBase(before.Every(approval.Kind))
-	}
-	return a.ledger.Add(current.Every(approval.Kind))
+	return o.readApprovals(ctx)
 }
 
 // dir is the folder that is searched for approvals whatever the input is.

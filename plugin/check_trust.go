@@ -38,6 +38,7 @@ func (o *checkOptions) applyGateSettings(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.inputOptions.warnOfUnusedSettings(append(slices.Clone(o.filenames), o.kustomize))
 	before, err := o.inputOptions.settingsAt(ctx, o.ref)
 	if err != nil {
 		return err
@@ -49,8 +50,17 @@ func (o *checkOptions) applyGateSettings(ctx context.Context) error {
 	if enabled(current.Fetch) && !enabled(before.Fetch) && !o.flagGiven("fetch") {
 		o.approvals.deferred = append(o.approvals.deferred, "fetch")
 	}
-	if slices.ContainsFunc(current.Unrelated, func(glob string) bool { return !slices.Contains(before.Unrelated, glob) }) {
+	adds := func(was, is []string) bool {
+		return slices.ContainsFunc(is, func(item string) bool { return !slices.Contains(was, item) })
+	}
+	if adds(before.Unrelated, current.Unrelated) {
 		o.approvals.deferred = append(o.approvals.deferred, "unrelated")
+	}
+	if adds(before.FetchAllow, current.FetchAllow) {
+		o.approvals.deferred = append(o.approvals.deferred, "fetchAllow")
+	}
+	if adds(before.Lookup, current.Lookup) {
+		o.approvals.deferred = append(o.approvals.deferred, "lookup")
 	}
 	wasGated := enabled(before.NoRollout) && !o.flagGiven("no-rollout") || before.MaxMachines != nil
 	if before == current || !o.limits.Active() && !wasGated {

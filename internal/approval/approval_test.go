@@ -170,6 +170,77 @@ func TestUnitCoversItsOwnChanges(t *testing.T) {
 	assert.False(t, covers("inputs", "spec.patches[0]", "/node:", "/node2:"))
 }
 
+func TestOrderOfEntries(t *testing.T) {
+	entry := func(digest string, generation int) Entry {
+		return Entry{Subject: "MachineDeployment/a/b", Digest: strings.Repeat(digest, 32), Generation: generation, Reason: "agreed"}
+	}
+	stored := func(entries []Entry) []*checks.Object {
+		if entries == nil {
+			return nil
+		}
+		data, err := Encode(NewManifest("a", "b"), entries)
+		require.NoError(t, err)
+		return parse(t, string(data))
+	}
+	for name, c := range map[string]struct {
+		base, removed []Entry
+		entry         Entry
+		spent         bool
+	}{
+		"the first":                          {entry: entry("a", 1)},
+		"merged":                             {base: []Entry{entry("a", 1)}, entry: entry("a", 1), spent: true},
+		"the next":                           {base: []Entry{entry("a", 1)}, entry: entry("b", 2)},
+		"several later":                      {base: []Entry{entry("a", 1)}, entry: entry("d", 4)},
+		"reverted to":                        {base: []Entry{entry("b", 2)}, entry: entry("a", 1), spent: true},
+		"an approved rollback":               {base: []Entry{entry("b", 2)}, entry: entry("a", 3)},
+		"made in parallel":                   {base: []Entry{entry("b", 2)}, entry: entry("c", 2), spent: true},
+		"restored after its removal":         {removed: []Entry{entry("a", 1)}, entry: entry("a", 1), spent: true},
+		"after a removed one":                {removed: []Entry{entry("a", 1)}, entry: entry("a", 2)},
+		"without a number, merged":           {base: []Entry{entry("a", 0)}, entry: entry("a", 0), spent: true},
+		"without a number, after a renewal":  {base: []Entry{entry("b", 1)}, entry: entry("a", 0)},
+		"without a number, in the history":   {removed: []Entry{entry("a", 0)}, entry: entry("a", 0)},
+		"renewed as earlier releases did it": {base: []Entry{entry("a", 0)}, entry: entry("a", 1)},
+	} {
+		l := NewLedger()
+		l.AddBase(stored(c.base))
+		l.History = func() []*checks.Object { return stored(c.removed) }
+		assert.Equal(t, c.spent, l.Spent(c.entry), name)
+		assert.False(t, l.Spent(l.Renew(c.entry, nil)), name)
+	}
+}
+
+func TestApprovalOfOneControllerUpgrade(t *testing.T) {
+	upgraded := func(to string) rollout.Rollout {
+		r := workers
+		r.Upgrade = "kubeadm-bootstrap v1.10.8 -> " + to
+		return r
+	}
+	covers := func(e Entry, r rollout.Rollout, base []*checks.Object) bool {
+		return matcher(manifests(t), base, e).Pool(r).Reason != ""
+	}
+	entry := matcher(manifests(t), nil).PoolSubject(upgraded("v1.11.3")).Entry()
+	entry.Generation = 1
+	assert.True(t, covers(entry, upgraded("v1.11.3"), nil))
+	assert.False(t, covers(entry, upgraded("v1.12.0"), nil))
+
+	without := approve(manifests(t))
+	assert.True(t, covers(without, upgraded("v1.11.3"), nil), "an earlier release wrote it for this change")
+	assert.False(t, covers(without, upgraded("v1.11.3"), live(t)), "a hook cannot tell that")
+	without.Generation = 1
+	assert.False(t, covers(without, upgraded("v1.11.3"), nil))
+}
+
+func TestApplicationSetCoversItsApplications(t *testing.T) {
+	set := UnitSubject(gate.Unit{Kind: "ApplicationSet", Namespace: "argocd", Name: "all", Digest: "inputs"}).Entry()
+	m := matcher(manifests(t), nil, set)
+	m.Change.UnitDigest = func(string) string { return "inputs" }
+	m.Generator = func(unit string) string { return map[string]string{"Application/argocd/c1": set.Subject}[unit] }
+	assert.NotEmpty(t, m.Delivered("Application/argocd/c1").Reason)
+	assert.Empty(t, m.Delivered("Application/argocd/other").Reason)
+	m.Change.UnitDigest = func(string) string { return "edited" }
+	assert.Empty(t, m.Delivered("Application/argocd/c1").Reason)
+}
+
 func TestManifest(t *testing.T) {
 	entry := approve(manifests(t))
 	entry.Reason = "${A} {{ .b }} \\${C} \"ü\"\n---\nkind: Secret"

@@ -32,6 +32,8 @@ type excerpt struct {
 	templates []checks.Reference
 	mask      func(string) string
 	tokens    map[string]string
+	// supplement is true if earlier releases did not record the object; see Subject.Entry.
+	supplement bool
 }
 
 // field is one scalar, or an empty map.

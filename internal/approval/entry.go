@@ -35,7 +35,8 @@ type Entry struct {
 	Reason    string    `yaml:"reason"`
 	NotBefore time.Time `yaml:"notBefore,omitempty"`
 	Until     time.Time `yaml:"until,omitempty"`
-	// Generation tells a renewed approval from the one that the base revision has.
+	// Generation counts the approvals of the subject. An entry is new if its generation is
+	// higher than that of the base. It is 0 in most entries of earlier releases.
 	Generation int `yaml:"generation,omitempty"`
 	// Digest covers the subject, the action and all sources.
 	Digest string `yaml:"digest"`
@@ -69,6 +70,8 @@ var (
 	subjectPattern = regexp.MustCompile(`^[^/]+/[^/]*/.+$`)
 )
 
+const maxGeneration = 1_000_000_000
+
 // Validate reports what makes an entry unusable.
 func (e Entry) Validate() error {
 	switch {
@@ -78,6 +81,8 @@ func (e Entry) Validate() error {
 		return errors.New("the reason is empty")
 	case !digestPattern.MatchString(e.Digest):
 		return errors.New("the digest is not 32 hexadecimal digits")
+	case e.Generation < 0 || e.Generation > maxGeneration:
+		return fmt.Errorf("the generation is not between 0 and %d", maxGeneration)
 	case !e.Until.IsZero() && !e.Until.After(e.NotBefore):
 		return errors.New("the window ends before it opens")
 	}

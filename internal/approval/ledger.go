@@ -9,6 +9,12 @@ import (
 // Ledger holds the approvals of a revision, and those that its base already had.
 type Ledger struct {
 	current, base map[string][]Entry
+
+	// History returns the manifests from which the base's history removed an entry. It is
+	// called at most once, when a subject has no entry in the base. It may be nil.
+	History func() []*checks.Object
+	// removed are the entries of History, nil until they are needed.
+	removed map[string][]Entry
 }
 
 // NewLedger returns an empty ledger.
@@ -64,18 +70,45 @@ func (l *Ledger) Files() []string {
 	return slices.Compact(files)
 }
 
-// Spent reports whether the base has the entry, which was then given for an earlier change.
-// A digest alone cannot tell: a pool may be deleted twice, or roll for a new secret.
+// Spent reports whether an entry was given for an earlier change: the base has it, or has
+// had it or a later one. A digest alone cannot tell. A pool may be deleted twice or roll for
+// a new secret, and `git revert` brings back an old state together with its entry.
 func (l *Ledger) Spent(e Entry) bool {
+	if e.Generation > 0 {
+		return e.Generation <= lastGeneration(l.used(e), e)
+	}
+	// Earlier releases did not number their entries, so these cannot be put in order.
 	return slices.ContainsFunc(l.base[e.Subject], func(old Entry) bool {
-		return old.Supersedes(e) && old.Digest == e.Digest && old.Generation == e.Generation
+		return old.Supersedes(e) && old.Digest == e.Digest && old.Generation == 0
 	})
 }
 
-// Renew makes an entry differ from a spent one with the same digest.
-func (l *Ledger) Renew(e Entry) Entry {
-	for l.Spent(e) {
-		e.Generation++
-	}
+// Renew numbers an entry after those that were used for its subject, and those that it replaces.
+func (l *Ledger) Renew(e Entry, replaced []Entry) Entry {
+	e.Generation = 1 + lastGeneration(slices.Concat(l.used(e), replaced), e)
 	return e
+}
+
+// used lists the entries of the base for the subject of e, or else those that it once had.
+func (l *Ledger) used(e Entry) []Entry {
+	if l.History == nil || slices.ContainsFunc(l.base[e.Subject], e.Supersedes) {
+		return l.base[e.Subject]
+	}
+	if l.removed == nil {
+		l.removed = map[string][]Entry{}
+		for _, o := range l.History() {
+			_ = index(l.removed, o) // a damaged manifest approved nothing
+		}
+	}
+	return l.removed[e.Subject]
+}
+
+func lastGeneration(entries []Entry, of Entry) int {
+	last := 0
+	for _, e := range entries {
+		if e.Supersedes(of) {
+			last = max(last, e.Generation)
+		}
+	}
+	return last
 }

@@ -17,7 +17,10 @@ type Matcher struct {
 	Mask func(string) string
 	// Written finds the manifest of an object of Change.New. It may be nil.
 	Written func(checks.Reference) Written
-	Now     time.Time
+	// Generator gives the ApplicationSet whose approval covers an Application, or "". Both
+	// are named as "Kind/namespace/name". It may be nil.
+	Generator func(unit string) string
+	Now       time.Time
 	// Live is true when the base is a cluster. References may be resolved then, and the
 	// cluster does not know what the repository calls it.
 	Live bool
@@ -41,19 +44,43 @@ func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 	}
 	subject := m.PoolSubject(r)
 	own, matched := m.match(subject)
-	if matched || m.Change.UnitDigest == nil {
+	// The approval of a unit says nothing about the controllers.
+	if matched || r.Upgrade != "" {
 		return own
 	}
 	for _, unit := range m.deliveringUnits(r, subject) {
-		if len(m.Ledger.current[unit]) == 0 || m.changedOutside(unit, r, subject) {
-			continue
-		}
-		covering := Subject{ID: unit, Target: subject.Target, Action: Apply, inputs: m.Change.UnitDigest(unit), excerpts: noExcerpts}
-		if answer, matched := m.match(covering); matched {
+		if answer, matched := m.matchRendered(unit); matched && !m.changedOutside(unit, r, subject) {
 			return answer
 		}
 	}
 	return own
+}
+
+// Delivered looks up the approval that covers all objects of a unit. It was recorded where
+// the unit did not render, and holds where it does.
+func (m *Matcher) Delivered(unit string) gate.Approval {
+	answer, _ := m.matchRendered(unit)
+	return answer
+}
+
+func (m *Matcher) matchRendered(unit string) (answer gate.Approval, matched bool) {
+	if m.Change.UnitDigest == nil {
+		return answer, false
+	}
+	candidates := []string{unit}
+	if m.Generator != nil {
+		candidates = append(candidates, m.Generator(unit))
+	}
+	for _, id := range candidates {
+		if len(m.Ledger.current[id]) == 0 {
+			continue
+		}
+		covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, inputs: m.Change.UnitDigest(id), excerpts: noExcerpts}
+		if answer, matched = m.match(covering); matched {
+			break
+		}
+	}
+	return answer, matched
 }
 
 // Unit implements gate.Approver.

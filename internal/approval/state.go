@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
 )
 
 var clusterKind = checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
@@ -155,6 +156,24 @@ func (s *state) plainPool(ref checks.Reference, r rollout.Rollout) {
 			e.follow(plane)
 		}
 	})
+	s.hostedControlPlane(r)
+}
+
+// hostedControlPlane includes a hosted control plane whose kind is not named as a managed one
+// is. Its settings may roll the pools too.
+func (s *state) hostedControlPlane(r rollout.Rollout) {
+	cluster := s.find(clusterOf(r))
+	if cluster == nil {
+		return
+	}
+	plane := cluster.Get("spec", "controlPlaneRef")
+	ref := checks.Reference{GroupKind: checks.RefKind(plane), Namespace: r.Namespace, Name: plane.Get("name").Text()}
+	if kind, known := provider.Lookup(ref.Group, ref.Kind); known && kind.Role == provider.RoleHosted {
+		s.include(ref, func(e *excerpt) {
+			e.add("spec", e.object.Get("spec"), slices.Concat(scaling, []string{"replicas"})...)
+			e.templates, e.supplement = nil, true
+		})
+	}
 }
 
 func isHold(key string) bool { return slices.Contains(holds, key) }

@@ -21,7 +21,9 @@ type Subject struct {
 	// names are what a user may call the subject.
 	names []string
 	// inputs is the digest of a unit's inputs.
-	inputs   string
+	inputs string
+	// upgrade is the controller upgrade that rolls a pool, if there is one.
+	upgrade  string
 	excerpts func() []*excerpt
 }
 
@@ -47,6 +49,7 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 	s := Subject{
 		ID: poolID(r), Target: m.Change.Target, Action: Replace, Namespace: r.Namespace, Owner: cmp.Or(r.Cluster, r.Name),
 		names:    []string{short, r.Name, r.Cluster, r.Cluster + "/" + short, r.Kind + "/" + cmp.Or(r.Pool, r.Name)},
+		upgrade:  r.Upgrade,
 		excerpts: sync.OnceValue(func() []*excerpt { return state.collect(r) }),
 	}
 	if r.How == rollout.Deleted {
@@ -77,38 +80,66 @@ func (s Subject) Named(pattern string) bool {
 	return is(s.ID) || slices.ContainsFunc(s.names, func(name string) bool { return is(name) || is(s.Namespace+"/"+name) })
 }
 
-// Entry is an approval of the subject, without reason and window.
+// Entry is an approval of the subject, without reason and window. Supplements are among its
+// sources but not in its digest, which must stay as it was released.
 func (s Subject) Entry() Entry {
 	e := Entry{Subject: s.ID, Target: s.Target, Action: s.Action}
 	parts := []string{s.ID, string(s.Action), s.inputs}
 	for _, excerpt := range s.excerpts() {
 		source := excerpt.source()
-		e.Sources, parts = append(e.Sources, source), append(parts, source.Object, source.Digest)
+		if e.Sources = append(e.Sources, source); excerpt.supplement {
+			continue
+		}
+		parts = append(parts, source.Object, source.Digest)
 		for _, r := range source.References {
 			parts = append(parts, r.Field, r.Digest)
 		}
+	}
+	if s.upgrade != "" {
+		e.Sources, parts = append(e.Sources, s.upgradeSource()), append(parts, s.upgrade)
 	}
 	e.Digest = hash(parts...)
 	return e
 }
 
+func (s Subject) upgradeSource() Source {
+	return Source{Object: "controller upgrade", Digest: hash(s.upgrade)}
+}
+
+// coversUpgrade reports whether an entry is about the controller upgrade of this change.
+func (s Subject) coversUpgrade(e Entry, resolved bool) bool {
+	switch {
+	case s.upgrade == "":
+		return true
+	case e.Generation == 0 && !resolved:
+		// Earlier releases recorded no upgrade, but the base shows that the entry came with it.
+		return true
+	}
+	want := s.upgradeSource()
+	return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == want.Object && source.Digest == want.Digest })
+}
+
 // Mismatch says why an entry is not about this state of the subject, "" when it is.
 // Every manifest that is visible here must be as approved; the entry may know of more.
 func (s Subject) Mismatch(e Entry, resolved bool) string {
+	sameDigest := e.Digest == s.Entry().Digest
 	switch {
-	case e.Digest == s.Entry().Digest:
-		return ""
+	case sameDigest:
 	case e.Action != "" && e.Action != s.Action:
 		return "the approval is to " + string(e.Action) + " it, not to " + string(s.Action) + " it"
+	case !s.coversUpgrade(e, resolved):
+		return "the approval does not include the upgrade of " + s.upgrade
 	case len(e.Sources) == 0 || len(s.excerpts()) == 0:
 		return "it changed after the approval"
 	}
 	for _, excerpt := range s.excerpts() {
 		i := slices.IndexFunc(e.Sources, func(source Source) bool { return source.Object == excerpt.id() })
-		if i < 0 {
+		switch {
+		case sameDigest && !excerpt.supplement:
+		case i < 0 && excerpt.supplement && (sameDigest || len(s.excerpts()) > 1): // the entry is a digest alone, or from an earlier release
+		case i < 0:
 			return "the approval does not include " + excerpt.id()
-		}
-		if !excerpt.matches(e.Sources[i], resolved) {
+		case !excerpt.matches(e.Sources[i], resolved):
 			return excerpt.id() + " changed after the approval"
 		}
 	}
