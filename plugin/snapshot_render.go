@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -47,11 +48,11 @@ func (o *snapshotOptions) render(ctx context.Context) (*checks.Snapshot, error) 
 			fmt.Fprintln(o.ErrOut, report.Clean(o.check.maskSecrets("warning: not in the snapshot: "+p.File+": "+p.Message+"; "+p.How)))
 		}
 	}
-	return o.storable(rendered.Every()), nil
+	return o.storable(rendered.Every(), o.check.inputOptions.secretsOf(rendered)), nil
 }
 
 // storable selects the objects of a snapshot.
-func (o *snapshotOptions) storable(objects []*checks.Object) *checks.Snapshot {
+func (o *snapshotOptions) storable(objects []*checks.Object, secrets *mask.Secrets) *checks.Snapshot {
 	objects = lists.Filter(objects, func(object *checks.Object) bool { return desired.Reads(object.GroupKind()) })
 	// An application also delivers its previous snapshot.
 	if manifests := slices.DeleteFunc(slices.Clone(objects), isFromSnapshot); len(manifests) > 0 {
@@ -64,7 +65,10 @@ func (o *snapshotOptions) storable(objects []*checks.Object) *checks.Snapshot {
 				"warning: %s %s/%s is defined more than once, and the snapshot holds one definition; name the manifests of one management cluster", object.Kind, object.Namespace, object.Name))))
 		}
 		seen[object.Reference()] = object
-		b.Add(o.withPlaceholders(object))
+		if object = o.withPlaceholders(object); !secrets.Empty() && len(object.Duplicates) == 0 {
+			object = desired.LeaveOut(object, secrets.Contains)
+		}
+		b.Add(object)
 	}
 	return b.Snapshot()
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -24,8 +25,10 @@ func (o *suppressOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.noSuppressions, "no-suppressions", false, "ignore suppressions in annotations, comments and settings")
 }
 
-// suppress marks what was accepted and adds findings about the suppressions.
+// suppress marks what was accepted and adds findings about the suppressions. Every command
+// comes here with the objects that it judged, so this is also where their secrets are hidden.
 func (o *outputOptions) suppress(doc report.Document, j judged) error {
+	report.Conceal(doc, func() *mask.Secrets { return o.secretsOf(j.snapshots...) })
 	s, err := o.suppressor(doc.Command(), j)
 	if err != nil {
 		return err

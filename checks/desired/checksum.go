@@ -36,7 +36,10 @@ type part struct {
 }
 
 func (p part) private() bool {
-	return p.ShortTag() == "!!binary" || p.ShortTag() == "!!str" && (contents.MatchString(p.path) || slices.ContainsFunc(p.names, func(name string) bool { return mask.Value(name, p.Value) }))
+	if strings.HasPrefix(p.Value, mark) {
+		return false
+	}
+	return p.ShortTag() == "!!binary" || p.ShortTag() == "!!str" && (contents.MatchString(p.path) || slices.ContainsFunc(p.names, func(name string) bool { return mask.Value(name, p.Value) || mask.Credential(name) }))
 }
 
 // each visits the scalars of a tree.
@@ -51,7 +54,7 @@ func (p part) each(visit func(part)) {
 	case yaml.MappingNode:
 		var name string
 		for i := 0; i+1 < len(p.Content); i += 2 {
-			if key := p.Content[i].Value; key == "name" {
+			if key := p.Content[i].Value; key == "name" || key == "key" {
 				name = p.Content[i+1].Value
 			}
 		}
@@ -64,6 +67,24 @@ func (p part) each(visit func(part)) {
 			part{p.Content[i+1], tree.Join(p.path, key), names}.each(visit)
 		}
 	}
+}
+
+// LeaveOut puts checksums in the place of the texts for which secret is true. It is for
+// secrets that only other objects give away, and comes before Reduce.
+func LeaveOut(o *checks.Object, secret func(text string) bool) *checks.Object {
+	root, edited := o.Node(), false
+	part{Node: root}.each(func(p part) {
+		if strings.HasPrefix(p.path, "spec.") && p.ShortTag() == "!!str" && !strings.HasPrefix(p.Value, mark) && secret(p.Value) {
+			p.SetString(checksum(p.path, p.Value))
+			edited = true
+		}
+	})
+	if !edited {
+		return o
+	}
+	out := checks.NewObject(root, o.Origin)
+	out.Namespace = o.Namespace
+	return out
 }
 
 // Restore puts the texts that were left out back where the base still has them. What it

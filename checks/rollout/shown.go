@@ -1,18 +1,14 @@
 package rollout
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 )
 
 // changed stands for content that is not shown.
 const changed = "(changed)"
-
-// bootstrap is the content of machines' first boot, in objects and templates.
-var bootstrap = regexp.MustCompile(`kubeadmConfigSpec|(?i)commands|files|users|userData|ignition|cloudInit`)
 
 // shown is the text of a value for people; names are those of the variable or
 // patch that it belongs to. What stands in bootstrap content or could be a
@@ -22,7 +18,7 @@ func shown(v checks.Value, names ...string) string {
 		return ""
 	}
 	text := v.Text()
-	if !v.IsScalar() || bootstrap.MatchString(v.Path()) || !engine.Harmless(strings.Join(append(names, v.Path()), "."), text) {
+	if !v.IsScalar() || mask.Bootstrap(v.Path()) || !mask.Printable(strings.Join(append(names, v.Path()), "."), text) {
 		return changed
 	}
 	return text

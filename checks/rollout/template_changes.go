@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 )
 
 // TemplateChange is a field that differs in a template which a topology generates: what
@@ -36,7 +37,7 @@ func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
 		kind, _ := updated["kind"].(string)
 		apiVersion, _ := updated["apiVersion"].(string)
 		for _, d := range engine.Differences(path, from, to) {
-			if !strings.HasPrefix(apiVersion, "infrastructure.") || bootstrap.MatchString(d.Path) || t.before.masks(d.Path) || t.after.masks(d.Path) {
+			if !strings.HasPrefix(apiVersion, "infrastructure.") || mask.Bootstrap(d.Path) || t.before.masks(d.Path) || t.after.masks(d.Path) {
 				d.From, d.To = maskedText(d.From), maskedText(d.To)
 			}
 			out = append(out, TemplateChange{Kind: kind, Path: d.Path, From: d.From, To: d.To})
@@ -83,7 +84,7 @@ func (b *blueprint) writesPrivate(field string) bool {
 		}
 		from := op.Get("valueFrom")
 		names := identifiers.FindAllString(from.Get("variable").Text()+" "+from.Get("template").Text(), -1)
-		return !engine.Harmless(strings.Join(names, "."), "value") || b.depends.written && dependsOn(from).written
+		return !mask.Printable(strings.Join(names, "."), "value") || b.depends.written && dependsOn(from).written
 	}
 	for _, patch := range b.class.Get("spec", "patches").Items() {
 		for _, definition := range patch.Get("definitions").Items() {

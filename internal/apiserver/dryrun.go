@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 )
 
@@ -132,13 +133,13 @@ func (c *Client) ask(ctx context.Context, manifest, stored *checks.Object) (answ
 	case apierrors.IsForbidden(err):
 		return answer{}, fmt.Errorf("%w: a dry run needs the permissions of a real apply, see gitops/rbac/dry-run.yaml", err)
 	}
-	return answer{}, errors.New(crd.Redact(err.Error(), manifest, stored))
+	return answer{}, errors.New(mask.Objects(err.Error(), manifest, stored))
 }
 
 func violations(err error, manifest, stored *checks.Object) []crd.Violation {
 	var out []crd.Violation
 	add := func(field, message string) {
-		out = append(out, crd.Violation{Field: crd.Locate(manifest, field), Message: crd.Redact(message, manifest, stored) + " (server dry run)"})
+		out = append(out, crd.Violation{Field: crd.Locate(manifest, field), Message: mask.Objects(message, manifest, stored) + " (server dry run)"})
 	}
 	if status := apierrors.APIStatus(nil); errors.As(err, &status) && status.Status().Details != nil {
 		for _, cause := range status.Status().Details.Causes {

@@ -24,6 +24,7 @@ import (
 	"k8s.io/apiserver/pkg/cel/common"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
@@ -160,7 +161,7 @@ func (d *definition) message(e *field.Error, objects ...*checks.Object) string {
 	case e.Type == field.ErrorTypeNotSupported, strings.HasPrefix(text, "should match '"), d.source.Mentions(text):
 		return text // it comes from the CRD alone
 	}
-	return Redact(text, objects...)
+	return mask.Objects(text, objects...)
 }
 
 // UnknownFields lists the fields of the spec that the CRD does not have; none without a CRD.

@@ -1,8 +1,12 @@
 // Package mask decides which values are secret, by key name and by content. Every
 // command and output format uses it.
 //
-// Use Value, Key and Content to decide whether to print a value. They prefer a
-// false alarm to a leak. Use Text on a message that must stay readable.
+// A value passes three stages on its way into a report:
+//
+//  1. A rule asks Printable, Value, Key or Content before it shows the value. They prefer
+//     a false alarm to a leak. Replace and Objects clean the messages of foreign code.
+//  2. Secrets holds the secret values of the whole input, and hides their copies.
+//  3. Text hides what its shape gives away, in the finished output.
 package mask
 
 import (

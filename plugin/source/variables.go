@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 )
 
 // Variables are the values of placeholders. They are not safe for concurrent use.
@@ -22,6 +22,8 @@ type Variables struct {
 	// secrets are values out of Secrets, with the names of their variables; every
 	// copy has the same ones.
 	secrets map[string]string
+	// credentials are values of charts and variables with telling names; every copy has the same ones.
+	credentials map[string]bool
 
 	// applied are the Flux and Argo CD objects that were rendered.
 	applied map[string]bool
@@ -33,7 +35,7 @@ type Variables struct {
 
 // NewVariables returns a set without values.
 func NewVariables() *Variables {
-	return &Variables{given: map[string]string{}, secrets: map[string]string{}, applied: map[string]bool{}}
+	return &Variables{given: map[string]string{}, secrets: map[string]string{}, credentials: map[string]bool{}, applied: map[string]bool{}}
 }
 
 var (
@@ -51,14 +53,14 @@ func (v *Variables) Set(pair string) error {
 	case several.MatchString(pair):
 		return fmt.Errorf("%s: give each NAME=VALUE a flag of its own", name)
 	}
-	v.given[name] = value
+	v.give(name, value)
 	return nil
 }
 
 // Other returns a set without values for another side of a comparison; what is secret on
 // one side is masked on both.
 func (v *Variables) Other() *Variables {
-	return &Variables{given: map[string]string{}, secrets: v.secrets, applied: map[string]bool{}}
+	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials, applied: map[string]bool{}}
 }
 
 // Read takes the values of a file: lines NAME=VALUE, a ConfigMap, a Secret, a
@@ -105,7 +107,7 @@ func (v *Variables) lines(file string, data []byte) error {
 		if k := len(value); k > 1 && (value[0] == '"' || value[0] == '\'') && value[k-1] == value[0] {
 			value = value[1 : k-1]
 		}
-		v.given[name] = value
+		v.give(name, value)
 	}
 	return scan.Err()
 }
@@ -113,6 +115,7 @@ func (v *Variables) lines(file string, data []byte) error {
 func (v *Variables) take(into, values map[string]string, secret bool) {
 	for name, value := range values {
 		into[name] = value
+		v.noteCredential(name, value)
 		if secret {
 			v.secrets[value] = name
 		}
@@ -158,12 +161,35 @@ func (v *Variables) Mask(text string) string {
 	if !v.Secret() {
 		return text
 	}
-	values := lists.Filter(slices.Collect(maps.Keys(v.secrets)), func(value string) bool {
-		return len(value) > 3 && value != "true" && value != "false"
-	})
-	slices.SortFunc(values, func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) })
-	for _, value := range values {
-		text = strings.ReplaceAll(text, value, "${"+v.secrets[value]+"}")
+	return mask.Variables(text, v.secrets)
+}
+
+// conceal notes a secret value that rendering met. One without a name is the value of a chart.
+func (v *Variables) conceal(name, value string) {
+	if name != "" {
+		v.secrets[value] = min(name, cmp.Or(v.secrets[value], name))
+	} else if v.credentials != nil {
+		v.credentials[value] = true
 	}
-	return text
+}
+
+// Credentials lists the values of variables and charts whose names say that they are secret.
+// Mask leaves them alone, since the digests of approvals include them.
+func (v *Variables) Credentials() []string {
+	if v == nil {
+		return nil
+	}
+	return slices.Collect(maps.Keys(v.credentials))
+}
+
+// give sets a variable.
+func (v *Variables) give(name, value string) {
+	v.given[name] = value
+	v.noteCredential(name, value)
+}
+
+func (v *Variables) noteCredential(name, value string) {
+	if v.credentials != nil && mask.Credential(name) {
+		v.credentials[value] = true
+	}
 }

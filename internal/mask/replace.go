@@ -1,0 +1,105 @@
+package mask
+
+import (
+	"cmp"
+	"encoding/base64"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// NotShown replaces a value in a message of admission or of an API server.
+const NotShown = "(not shown)"
+
+const (
+	// minValue is the length from which a text says something about a secret.
+	minValue = 4
+	// minWord is that length for one word of a longer text.
+	minWord = 12
+)
+
+var letterRun = regexp.MustCompile(`[\pL\pN]+`)
+
+func longestFirst(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) }
+
+// Replace removes values from a message that foreign code wrote. It also finds them quoted,
+// in base64, and line by line.
+func Replace(message string, values []string, with string) string {
+	var forms []string
+	for _, value := range values {
+		quoted := strconv.Quote(value)
+		forms = append(forms, quoted[1:len(quoted)-1], base64.StdEncoding.EncodeToString([]byte(value)))
+		for line := range strings.Lines(value) {
+			forms = append(forms, strings.TrimSpace(line))
+		}
+		for word := range strings.FieldsSeq(value) {
+			if len(word) >= minWord {
+				forms = append(forms, word)
+			}
+		}
+	}
+	slices.SortFunc(forms, longestFirst)
+	var pairs []string
+	short := map[string]bool{}
+	for _, form := range forms {
+		if len(form) >= minValue {
+			pairs = append(pairs, form, with)
+		} else { // hiding "a" inside every word would garble the message and reveal the value
+			short[letterRun.FindString(form)] = true
+		}
+	}
+	return letterRun.ReplaceAllStringFunc(strings.NewReplacer(pairs...).Replace(message), func(word string) string {
+		if short[word] {
+			return with
+		}
+		return word
+	})
+}
+
+// Variables puts ${NAME} in the place of each value of names. Very short values and booleans
+// stay: on their own they tell nothing. The digests of approvals depend on the result.
+func Variables(text string, names map[string]string) string {
+	for _, value := range slices.SortedFunc(maps.Keys(names), longestFirst) {
+		if len(value) >= minValue && value != "true" && value != "false" {
+			text = strings.ReplaceAll(text, value, "${"+names[value]+"}")
+		}
+	}
+	return text
+}
+
+var (
+	// publicKeys are fields whose values are never secret.
+	publicKeys = []string{"apiGroup", "apiVersion", "arch", "class", "clusterName", "kind", "name", "namespace", "strategy", "type", "upgradeType", "version"}
+	// dump matches an object or a diff that a webhook prints.
+	dump = regexp.MustCompile(`(?s)[\w.&*\[\]]*\{.*\}|map\[.*\]|\n.*`)
+)
+
+// Objects removes the values of objects from a message that foreign code wrote. Any field of
+// a provider may hold a credential, so only those of a few known keys stay.
+func Objects(message string, objects ...*checks.Object) string {
+	var values []string
+	for _, o := range objects {
+		if o != nil {
+			values = appendValues(values, "", o.Find("spec"))
+			values = appendValues(values, "", o.Find("metadata", "annotations"))
+		}
+	}
+	return dump.ReplaceAllString(Replace(message, values, NotShown), NotShown)
+}
+
+func appendValues(values []string, key string, v checks.Value) []string {
+	for key, field := range v.Fields() {
+		values = appendValues(values, key, field)
+	}
+	for _, item := range v.Items() {
+		values = appendValues(values, key, item)
+	}
+	if text := v.Text(); len(text) >= minValue && v.Tag() != "!!bool" && !slices.Contains(publicKeys, key) {
+		values = append(values, text)
+	}
+	return values
+}

@@ -1,0 +1,174 @@
+package mask
+
+import (
+	"encoding/base64"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// Secrets is a set of secret values. It hides them wherever a report has them, also under a
+// harmless name. The zero value is empty. It is not safe for concurrent use.
+//
+// A value that could be ordinary text, such as "required" or the name of a cluster, is hidden
+// only where a report shows it as a value. Hiding it in sentences would give it away.
+type Secrets struct {
+	values map[string]bool
+	// lengths lists the lengths of the values, longest first, by their first bytes.
+	lengths map[[minValue]byte][]int
+	// public are the names of objects, which every report shows.
+	public []string
+	// isPublic caches inName.
+	isPublic map[string]bool
+}
+
+// maxSecret is more than any one-word value that a report shows.
+const maxSecret = 512
+
+// neverSecret matches booleans, versions, quantities and placeholders.
+var neverSecret = regexp.MustCompile(`^((?i:true|false|null|none)|v?\d+\.\d+(\.\d+)?([+-][\w.+-]+)?|\d{1,5}[A-Za-z]{0,2}|\$\{\w+\})$`)
+
+// Add takes in values, with the forms in which a template may copy them.
+func (s *Secrets) Add(values ...string) {
+	for _, value := range values {
+		value = strings.TrimSpace(value)
+		if len(value) < minValue || len(value) > maxSecret || s.values[value] || neverSecret.MatchString(value) {
+			continue
+		}
+		s.add(value)
+		if !isPlainWord(value) {
+			s.add(strings.ToLower(value))
+			s.add(strings.ToUpper(value))
+		}
+		s.add(base64.RawStdEncoding.EncodeToString([]byte(value)))
+	}
+}
+
+// AddGenerated takes in the words of a hidden text that look generated. The others may be
+// names and versions, which a report needs.
+func (s *Secrets) AddGenerated(text string) {
+	for _, word := range longWord.FindAllString(text, -1) {
+		if looksGenerated(word) {
+			s.Add(word)
+		}
+	}
+}
+
+var longWord = regexp.MustCompile(`[\w+/-]{8,}`)
+
+func (s *Secrets) add(value string) {
+	if len(value) < minValue { // changing the case can shorten a text
+		return
+	}
+	if s.values == nil {
+		s.values, s.lengths = map[string]bool{}, map[[minValue]byte][]int{}
+	}
+	s.values[value] = true
+	start := [minValue]byte([]byte(value[:minValue]))
+	if lengths := s.lengths[start]; !slices.Contains(lengths, len(value)) {
+		lengths = append(lengths, len(value))
+		slices.SortFunc(lengths, func(a, b int) int { return b - a })
+		s.lengths[start] = lengths
+	}
+}
+
+func (s *Secrets) addPublic(names ...string) { s.public, s.isPublic = append(s.public, names...), nil }
+
+// Empty reports whether there is nothing to hide.
+func (s *Secrets) Empty() bool { return len(s.values) == 0 }
+
+// Hides reports whether the value of a field is a secret, or has one in it.
+func (s *Secrets) Hides(value string) bool {
+	const minPart = 8 // a shorter plain word is a part of other words by chance
+	_, length := s.find(value, func(secret string) bool {
+		return secret == value || !s.inName(secret) && (len(secret) >= minPart || s.unmistakable(secret))
+	})
+	return length > 0
+}
+
+// Contains is Hides for a file that is read back, in which names and enumerations must stay.
+func (s *Secrets) Contains(value string) bool {
+	_, length := s.find(value, s.unmistakable)
+	return length > 0
+}
+
+// shownValues matches the ways in which a message shows values.
+var shownValues = regexp.MustCompile(`([^\s"(]+) -> ([^\s",;)]+)|set to ([^\s",;)]+)|"([^"\s]+)"`)
+
+// Redact replaces the secrets in a message.
+func (s *Secrets) Redact(text string) string {
+	if _, length := s.find(text, func(string) bool { return true }); length == 0 {
+		return text
+	}
+	text = shownValues.ReplaceAllStringFunc(text, func(match string) string {
+		m := shownValues.FindStringSubmatch(match)
+		switch {
+		case s.Hides(m[1]) || s.Hides(m[2]): // one may be the old password
+			return Redacted + " -> " + Redacted
+		case s.Hides(m[3]):
+			return "set to " + Redacted
+		case s.Hides(m[4]) && !s.inName(m[4]):
+			return `"` + Redacted + `"`
+		}
+		return match
+	})
+	var out strings.Builder
+	for {
+		start, length := s.find(text, s.unmistakable)
+		if length == 0 {
+			return out.String() + text
+		}
+		out.WriteString(text[:start] + Redacted)
+		text = text[start+length:]
+	}
+}
+
+// find returns the first secret in a text that counts, with length 0 if there is none.
+func (s *Secrets) find(text string, counts func(secret string) bool) (start, length int) {
+	for start = 0; start+minValue <= len(text); start++ {
+		var first [minValue]byte
+		copy(first[:], text[start:])
+		for _, length := range s.lengths[first] {
+			if end := start + length; end <= len(text) && s.values[text[start:end]] && counts(text[start:end]) {
+				return start, length
+			}
+		}
+	}
+	return 0, 0
+}
+
+// unmistakable reports whether a secret can be nothing else, wherever it stands.
+func (s *Secrets) unmistakable(secret string) bool {
+	return len(secret) >= minNamed && !isPlainWord(secret) && !s.inName(secret)
+}
+
+func (s *Secrets) inName(secret string) bool {
+	found, known := s.isPublic[secret]
+	if !known {
+		if s.isPublic == nil {
+			s.isPublic = map[string]bool{}
+		}
+		found = slices.ContainsFunc(s.public, func(name string) bool { return strings.Contains(name, secret) })
+		s.isPublic[secret] = found
+	}
+	return found
+}
+
+// plainWord is a word, a name of a kind or field, or a path, without digits.
+var plainWord = regexp.MustCompile(`^(([A-Z]*[a-z]{2,})+|[A-Z]+|[a-z]|[ ./_-])+$`)
+
+func isPlainWord(text string) bool { return plainWord.MatchString(text) }
+
+// looksGenerated reports whether a text has a run of letters and digits that no name has:
+// 8 with both cases and a digit between letters, or 16 with any digit.
+func looksGenerated(text string) bool {
+	for _, run := range letterRun.FindAllString(text, -1) {
+		inner := strings.TrimFunc(run, unicode.IsDigit)
+		mixed := strings.ContainsFunc(run, unicode.IsUpper) && strings.ContainsFunc(run, unicode.IsLower)
+		if strings.ContainsFunc(inner, unicode.IsDigit) && (len(run) >= 16 || len(run) >= 8 && mixed) {
+			return true
+		}
+	}
+	return false
+}

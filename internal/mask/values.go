@@ -1,0 +1,93 @@
+package mask
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// minNamed keeps words such as "none" under a key such as "tokenMode" readable.
+const minNamed = 6
+
+// Credentials finds the texts in decoded YAML, such as the values of a chart, whose names
+// say that they are credentials.
+func Credentials(data any) []string {
+	var found []string
+	eachText(data, role{}, func(text string, r role) {
+		if r.holdsCredential() {
+			found = append(found, text)
+		}
+	})
+	return found
+}
+
+// SecretTexts is Credentials with the texts that are secret by their content. It is slower.
+func SecretTexts(data any) []string {
+	var found []string
+	eachText(data, role{}, func(text string, r role) {
+		if len(text) >= minNamed && (r.holdsCredential() || Content(text)) {
+			found = append(found, text)
+		}
+	})
+	return found
+}
+
+func eachText(data any, r role, visit func(string, role)) {
+	switch data := data.(type) {
+	case map[string]any:
+		for key, field := range data {
+			if !isPairValue(key) {
+				eachText(field, r.below(key), visit)
+				continue
+			}
+			named := r.asValue()
+			for _, nameKey := range pairNames {
+				name, _ := data[nameKey].(string)
+				named = named.named(name)
+			}
+			eachText(field, named, visit)
+		}
+	case []any:
+		for _, item := range data {
+			eachText(item, r, visit)
+		}
+	case string:
+		visit(data, r)
+	case float64:
+		visit(fmt.Sprintf("%.0f", data), r)
+	}
+}
+
+// holding are the paths below which the values of variables and bootstrap data stand.
+var holding = regexp.MustCompile(`(?i)\.(value|default|example|content|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig)\b`)
+
+// FreeFormTexts lists the values of variables and the bootstrap data in decoded objects of
+// Cluster API, the longest first. Any of them may be secret.
+func FreeFormTexts(objects ...map[string]any) []string {
+	var texts []string
+	for _, o := range objects {
+		texts = appendFreeForm(texts, "", o)
+	}
+	slices.SortFunc(texts, longestFirst)
+	return slices.Compact(texts)
+}
+
+func appendFreeForm(texts []string, path string, data any) []string {
+	switch data := data.(type) {
+	case map[string]any:
+		for key, field := range data {
+			texts = appendFreeForm(texts, path+"."+key, field)
+		}
+	case []any:
+		for _, item := range data {
+			texts = appendFreeForm(texts, path, item)
+		}
+	case nil, bool:
+	default:
+		if text := strings.TrimSpace(fmt.Sprint(data)); len(text) >= minValue && holding.MatchString(path) {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}

@@ -1,0 +1,111 @@
+package report
+
+import (
+	"reflect"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+)
+
+// identityFields identify a finding or an object. Fingerprints are made of them.
+var identityFields = []string{"About", "APIVersion", "Field", "File", "Kind", "Name", "Namespace", "Rule", "Subject"}
+
+// inputTypes are what a document points at, and does not print.
+var inputTypes = []reflect.Type{reflect.TypeFor[checks.Object](), reflect.TypeFor[checks.Snapshot](), reflect.TypeFor[checks.Value]()}
+
+// Conceal hides secret values in every text of a document, before a format escapes or wraps
+// them. It goes by reflection, so that a new field or document cannot be forgotten.
+// Secrets is called only if the document shows values: finding them reads the whole input.
+func Conceal(doc Document, secrets func() *mask.Secrets) {
+	texts := textFields{seen: map[visited]bool{}}
+	texts.walk(reflect.ValueOf(doc))
+	if _, isCheck := doc.(*Check); len(texts.changes) == 0 && (!isCheck || len(doc.Findings()) == 0) {
+		return
+	}
+	s := secrets()
+	if s.Empty() {
+		return
+	}
+	for _, change := range texts.changes {
+		if !s.Hides(*change[0]) && !s.Hides(*change[1]) {
+			continue
+		}
+		for _, side := range change {
+			if *side != "" {
+				*side = engine.Hidden
+			}
+		}
+	}
+	for _, text := range texts.all {
+		*text = s.Redact(*text)
+	}
+}
+
+// textFields collects the exported strings of a document.
+type textFields struct {
+	all []*string
+	// changes are the fields From and To of one struct, if they show a value.
+	changes [][2]*string
+	seen    map[visited]bool
+}
+
+type visited struct {
+	address uintptr
+	of      reflect.Type
+}
+
+func (t *textFields) walk(v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Pointer:
+		if key := (visited{v.Pointer(), v.Type()}); !v.IsNil() && !t.seen[key] {
+			t.seen[key] = true
+			t.walk(v.Elem())
+		}
+	case reflect.Slice:
+		for i := range v.Len() {
+			t.walk(v.Index(i))
+		}
+	case reflect.Struct:
+		t.walkStruct(v)
+	case reflect.String:
+		if text := editable(v); text != nil && *text != "" {
+			t.all = append(t.all, text)
+		}
+	}
+}
+
+func (t *textFields) walkStruct(v reflect.Value) {
+	if slices.Contains(inputTypes, v.Type()) {
+		return
+	}
+	var from, to *string
+	for i := range v.NumField() {
+		field := v.Type().Field(i)
+		if !field.IsExported() && !field.Anonymous || slices.Contains(identityFields, field.Name) {
+			continue
+		}
+		switch field.Name {
+		case "From":
+			from = editable(v.Field(i))
+		case "To":
+			to = editable(v.Field(i))
+		}
+		t.walk(v.Field(i))
+	}
+	if from != nil && to != nil && (showsValue(*from) || showsValue(*to)) {
+		t.changes = append(t.changes, [2]*string{from, to})
+	}
+}
+
+func showsValue(text string) bool { return text != "" && text != engine.Hidden }
+
+// editable is nil for anything but a plain string. Named types are enumerations.
+func editable(v reflect.Value) *string {
+	if !v.CanSet() {
+		return nil
+	}
+	text, _ := v.Addr().Interface().(*string)
+	return text
+}
