@@ -238,10 +238,10 @@ type needed struct {
 func neededApprovals(target *approval.Matcher) []needed {
 	var out []needed
 	for _, r := range lists.Filter(target.Change.Rollouts, gate.NeedsApproval) {
-		out = append(out, needed{target.PoolSubject(r), target.Pool(r)})
+		out = append(out, needed{target.PoolSubject(r), target.Change.Approval(r)})
 	}
 	for _, u := range target.Change.Units {
-		out = append(out, needed{approval.UnitSubject(u), target.Unit(u)})
+		out = append(out, needed{approval.UnitSubject(u), target.Change.UnitApproval(u)})
 	}
 	return out
 }
