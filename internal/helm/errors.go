@@ -1,14 +1,11 @@
 package helm
 
 import (
-	"cmp"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -168,54 +165,8 @@ func keepLiteralWords(message string, templates map[string]*sourceFile) string {
 	})
 }
 
-// minSecretLength keeps words such as "none" under a key such as "tokenMode" readable.
-const minSecretLength = 6
-
-// secretValues finds the values whose key or content says that they are secret.
-func secretValues(value any, keys []string) (found []string) {
-	switch value := value.(type) {
-	case map[string]any:
-		for key, field := range value {
-			found = append(found, secretValues(field, append(keys, key))...)
-		}
-	case []any:
-		for _, item := range value {
-			found = append(found, secretValues(item, keys)...)
-		}
-	case string:
-		if len(value) >= minSecretLength && (mask.Key(keys...) || mask.Content(value)) {
-			return []string{value}
-		}
-	}
-	return found
-}
-
 func redact(message string, sensitive []string) string {
-	var forms []string
-	for _, s := range sensitive {
-		quoted := strconv.Quote(s)
-		forms = append(forms, quoted[1:len(quoted)-1], base64.StdEncoding.EncodeToString([]byte(s)))
-		for line := range strings.Lines(s) {
-			forms = append(forms, strings.TrimSpace(line))
-		}
-	}
-	slices.SortStableFunc(forms, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
-	var pairs []string
-	short := map[string]bool{}
-	for _, form := range forms {
-		// Hiding "a" inside every word would garble the message and reveal the value.
-		if len(form) < 4 && word.FindString(form) == form {
-			short[form] = true
-		} else {
-			pairs = append(pairs, form, redacted)
-		}
-	}
-	return word.ReplaceAllStringFunc(strings.NewReplacer(pairs...).Replace(message), func(w string) string {
-		if short[w] {
-			return redacted
-		}
-		return w
-	})
+	return mask.Replace(message, sensitive, redacted)
 }
 
 func oneLine(message string) string {

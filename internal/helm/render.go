@@ -21,6 +21,7 @@ import (
 	"helm.sh/helm/v4/pkg/engine"
 	releaseutil "helm.sh/helm/v4/pkg/release/v1/util"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
 
@@ -52,6 +53,8 @@ type Output struct {
 	// Empty lists the templates, other than partials, that have no output. Those of
 	// disabled subcharts are among them.
 	Empty []string
+	// Credentials are the values whose names say that they are secret.
+	Credentials []string
 }
 
 // Manifest is the output of one template: any number of YAML documents.
@@ -92,7 +95,7 @@ type rendering struct {
 func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 	first, err := c.render(ctx, release, scenario{})
 	if e, ok := errors.AsType[*Error](err); ok && !e.Limit {
-		e.Message = redact(e.Message, secretValues([]any{release.Values, release.Defaults, c.root.Values}, nil))
+		e.Message = redact(e.Message, mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values}))
 	}
 	if err != nil {
 		return nil, err
@@ -111,7 +114,7 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 		return nil, err
 	}
 
-	out := &Output{}
+	out := &Output{Credentials: mask.Credentials([]any{release.Values, release.Defaults, c.root.Values})}
 	if release.IncludeCRDs {
 		for _, crd := range first.chart.CRDObjects() {
 			out.Manifests = append(out.Manifests, Manifest{Template: c.files[crd.File].path, Text: crd.File.Data})

@@ -27,6 +27,7 @@ type Renderer struct {
 	Remote *Remote
 	// Conceal, if set, is given each value of a Secret that ends up in another object,
 	// with a name to show in its place. It is not called concurrently.
+	// Without a name it is given the values of charts that are credentials.
 	Conceal func(name, value string)
 	// GitDir is the repository, for sources that are pinned to a tag or commit of it.
 	// RemoteURLs are the URLs of its remotes.

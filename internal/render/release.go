@@ -131,6 +131,9 @@ func (r *recipe) renderRelease(rel *release, out *output) error {
 	if err != nil {
 		return err
 	}
+	for _, value := range rendered.Credentials {
+		r.graph.conceal("", value)
+	}
 	out.chart = c.Name()
 	objects, err := r.parseRelease(rel, rendered, func(m helm.Manifest) []byte { return m.Text })
 	if out.add(objects); err != nil {
