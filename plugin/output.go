@@ -194,6 +194,10 @@ func (o *outputOptions) conclude(doc report.Document) error {
 
 // summarize tells people what was looked at; programs read their report.
 func (o *outputOptions) summarize(doc report.Document) {
+	if check, ok := doc.(*report.Check); ok {
+		// On one terminal the verdict is already in view. A log may have only one of the streams.
+		check.VerdictShown = isTerminal(o.Out) && isTerminal(o.ErrOut)
+	}
 	s, ok := doc.(interface{ SummaryLine() string })
 	if ok && slices.ContainsFunc(o.targets, func(t target) bool {
 		return t.file == "-" && slices.Contains([]string{"table", "wide", "github"}, t.format.Name)

@@ -27,3 +27,8 @@ func (w sanitizingWriter) Write(message []byte) (int, error) {
 	}
 	return len(message), nil
 }
+
+func isTerminal(w io.Writer) bool {
+	file, ok := w.(interface{ Fd() uintptr })
+	return ok && term.IsTerminal(int(file.Fd()))
+}

@@ -215,6 +215,7 @@ func (s source) side(e edit) *checks.Object {
 func (s source) cause(e edit) Cause {
 	e = e.narrowed()
 	c, side := Cause{Path: e.value().Path(), Position: s.new.At(e.at)}, s.side(e)
+	c.Field = keyedPath(side, c.Path)
 	if strings.HasPrefix(s.new.Group(), "bootstrap.") || provider.Sensitive(s.new.Group(), s.new.Kind, c.Path) || forBootstrap(item(side, "patches", c.Path)) {
 		c.From, c.To = hidden(e.old), hidden(e.new)
 		return c

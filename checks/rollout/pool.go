@@ -189,7 +189,7 @@ func (m *model) generated(o *checks.Object) bool {
 			return c.Get("spec", "topology").Exists() && (owned || m.controls(o.GroupKind()))
 		}
 	}
-	return owned && old.Get("metadata", "resourceVersion").Exists()
+	return false
 }
 
 // holdsKind reports whether the base has another object of the kind for the same

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 )
 
 // replicasReset warns about machines that go because nobody says how many there are.
@@ -91,7 +92,7 @@ func (p *pool) unsized() (int, checks.Value) {
 	}
 	was, is, observed := p.old.Get("spec"), p.new.Get("spec"), checks.Value{}
 	switch t := p.topology; {
-	case t == nil && p.old.Get("metadata", "resourceVersion").Exists():
+	case t == nil && !ownership.Removes(p.old, p.new, "spec", "replicas"):
 		return 0, checks.Value{} // what a cluster says may never have been in the manifest
 	case t != nil:
 		was, is = p.old.Get("spec", "topology", "controlPlane"), p.new.Get("spec", "topology", "controlPlane")

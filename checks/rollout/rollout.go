@@ -105,6 +105,8 @@ func (r Rollout) Empty() bool {
 type Cause struct {
 	// Path is the field, variable or patch that the user changed.
 	Path string `json:"path"`
+	// Field is Path with the entries of lists named by their key; empty if it has none.
+	Field string `json:"-"`
 	// From and To never hold content of bootstrap files: a changed one is
 	// "(changed)".
 	From string `json:"from,omitempty"`

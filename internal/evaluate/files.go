@@ -58,7 +58,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 		}
 		c := fileChange{reader: readers[name], ignored: file.Ignored(), parsed: file.Parsed()}
 		if c.reader == nil && !c.ignored && !idle[name] {
-			c.stray = strayObject(file, options)
+			c.stray = strayObject(change, file, options)
 		}
 		entry := Change{Type: File, Name: name, OfUnit: c.reader != nil}
 		entry.Disposition, entry.Reason = c.disposition()
@@ -137,10 +137,15 @@ func stricterReader(known *Change, other Change) *Change {
 	return &other
 }
 
-// strayObject names something machine-related that a file edits or removes. A new object has
-// no machines yet.
-func strayObject(file pipeline.ChangedFile, options Options) string {
+// strayObject names something machine-related that a file edits or removes, or that it defines
+// although that exists.
+func strayObject(change *pipeline.Change, file pipeline.ChangedFile, options Options) string {
 	before, after := file.Manifests()
+	for _, o := range objectsOf(after) {
+		if options.describesMachines(o) && sameName(before, o) == nil && existsDifferently(change, o) {
+			return o.Kind + " " + o.Name
+		}
+	}
 	if before == nil {
 		return ""
 	}
@@ -148,15 +153,12 @@ func strayObject(file pipeline.ChangedFile, options Options) string {
 		return "text that names Cluster API or HyperShift"
 	}
 	for _, old := range before.Objects {
-		unit := manifest.IsUnit(old)
-		if !unit && !options.describesMachines(old) {
-			continue
-		}
 		changed := sameName(after, old)
-		if changed == nil && !unit {
+		edited := changed != nil && len(changedFields(old, changed)) > 0
+		if options.describesMachines(old) && (edited || changed == nil) {
 			return old.Kind + " " + old.Name
 		}
-		if changed != nil && len(changedFields(old, changed)) > 0 {
+		if manifest.IsUnit(old) && edited {
 			return old.Kind + " " + old.Name
 		}
 	}
@@ -164,6 +166,22 @@ func strayObject(file pipeline.ChangedFile, options Options) string {
 		return "a patch for pools"
 	}
 	return ""
+}
+
+func objectsOf(file *manifest.File) []*checks.Object {
+	if file == nil {
+		return nil
+	}
+	return file.Objects
+}
+
+func existsDifferently(change *pipeline.Change, o *checks.Object) bool {
+	for _, s := range change.Scopes {
+		if old := find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (o Options) describesMachines(object *checks.Object) bool {
@@ -175,10 +193,7 @@ func (o Options) describesMachines(object *checks.Object) bool {
 }
 
 func sameName(file *manifest.File, o *checks.Object) *checks.Object {
-	if file == nil {
-		return nil
-	}
-	for _, other := range file.Objects {
+	for _, other := range objectsOf(file) {
 		if other.Reference() == o.Reference() {
 			return other
 		}

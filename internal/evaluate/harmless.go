@@ -61,9 +61,10 @@ func (f field) isPause() bool {
 	return slices.Equal(f.path, []string{"spec", "paused"}) || slices.Equal(f.path, []string{"metadata", "annotations", pausedAnnotation})
 }
 
-// pauses reports whether an edit of the pause cannot end one.
-func (f field) pauses() bool {
-	return f.isPause() && slices.Contains([]string{"", "false"}, f.old.Text()) && f.new.Exists()
+// resumes reports whether an edit ends a pause.
+func (f field) resumes() bool {
+	paused := func(v checks.Value) bool { return v.Exists() && v.Text() != "false" }
+	return f.isPause() && paused(f.old) && !paused(f.new)
 }
 
 var harmlessInCluster = patterns(
@@ -88,7 +89,7 @@ var harmlessInClass = slices.Concat(
 
 var (
 	harmlessInTemplate = patterns("spec.template.metadata")
-	harmlessInMachine  = slices.Concat(below("spec.", inPlace), below("spec.template.spec.", inPlace), patterns("spec.replicas", "spec.deletePolicy"))
+	harmlessInMachine  = slices.Concat(below("spec.", inPlace), below("spec.template.spec.", inPlace), patterns("spec.deletePolicy"))
 )
 
 func below(prefix string, fields []string) []pattern {
@@ -118,10 +119,13 @@ func (c *objectChange) harmlessField(f field) bool {
 	case kinds.Template:
 		return f.within(harmlessInTemplate)
 	case kinds.Machine:
-		return f.within(harmlessInMachine)
+		return f.within(harmlessInMachine) || setsReplicas(f)
 	}
 	return false
 }
+
+// setsReplicas is false for a dropped size, whose default deletes machines.
+func setsReplicas(f field) bool { return f.within(patterns("spec.replicas")) && f.new.Exists() }
 
 // addsOrRemovesWorkerClass is harmless because admission keeps a class that is in use.
 func addsOrRemovesWorkerClass(f field) bool {

@@ -79,6 +79,8 @@ type objectChange struct {
 	renderedBy string
 	// excluded is true outside the user's selection, and refused if admission refuses the update.
 	excluded, refused bool
+	// recorded is true if two dumps are compared.
+	recorded bool
 
 	// selectable is true if a unit that is not rendered may find the object by its labels.
 	selectable bool
@@ -171,10 +173,14 @@ func (c *objectChange) update() (Disposition, string) {
 	switch {
 	case c.refused:
 		return Evaluated, "admission refuses the update"
+	case c.recorded && !c.rollsUsers() && c.relation == "":
+		return NoEffect, "both sides show what a controller recorded, and neither is a manifest"
 	case c.role == kinds.InfrastructureCluster:
 		return c.infrastructureUpdate()
 	case c.object().GroupKind() == manifest.Cluster:
 		return c.plainClusterUpdate()
+	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.resumes):
+		return Unaccounted, "its pause ends, which applies the edits that were made during it"
 	case c.coverage == verdictInput:
 		return Evaluated, "the verdicts of its users rest on it"
 	case c.doubt == "" && c.harmless():
@@ -216,7 +222,7 @@ func (c *objectChange) plainClusterUpdate() (Disposition, string) {
 	for _, f := range c.fields {
 		switch {
 		case !c.mayAct(f), f.within(harmlessInCluster):
-		case f.pauses():
+		case f.isPause() && !f.resumes():
 		case f.isPause() && c.coverage == verdictInput: // the pools' verdicts say what was held back
 		default:
 			open = append(open, f)

@@ -83,6 +83,9 @@ func TestObjectDispositions(t *testing.T) {
 		"deleted product":           {product + one, "", objectChange{}, Unaccounted, "deleted"},
 		"new wrapper":               {"", other + one, objectChange{relation: "it embeds a pool", base: wholeBase}, Unaccounted, "embeds"},
 		"unclassified kind":         {"Host" + infra + one, "Host" + infra + two, objectChange{}, Unaccounted, "spec.size"},
+		"two dumps":                 {"Machine" + core + one, "Machine" + core + two, objectChange{recorded: true}, NoEffect, "recorded"},
+		"instances resumed":         {asg + annotated(pausedAnnotation), asg + one, objectChange{coverage: verdictInput}, Unaccounted, "pause ends"},
+		"machine set unsized":       {"MachineSet" + core + "spec: {replicas: 3}", "MachineSet" + core + "spec: {}", objectChange{}, Unaccounted, "replicas"},
 		"refused":                   {"Host" + infra + one, "Host" + infra + two, objectChange{refused: true}, Evaluated, "refuses"},
 
 		"class with users":         {class + one, class + two, objectChange{coverage: verdictInput}, Evaluated, "users"},

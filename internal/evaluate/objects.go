@@ -88,6 +88,9 @@ func (a *accountant) cover(s *scope) {
 	for i := range pools {
 		r := &pools[i]
 		raise(definitionOf(r), ownVerdict)
+		if s.isNew(definitionOf(r)) {
+			continue // it says nothing about the machines that exist
+		}
 		for _, input := range append([]checks.Reference{clusterOf(r)}, r.Inputs...) {
 			if r.How == rollout.Deleted && s.takesMachines(input) {
 				raise(input, ownVerdict)
@@ -104,6 +107,13 @@ func (a *accountant) cover(s *scope) {
 			raise(f.Object.Reference(), ownVerdict) // the topology reverts the edit
 		}
 	}
+}
+
+func (s *scope) isNew(ref checks.Reference) bool {
+	if o := s.Outcome(ref); o != nil {
+		return len(o.Old) == 0
+	}
+	return find(ref, s.base) == nil
 }
 
 // takesMachines reports whether an object is deleted, and verdicts count that as a deletion
@@ -179,6 +189,7 @@ func (a *accountant) addFacts(s *scope, c *objectChange) {
 	o := c.object()
 	key := s.key(o.Reference())
 	c.excluded, c.coverage, c.base = !a.Selects(o), a.coverage[key], s.baseKind(c)
+	c.recorded = c.action == updated && !c.old.Rendered() && !c.new.Rendered() && !a.change.ComparesRevisions()
 	a.relations.classify(c)
 	if c.coverage == ownVerdict || c.role == kinds.Auxiliary {
 		return
@@ -220,6 +231,7 @@ func (s *scope) addUsers(c *objectChange) {
 		case user.GroupKind == manifest.ClusterClass:
 			c.ofClass = true
 		case !kinds.OwnsMachines(user.GroupKind):
+		case s.isNew(user) && c.action != deleted:
 		case user.GroupKind == manifest.HostedCluster && c.action != deleted: // its NodePools count
 		case s.judges(o):
 			c.users = currentUsers

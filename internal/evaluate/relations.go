@@ -21,6 +21,8 @@ type relations struct {
 	machineKinds []kinds.Link
 	// nodeContent are the ConfigMaps and Secrets that HyperShift puts on nodes.
 	nodeContent map[checks.Reference]bool
+	// incomplete is true if a part that is not rendered may hold pools.
+	incomplete bool
 	// units are the keys of the units that a definition makes.
 	units map[string]bool
 	// unrendered are the inputs of parts that are not rendered, and rendered those of the rest.
@@ -45,6 +47,9 @@ func newRelations(change *pipeline.Change, scopes []*scope, machineKinds []kinds
 			r.units[u.Key()] = true
 		}
 		for _, gap := range u.Gaps {
+			if !gap.Excluded && !gap.Latent && !gap.Bounded {
+				r.incomplete = true
+			}
 			if !gap.Excluded && u.Peer != nil { // a new or removed unit fails the gate itself
 				r.unrendered = append(r.unrendered, linksOf(u, gap.Uses)...)
 			}
@@ -102,7 +107,7 @@ func (r *relations) classify(c *objectChange) {
 		return
 	case c.role != kinds.Unrelated:
 		return
-	case r.nodeContent[ref]:
+	case r.nodeContent[ref], r.incomplete && kinds.IsNodeConfig(o):
 		c.relation = configuresNodes
 		return
 	}

@@ -59,7 +59,18 @@ func (t *tracer) trace(r *rollout.Rollout, pool *apply.Outcome, all []*apply.Out
 			best.Template = cause.File
 		}
 		r.Because[i].Position = best
+		if bump := chartBump(u); bump != "" && !cause.Inside && r.How != rollout.Deleted {
+			r.Because[i].Via = append([]string{bump}, cause.Via...)
+		}
 	}
+}
+
+// chartBump is empty unless a release gets another version of its chart.
+func chartBump(u *target.Unit) string {
+	if u.Peer == nil || u.Peer.ChartVersion == "" || u.Peer.ChartVersion == u.ChartVersion {
+		return ""
+	}
+	return "chart " + u.Chart + " " + u.Peer.ChartVersion + " -> " + u.ChartVersion
 }
 
 // templating finds the unit whose chart, variables, pinned source or ApplicationSet

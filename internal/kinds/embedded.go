@@ -33,10 +33,9 @@ func Mentioned(text string) bool {
 	return false
 }
 
-// MayEmbed is a quick test of a manifest's text: without it, Embeds is false for the objects
-// of Cluster API and HyperShift.
+// MayEmbed is a quick test of a manifest's text: without it, Embeds is false.
 func MayEmbed(text []byte) bool {
-	return bytes.Contains(text, []byte(ClusterAPI+"/v")) || bytes.Contains(text, []byte(HyperShift+"/v"))
+	return bytes.Count(text, []byte("apiVersion")) > 1 && Mentioned(string(text))
 }
 
 // Embeds reports whether an object carries the manifest of a pool, control plane, cluster,
@@ -58,7 +57,8 @@ func holdsManifest(v checks.Value) bool {
 	if v.IsScalar() {
 		return textHoldsManifest(v.Text())
 	}
-	if v.Find("spec").Exists() && describesMachines(v.Find("apiVersion").Text(), v.Find("kind").Text()) {
+	hasSpec := v.Find("spec").Exists() || v.Find("data", "spec").Exists() // as in a generate rule of Kyverno
+	if hasSpec && describesMachines(v.Find("apiVersion").Text(), v.Find("kind").Text()) {
 		return true
 	}
 	for _, field := range v.Fields() {

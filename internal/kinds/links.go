@@ -51,6 +51,15 @@ func NodeContent(o *checks.Object) []checks.Reference {
 	return out
 }
 
+// IsNodeConfig reports whether a ConfigMap has the form that a NodePool takes its
+// configuration or tuning from.
+func IsNodeConfig(o *checks.Object) bool {
+	if o.Kind != "ConfigMap" {
+		return false
+	}
+	return strings.Contains(o.Find("data", "config").Text()+o.Find("data", "tuning").Text(), ".openshift.io/v")
+}
+
 func matches(wanted, is string) bool { return wanted == "" || wanted == is }
 
 // linkKinds are the fields whose references do not say their kind.

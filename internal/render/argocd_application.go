@@ -269,7 +269,7 @@ func (r *recipe) argoDirectory(s *origin, dir string, options checks.Value) {
 	for _, name := range s.tree.Files(dir) {
 		relative := strings.TrimPrefix(name, dir+"/")
 		isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name)) || manifest.True(options.Find("disableExtensionFilter"))
-		if !isManifest || !s.tree.IsFile(name) || s.own && r.graph.Ignored(name) ||
+		if !isManifest || !s.tree.IsFile(name) ||
 			strings.Contains(relative, "/") && !manifest.True(options.Find("recurse")) ||
 			options.Find("exclude").Text() != "" && matches("exclude", relative) || options.Find("include").Text() != "" && !matches("include", relative) {
 			continue

@@ -74,7 +74,7 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 }
 
 func (g *Graph) exportOutput(out *output, u *Unit) {
-	u.Complete, u.Chart = out.complete, out.chart
+	u.Complete, u.Chart, u.ChartVersion = out.complete, out.chart, out.chartVersion
 	for _, o := range out.objects {
 		template := o.Origin.Template
 		if template != "" && template == o.Origin.File {

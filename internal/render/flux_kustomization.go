@@ -55,7 +55,6 @@ func (r *recipe) scan(s *origin, dir, below string) []string {
 	for _, e := range entries {
 		relative := below + "/" + e.Name()
 		switch name := path.Join(dir, relative); {
-		case s.own && r.graph.Ignored(name):
 		case e.IsDir() && kustomize.File(s.tree, name) != "":
 			out = append(out, relative)
 		case e.IsDir():

@@ -53,10 +53,10 @@ type recipe struct {
 
 // output is the result of a recipe, which revisions share.
 type output struct {
-	objects  []*Object
-	complete []checks.Reference
-	gaps     []Gap
-	chart    string
+	objects             []*Object
+	complete            []checks.Reference
+	gaps                []Gap
+	chart, chartVersion string
 }
 
 // scheduling are fields of Flux objects that say when and how something is applied, and

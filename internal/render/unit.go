@@ -43,8 +43,10 @@ type Unit struct {
 	Bootstrap bool
 
 	// Chart is the name of the chart, once it is rendered.
-	Chart   string
-	Objects []*Object
+	Chart string
+	// ChartVersion is its version.
+	ChartVersion string
+	Objects      []*Object
 	// Complete lists the kinds and namespaces that a typed list holds in full.
 	Complete []checks.Reference
 	Gaps     []Gap

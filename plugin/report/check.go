@@ -44,6 +44,8 @@ type Check struct {
 	// FailOn and RequireComplete are the flags that say what makes the run fail.
 	FailOn          string
 	RequireComplete bool
+	// VerdictShown leaves the verdict out of SummaryLine.
+	VerdictShown bool
 	// decided is set once every Cluster was.
 	decided bool
 }
@@ -115,7 +117,7 @@ func (d *Check) SummaryLine() string {
 	if len(d.Rollouts) > 0 {
 		line += "; evaluated with Cluster API " + rollout.ClusterAPI
 	}
-	if text := d.answer(); text != "" {
+	if text := d.answer(); text != "" && !d.VerdictShown {
 		return Clean(text) + "\n" + line
 	}
 	return line

@@ -145,7 +145,7 @@ func describeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
 	if via = strings.Join(c.Via, ", "); isRemoval(r, c) {
 		return via, ""
 	}
-	return c.String(), via
+	return c.Describe(), via
 }
 
 func (s section) reasons() []reason { return reasons(s.pools) }
@@ -166,7 +166,7 @@ func (s section) facts(c Context) []fact {
 		if len(r.Because) == 0 && r.Why != "" {
 			edits = append(edits, r.Why)
 		}
-		for _, cause := range r.Because {
+		for _, cause := range append(r.Edits(), r.Inside()...) {
 			cause.File = c.relative(cause.File)
 			text, via := describeCause(r, cause)
 			text += placed(cause.Position)

@@ -145,14 +145,15 @@ func reasons(list []rollout.Rollout) []reason {
 		at        checks.Position
 	}
 	first := func(r rollout.Rollout) key {
-		if len(r.Because) == 0 {
-			return key{text: r.Cause()}
+		edits := r.Edits()
+		if len(edits) == 0 {
+			return key{text: r.Summary()}
 		}
-		text, via := describeCause(r, r.Because[0])
-		if !isRemoval(r, r.Because[0]) {
-			text = r.Cause()
+		text, via := describeCause(r, edits[0])
+		if !isRemoval(r, edits[0]) {
+			text = r.Summary()
 		}
-		return key{text, via, r.Because[0].Position}
+		return key{text, via, edits[0].Position}
 	}
 	return lists.Map(lists.Groups(list, first), func(same []rollout.Rollout) reason {
 		k := first(same[0])
@@ -160,15 +161,32 @@ func reasons(list []rollout.Rollout) []reason {
 	})
 }
 
+// further are the edits after the first one, of all pools.
+func (r reason) further() []string {
+	var out []string
+	for _, pool := range r.Rollouts {
+		for i, c := range pool.Edits() {
+			if i > 0 {
+				out = append(out, c.Describe()+placed(c.Position))
+			}
+		}
+	}
+	return lists.Distinct(out)
+}
+
 // fewInside is how many differences of a template are told in a text.
 const fewInside = 3
 
 // inside are the texts of what differs in templates.
-func (r reason) inside() []string {
-	out := lists.Map(r.Inside[:min(len(r.Inside), fewInside)], func(c rollout.Cause) string {
-		return "in " + strings.Join(c.Via, ", ") + ": " + c.String() + placed(c.Position)
+func (r reason) inside(style Style) []string {
+	shown := fewInside
+	if style.Wide {
+		shown = len(r.Inside)
+	}
+	out := lists.Map(r.Inside[:min(len(r.Inside), shown)], func(c rollout.Cause) string {
+		return "in " + strings.Join(c.Via, ", ") + ": " + c.Describe() + placed(c.Position)
 	})
-	if more := len(r.Inside) - fewInside; more > 0 {
+	if more := len(r.Inside) - shown; more > 0 {
 		out = append(out, "and "+count(more, "more difference")+" in it")
 	}
 	return out

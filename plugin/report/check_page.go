@@ -91,10 +91,28 @@ func (p *page) fullFindings(d *Check) {
 		}
 		return findingGist(f)
 	})
-	if text := groupsText(alike(d.Findings(), of), d.unreported(p.Style), p.Style); text != "" {
+	if text := groupsText(alike(d.withoutCauses(), of), d.unreported(p.Style), p.Style); text != "" {
 		p.gap()
 		p.WriteString(text)
 	}
+}
+
+// withoutCauses are the findings for a page that has named the cause of each rollout.
+func (d *Check) withoutCauses() []*checks.Finding {
+	summaries := map[string]string{}
+	for _, pools := range d.impact() {
+		for _, r := range pools {
+			summaries[r.Cause()] = ": " + r.Summary()
+		}
+	}
+	return lists.Map(d.Findings(), func(f *checks.Finding) *checks.Finding {
+		if summary, ok := summaries[f.About]; ok && f.About != "" && gate.Approvable(f.Rule) {
+			short := *f
+			short.Message = strings.Replace(f.Message, summary, "", 1)
+			return &short
+		}
+		return f
+	})
 }
 
 // block is the paragraph about one Cluster or NodePool.

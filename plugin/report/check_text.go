@@ -99,6 +99,11 @@ func (p *page) because(what string, why reason) {
 	if why.Via != "" {
 		p.line(p.Wrap("through "+Clean(why.Via), "      ", "        "))
 	}
+	if p.Wide {
+		for _, text := range why.further() {
+			p.line(p.Wrap(Clean(text), "      ", "        "))
+		}
+	}
 	effects := effectTexts(lists.Concat(why.Rollouts, templateEffects))
 	if !p.Wide {
 		effects = firstFew(effects, shownExamples)
@@ -106,7 +111,7 @@ func (p *page) because(what string, why reason) {
 	for _, text := range effects {
 		p.line(p.Wrap("template: "+Clean(text), "      ", "        "))
 	}
-	for _, text := range why.inside() {
+	for _, text := range why.inside(p.Style) {
 		p.line(p.Wrap(Clean(text), "      ", "        "))
 	}
 }

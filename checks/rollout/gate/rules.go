@@ -30,7 +30,7 @@ var notAllowed = Rule{Meta: checks.Meta{
 		if in.RequireApproval {
 			message = outcome(r) + " without a valid approval"
 		}
-		if cause := r.Cause(); cause != "" {
+		if cause := r.Summary(); cause != "" {
 			message += ": " + cause
 		}
 		out.Report(in.refuse(r, message, "revert the change"))

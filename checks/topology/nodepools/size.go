@@ -43,9 +43,5 @@ func hasSize(o *checks.Object) bool {
 
 // removesSize is false if the size in a cluster may never have been in the manifest.
 func (p *pool) removesSize() bool {
-	if !p.old.Get("metadata", "resourceVersion").Exists() {
-		return true
-	}
-	owned := ownership.Of(p.old, nil)
-	return owned.Certain && slices.ContainsFunc(sizeFields, func(field string) bool { return owned.Get("spec", field).Owned() })
+	return slices.ContainsFunc(sizeFields, func(field string) bool { return ownership.Removes(p.old, p.object, "spec", field) })
 }

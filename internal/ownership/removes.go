@@ -1,0 +1,16 @@
+package ownership
+
+import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+
+// Removes reports whether applying a manifest that omits a field certainly removes it. A field
+// of a stored object may never have been in the manifest. If both were exported from a
+// cluster, they are two versions of a manifest.
+func Removes(old, manifest *checks.Object, keys ...string) bool {
+	if !stored(old) || stored(manifest) {
+		return true
+	}
+	owned := Of(old, nil)
+	return owned.Certain && owned.Get(keys...).Owned()
+}
+
+func stored(o *checks.Object) bool { return o.Find("metadata", "resourceVersion").Exists() }

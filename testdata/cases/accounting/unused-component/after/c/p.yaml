@@ -1,0 +1,1 @@
+- {op: replace, path: /spec/template/spec/version, value: v1.32.4}
