@@ -125,6 +125,7 @@ func addLogFlags(root *cobra.Command) {
 	fs := flag.NewFlagSet("klog", flag.ContinueOnError)
 	klog.InitFlags(fs)
 	klog.SetOutput(logWriter{root.ErrOrStderr()})
+	_ = fs.Set("v", "0") // the level is global, and an earlier command of this process may have raised it
 	_ = fs.Set("logtostderr", "false")
 	_ = fs.Set("alsologtostderr", "false")
 	_ = fs.Set("stderrthreshold", "FATAL")

@@ -2,7 +2,6 @@ package source
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -32,7 +31,7 @@ func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 	if v := o.Variables; v != nil {
 		// Rendering adds secrets while it reads them, so it reads a copy.
 		in.Variables, in.Secret = v.given, (&Variables{secrets: maps.Clone(v.secrets)}).isSecret
-		options.Conceal = func(name, value string) { v.secrets[value] = min(name, cmp.Or(v.secrets[value], name)) }
+		options.Conceal = v.conceal
 	}
 	return options, in
 }
