@@ -115,3 +115,19 @@ func TestTokenNeedsVerifiedTLS(t *testing.T) {
 	_, err = ParseServer("http://argocd.example.com")
 	require.ErrorContains(t, err, "verified TLS")
 }
+
+func TestServerName(t *testing.T) {
+	server := httptest.NewUnstartedServer(answers("{}"))
+	server.Config.ErrorLog = log.New(io.Discard, "", 0)
+	server.StartTLS()
+	defer server.Close()
+	address, err := ParseServer(server.URL)
+	require.NoError(t, err)
+	get := func(serverName string) error {
+		client, err := NewArgoCD(address, serverName, testToken, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
+		require.NoError(t, err)
+		return client.get(t.Context(), "app", nil, &application{})
+	}
+	require.NoError(t, get(server.Certificate().DNSNames[0]))
+	require.ErrorContains(t, get("argocd-server"), "--argocd-server-name")
+}
