@@ -14,7 +14,7 @@ import (
 // summary explains a hook's result, or the error that kept it from having one.
 func (o *preflightOptions) summary(doc *report.Check, err error) preflight.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.check.maskSecrets(text))) }
-	s := preflight.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean)}
+	s := preflight.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), Idle: o.idle}
 	if o.reportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
 	}
@@ -24,7 +24,7 @@ func (o *preflightOptions) summary(doc *report.Check, err error) preflight.Summa
 	}
 	noPools := "the revision has no pools"
 	if o.idle > 0 {
-		noPools = "the revision upgrades no HelmRelease with pools, and has no other pools"
+		noPools = "the revision changes no pool"
 	}
 	s.Verdict = clean(cmp.Or(strings.TrimPrefix(doc.Verdict(), "not allowed: "), noPools))
 	code := o.check.exitCode(doc)

@@ -40,7 +40,8 @@ kind: HelmRelease
 metadata: {name: gpu}
 spec:
   interval: 1h
-  chart: {spec: {chart: pool, version: %s, sourceRef: {kind: HelmRepository, name: charts, namespace: flux-system}}}
+  uninstall: {keepHistory: true}
+  chart: {spec: {chart: pool, version: %s, ignoreMissingValuesFiles: false, sourceRef: {apiVersion: source.toolkit.fluxcd.io/v1, kind: HelmRepository, name: charts, namespace: flux-system}}}
   values: {%s}`, version, values))
 	}
 	release("1.0.0", "")
@@ -57,6 +58,13 @@ spec: {interval: 1h, chart: pool, version: 1.0.0, sourceRef: {kind: HelmReposito
 		kubectl patch -n clusters helmrelease/gpu --subresource=status --type=merge -p '{"status": {"helmChart": "flux-system/clusters-gpu"}}'`)
 	// From here on, only the HelmChart has the installed version.
 	require.NoError(t, os.Remove(filepath.Join(f.storage, "1.0.0.tgz")))
+
+	// A release that is not upgraded is left out, although the CRD adds a default to its spec.
+	f.shell(t, `kubectl patch -n clusters helmrelease/gpu --subresource=status --type=merge -p '{"status": {"history": [{"chartName": "pool",
+		"chartVersion": "1.0.0", "configDigest": "a", "digest": "b", "firstDeployed": "2026-01-01T00:00:00Z", "lastDeployed": "2026-01-01T00:00:00Z",
+		"name": "gpu", "namespace": "clusters", "status": "deployed", "version": 1}]}}'`)
+	g.requireApplied(t)
+	require.Contains(t, f.kubelet.lastMessage(), "not upgraded, and were not compared: 1")
 
 	release("1.0.0", "replicas: 2")
 	g.requireApplied(t)

@@ -22,6 +22,8 @@ type Summary struct {
 	Reasons []string
 	// Approve are alternative commands that unblock it.
 	Approve []string
+	// Idle counts the HelmReleases that the sync does not upgrade.
+	Idle int
 }
 
 // String returns the first lines of the log.
@@ -37,6 +39,9 @@ func (s Summary) String() string {
 	if len(s.Approve) > 0 {
 		out.WriteString("To approve, run one of these in the repository and push the result (--base-ref is the last applied commit):\n")
 		fmt.Fprintf(&out, "  %s\n", strings.Join(s.Approve, "\n  "))
+	}
+	if s.Idle > 0 {
+		fmt.Fprintf(&out, "HelmReleases that are not upgraded, and were not compared: %d\n", s.Idle)
 	}
 	if s.Revision != "" {
 		fmt.Fprintf(&out, "Revision: %s\n", s.Revision)
