@@ -137,12 +137,12 @@ func stricterReader(known *Change, other Change) *Change {
 	return &other
 }
 
-// strayObject names something machine-related that a file edits or removes, or that it defines
-// although that exists.
+// strayObject names something machine-related that a file adds, edits or removes. Nothing
+// says whether a pool in such a file exists, unless it only moved there.
 func strayObject(change *pipeline.Change, file pipeline.ChangedFile, options Options) string {
 	before, after := file.Manifests()
 	for _, o := range objectsOf(after) {
-		if options.describesMachines(o) && sameName(before, o) == nil && existsDifferently(change, o) {
+		if options.describesMachines(o) && sameName(before, o) == nil && !inBase(change, o) {
 			return o.Kind + " " + o.Name
 		}
 	}
@@ -175,9 +175,10 @@ func objectsOf(file *manifest.File) []*checks.Object {
 	return file.Objects
 }
 
-func existsDifferently(change *pipeline.Change, o *checks.Object) bool {
+// inBase reports whether the base has the same object.
+func inBase(change *pipeline.Change, o *checks.Object) bool {
 	for _, s := range change.Scopes {
-		if old := find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) > 0 {
+		if old := find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) == 0 {
 			return true
 		}
 	}

@@ -2,8 +2,10 @@ package pipeline
 
 import (
 	"context"
+	"os"
 	"path"
 	"path/filepath"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
@@ -12,42 +14,58 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
-// CompareSkipped adds to a comparison of two folders the files that differ where discovery
-// does not look: in hidden folders and in Components. Two revisions list all files anyway.
+// CompareSkipped adds to a comparison of two folders or archives the files that differ where
+// discovery does not look: in hidden folders and in Components. Two revisions list all files anyway.
 func (c *Change) CompareSkipped(ctx context.Context, o Options, head, base Input) error {
 	if len(head.Filenames) != len(base.Filenames) {
 		return nil
 	}
 	c.Files = map[string]ChangedFile{}
-	for i, headDir := range head.Filenames {
-		if !isDir(headDir) || !isDir(base.Filenames[i]) {
-			continue
-		}
-		now, err := unreadFolder(ctx, o, head, headDir)
+	for i, named := range head.Filenames {
+		now, err := withoutUnits(ctx, o, head, named)
 		if err != nil {
 			return err
 		}
-		before, err := unreadFolder(ctx, o, base, base.Filenames[i])
+		before, err := withoutUnits(ctx, o, base, base.Filenames[i])
 		if err != nil {
 			return err
 		}
-		for _, name := range skippedFiles(before, ".") {
-			remains := now.Tree.IsFile(name)
-			if !remains && !c.Prune {
-				continue
-			}
-			if remains && now.Tree.ID(name) == before.Tree.ID(name) {
-				continue
-			}
-			c.Files[path.Join(filepath.ToSlash(headDir), name)] = ChangedFile{name, now, before}
+		if now != nil && before != nil {
+			c.addSkipped(filepath.ToSlash(named), now, before)
 		}
 	}
 	return nil
 }
 
-// unreadFolder gives access to the files of a folder without looking for units.
-func unreadFolder(ctx context.Context, o Options, in Input, dir string) (*render.Graph, error) {
-	return o.Renderer().Graph(ctx, render.Input{Tree: revision.Directory(dir), Roots: []string{}, Ignored: in.Ignored})
+func (c *Change) addSkipped(named string, now, before *render.Graph) {
+	if !isDir(named) {
+		named += "!" // as positions name the members of an archive
+	}
+	for _, name := range lists.Set(slices.Concat(skippedFiles(now, "."), skippedFiles(before, "."))) {
+		if !now.Tree.IsFile(name) && !c.Prune {
+			continue
+		}
+		if now.Tree.ID(name) != before.Tree.ID(name) {
+			c.Files[path.Join(named, name)] = ChangedFile{name, now, before}
+		}
+	}
+}
+
+// withoutUnits gives access to the files of a folder or a small archive. It is nil for other
+// input; a large archive is a dump.
+func withoutUnits(ctx context.Context, o Options, in Input, name string) (*render.Graph, error) {
+	var files *revision.Tree
+	switch info, err := os.Stat(name); {
+	case err != nil: // a glob, or standard input
+	case info.IsDir():
+		files = revision.Directory(name)
+	case revision.IsArchive(name) && info.Mode().IsRegular() && info.Size() <= MaxPipedArchive:
+		files, _ = revision.ArchiveFile(name) // loading has reported what is wrong with it
+	}
+	if files == nil {
+		return nil, nil
+	}
+	return o.Renderer().Graph(ctx, render.Input{Tree: files, Roots: []string{}, Ignored: in.Ignored})
 }
 
 func skippedFiles(g *render.Graph, dir string) []string {
