@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 )
 
 // maxEdits bounds how many edits are taken back one by one; of more, each object
@@ -216,7 +216,7 @@ func (s source) cause(e edit) Cause {
 	e = e.narrowed()
 	c, side := Cause{Path: e.value().Path(), Position: s.new.At(e.at)}, s.side(e)
 	c.Field = keyedPath(side, c.Path)
-	if strings.HasPrefix(s.new.Group(), "bootstrap.") || provider.Sensitive(s.new.Group(), s.new.Kind, c.Path) || forBootstrap(item(side, "patches", c.Path)) {
+	if mask.Described(s.new.Group(), s.new.Kind, c.Path) || forBootstrap(item(side, "patches", c.Path)) {
 		c.From, c.To = hidden(e.old), hidden(e.new)
 		return c
 	}

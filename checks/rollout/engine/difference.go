@@ -6,12 +6,11 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 )
 
 // Difference is one field of machines that is wanted otherwise now.
@@ -76,29 +75,16 @@ func text(path string, v any) string {
 	case Object, []any:
 		return Hidden
 	case string:
-		if bootstrap.MatchString(path) && (!harmless.MatchString(path) || secretive.MatchString(path)) || !Harmless(path, v) {
+		if bootstrap.MatchString(path) && (!harmless.MatchString(path) || mask.FreeForm(path)) || !Harmless(path, v) {
 			return Hidden
 		}
 	}
 	return fmt.Sprint(v)
 }
 
-var (
-	// word is what names, versions, instance types, images and resource ids look like.
-	word = regexp.MustCompile(`^[\w.:/%+~-]{0,160}(@sha256:[0-9a-f]{64})?$`)
-	// telling are names of fields that hold scripts or keys.
-	telling = regexp.MustCompile(`(?i)script|user_?data|custom_?data|cloud_?(init|config)|ignition|commands?$|keys?$`)
-)
-
 // Harmless reports whether the text of a field can be shown: it is one word, and no
 // name on the path hints at a script or a secret.
-func Harmless(path, text string) bool {
-	if !word.MatchString(text) {
-		return false
-	}
-	keys := strings.FieldsFunc(path, func(r rune) bool { return strings.ContainsRune(`.[]"`, r) })
-	return !render.Secret("", text) && !slices.ContainsFunc(keys, func(key string) bool { return telling.MatchString(key) || render.Secret(key, "") })
-}
+func Harmless(path, text string) bool { return mask.Printable(path, text) }
 
 // plain is a typed object, or a part of one, as data.
 func plain(typed any) (Object, error) {

@@ -1,59 +1,23 @@
 package engine
 
 import (
-	"cmp"
 	"errors"
-	"fmt"
-	"regexp"
-	"slices"
 	"strconv"
 	"strings"
-)
 
-// holding are the paths below which the values of variables and bootstrap data
-// stand.
-var holding = regexp.MustCompile(`(?i)\.(value|default|example|content|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig)\b`)
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+)
 
 // shortest is the length from which on a text says something about a secret.
 const shortest = 4
 
-// texts are those that may be secret in objects, the longest first.
-func texts(objects []Object) []string {
-	var out []string
-	var walk func(path string, v any)
-	walk = func(path string, v any) {
-		switch v := v.(type) {
-		case Object:
-			for key, field := range v {
-				walk(path+"."+key, field)
-			}
-		case []any:
-			for _, item := range v {
-				walk(path, item)
-			}
-		case nil, bool:
-		default:
-			if text := strings.TrimSpace(fmt.Sprint(v)); len(text) >= shortest && holding.MatchString(path) {
-				out = append(out, text)
-			}
-		}
-	}
-	for _, o := range objects {
-		walk("", o)
-	}
-	slices.SortFunc(out, func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) })
-	return slices.Compact(out)
-}
-
 // withoutTexts takes texts out of a message, quoted or not.
 func withoutTexts(message string, held []string) string {
 	for _, text := range held {
-		quoted := strconv.Quote(text)
-		message = strings.ReplaceAll(message, ": "+quoted, "")
-		message = strings.ReplaceAll(message, quoted, "(not shown)")
-		message = strings.ReplaceAll(message, text, "(not shown)")
+		message = strings.ReplaceAll(message, ": "+strconv.Quote(text), "")
+		message = strings.ReplaceAll(message, strconv.Quote(text), mask.NotShown)
 	}
-	return message
+	return mask.Replace(message, held, mask.NotShown)
 }
 
 // repeats reports whether a message has a part of a text, in upper or lower case.
@@ -77,7 +41,7 @@ func unquoted(err error, objects ...Object) error {
 	if err == nil {
 		return nil
 	}
-	if text := withoutTexts(err.Error(), texts(objects)); text != err.Error() {
+	if text := withoutTexts(err.Error(), mask.FreeFormTexts(objects...)); text != err.Error() {
 		return errors.New(text)
 	}
 	return err

@@ -3,11 +3,12 @@ package engine
 import (
 	"encoding/json"
 	"errors"
-	"regexp"
 	"strconv"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 )
 
 // Refusal is one reason of admission.
@@ -39,17 +40,13 @@ func refusals(err error, asked ...Object) ([]Refusal, error) {
 	return out, nil
 }
 
-// secretive are fields in which bootstrap data or variables, and with them
-// secrets, may stand.
-var secretive = regexp.MustCompile(`(?i)\b(files|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig|variables|patches)\b`)
-
 // shown drops the values that a message quotes, unless the field holds no secrets.
 func shown(field, message string, asked ...Object) string {
 	message = withoutValue(field, message)
-	if !secretive.MatchString(field) && field != "" && field != "<nil>" {
+	if !mask.FreeForm(field) && field != "" && field != "<nil>" {
 		return message
 	}
-	held := texts(asked)
+	held := mask.FreeFormTexts(asked...)
 	message = withoutTexts(message, held)
 	// The rules of variables can put any part of the value into their message.
 	if kind, rule, _ := strings.Cut(message, ": "); strings.Contains(field, "variables") && kind != "Unsupported value" && repeats(rule, held) {
@@ -66,7 +63,7 @@ func withoutValue(field, message string) string {
 		return message
 	}
 	if quoted, err := strconv.QuotedPrefix(rest); err == nil {
-		if !secretive.MatchString(field) {
+		if !mask.FreeForm(field) {
 			return message
 		}
 		return kind + rest[len(quoted):]
