@@ -142,7 +142,7 @@ func (m *model) rollouts() []Rollout {
 func Rules() []Rule {
 	return []Rule{
 		refused, generatedRefused, applyOrder, unknownField, unknownKind,
-		templateEdited, sameContent, versionLowered, versionWithoutImage, plainSkew, neverMade, raisedTogether, ownedByTopology, allPoolsAtOnce, onDelete, whilePaused, selectorChanged, replicasReset, defaultKept, definedTwice,
+		templateEdited, sameContent, versionLowered, versionWithoutImage, plainSkew, neverMade, cannotScale, minorSkipped, raisedTogether, ownedByTopology, allPoolsAtOnce, onDelete, whilePaused, selectorChanged, replicasReset, defaultKept, definedTwice,
 		healthyRemediated, selectorOverwritten, argumentOrder,
 	}
 }
