@@ -30,7 +30,7 @@ const (
 
 // Placeholder is a variable such as ${NAME} that a later step fills in.
 type Placeholder struct {
-	// Name of the variable.
+	// Name of the variable. It is empty for a value that a chart computes from a hidden input.
 	Name string
 	Use  Use
 	// Text is the whole value as written, Default what it reads by default.
@@ -95,6 +95,12 @@ func (o *Object) leavesOpen(p Placeholder, converted bool) bool {
 func (o *Object) unfilled() NotEvaluated {
 	var what, set []string
 	for _, p := range o.Placeholders {
+		if p.Name == "" {
+			return NotEvaluated{
+				ID: "opaque-value", Object: o.Ref(), Because: p.Field + " depends on an input of its chart that is not known",
+				How: "supply what the chart looks up with --lookup, or check the decrypted and rendered manifests with -f -",
+			}
+		}
 		if p.decides() {
 			what = append(what, fmt.Sprintf("%s of %s", p, p.Field))
 			set = append(set, "--set "+p.Name+"=VALUE")
@@ -128,7 +134,7 @@ func Placeholders(objects []*Object) Result {
 			r.NotEvaluated = append(r.NotEvaluated, o.unfilled())
 		}
 		for _, p := range o.Placeholders {
-			if p.Use == Given {
+			if p.Use == Given || p.Name == "" {
 				continue
 			}
 			if _, seen := files[p.File]; !seen {
