@@ -29,7 +29,7 @@ func (k *Kind) admit(old, changed Object, refused []Check) Admission {
 		convertible := apiVersion(old) == apiVersion(changed) || k.Role != RoleTemplate && k.converts(old, changed)
 		out = k.admitUpdate(oldSelf, self, convertible && !slices.Contains(k.Immutable.MutableVersions, apiVersion(changed)))
 	}
-	if k.predates(changed) {
+	if k.predates(changed) || k.Role == RoleCluster && old != nil && !k.converts(old, changed) {
 		return Admission{Uncertain: out.Uncertain || len(out.Refusals) > 0}
 	}
 	name := text(changed, "metadata.name")

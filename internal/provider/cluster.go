@@ -9,7 +9,8 @@ import (
 // ClusterChange is an edit of an infrastructure cluster or a hosted control plane. It
 // leaves out the fields that replace no machine.
 type ClusterChange struct {
-	// ReachesPools are the changed fields that MachinePools inherit.
+	// ReachesPools are the changed fields that MachinePools inherit, or may under another
+	// name if the API version changes.
 	ReachesPools []string
 	// Unclassified are the changed fields that no description covers.
 	Unclassified []string
@@ -47,7 +48,10 @@ func CompareCluster(old, changed Object) ClusterChange {
 		case d.zero:
 		case d.path.within(k.ReachesPools...):
 			out.ReachesPools = append(out.ReachesPools, d.path.below(k.root()))
-		case !k.replacesNothing(d.path):
+		case k.replacesNothing(d.path):
+		case !k.converts(old, changed): // it may only have been renamed
+			out.ReachesPools = append(out.ReachesPools, d.path.below(k.root()))
+		default:
 			out.Unclassified = append(out.Unclassified, d.path.below(k.root()))
 		}
 	}
@@ -64,7 +68,7 @@ func (k *Kind) replacesNothing(p path) bool {
 func (k *Kind) unknownClusterChanges(old, changed State) []Change {
 	c := CompareCluster(old.Cluster, changed.Cluster)
 	fields := c.Unclassified
-	if !k.Described() {
+	if !k.Described() || apiVersion(old.Cluster) != apiVersion(changed.Cluster) {
 		fields = append(fields, c.ReachesPools...)
 	}
 	var out []Change
