@@ -1,5 +1,5 @@
 # Two commands matter to a newcomer:
-#   make demo   builds the plugin and runs explain and check on samples
+#   make demo   builds the plugin and runs each example of the README
 #   make test   runs every test, those that need only Go first
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -13,7 +13,6 @@ GOBIN ?= $(shell go env GOPATH)/bin
 .PHONY: demo test test-unit test-race test-argocd twins oracle controllers mutate fuzz bench lint build install generate trust release-snapshot reproducible clean
 
 demo: build
-	@$(BIN) explain --demo --fail-on never
 	@hack/demo.sh $(BIN)
 
 build:

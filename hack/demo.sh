@@ -1,24 +1,46 @@
 #!/usr/bin/env bash
-# Checks a pull request against the Flux and Helm repository in testdata/demo.
+# Runs each example of the README once, on the samples in testdata/demo.
 set -euo pipefail
 binary=$(cd "$(dirname "${1:?usage: demo.sh BINARY}")" && pwd)/$(basename "$1")
-demo=$(cd "$(dirname "$0")/../testdata/demo" && pwd)
+cd "$(dirname "$0")/.."
+demo=$PWD/testdata/demo
+
+heading() { printf '\n==== %s ====\n' "$1"; }
+
+run() { # run EXIT_CODE ARGUMENT...
+  local status=0
+  printf '\n$ kubectl rollout-pin %s\n' "${*:2}"
+  "$binary" "${@:2}" 2>&1 || status=$?
+  printf '\n(exit code %d)\n' "$status"
+  [ "$status" = "$1" ]
+}
+
+heading "Why a NodePool rolls or not, and which Secrets it keeps"
+run 0 explain --demo -n clusters gpu
+
+heading "Version pins and skew"
+run 1 check -f testdata/demo/pins/new.yaml --base testdata/demo/pins/base.yaml
+
+heading "Rendered output that changed without a version bump"
+run 1 render-version diff --base testdata/demo/render/old.yaml --head testdata/demo/render/new.yaml
+
+heading "A Terraform module that replaces its instances"
+run 1 lint testdata/cases/lint/eks-token-rolls/module
+
+heading "The KRM function, given testdata/demo/function.yaml on standard input"
+run 1 fn <testdata/demo/function.yaml
+
+heading "A pull request against a Flux repository whose clusters come from a Helm chart"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
 unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
-
 cp -R "$demo/before/." .
 git init -q -b main
 git add .
 git -c user.name=demo -c user.email=demo@example.com commit -qm base
 cp -R "$demo/after/." .
-
-printf '\nA pull request against a Flux repository whose clusters come from a Helm chart:\n\n'
+echo
 git --no-pager diff -U1 | grep -Ev '^(diff|index|---|@@)'
-printf '\n$ kubectl rollout-pin check -f . --base-ref main --no-rollout\n'
-status=0
-"$binary" check -f . --base-ref main --no-rollout 2>&1 || status=$?
-printf '\nExit code %d. The gate exits with 1 when it stops a pull request.\n' "$status"
-[ "$status" = 1 ]
+run 1 check -f . --base-ref main --no-rollout

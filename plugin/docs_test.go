@@ -68,9 +68,6 @@ func TestTranscriptsOfDocs(t *testing.T) {
 			text, err := os.ReadFile(page)
 			require.NoError(t, err)
 			dir, compared := docsRepository(t), 0
-			if page == "../README.md" {
-				dir = demoRepository(t)
-			}
 			written := transcript.ReplaceAllStringFunc(string(text), func(block string) string {
 				body := strings.TrimSuffix(strings.TrimPrefix(block, "```text\n"), "```")
 				out := "```text\n"
@@ -79,8 +76,15 @@ func TestTranscriptsOfDocs(t *testing.T) {
 					compared++
 					cmd := exec.Command("bash", "-c", command+" 2>/dev/null")
 					cmd.Dir, cmd.Env = dir, append(os.Environ(), "PATH="+path, "HOME="+dir, "KUBECONFIG="+filepath.Join(dir, "none"))
+					switch {
+					case page != "../README.md":
+					case strings.Contains(command, "--base-ref"):
+						cmd.Dir = demoRepository(t)
+					default:
+						cmd.Dir = ".." // as a reader runs it in a clone
+					}
 					got, _ := cmd.Output() // findings are an exit code too
-					if *update {
+					if *update && strings.Count(shown, "...\n") < 2 {
 						shown = abridged(string(got), shown)
 					}
 					require.Regexp(t, elided(shown), string(got), command)
