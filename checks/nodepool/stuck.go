@@ -62,7 +62,7 @@ func (p *Pool) addMachines(in *health.Input) {
 		if n := set.Counters.Total; n != nil {
 			in.Sets[i].Counted = *n
 		}
-		in.Current[set.Object] = w == nil || set.Reference == w.Reference && set.Template == w.Template
+		in.Current[set.Object] = w == nil || set.matches(w)
 	}
 	for _, m := range p.Machines {
 		in.Machines = append(in.Machines, m.Object)
@@ -76,12 +76,18 @@ func (p *Pool) addMachines(in *health.Input) {
 	}
 }
 
+func (w *Workload) matches(other *Workload) bool {
+	return w.Reference == other.Reference && w.Template == other.Template
+}
+
 func (p *Pool) hasAllMachines() bool {
 	if len(p.Machines) == 0 {
 		return false
 	}
-	total := p.Rollout.Total
-	return p.Has.Machines || total != nil && len(p.Machines) >= *total
+	if total := p.Rollout.Total; total != nil && len(p.Machines) >= *total {
+		return true
+	}
+	return p.Has.Machines
 }
 
 // wantsNoMachines reports whether the pool is scaled to zero, or its platform has no Machines.

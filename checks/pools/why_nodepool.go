@@ -30,7 +30,9 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	}
 	config, _ := p.Conditions.Get(nodepool.UpdatingConfig)
 	updating := config.True() || config.Reason == nodepool.InPlaceFailed
-	if updating || !upgrades && p.Outdated == nodepool.Yes {
+	// The released operator's conditions miss changes to the HostedCluster's configuration.
+	unreported := !upgrades && p.Outdated == nodepool.Yes
+	if updating || unreported {
 		out = append(out, configCauses(p, config, updating)...)
 	}
 	return out
@@ -75,11 +77,11 @@ func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []
 	starts := rolloutStarts(p, config, updating)
 	var atStart, later []Cause
 	for _, c := range configInputs(p) {
-		written := parseTime(c.By.At)
+		at := parseTime(c.By.At)
 		switch {
-		case slices.ContainsFunc(starts, func(t time.Time) bool { return t.Sub(written).Abs() <= nodepool.Startup }):
+		case slices.ContainsFunc(starts, func(t time.Time) bool { return t.Sub(at).Abs() <= nodepool.Startup }):
 			atStart = append(atStart, c)
-		case len(starts) > 0 && written.After(starts[0]):
+		case len(starts) > 0 && at.After(starts[0]):
 			later = append(later, c)
 		}
 	}

@@ -34,12 +34,18 @@ func (r *Report) blockedByPause(o *checks.Object) bool {
 // blockedByClusterPause finds a paused Cluster below a NodePool that is not paused itself.
 // At rest that is no problem: pausing a HostedCluster pauses its Cluster.
 func (r *Report) blockedByClusterPause() {
-	if r.Paused || r.Cluster == nil || !r.Moves() {
+	if r.Paused || !r.Moves() {
+		return
+	}
+	const remedy = "end the pause of the HostedCluster (spec.pausedUntil), or of its Cluster if that was paused directly"
+	if r.Cluster == nil {
+		if c := r.condition(r.Workload, "Paused"); c.True() && !r.blocks(r.Workload) {
+			r.Block(r.Workload, c, ByPause).Remedy = remedy
+		}
 		return
 	}
 	if v := r.Cluster.Get("spec", "paused"); v.Text() == "true" {
-		b := r.Block(r.Cluster, Condition{Message: "spec.paused stops the reconciliation of all its machines", Value: v}, ByPause)
-		b.Remedy = "end the pause of the HostedCluster (spec.pausedUntil), or of its Cluster if that was paused directly"
+		r.Block(r.Cluster, Condition{Message: "spec.paused stops the reconciliation of all its machines", Value: v}, ByPause).Remedy = remedy
 	}
 }
 

@@ -113,12 +113,13 @@ var positiveType = regexp.MustCompile(`(Ready|Healthy|Available|Running|Provisio
 // or severity shows which value is healthy.
 func classify(c Condition) (class, bool) {
 	known, ok := classes[c.Type]
-	severity := c.Value.Find("severity").Text()
-	switch {
-	case ok && known.role == setting && c.Reason == "ValidationFailed":
+	if known.role == setting && c.Reason == "ValidationFailed" {
 		return class{validity, "True", Startup}, true
-	case ok:
+	}
+	if ok {
 		return known, true
+	}
+	switch severity := c.Value.Find("severity").Text(); {
 	case failedReason.MatchString(c.Type):
 		return class{readiness, "False", recovery}, true
 	case !c.False(), severity == "Info":

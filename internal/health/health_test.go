@@ -277,4 +277,8 @@ func TestCausesOutsideThePoolAreQuoted(t *testing.T) {
 	assert.Empty(t, rules, "a paused Cluster holds nothing at rest")
 	_, text = warnings(t, explainNodePool(t, append(scene{machines: []machine{healthy}}.objects(), cluster, nodePool("bbbbbbbb", fields{"replicas": 2}, 1))...).Result)
 	assert.Contains(t, text, "Cluster/demo blocks the pool (paused)")
+
+	told := scene{machines: []machine{healthy}, deployment: []fields{cond(5, "Paused True Paused Cluster spec.paused is set to true")}}
+	_, text = warnings(t, explainNodePool(t, append(told.objects(), nodePool("bbbbbbbb", fields{"replicas": 2}, 1))...).Result)
+	assert.Contains(t, text, "Cluster spec.paused is set to true", "the workload reports it when the Cluster is not in the input")
 }

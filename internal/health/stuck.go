@@ -60,6 +60,7 @@ func (r *Report) Diagnose(triggers ...time.Time) {
 			r.Stuck = r.stall(triggers)
 		}
 	}
+	r.conditions = map[*checks.Object][]Condition{} // reports of a whole fleet are kept
 }
 
 // Deleting reports whether the pool or its parent is being deleted.
@@ -87,7 +88,7 @@ func (r *Report) stuckDeletion() Diagnosis {
 	}
 	for _, owner := range present(append(r.owners(), r.Parent, r.Cluster)...) {
 		for _, c := range r.of(owner) {
-			if c.Type == "Deleting" && c.True() || c.Type == "Paused" && c.True() || c.False() && strings.HasPrefix(c.Reason, "Delet") && c.Message != "" {
+			if explainsDeletion(c) {
 				evidence = append(evidence, problemOf(owner, c, c.Changed))
 			}
 		}
@@ -97,6 +98,14 @@ func (r *Report) stuckDeletion() Diagnosis {
 		message += ", and the pool is paused"
 	}
 	return Diagnosis{StuckDeletion, Problem{Object: o, At: o.Get("metadata", "deletionTimestamp"), Message: message}, evidence}
+}
+
+// explainsDeletion picks the conditions in which an owner says what its deletion waits for.
+func explainsDeletion(c Condition) bool {
+	if c.Type == "Deleting" || c.Type == "Paused" {
+		return c.True()
+	}
+	return c.False() && strings.HasPrefix(c.Reason, "Delet") && c.Message != ""
 }
 
 // finalizers continues a sentence with what keeps a deleted object in the API.
@@ -167,7 +176,9 @@ func (r *Report) waitingSince(noneJoined bool) time.Time {
 	for _, o := range r.owners() {
 		for _, c := range r.differing(o) {
 			k, _ := classify(c)
-			if k.role == readiness || c.Type == "Resized" || k.role == progress && fromStart {
+			lacksNode := k.role == readiness || c.Type == "Resized"
+			started := k.role == progress && fromStart
+			if lacksNode || started {
 				times = append(times, r.differsSince(o, c))
 			}
 		}

@@ -30,7 +30,7 @@ var blocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	f.Subject = b.Type
 	for _, later := range p.Conditions.Blocking() {
 		if later.Type != b.Type {
-			f.Related = append(f.Related, related(p.Object, later.Value, later.Type, "is False as well, but may be stale"))
+			f.Related = append(f.Related, related(p.Object, later.Value, later.Type, "is False as well, but may be stale: "+later.Summary()))
 		}
 	}
 	out.Report(f)
