@@ -126,6 +126,28 @@ func TestKustomizeHandsDaysOver(t *testing.T) {
 	require.False(t, run.failed, run.stderr)
 }
 
+// TestKustomizeGroups builds the example of each group as it is, and with a fault.
+func TestKustomizeGroups(t *testing.T) {
+	for _, c := range []struct{ group, example, file, old, fault, passing, failing string }{
+		{"topology", "gate", "../cluster/cluster.yaml", goodVersion, "v1.30.0", "", "error topology/version-downgrade"},
+		{"machinepool", "gate", "pools.yaml", `min-size: "1"`, `min-size: "9"`, "", "error machinepool/autoscaling-annotations"},
+		{"nodepool", "gate", "pools.yaml", "4.18.5", "4.18.6", "", "error rollout/not-allowed NodePool clusters/workers"},
+		{"render", "render", "node-config.yaml", "110", "250", "", "error render/missing-bump ConfigMap clusters/node-config"},
+		{"explain", "explain", "dump.yaml", "name: user-data-workers-c", "name: user-data-workers-0", "secret NodePool clusters/workers: token-workers-c3481e6f kept", "error nodepool/user-data-missing"},
+		{"lint", "lint", "module/main.tf", `output "health"`, `output "healthy"`, "", "error output/health ConfigMap/pool-module/main.tf"},
+	} {
+		t.Run(c.group, func(t *testing.T) {
+			run := buildWith(t, c.example, goodVersion, nil, withExec...)
+			require.False(t, run.failed, run.stderr)
+			require.Contains(t, run.stderr, c.passing)
+			require.NotContains(t, run.stdout, "pool-module")
+			run = buildWith(t, c.example, goodVersion, func(dir string) { rewrite(t, filepath.Join(dir, c.example, c.file), c.old, c.fault) }, withExec...)
+			require.True(t, run.failed, run.stderr)
+			require.Contains(t, run.stderr, c.failing)
+		})
+	}
+}
+
 // TestKustomizeMatrixIsDocumented keeps the table of the docs the one that was run.
 func TestKustomizeMatrixIsDocumented(t *testing.T) {
 	var b strings.Builder
