@@ -140,6 +140,7 @@ resources:
   images: [ami]
   tags: [tags]
 
+# Read on the main branch of version 6.
 - type: aws_eks_node_group
   source: 6.0.0 internal/service/eks/node_group.go
   kind: group

@@ -109,6 +109,7 @@ resources:
   images: [boot_disk.initialize_params.image]
   tags: [labels]
 
+# The arguments of node_config are those of node_config.go in version 6.
 - type: google_container_node_pool
   source: 8.0.0 google/services/container/resource_container_node_pool.go
   kind: group
