@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
@@ -52,6 +53,9 @@ var allRules = sync.OnceValue(func() []checks.Meta {
 	for _, s := range sections() {
 		for _, m := range s.rules {
 			m.RunsIn = slices.Clone(s.runIn)
+			if slices.ContainsFunc(hazards.ManifestRules(), func(r checks.Rule[*nodepool.Pool]) bool { return r.ID == m.ID }) {
+				m.RunsIn = append(m.RunsIn, "check")
+			}
 			if notInFunction[m.ID] != "" {
 				m.RunsIn = slices.DeleteFunc(m.RunsIn, func(command string) bool { return command == "fn" })
 			}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -55,14 +56,23 @@ func (o *fnOptions) judgeChange(ctx context.Context, check *checkOptions, call *
 			return report.NewCheck(check.profile, nil, checks.Result{}), nil
 		}
 	}
-	files := check.checkFiles()
-	files.Stdin = bytes.NewReader(call.manifests)
-	probe := watchInput(&files)
-	change, err := call.compare(ctx, check, files)
+	if err := check.findMachineKinds(ctx); err != nil {
+		return nil, err
+	}
+	change, empty, err := call.compare(ctx, check)
 	if err != nil {
 		return nil, err
 	}
-	doc, err := check.evaluate(ctx, change, probe.empty(change.Scopes[0].Desired, false))
+	// Unlike a pipe, the items can be read again for the kinds that an unrendered unit needs.
+	if change.HasBase() {
+		check.linkedKinds = evaluate.UnreadKinds(change, check.reads)
+	}
+	if len(check.linkedKinds) > 0 {
+		if change, empty, err = call.compare(ctx, check); err != nil {
+			return nil, err
+		}
+	}
+	doc, err := check.evaluate(ctx, change, empty)
 	if err != nil {
 		return nil, err
 	}
@@ -75,34 +85,41 @@ func (o *fnOptions) judgeChange(ctx context.Context, check *checkOptions, call *
 	return doc, nil
 }
 
-// compare applies the items to the base that the functionConfig gives.
-func (c *fnCall) compare(ctx context.Context, check *checkOptions, files source.Options) (*pipeline.Change, error) {
+// compare applies the items to the base that the functionConfig gives. If there are no
+// items, it also returns that as missing evidence.
+func (c *fnCall) compare(ctx context.Context, check *checkOptions) (*pipeline.Change, []checks.Problem, error) {
 	options, err := check.pipelineOptions(ctx)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	base, err := c.loadBase(ctx, check, options, files)
+	base, err := c.loadBase(ctx, check, options)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	_, input := files.Pipeline()
-	head, err := pipeline.Load(ctx, options, input)
+	files := check.checkFiles()
+	files.Stdin = bytes.NewReader(c.manifests)
+	probe := watchInput(&files)
+	head, err := loadSide(ctx, check, options, files)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	check.approvals.desired = head.Approvals()
-	return pipeline.Compare(head, base, pipeline.Mode{Prune: check.repository.prune, Named: check.names})
+	change, err := pipeline.Compare(head, base, pipeline.Mode{Prune: check.repository.prune, Named: check.names})
+	if err != nil {
+		return nil, nil, err
+	}
+	return change, probe.empty(change.Scopes[0].Desired, false), nil
 }
 
 // loadBase reads the base as the items are read. It returns nil without one.
-func (c *fnCall) loadBase(ctx context.Context, check *checkOptions, options pipeline.Options, files source.Options) (*pipeline.Side, error) {
+func (c *fnCall) loadBase(ctx context.Context, check *checkOptions, options pipeline.Options) (*pipeline.Side, error) {
 	names, stdin, err := c.baseInput()
 	if err != nil || len(names) == 0 {
 		return nil, err
 	}
+	files := check.checkFiles()
 	files.Filenames, files.Stdin, files.Follow = names, bytes.NewReader(stdin), false
-	_, input := files.Pipeline()
-	base, err := pipeline.Load(ctx, options, input)
+	base, err := loadSide(ctx, check, options, files)
 	if err != nil {
 		return nil, err
 	}
@@ -110,4 +127,12 @@ func (c *fnCall) loadBase(ctx context.Context, check *checkOptions, options pipe
 		return nil, errors.New("functionConfig: the base holds nothing that the gate can compare with: give the current state")
 	}
 	return base, nil
+}
+
+func loadSide(ctx context.Context, check *checkOptions, options pipeline.Options, files source.Options) (*pipeline.Side, error) {
+	input, _, err := check.inputs(ctx, files)
+	if err != nil {
+		return nil, err
+	}
+	return pipeline.Load(ctx, options, input)
 }

@@ -1,12 +1,14 @@
 package evaluate
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
@@ -31,6 +33,7 @@ func (s *scope) runRules() {
 	}
 	if s.runs("nodepool") {
 		s.judgeNodePools()
+		s.judgeNodePoolManifests()
 	}
 	s.Findings = rollout.Join(s.Findings)
 }
@@ -79,6 +82,20 @@ func (s *scope) judgeNodePools() {
 		if o == nil || s.reports(o) {
 			s.NodePools = append(s.NodePools, n)
 		}
+	}
+}
+
+// judgeNodePoolManifests runs the rules of explain that need only manifests. They see the
+// input as it is written, without what the base or an API server adds.
+func (s *scope) judgeNodePoolManifests() {
+	written := cmp.Or(s.opened, s.desired)
+	pools := lists.Filter(written.List(manifest.NodePool, ""), s.reports)
+	if len(pools) == 0 {
+		return
+	}
+	fleet := nodepool.NewFleet(written, nodepool.Parameters{Now: s.Now})
+	for _, o := range pools {
+		s.Merge(checks.Run(hazards.ManifestRules(), fleet.Pool(o)))
 	}
 }
 
