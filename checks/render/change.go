@@ -68,6 +68,7 @@ func diffDocuments(name string, base, head []Content) []Change {
 			out = append(out, diffEntries(name, *b, *h)...)
 		}
 	}
+	maskCopies(out, slices.Concat(base, head))
 	return out
 }
 
