@@ -12,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 func TestFetchOfARemoteResource(t *testing.T) {
@@ -80,4 +82,16 @@ func TestFetchOfARemoteResource(t *testing.T) {
 	assert.Equal(t, exitFindings, check(" --fetch").code, "a change cannot allow its own host")
 	assert.Equal(t, before, requests.Load())
 	assert.Equal(t, exitOK, check(" --fetch --fetch-allow "+second).code)
+
+	require.NoError(t, os.Remove(".rollout-pin.yaml"))
+	use(third + "/v3.0.0")
+	_, err := git.Run(t.Context(), ".", "commit", "-qam", "upgrade")
+	require.NoError(t, err)
+	before = requests.Load()
+	require.NoError(t, os.WriteFile(".rollout-pin.yaml", []byte("fetch: true"), 0o600))
+	assert.Contains(t, runPiped(t, "", "init").out, "A download is needed")
+	assert.Equal(t, before, requests.Load(), "init connects only with the flag")
+	replayed := runPiped(t, "", "init --fetch").out
+	assert.Contains(t, replayed, "an approval is needed (1 commit)")
+	assert.Contains(t, replayed, "1 commit began to use a host ("+third+")")
 }

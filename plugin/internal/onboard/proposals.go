@@ -43,7 +43,7 @@ func Propose(s Survey, commits []Commit) []Proposal {
 // These only keep a unit from being proposed. They never let one pass.
 var (
 	machineName   = regexp.MustCompile(`(?i)(^|[^a-z])(clusters?|cap[a-z]{1,3}|machines?|pools?|node-?pools?|hypershift|hosted\w*|kubernetes|workers?)($|[^a-z])`)
-	machineValues = regexp.MustCompile(`(?i)"(machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)":`)
+	machineValues = regexp.MustCompile(`(?i)(machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)"?:`)
 )
 
 var plainName = regexp.MustCompile(`^[\w.-]+$`)

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // Survey is what the work tree delivers.
@@ -39,7 +40,8 @@ type Pool struct {
 
 // Unreadable is a unit, or a part of one, that could not be rendered.
 type Unreadable struct {
-	Unit string `json:"unit"`
+	Unit              string `json:"unit"`
+	ManagementCluster string `json:"managementCluster"`
 	checks.Position
 	Reason string `json:"reason"`
 	Remedy string `json:"remedy"`
@@ -65,12 +67,8 @@ func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
 			}
 			byName[name].add(o.Object, mask)
 		}
-		for _, gap := range u.Gaps {
-			// A latent gap leaves nothing out until what it covers changes.
-			if gap.Excluded || gap.Latent && !u.Idle {
-				continue
-			}
-			s.Unreadable = append(s.Unreadable, unreadable(u.Unit, gap, mask))
+		for _, gap := range obstacles(u.Unit) {
+			s.Unreadable = append(s.Unreadable, unreadable(u, gap, mask))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
@@ -81,7 +79,7 @@ func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
 		m.Pools = slices.Compact(m.Pools)
 		s.ManagementClusters = append(s.ManagementClusters, *m)
 	}
-	s.Unreadable = append(s.Unreadable[:0:0], lists.Distinct(s.Unreadable)...)
+	s.Unreadable = report.NonNil(lists.Distinct(s.Unreadable))
 	return s
 }
 
@@ -106,13 +104,33 @@ func (m *ManagementCluster) add(o *checks.Object, mask func(string) string) {
 	}
 }
 
-func unreadable(u *render.Unit, gap render.Gap, mask func(string) string) Unreadable {
+// obstacles are the gaps of a unit that a user can act on now.
+func obstacles(u *render.Unit) []render.Gap {
+	var all, downloads []render.Gap
+	for _, gap := range u.Gaps {
+		switch {
+		case gap.Excluded:
+		case gap.Latent && !u.Idle: // nothing is missing until what it covers changes
+		case errors.Is(gap.Err, fetch.ErrDisabled):
+			downloads = append(downloads, gap)
+		default:
+			all = append(all, gap)
+		}
+	}
+	if len(downloads) > 0 {
+		return downloads // a patch of a missing resource fails too, until that is downloaded
+	}
+	return all
+}
+
+func unreadable(u *target.Unit, gap render.Gap, mask func(string) string) Unreadable {
 	out := Unreadable{
-		Unit: mask(u.String()), Position: gap.Position, Reason: mask(gap.Reason), Remedy: mask(gap.How),
+		Unit: mask(u.String()), ManagementCluster: mask(u.Target.String()),
+		Position: gap.Position, Reason: mask(gap.Reason), Remedy: mask(gap.How),
 		NeedsDownload: errors.Is(gap.Err, fetch.ErrDisabled),
 	}
 	out.File = mask(out.File)
-	if glob := unrelatedGlob(u, gap); mask(glob) == glob {
+	if glob := unrelatedGlob(u.Unit, gap); mask(glob) == glob {
 		out.glob = glob
 	}
 	return out

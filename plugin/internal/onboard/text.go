@@ -99,12 +99,13 @@ func (p *printer) unreadable(all []Unreadable) {
 	if len(all) == 0 {
 		return
 	}
-	units := lists.Distinct(lists.Map(all, func(u Unreadable) string { return u.Unit }))
+	units := lists.Distinct(lists.Map(all, func(u Unreadable) [2]string { return [2]string{u.ManagementCluster, u.Unit} }))
 	p.line("")
 	p.line("Could not read " + count(len(units), "unit") + ". A change of one may fail the gate.")
 	for _, same := range lists.Groups(all, func(u Unreadable) string { return u.Remedy }) {
-		p.list("  ", lists.Map(same, Unreadable.describe), fewUnits)
-		p.line("    Remedy: " + same[0].Remedy + ".")
+		p.line("")
+		p.list("  ", lists.Distinct(lists.Map(same, Unreadable.describe)), fewUnits)
+		p.line("  Remedy: " + same[0].Remedy + ".")
 	}
 }
 
@@ -112,6 +113,9 @@ func (u Unreadable) describe() string {
 	at := u.File
 	if u.Line > 0 {
 		at += ":" + strconv.Itoa(u.Line)
+	}
+	if at == "" || strings.HasSuffix(u.Unit, " "+at) {
+		return u.Unit + ": " + u.Reason
 	}
 	return u.Unit + " (" + at + "): " + u.Reason
 }

@@ -1,0 +1,85 @@
+package onboard
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+func TestResult(t *testing.T) {
+	unknown, refused := &checks.Finding{Rule: notKnownRule}, &checks.Finding{Rule: "admission/refused"}
+	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}}
+	harmless := offline
+	harmless.Disposition = evaluate.NoEffect
+	for name, test := range map[string]struct {
+		Answer
+		want Result
+	}{
+		"an approved rollout": {Answer{Rolls: true}, Passes},
+		"a broken build":      {Answer{Err: errors.New("broken")}, Invalid},
+		"a rollout and a gap": {Answer{Rolls: true, Failing: []*checks.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, Rolls},
+		"a refusal and a gap": {Answer{Failing: []*checks.Finding{unknown, refused}, Gaps: []evaluate.Gap{offline}}, Invalid},
+		"a changed chart":     {Answer{Failing: []*checks.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, NeedsDownload},
+		"an unchanged chart":  {Answer{Failing: []*checks.Finding{unknown}, Gaps: []evaluate.Gap{harmless}}, NotKnown},
+		"incomplete evidence": {Answer{Incomplete: true}, NotKnown},
+	} {
+		assert.Equal(t, test.want, test.result(), name)
+	}
+}
+
+func TestWhatIsProposed(t *testing.T) {
+	for source, want := range map[string]string{
+		"chart: cert-manager":      "cert-manager",
+		"path: addon":              "Application/default/a",
+		"chart: openstack-cluster": "",
+		"chart: capi-operator":     "",
+		"chart: platform, helm: {valuesObject: {nodePools: []}}":         "",
+		"chart: platform, helm: {values: \"controlPlane:\\n  size: 3\"}": "",
+	} {
+		app := pipelinetest.Object(manifest.Application, "name: a", "source: {repoURL: 'https://example.com/other', "+source+"}")
+		units := pipelinetest.Units(t, pipelinetest.Options(), "-- app.yaml --\n"+app)
+		u := units[len(units)-1]
+		require.NotEmpty(t, u.Gaps, source)
+		assert.Equal(t, want, unrelatedGlob(u, u.Gaps[0]), source)
+	}
+}
+
+func TestPartialCloneIsNotReplayed(t *testing.T) {
+	dir := t.TempDir()
+	for _, args := range [][]string{
+		{"init", "-q"},
+		{"commit", "-q", "--allow-empty", "-m", "one"},
+		{"commit", "-q", "--allow-empty", "-m", "two"},
+		{"config", "remote.origin.partialclonefilter", "blob:none"},
+	} {
+		_, err := git.Run(t.Context(), dir, args...)
+		require.NoError(t, err)
+	}
+	commits, note, err := LastCommits(t.Context(), dir, 30)
+	require.NoError(t, err)
+	assert.Empty(t, commits)
+	assert.Contains(t, note, "partial clone")
+}
+
+func TestSettingsWithTheOtherSuffixAreKept(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, ".rollout-pin.yml"), nil, 0o600))
+	files, _, err := Setup{Root: dir, CI: NoCI}.Write()
+	require.NoError(t, err)
+	require.Len(t, files, 1)
+	assert.False(t, files[0].Written)
+	assert.NoFileExists(t, filepath.Join(dir, ".rollout-pin.yaml"))
+}
