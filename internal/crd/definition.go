@@ -24,8 +24,8 @@ import (
 	"k8s.io/apiserver/pkg/cel/common"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 )
 
 // definition validates against one version of a CRD, in the steps of the API server.

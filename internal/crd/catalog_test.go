@@ -1,0 +1,58 @@
+package crd
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+func object(t *testing.T, text string) *checks.Object {
+	t.Helper()
+	var document yaml.Node
+	require.NoError(t, yaml.Unmarshal([]byte(text), &document))
+	return checks.NewObject(document.Content[0], checks.Origin{})
+}
+
+const farmPools = `
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: farmpools.infrastructure.cluster.x-k8s.io}
+spec:
+  group: infrastructure.cluster.x-k8s.io
+  names: {kind: FarmPool, plural: farmpools}
+  scope: Namespaced
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema:
+      openAPIV3Schema:
+        type: object
+        properties:
+          spec:
+            type: object
+            properties:
+              disk: {type: integer, default: 20, minimum: 10}
+              zone:
+                type: string
+                x-kubernetes-validations: [{rule: self == oldSelf, message: is immutable}]
+`
+
+func TestSchemaOfADefinition(t *testing.T) {
+	pool := func(spec string) *checks.Object {
+		return object(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1, kind: FarmPool, metadata: {name: a}, spec: {"+spec+"}}")
+	}
+	old := pool("zone: a")
+	schema := NewCatalog([]*checks.Object{object(t, farmPools)}).For(old)
+	require.NotNil(t, schema)
+
+	require.Equal(t, "20", schema.Default(old).Find("spec", "disk").Text())
+	require.Equal(t, []string{"spec.zome"}, schema.UnknownFields(pool("zome: a")))
+	require.Empty(t, schema.Validate(pool("zone: a, disk: 30"), old))
+	require.Empty(t, schema.Validate(pool("zone: b"), nil), "a creation")
+	require.Len(t, schema.Validate(pool("zone: b"), old), 1)
+	require.Len(t, schema.Validate(pool("zone: a, disk: 5"), old), 1)
+}

@@ -1,0 +1,49 @@
+package manifest
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+func object(t *testing.T, text string) *checks.Object {
+	t.Helper()
+	var document yaml.Node
+	require.NoError(t, yaml.Unmarshal([]byte(text), &document))
+	return checks.NewObject(document.Content[0], checks.Origin{})
+}
+
+func TestEqual(t *testing.T) {
+	for pair, want := range map[[2]string]bool{
+		{"{a: 1, b: [x]}", "b:\n- 'x'\na: 1"}: true,
+		{"{a: 1}", "{a: '1'}"}:                false,
+		{"{a: yes}", "{a: 'yes'}"}:            false,
+		{"{a: [x, y]}", "{a: [y, x]}"}:        false,
+	} {
+		require.Equal(t, want, Equal(object(t, pair[0]), object(t, pair[1])), pair)
+	}
+}
+
+func TestHashSeparatesParts(t *testing.T) {
+	require.NotEqual(t, Hash("ab", "c"), Hash("a", "bc"))
+}
+
+func TestEditedLeavesTheOriginal(t *testing.T) {
+	o := object(t, `{spec: {list: [{"a.b": x}]}}`)
+	keys := Keys(`spec.list[0]["a.b"]`)
+	edited := Edited(o, func(root *yaml.Node) { Set(root, keys, String("y")) })
+	require.Equal(t, "y", Get(edited.Value, keys).Text())
+	require.Equal(t, "x", Get(o.Value, keys).Text())
+}
+
+func TestUsersOfATemplateOfAProviderSubgroup(t *testing.T) {
+	const group = "vmware.infrastructure." + ClusterAPI
+	class := object(t, `{apiVersion: cluster.x-k8s.io/v1beta2, kind: ClusterClass, metadata: {name: c},
+		spec: {infrastructure: {templateRef: {apiVersion: `+group+`/v1beta2, kind: VSphereClusterTemplate, name: t}}}}`)
+	cluster := object(t, `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: a}, spec: {topology: {classRef: {name: c}}}}`)
+	template := checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: "VSphereClusterTemplate"}, Name: "t"}
+	require.True(t, NewDependencies([]*checks.Object{class, cluster}).Users(template)[cluster.Reference()])
+}
