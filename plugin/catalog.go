@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/delivery"
 )
 
@@ -36,6 +37,7 @@ func sections() []section {
 		{checks.Metas(topology.Rules()), check},
 		{checks.Metas(rollout.Rules()), check},
 		{append(checks.Metas(gate.Rules()), gate.Weakened()), check},
+		{checks.Metas(controller.Rules()), []string{"check", "explain", "fn"}},
 		{delivery.Rules(), check},
 		{checks.Metas(pools.Rules()), []string{"explain", "fn"}},
 		{checks.Metas(nodepools.Rules()), check},

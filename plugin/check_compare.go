@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
@@ -28,7 +29,7 @@ func checkReads(gk checks.GroupKind) bool {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Product, role == kinds.NodeManager, gk == inputProviderKind:
 		return true
-	case manifest.DefinesUnit(gk), rollout.Misplaced(gk):
+	case manifest.DefinesUnit(gk), rollout.Misplaced(gk), install.Reads(gk):
 		return true
 	}
 	return topology.Needs(gk) || poolmanifest.Reads(gk) || nodepools.Reads(gk) || rollout.Reads(gk)

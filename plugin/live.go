@@ -18,6 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -97,8 +99,8 @@ func (o *inputOptions) liveBase(ctx context.Context, desired *checks.Snapshot) (
 	for _, obj := range desired.All() {
 		n.add(obj)
 	}
-	wanted, named := n.listings(), o.comparedByName(desired)
-	if len(wanted)+len(named) == 0 {
+	named, installed := o.comparedByName(desired), lists.Filter(desired.All(), install.Defines)
+	if len(n.listings())+len(named)+len(installed) == 0 {
 		return checks.NewBuilder().Snapshot(), nil
 	}
 	c, err := openCluster(o.config)
@@ -108,26 +110,35 @@ func (o *inputOptions) liveBase(ctx context.Context, desired *checks.Snapshot) (
 	p := newProgress(o.ErrOut, "reading cluster "+cmp.Or(c.Context, "(no context)"))
 	defer p.stop()
 	c.Read = p.add
-	r, err := c.List(ctx, wanted)
+	c.Versions = map[checks.GroupKind]string{}
+	for _, gk := range desired.Kinds() {
+		c.Versions[gk] = desired.List(gk, "")[0].Version()
+	}
+	running, err := o.liveControllers(ctx, c, installed)
+	if err != nil {
+		return nil, err
+	}
+	n.addFleet(controller.Changes(running, installed))
+	r, err := c.List(ctx, n.listings())
 	if err != nil {
 		return nil, err
 	}
 	for _, kind := range r.Absent() {
 		fmt.Fprintf(o.ErrOut, "The cluster does not serve %s yet, so they are treated as new, as with --base none.\n", kind)
 	}
-	if n.topology {
-		named = append(named, rollout.References(desired, r.Snapshot())...)
+	referring := desired
+	if n.fleet {
+		referring = r.Snapshot().With(desired.All()...)
 	}
-	c.Versions = map[checks.GroupKind]string{}
-	for _, gk := range desired.Kinds() {
-		c.Versions[gk] = desired.List(gk, "")[0].Version()
+	if n.topology {
+		named = append(named, rollout.References(referring, r.Snapshot())...)
 	}
 	more, err := c.FollowAll(ctx, named, source.TemplateEvidence)
 	if err != nil {
 		return nil, err
 	}
 	r.Add(more)
-	return r.Snapshot(), nil
+	return r.Snapshot().With(running...), nil
 }
 
 // comparedByName lists the machine-related objects of kinds that no rule reads. Without
@@ -154,6 +165,8 @@ func (o *inputOptions) hasMachineKind(gk checks.GroupKind) bool {
 type baseNeeds struct {
 	topology, class, pools, config bool
 	clusters, hosted, planes       []string
+	// fleet is true if a controller changes, which reaches the pools of all namespaces.
+	fleet bool
 	// deployments are MachineDeployments that no topology makes.
 	deployments []string
 }
@@ -196,12 +209,14 @@ func (n *baseNeeds) listings() []source.Listing {
 			if r.Kind == "MachineDeployment" {
 				spaces = slices.Concat(spaces, n.planes)
 			}
-			out = append(out, baseListing(r, spaces, n.class))
+			out = append(out, baseListing(r, spaces, n.class || n.fleet))
 		}
 	}
 	for _, r := range source.NodePoolResources() {
 		switch {
 		case !n.pools && (!n.config || n.topology) || n.topology && r.Kind == "MachineDeployment":
+			continue
+		case r.Kind == "ConfigMap" && len(n.hosted) == 0:
 			continue
 		case r.Primary && !n.pools: // a ConfigMap says little about what it is for
 			r.Primary, r.Optional = false, true
@@ -210,7 +225,7 @@ func (n *baseNeeds) listings() []source.Listing {
 		if r.Primary || slices.Contains([]string{"NodePool", "HostedCluster", "ConfigMap"}, r.Kind) {
 			spaces = n.hosted
 		}
-		out = append(out, baseListing(r, spaces, false))
+		out = append(out, baseListing(r, spaces, n.fleet))
 	}
 	return out
 }

@@ -142,6 +142,14 @@ func (a Assessment) Unaccounted(object checks.Reference) string {
 	return ""
 }
 
+// Rolls reports whether the change of an object rolls a pool, or may.
+func (a Assessment) Rolls(object checks.Reference) bool {
+	return slices.ContainsFunc(a.upgrades, func(u upgrade) bool {
+		asks := u.Object != nil && u.Object.Reference() == object
+		return asks && slices.ContainsFunc(u.matches, func(m match) bool { return m.rolls != rollout.No })
+	})
+}
+
 // Verdicts are those of the pools that roll, or may: one for each pool and change.
 // Amend joins one with what is already known about its pool.
 func (a Assessment) Verdicts() []rollout.Rollout {
@@ -175,6 +183,12 @@ func (u upgrade) cause(a *provider.Advisory) rollout.Cause {
 	return c
 }
 
+// Unchanged is the verdict about the pool of an upgrade without that upgrade.
+func Unchanged(upgrade rollout.Rollout) rollout.Rollout {
+	upgrade.Rolls, upgrade.How, upgrade.Upgrade, upgrade.Because = rollout.No, "", "", nil
+	return upgrade
+}
+
 // Amend adds the verdict of an upgrade to that of the pool's own change. It never makes
 // that less strict.
 func Amend(own *rollout.Rollout, upgrade rollout.Rollout) {
@@ -186,7 +200,10 @@ func Amend(own *rollout.Rollout, upgrade rollout.Rollout) {
 	}
 	switch {
 	case upgrade.Rolls == rollout.Yes:
-		own.Rolls, own.How, own.Machines = rollout.Yes, upgrade.How, upgrade.Machines
+		own.Rolls, own.How = rollout.Yes, upgrade.How
+		if own.Machines == nil || upgrade.Machines != nil && *upgrade.Machines > *own.Machines {
+			own.Machines = upgrade.Machines // the pool's own change may replace only some
+		}
 	case own.Rolls == rollout.No:
 		own.Rolls = rollout.Unknown
 	}

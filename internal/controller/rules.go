@@ -22,10 +22,14 @@ func Rules() []checks.Rule[Assessment] { return []checks.Rule[Assessment]{change
 // Result holds the findings, and the evidence that is missing.
 func (a Assessment) Result() checks.Result { return checks.Run(Rules(), a) }
 
-// Summary names the changes for the verdict line.
-func (a Assessment) Summary() []string {
-	return lists.Distinct(lists.Map(a.upgrades, func(u upgrade) string { return u.String() }))
+// Changed names the controllers that findings report as changed.
+func Changed(findings []checks.Finding) []string {
+	return lists.Set(lists.Pick(findings, func(f checks.Finding) (string, bool) {
+		return strings.TrimPrefix(f.Subject, subjectPrefix), f.Rule == changed.ID
+	}))
 }
+
+const subjectPrefix = "controller/"
 
 var changed = checks.Rule[Assessment]{Meta: checks.Meta{
 	ID: "rollout/controller-changed", Severity: checks.Warning,
@@ -38,7 +42,7 @@ var changed = checks.Rule[Assessment]{Meta: checks.Meta{
 }, Check: func(a Assessment, out *checks.Sink) {
 	for _, u := range a.upgrades {
 		f := u.finding(u.String(), procedure)
-		f.Subject = "controller/" + u.Controller.Name
+		f.Subject = subjectPrefix + u.Controller.Name
 		switch {
 		case u.build == "" && len(u.edited) == 0:
 			f.Severity, f.Fix = checks.Info, nil

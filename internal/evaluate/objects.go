@@ -261,7 +261,7 @@ func (s *scope) findDependencies() {
 func (a *accountant) entry(s *scope, c *objectChange) Change {
 	o := c.object()
 	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: s.Folder, Position: c.position(), object: o}
-	out.Disposition, out.Reason = c.disposition()
+	out.Disposition, out.Reason = s.disposition(c)
 	if out.Disposition != Unaccounted {
 		return out
 	}

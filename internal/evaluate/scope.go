@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apiserver"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot"
@@ -32,6 +33,8 @@ type scope struct {
 	unseen     []checks.Problem
 	onlyInBase []*checks.Object
 	notes      []string
+	// controllers is what the changed controllers do to the pools.
+	controllers controller.Assessment
 	// after and before are the references between objects, found when first needed.
 	after, before *manifest.Dependencies
 }
@@ -65,6 +68,7 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, options
 	s.decide()
 
 	s.applyDelivery()
+	s.applyControllerChanges()
 	s.countScaleDowns()
 	s.explainUnknownNodePools()
 	s.Merge(input)

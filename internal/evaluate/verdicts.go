@@ -133,7 +133,7 @@ func (v *Verdicts) pools(sides ...*checks.Snapshot) []rollout.Rollout {
 func asRollout(n nodepools.Change, sides ...*checks.Snapshot) rollout.Rollout {
 	r := rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
-		Rolls: rollout.Answer(n.Rolls), How: n.How, Machines: n.Machines, Why: n.Cause, Inputs: n.Inputs,
+		Rolls: rollout.Answer(n.Rolls), How: n.How, Machines: n.Machines, Why: n.Cause, Inputs: n.Inputs, Upgrade: n.Upgrade,
 	}
 	if o := find(definitionOf(&r), sides...); o != nil {
 		r.Cluster = o.Find("spec", "clusterName").Text()

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
@@ -40,6 +41,9 @@ func (c *Change) needed() []*render.Unit {
 	if changed := pending(func(u *target.Unit) bool { return touched(u) && u.Content != 0 }); len(changed) > 0 {
 		return changed
 	}
+	if slices.ContainsFunc(c.outcomes, changesController) {
+		return pending(func(u *target.Unit) bool { return u.Content != 0 })
+	}
 	changes := lists.Filter(c.outcomes, func(o *apply.Outcome) bool {
 		return o.Changes() && (manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0 || o.GroupKind == manifest.Namespace || o.GroupKind == manifest.CRD)
 	})
@@ -61,6 +65,11 @@ func (c *Change) needed() []*render.Unit {
 	}
 	classChanged := len(c.ClassEdits()) > 0
 	return pending(func(u *target.Unit) bool { return u.Content != 0 || classChanged && u.InScope() })
+}
+
+// changesController reports whether a controller is updated, which can reach every pool.
+func changesController(o *apply.Outcome) bool {
+	return o.Action == apply.Update && o.Changes() && slices.ContainsFunc(o.Desired, install.Defines)
 }
 
 // touched reports whether a unit, or the way in which it is applied, differs between the sides.

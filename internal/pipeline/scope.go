@@ -111,7 +111,11 @@ func (s *Scope) narrow() {
 	}
 	named := refs(selected)
 	users, used := s.deps.Users(named...), s.deps.Used(named...)
+	upgraded := slices.ContainsFunc(s.list, func(o *apply.Outcome) bool { return selected(o) && changesController(o) })
 	for _, o := range s.list {
+		if upgraded && kinds.OwnsMachines(o.GroupKind) {
+			s.affected[o.Reference], users[o.Reference] = true, true
+		}
 		wanted := selected(o) || users[o.Reference] && !s.change.OnlySelected || used[o.Reference] && o.Changes()
 		if !wanted || s.change.ChangedOnly && !s.affected[o.Reference] {
 			s.silent[o.Reference] = true

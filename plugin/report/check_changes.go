@@ -2,6 +2,7 @@ package report
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 )
 
@@ -22,6 +23,11 @@ func (d *Check) caveats() []string {
 	}
 	if scaled > 0 {
 		parts = append(parts, "scales down by "+count(scaled, "machine"))
+	}
+	if names := controller.Changed(d.Result.Findings); len(names) == 1 {
+		parts = append(parts, "the controller "+names[0]+" changes")
+	} else if len(names) > 1 {
+		parts = append(parts, "the controllers "+lists.Few(names, 2)+" change")
 	}
 	if list := d.disposed(evaluate.NotCovered); len(list) > 0 {
 		parts = append(parts, "not covered: "+someOf(list, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))

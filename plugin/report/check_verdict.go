@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 )
 
@@ -129,6 +130,8 @@ func (d *Check) allClear() string {
 		return "nothing rolls in what could be read; " + count(unread, "part") + " of the input could not"
 	case d.noted("input") > 0 && d.Empty():
 		return ""
+	case len(controller.Changed(d.Result.Findings)) > 0:
+		return "nothing rolls as far as is known"
 	case d.New:
 		return "nothing rolls, since --base none says that nothing exists yet"
 	}

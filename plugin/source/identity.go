@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
 )
 
 // identity collects the apiVersion and kind of an object in block style from
@@ -134,7 +135,7 @@ func unwanted(kinds func(checks.GroupKind) bool) dropFunc {
 		return !strings.HasSuffix(kind, "List") && !kinds(checks.GroupKind{Group: group, Kind: kind}) &&
 			!bytes.Contains(text, []byte(DesiredLabel)) &&
 			(!wrappers || !machine.MayEmbed(text)) &&
-			(kind != "Deployment" || !bytes.Contains(text, []byte("capi-controller-manager"))) // see wantedManager
+			(kind != "Deployment" || !install.Mentioned(text)) // see wantedManager
 	}
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
 )
@@ -178,8 +178,8 @@ func partial(l *checks.Object) bool {
 	return meta.Get("continue").Text() != "" || meta.Get("remainingItemCount").Exists()
 }
 
-// wantedManager makes an exception for the one Deployment that names the Cluster API
-// release: whoever reads clusterctl's record of that release gets it, too.
+// wantedManager makes an exception for the Deployments of controllers: whoever reads
+// clusterctl's record of their releases gets them, too.
 func wantedManager(kinds func(checks.GroupKind) bool, o *checks.Object) bool {
-	return topology.IsCoreManager(o) && kinds(checks.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"})
+	return o.GroupKind() == install.DeploymentKind && kinds(checks.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}) && install.Defines(o)
 }

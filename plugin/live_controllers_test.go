@@ -1,0 +1,60 @@
+package plugin
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+)
+
+func TestLiveControllerUpgradeReachesOtherNamespaces(t *testing.T) {
+	const manager = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: capi-kubeadm-control-plane-controller-manager, namespace: capi-kubeadm-control-plane-system}
+spec:
+  template:
+    spec:
+      containers:
+      - {name: manager, image: "registry.k8s.io/cluster-api/kubeadm-control-plane-controller:v1.10.8"}
+`
+	s := fakekube.New(t)
+	s.Kinds = append(s.Kinds, fakekube.Kind{Group: "apps", Version: "v1", Resource: "deployments", Kind: "Deployment"})
+	s.Add(t, manager+`---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: shop, namespace: fleet}
+spec:
+  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: shop}
+---
+apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+kind: KubeadmControlPlane
+metadata: {name: shop, namespace: fleet}
+spec:
+  replicas: 3
+  version: v1.32.1
+  machineTemplate:
+    spec:
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: shop}
+  kubeadmConfigSpec:
+    initConfiguration:
+      timeouts: {controlPlaneComponentHealthCheckSeconds: 1200}
+`)
+	kubeconfig := s.Kubeconfig(t, "", "east")
+	for version, code := range map[string]int{"v1.10.8": 0, "v1.11.3": 1, "v1.11.4": 0} {
+		file := filepath.Join(t.TempDir(), "manager.yaml")
+		require.NoError(t, os.WriteFile(file, []byte(strings.Replace(manager, "v1.10.8", version, 1)), 0o600))
+		for _, args := range [][]string{
+			{"check", "-f", file, "--base", "live", "--no-rollout"},
+			{"explain", "-A", "--upgrade", "kubeadm=" + version},
+		} {
+			r := runLive(t, kubeconfig, args...)
+			assert.Equal(t, code, r.code, "%v: %s%s", args, r.out, r.errOut)
+			assert.Equal(t, code == 1, strings.Contains(r.out, "which rolls 1 pool with 3 machines"), "%v: %s", args, r.out)
+		}
+	}
+}
