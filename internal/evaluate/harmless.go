@@ -177,7 +177,19 @@ func (c *objectChange) clusterChange() provider.ClusterChange {
 	if c.action != updated || c.refused || !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
 		return provider.ClusterChange{}
 	}
-	return provider.CompareCluster(content(c.old), content(c.new))
+	change := provider.CompareCluster(content(c.old), content(c.new))
+	if observed(c.old) && c.old.APIVersion == c.new.APIVersion {
+		// A stored object also differs in what its controller filled in.
+		change.Unclassified = lists.Filter(change.Unclassified, c.edits)
+	}
+	return change
+}
+
+// edits reports whether the change touches a field, something in it or something around it.
+func (c *objectChange) edits(path string) bool {
+	return slices.ContainsFunc(paths(c.fields), func(changed string) bool {
+		return strings.HasPrefix(changed, path) || strings.HasPrefix(path, changed)
+	})
 }
 
 // content is nil for an object that cannot be decoded.

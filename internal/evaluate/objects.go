@@ -2,18 +2,15 @@ package evaluate
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
 
@@ -32,7 +29,9 @@ type accountant struct {
 	change *pipeline.Change
 	scopes []*scope
 	// lost are the units that have no output and fail the gate for their objects.
-	lost      unitSet
+	lost unitSet
+	// changed are the names of the changed objects, of which alone the coverage is kept.
+	changed   map[string]bool
 	coverage  map[objectKey]coverage
 	relations *relations
 	// approvedWithUnits are the edits of classes that are a part of the approval of
@@ -46,7 +45,7 @@ func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, opt
 	}
 	a := &accountant{
 		Options: options, change: change, scopes: scopes, lost: lostUnits(gaps),
-		coverage: map[objectKey]coverage{}, approvedWithUnits: map[objectKey]bool{},
+		changed: map[string]bool{}, coverage: map[objectKey]coverage{}, approvedWithUnits: map[objectKey]bool{},
 		relations: newRelations(change, scopes, options.MachineKinds),
 	}
 	for _, g := range lists.Filter(gaps, Gap.Blocks) {
@@ -54,13 +53,17 @@ func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, opt
 			a.approvedWithUnits[objectKey{edit.Object.Reference(), edit.Target}] = true
 		}
 	}
+	changed := lists.Map(scopes, a.changedObjects)
+	for _, objects := range changed {
+		a.watch(objects)
+	}
 	for _, s := range scopes {
 		a.cover(s)
 	}
 	var out []Change
-	for _, s := range scopes {
+	for i, s := range scopes {
 		refused := s.refusedObjects()
-		for _, c := range a.changedObjects(s) {
+		for _, c := range changed[i] {
 			c.refused = refused[c.object().Reference()]
 			a.addFacts(s, c)
 			if entry := a.entry(s, c); entry.Disposition != Outside || c.base != clusterBase {
@@ -78,11 +81,19 @@ func (s *scope) key(ref checks.Reference) objectKey {
 	return objectKey{Reference: ref}
 }
 
+func (a *accountant) watch(objects []*objectChange) {
+	for _, c := range objects {
+		a.changed[c.object().Name] = true
+	}
+}
+
 // cover records which objects the verdicts of a scope are about, and which they read.
 func (a *accountant) cover(s *scope) {
 	raise := func(ref checks.Reference, to coverage) {
-		key := s.key(ref)
-		a.coverage[key] = max(a.coverage[key], to)
+		if a.changed[ref.Name] {
+			key := s.key(ref)
+			a.coverage[key] = max(a.coverage[key], to)
+		}
 	}
 	pools := s.pools(s.desired, s.base)
 	for i := range pools {
@@ -255,98 +266,4 @@ func (s *scope) findDependencies() {
 		}
 	}
 	s.before, s.after = manifest.NewDependencies(before), manifest.NewDependencies(after)
-}
-
-// entry gives an object its disposition, and an unaccounted one the subject to approve.
-func (a *accountant) entry(s *scope, c *objectChange) Change {
-	o := c.object()
-	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: s.Folder, Position: c.position(), object: o}
-	out.Disposition, out.Reason = s.disposition(c)
-	if out.Disposition != Unaccounted {
-		return out
-	}
-	how := reviewIt
-	if c.action == updated && c.rollsUsers() {
-		how = "use --base live, or add the folder with its users with --filename; or " + reviewIt
-	}
-	out.Reason += s.classElsewhere(o)
-	if a.approvedWithUnits[s.key(o.Reference())] {
-		return out
-	}
-	out.subject = &subject{coveredBy: deliveringUnit(s, o), Unit: gate.Unit{
-		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: s.Folder, Object: o, Position: out.Position,
-		Message: out.Title() + ": " + out.Reason, How: how, Digest: a.digest(s, c),
-	}}
-	if c.new != nil {
-		out.subject.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
-	}
-	return out
-}
-
-// position is that of the first field that may matter.
-func (c *objectChange) position() checks.Position {
-	for _, f := range c.fields {
-		if c.mayAct(f) && !c.harmlessField(f) {
-			return c.new.At(f.new)
-		}
-	}
-	o := c.object()
-	return o.At(o.Get("metadata", "name"))
-}
-
-// classElsewhere tells of a Cluster that looks for a class of this name in another namespace.
-func (s *scope) classElsewhere(class *checks.Object) string {
-	if class.GroupKind() != manifest.ClusterClass {
-		return ""
-	}
-	for _, c := range s.Clusters {
-		wanted := checks.ClassOf(c.New.Object)
-		if wanted.Name == class.Name && find(wanted, s.desired, s.base) == nil {
-			return "; Cluster " + c.New.Namespace + "/" + c.New.Name + " looks for a class of this name in namespace " + wanted.Namespace
-		}
-	}
-	return ""
-}
-
-// digest identifies the state that an approval is for. It depends on the manifest alone, so
-// that CI and a hook agree, and on no value of a Secret.
-func (a *accountant) digest(s *scope, c *objectChange) string {
-	ref := c.object().Reference()
-	if c.action == deleted {
-		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
-	}
-	written := &render.Object{Object: cmp.Or(find(ref, s.opened), c.new)}
-	if o := s.Outcome(ref); o != nil && len(o.Head) > 0 {
-		written = o.Head[0].Object
-	}
-	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
-	var metadata []string
-	for _, section := range []string{"labels", "annotations"} {
-		for key, value := range written.Find("metadata", section).Fields() {
-			if c.mayAct(field{path: []string{"metadata", section, key}}) {
-				metadata = append(metadata, key+"="+value.Text())
-			}
-		}
-	}
-	parts = append(parts, lists.Set(metadata)...)
-	_, tokens := s.Written(ref)
-	for _, path := range slices.Sorted(maps.Keys(tokens)) {
-		parts = append(parts, path, tokens[path])
-	}
-	return manifest.Hash(lists.Map(parts, a.Approvals.mask)...)
-}
-
-// deliveringUnit is the unit whose approval covers an object: it may not have rendered
-// where the approval was recorded.
-func deliveringUnit(s *scope, object *checks.Object) []gate.Unit {
-	o := s.Outcome(object.Reference())
-	if o == nil {
-		return nil
-	}
-	members := slices.Concat(o.Head, o.Base)
-	if len(members) == 0 || members[0].Unit.Definition == nil {
-		return nil
-	}
-	u := members[0].Unit
-	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: unitDigests(s.change, s.Folder)(u.Key())}}
 }

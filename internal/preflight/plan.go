@@ -55,7 +55,7 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 		pipeline.Mode{Live: true, Unchanged: func(u *render.Unit) bool { return p.unchanged[u.ID] }})
 }
 
-// undelivered returns the Namespaces, pools and classes that the sync may delete, and
+// undelivered returns the Namespaces, pools, classes and infrastructure that the sync may delete, and
 // completes the inventories of HelmReleases.
 func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired *checks.Snapshot) ([]*checks.Object, error) {
 	pools, err := listPools(ctx, cluster)
@@ -71,21 +71,27 @@ func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired
 			o.inventory = lists.Map(lists.Filter(pools, o.installed), (*checks.Object).Reference)
 		}
 		for _, ref := range o.inventory {
-			if removed[ref] = !contains(desired, ref); !removed[ref] || ref.GroupKind != manifest.Namespace {
+			if removed[ref] = !contains(desired, ref); !removed[ref] || !takesMachinesAlong(ref.GroupKind) {
 				continue
 			}
-			namespace, err := NewReader(cluster)(ctx, ref)
+			object, err := NewReader(cluster)(ctx, ref)
 			if err != nil {
 				return nil, err
 			}
-			if namespace != nil {
-				found = append(found, namespace)
+			if object != nil {
+				found = append(found, object)
 			}
 		}
 	}
 	return append(found, lists.Filter(pools, func(o *checks.Object) bool {
 		return !contains(desired, o.Reference()) && (removed[o.Reference()] || removed[checks.Reference{GroupKind: manifest.Namespace, Name: o.Namespace}])
 	})...), nil
+}
+
+// takesMachinesAlong reports whether deleting an object that is no pool may delete machines.
+func takesMachinesAlong(gk checks.GroupKind) bool {
+	roles := []kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}
+	return gk == manifest.Namespace || slices.Contains(roles, kinds.RoleOf(gk))
 }
 
 // listPools lists the metadata of all clusters, pools and classes. A refusal is an error.
