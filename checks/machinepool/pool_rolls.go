@@ -48,9 +48,20 @@ func reportsRolls(input, what string, special func(r flow.Roll) bool) func(*Inpu
 		}
 		rolls = slices.DeleteFunc(rolls, special)
 		if len(rolls) > 0 {
-			out.Report(cure(rollFinding(sink, rolls[0], input, what), "let the launch configuration change in place, so that only new instances get it: \"$Latest\" on AWS, minimal_action REFRESH on Google, the features flags off on Azure", nil))
+			out.Report(cure(rollFinding(sink, rolls[0], input, what), inPlaceAdvice(sink, input), nil))
 		}
 	})
+}
+
+// inPlaceAdvice says how to deliver an input without rolling a sink.
+func inPlaceAdvice(sink *flow.Node, input string) string {
+	switch {
+	case !inService(sink):
+		return "let the launch configuration change in place, so that only new instances get it: \"$Latest\" on AWS, minimal_action REFRESH on Google, the features flags off on Azure"
+	case input == contract.NodeLabels:
+		return "pass the labels only in " + sink.Row().Service.NodeLabels + ", which the service updates on running nodes"
+	}
+	return "leave the payload out, because the service joins the nodes itself, or let constant user data fetch it from a bucket"
 }
 
 func rollFinding(sink *flow.Node, r flow.Roll, input, what string) checks.Finding {

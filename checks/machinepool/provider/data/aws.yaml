@@ -148,7 +148,6 @@ resources:
   named: {argument: node_group_name, prefix: node_group_name_prefix}
   size: {argument: scaling_config.desired_size}
   bounds: {min: scaling_config.min_size, max: scaling_config.max_size}
-  scaling: {by: an aws_autoscaling_policy}
   replaces:
   - arguments: [node_group_name, node_group_name_prefix, cluster_name, subnet_ids, ami_type, node_role_arn, disk_size, instance_types, remote_access, capacity_type, launch_template.id, launch_template.name]
   launches:
