@@ -1,0 +1,29 @@
+package plugin
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+)
+
+func TestProductIsComparedWithTheCluster(t *testing.T) {
+	object := func(name, metadata, spec string) string {
+		return "{apiVersion: apps.cozystack.io/v1alpha1, kind: Kubernetes, metadata: {name: " + name + ", namespace: farm" + metadata + "}, spec: {" + spec + "}}"
+	}
+	server := fakekube.New(t)
+	server.Kinds = append(server.Kinds, fakekube.Kind{Group: "apps.cozystack.io", Version: "v1alpha1", Resource: "kuberneteses", Kind: "Kubernetes"})
+	server.Add(t, object("plum", ", resourceVersion: '7'", "version: v1.33, defaulted: true"))
+	args := []string{"rp", "check", "-f", "-", "--no-rollout", "--kubeconfig", server.Kubeconfig(t, "farm", "hub")}
+	for manifest, want := range map[string]int{
+		object("plum", "", "version: v1.33"): 0,
+		object("plum", "", "version: v1.34"): 1,
+		object("pear", "", "version: v1.34"): 0,
+	} {
+		var out bytes.Buffer
+		require.Equal(t, want, Main(t.Context(), args, strings.NewReader("---\n"+manifest), &out, &out), "%s: %s", manifest, &out)
+	}
+}
