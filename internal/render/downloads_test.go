@@ -99,6 +99,9 @@ func TestFluxArtifacts(t *testing.T) {
 	assert.Equal(t, []string{"default/files {replicas:2}"}, pools(t, options, kustomization))
 	assert.Contains(t, pools(t, options, source+pipelinetest.Object(manifest.HelmRelease, "name: r", "chartRef: {kind: OCIRepository, name: s}")), "default/chart {replicas:1}")
 
+	own := "-- pools/a.yaml --\n" + pipelinetest.Object(pipelinetest.Pool, "name: files", "replicas: 3")
+	assert.Equal(t, []string{"default/files {replicas:3}"}, pools(t, options, kustomization+own), "the work tree is the next version in the range")
+
 	options.Unrelated = []string{"Kustomization/k"}
 	options.Remote.Artifact = func(context.Context, fetch.Artifact) ([]byte, error) {
 		t.Error("an unrelated unit is downloaded")

@@ -114,6 +114,9 @@ func (g *Graph) open(src gitSource, url, probe string, excluded bool) (*origin, 
 	// A name that is no tag here may be a branch, for which the work tree stands.
 	err := fetch.ErrDisabled
 	fixed := !src.branch && pinned.MatchString(src.ref)
+	if isOCI(src.url) && strings.HasPrefix(src.ref, "semver:") {
+		fixed = false // the next artifact of this repository is delivered without another change
+	}
 	needsDownload := fixed || !own
 	if needsDownload && !excluded {
 		var t *revision.Tree
