@@ -37,6 +37,7 @@ type repositoryOptions struct {
 func (o *repositoryOptions) addFlags(fs *pflag.FlagSet) {
 	o.addRemoteFlags(fs)
 	fs.StringArrayVar(&o.values, "values", nil, "values file for charts that no HelmRelease or Application names; repeatable")
+	o.cluster.addFlags(fs)
 	fs.BoolVar(&o.prune, "prune", false, "the input is the whole desired state: treat pools that only the base has as deleted")
 	fs.BoolVar(&o.changedOnly, "changed-only", false, "render and report only what the change can affect")
 }
@@ -106,7 +107,8 @@ func (o *checkOptions) pipelineOptions(ctx context.Context) (pipeline.Options, e
 	}
 	r.client = fetch.New(config)
 	options.Remote = &render.Remote{Chart: r.client.Chart, Git: r.client.Git, Artifact: r.client.Artifact, File: r.client.File, Local: local}
-	return options, nil
+	options.Remote.Cluster, err = o.chartCluster(ctx)
+	return options, err
 }
 
 // valuesAt reads the --values files of a revision, "" for the work tree. A file that git

@@ -8,13 +8,17 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
 	"errors"
+	"fmt"
 	"slices"
 
 	"helm.sh/helm/v4/pkg/chart/common"
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
 
@@ -29,9 +33,10 @@ type Chart struct {
 // sourceFile is what Helm does not record about a file of a chart.
 type sourceFile struct {
 	path    string
-	program *sandbox.Program // of a template that parses
-	written []byte           // that template before it was instrumented
-	schema  *valuesSchema    // of values.schema.json
+	program *sandbox.Program              // of a template that parses
+	written []byte                        // that template before it was instrumented
+	schema  *valuesSchema                 // of values.schema.json
+	parsed  func() (*partial.File, error) // of a template with a program
 }
 
 // Name returns the name in Chart.yaml.
@@ -39,6 +44,15 @@ func (c *Chart) Name() string { return c.root.Name() }
 
 // Version returns the version in Chart.yaml.
 func (c *Chart) Version() string { return c.root.Metadata.Version }
+
+// Digest changes with any file of the chart.
+func (c *Chart) Digest() string {
+	sum := sha256.New()
+	for _, f := range c.root.Raw {
+		fmt.Fprintf(sum, "%q %d %s", f.Name, len(f.Data), f.Data)
+	}
+	return hex.EncodeToString(sum.Sum(nil))
+}
 
 // Library reports whether the chart only defines templates for other charts.
 func (c *Chart) Library() bool { return c.root.Metadata.Type == "library" }
@@ -114,6 +128,19 @@ func cloneChart(c *chart.Chart) *chart.Chart {
 		clone.AddDependency(cloneChart(sub))
 	}
 	return &clone
+}
+
+// Data returns the files of the chart and its dependencies that templates can take text from.
+func (c *Chart) Data() (texts [][]byte) {
+	for queue := []*chart.Chart{c.root}; len(queue) > 0; queue = append(queue[1:], queue[0].Dependencies()...) {
+		for _, f := range queue[0].Files {
+			texts = append(texts, f.Data)
+		}
+		if f := rawFile(queue[0], "values.yaml"); f != nil {
+			texts = append(texts, f.Data)
+		}
+	}
+	return texts
 }
 
 // Templates returns the templates of the chart and its dependencies, by Manifest.Template.

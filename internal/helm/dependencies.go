@@ -18,7 +18,7 @@ import (
 )
 
 // Dependency is a chart that another chart requires. Version comes from Chart.lock
-// when that is in sync with Chart.yaml; otherwise it may be a range.
+// when that counts; otherwise it may be a range.
 type Dependency struct{ Name, Version, Repository string }
 
 // Resolver returns the archive of a remote dependency that is not vendored. It is called
@@ -33,13 +33,13 @@ var ErrNotVendored = errors.New("it is not in the charts folder; run `helm depen
 func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir string, remote Resolver) error {
 	// Asking for all at once lets the resolver download them in parallel, and learn of every failure.
 	var downloads sync.WaitGroup
-	for _, d := range missingDependencies(c) {
+	for _, d := range missingDependencies(c, l.alwaysLocked) {
 		if remote != nil && d.Repository != "" && !strings.HasPrefix(d.Repository, "file://") {
 			downloads.Go(func() { _, _ = remote(ctx, d) })
 		}
 	}
 	downloads.Wait()
-	for _, d := range missingDependencies(c) {
+	for _, d := range missingDependencies(c, l.alwaysLocked) {
 		sub, err := l.loadDependency(ctx, d, dir, remote)
 		if err != nil {
 			return fmt.Errorf("dependency %s of chart %s: %w", strings.TrimSpace(d.Name+" "+d.Version), c.Name(), err)
@@ -77,10 +77,13 @@ func (l *chartLoader) loadDependency(ctx context.Context, d Dependency, dir stri
 
 // missingDependencies matches by name alone, as Helm does: a vendored chart of another
 // version is still what gets installed.
-func missingDependencies(c *chart.Chart) []Dependency {
+func missingDependencies(c *chart.Chart, alwaysLocked bool) []Dependency {
 	var missing []Dependency
-	locked := lockInSync(c)
-	for i, required := range c.Metadata.Dependencies {
+	requirements, locked := c.Metadata.Dependencies, lockInSync(c)
+	if alwaysLocked && c.Lock != nil && !slices.Contains(c.Lock.Dependencies, nil) {
+		requirements, locked = c.Lock.Dependencies, false
+	}
+	for i, required := range requirements {
 		d := Dependency{Name: required.Name, Version: required.Version, Repository: required.Repository}
 		if locked {
 			d.Version = c.Lock.Dependencies[i].Version

@@ -24,7 +24,9 @@ type Error struct {
 	// Limit is set when the chart exceeds a limit on time, size or nesting.
 	Limit bool
 
-	cause error
+	// atRuntime is set if a template that parses fails to execute.
+	atRuntime bool
+	cause     error
 }
 
 func (e *Error) Error() string {
@@ -108,7 +110,7 @@ func yamlProblem(message string) string {
 
 // engineError reduces an error of Helm's engine to its position and cause.
 func engineError(err error, templates map[string]*sourceFile, sensitive []string) *Error {
-	e := &Error{}
+	e := &Error{atRuntime: true}
 	locate := func(name, line string) bool {
 		file, ok := templates[name]
 		if ok {
@@ -121,6 +123,7 @@ func engineError(err error, templates map[string]*sourceFile, sensitive []string
 	if m := simpleFailure.FindStringSubmatch(text); m != nil {
 		locate(m[2], m[3])
 		e.Message, e.MissingValues = m[4], m[1] == "execution"
+		e.atRuntime = e.MissingValues
 		if e.MissingValues && len(sensitive) > 0 {
 			e.Message = keepLiteralWords(redact(e.Message, sensitive), templates)
 		}

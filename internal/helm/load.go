@@ -12,6 +12,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"helm.sh/helm/v4/pkg/chart/common"
 	"helm.sh/helm/v4/pkg/chart/loader/archive"
@@ -19,6 +20,7 @@ import (
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	"helm.sh/helm/v4/pkg/ignore"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
 
@@ -38,7 +40,18 @@ func SilenceLog() { log.SetOutput(io.Discard) }
 // Load reads the chart at dir, a folder or an archive in fsys, and adds the
 // dependencies that are not vendored. remote may be nil.
 func Load(ctx context.Context, fsys fs.FS, dir string, remote Resolver) (*Chart, error) {
+	return newLoader(fsys).load(ctx, dir, remote)
+}
+
+// LoadLocked is Load as Flux does it: Chart.lock names the dependencies even if Chart.yaml
+// has changed since it was written.
+func LoadLocked(ctx context.Context, fsys fs.FS, dir string, remote Resolver) (*Chart, error) {
 	l := newLoader(fsys)
+	l.alwaysLocked = true
+	return l.load(ctx, dir, remote)
+}
+
+func (l *chartLoader) load(ctx context.Context, dir string, remote Resolver) (*Chart, error) {
 	dir = path.Clean(dir)
 	root, err := l.loadPath(ctx, dir)
 	if err != nil {
@@ -57,7 +70,7 @@ func LoadArchive(data []byte) (*Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	if missing := missingDependencies(root); len(missing) > 0 {
+	if missing := missingDependencies(root, false); len(missing) > 0 {
 		return nil, &Error{File: root.Name() + "/Chart.yaml", Message: fmt.Sprintf("the archive lacks the dependency %s; package the chart again", missing[0].Name)}
 	}
 	return l.finish(root)
@@ -68,6 +81,8 @@ type chartLoader struct {
 	files   map[*common.File]*sourceFile
 	bytes   int64
 	entries int
+	// alwaysLocked is true if a stale Chart.lock counts.
+	alwaysLocked bool
 }
 
 func newLoader(fsys fs.FS) *chartLoader {
@@ -294,6 +309,7 @@ func (l *chartLoader) prepareFiles(c *chart.Chart, dir string) error {
 		// A syntax error is left to Helm, which ignores those of disabled subcharts.
 		if err == nil {
 			file.program, file.written, f.Data = p, f.Data, []byte(p.Text)
+			file.parsed = sync.OnceValues(func() (*partial.File, error) { return partial.Parse(file.path, p.Source) })
 		}
 	}
 	return nil

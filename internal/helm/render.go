@@ -22,6 +22,7 @@ import (
 	releaseutil "helm.sh/helm/v4/pkg/release/v1/util"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
 
@@ -30,14 +31,29 @@ type Release struct {
 	// Name and Namespace default to those of `helm template`.
 	Name, Namespace string
 	Values          map[string]any
+	// Decrypted is true if the chart gets the plain text of the ciphertext of SOPS in Values,
+	// and another value for each HiddenValue.
+	Decrypted bool
+	// Overrides is not nil if a layer of values cannot be read. It holds the values that take
+	// precedence over that layer; all others are only assumed.
+	Overrides map[string]any
+	// Assumed are the paths of further values that may really be others.
+	Assumed [][]string
 	// Defaults replaces the chart's values.yaml unless it is nil.
 	Defaults map[string]any
 	// Version overrides the chart's version.
 	Version string
 	// KubeVersion is checked against the chart's constraint only if it is given.
 	KubeVersion string
+	// UnknownKubeVersion is true if the cluster may have another version.
+	UnknownKubeVersion bool
 	// APIVersions adds to Helm's built-in list.
 	APIVersions []string
+	// OtherAPIs says what is known of the rest, apart from those that Serves, if set, accepts.
+	OtherAPIs Availability
+	Serves    func(apiVersion string) bool
+	// Lookup answers `lookup`. Without it every call finds nothing, as in Argo CD.
+	Lookup func(partial.Call) partial.Answer
 
 	IncludeCRDs, SkipSchema bool
 	// Upgrade sets .Release.IsUpgrade and makes .Release.Revision unknown.
@@ -45,6 +61,16 @@ type Release struct {
 	// Sensitive lists values that no error may contain.
 	Sensitive []string
 }
+
+// Availability says whether a cluster serves an API.
+type Availability int
+
+// The degrees.
+const (
+	NotServed Availability = iota
+	ProbablyNotServed
+	ProbablyServed
+)
 
 // Output is a rendered release.
 type Output struct {
@@ -55,6 +81,10 @@ type Output struct {
 	Empty []string
 	// Credentials are the values whose names say that they are secret.
 	Credentials []string
+	// Unanswered are the calls of `lookup` that the causes in Documents refer to.
+	Unanswered []partial.Call
+	// Undetermined, if set, says why it is not known what depends on the unknown inputs.
+	Undetermined string
 }
 
 // Manifest is the output of one template: any number of YAML documents.
@@ -62,24 +92,21 @@ type Manifest struct {
 	// Template is the file's path in the file system. An archive's files have the paths
 	// that they would have if it were unpacked.
 	Template string
-	// Text is deterministic. It is empty if only Variant has output.
+	// Text is deterministic. It is empty if only other inputs give output.
 	Text []byte
-	// Variant is the text with other random values, another time and revision, and a
-	// `lookup` that finds objects. It is nil if that changes nothing, and empty but not
-	// nil if that removes the output. Fields that differ from Text are unknown.
-	Variant []byte
-	// RandomVariant is like Variant, but `lookup` still finds nothing, as in Argo CD.
+	// RandomVariant is the text with other random values, another time and another revision.
+	// It is nil if that changes nothing, and empty but not nil if that removes the output.
+	// Fields that differ from Text are unknown.
 	RandomVariant []byte
-	// Lookup is set if the template called `lookup`. Its random values may then be kept
-	// from one upgrade to the next.
-	Lookup bool
-	// Uncertain is set if the variants cannot show which fields are unknown: one did not
-	// render, or the simulated result of `lookup` had no effect.
+	// Uncertain is set if the template uses such values, and the variant did not render.
 	Uncertain bool
+	// Documents is nil unless the output depends on hidden values, on a `lookup` without an
+	// answer or on unknown capabilities. Text then has stand-ins.
+	Documents []partial.Document
 }
 
 // scenario selects the results of the functions that depend on the environment.
-type scenario struct{ otherRandom, liveCluster bool }
+type scenario struct{ otherRandom bool }
 
 // rendering is the result of one run of the engine.
 type rendering struct {
@@ -87,84 +114,117 @@ type rendering struct {
 	// By Helm's name for the template.
 	templates map[string]*sourceFile
 	texts     map[string]string
-	// By the template's path.
-	randomCalls, lookupCalls map[string]int
+	documents map[string][]partial.Document
+	// randomCalls is by the template's path.
+	randomCalls map[string]int
+	// lacksAnswer is true if the engine met a `lookup` without a complete answer.
+	lacksAnswer bool
+	unanswered  []partial.Call
+	// skippedSubcharts is true if hidden values may enable further charts.
+	skippedSubcharts bool
+}
+
+func (c *Chart) newRendering() *rendering {
+	return &rendering{chart: cloneChart(c.root), templates: map[string]*sourceFile{}, randomCalls: map[string]int{}}
 }
 
 // Render renders a release. Its error is an *Error or that of ctx.
+//
+// Helm's engine gives the result unless an input is unknown. Package partial then evaluates
+// the templates again, to find what depends on it.
 func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
-	first, err := c.render(ctx, release, scenario{})
-	if e, ok := errors.AsType[*Error](err); ok && !e.Limit {
-		e.Message = redact(e.Message, mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values}))
+	out, run := &Output{}, c.render
+	first, err := run(ctx, release, scenario{})
+	if first.needsEvaluation(release, err) {
+		evaluated, failure := c.evaluate(ctx, release, scenario{})
+		failed, _ := errors.AsType[*Error](failure)
+		switch {
+		case failure == nil:
+			first, err, run = evaluated, nil, c.evaluate
+		case failed == nil:
+			err = failure
+		case err == nil:
+			out.Undetermined = c.withoutSecrets(failed, release).Error()
+		case !failed.Limit && !samePlace(failed, err):
+			err = failed // the engine's error is one of a stand-in
+		}
 	}
-	if err != nil {
+	if failed, ok := errors.AsType[*Error](err); ok {
+		return nil, c.withoutSecrets(failed, release)
+	} else if err != nil {
 		return nil, err
 	}
 	// A variant that fails is no fault of the chart; its manifests become uncertain.
 	release.SkipSchema = true
-	random := first
-	if len(first.randomCalls) > 0 {
-		random, _ = c.render(ctx, release, scenario{otherRandom: true})
-	}
-	live := random
-	if len(first.lookupCalls) > 0 || release.Upgrade && first.usesRevision() {
-		live, _ = c.render(ctx, release, scenario{otherRandom: true, liveCluster: true})
+	variant := first
+	if len(first.randomCalls) > 0 || release.Upgrade && first.mentions(".Revision") {
+		if variant, err = run(ctx, release, scenario{otherRandom: true}); err != nil {
+			variant = nil
+		}
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 
-	out := &Output{Credentials: mask.Credentials([]any{release.Values, release.Defaults, c.root.Values})}
+	out.Credentials = mask.Credentials([]any{release.Values, release.Defaults, c.root.Values})
 	if release.IncludeCRDs {
 		for _, crd := range first.chart.CRDObjects() {
 			out.Manifests = append(out.Manifests, Manifest{Template: c.files[crd.File].path, Text: crd.File.Data})
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(first.texts)) {
-		if m := first.manifest(name, random, live); isManifest(name) && (len(m.Text) > 0 || m.Variant != nil || m.Uncertain) {
+		m := first.manifest(name, variant)
+		if isManifest(name) && (len(m.Text) > 0 || m.RandomVariant != nil || m.Uncertain || m.Documents != nil) {
 			out.Manifests = append(out.Manifests, m)
 		}
 	}
-	out.Empty = c.emptyTemplates(out.Manifests)
+	out.Empty, out.Unanswered = c.emptyTemplates(out.Manifests), first.unanswered
 	return out, nil
 }
 
-// manifest compares a template's output with that of the variants, which are nil if they failed.
-func (r *rendering) manifest(name string, random, live *rendering) Manifest {
-	variant := func(other *rendering) []byte {
-		if other == nil || other.texts[name] == r.texts[name] {
-			return nil
-		}
-		return documents(other.texts[name])
+func (c *Chart) withoutSecrets(e *Error, release Release) *Error {
+	if !e.Limit {
+		e.Message = redact(e.Message, mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values}))
 	}
+	return e
+}
+
+func samePlace(a *Error, other error) bool {
+	b, ok := errors.AsType[*Error](other)
+	return ok && a.File == b.File && a.Line == b.Line
+}
+
+// needsEvaluation reports whether unknown inputs may change the engine's result or avert its error.
+func (r *rendering) needsEvaluation(release Release, err error) bool {
+	if failed, ok := errors.AsType[*Error](err); err != nil && (!ok || !failed.atRuntime) {
+		return false
+	}
+	if r.lacksAnswer || release.hidesValues() {
+		return true
+	}
+	// A value can hold a template.
+	asks := r.mentions("Capabilities") || r.mentions("tpl") && strings.Contains(fmt.Sprint(release.Values, r.chart.Values), ".Capabilities")
+	return asks && (release.UnknownKubeVersion || release.OtherAPIs != NotServed)
+}
+
+// manifest compares a template's output with that of the variant, which is nil if it failed.
+func (r *rendering) manifest(name string, variant *rendering) Manifest {
 	file := r.templates[name].path
-	m := Manifest{
-		Template: file, Text: documents(r.texts[name]),
-		Variant: variant(live), RandomVariant: variant(random), Lookup: r.lookupCalls[file] > 0,
+	m := Manifest{Template: file, Text: documents(r.texts[name]), Uncertain: r.randomCalls[file] > 0 && variant == nil}
+	if variant != nil && variant.texts[name] != r.texts[name] {
+		m.RandomVariant = documents(variant.texts[name])
 	}
-	m.Uncertain = m.Lookup && m.Variant == nil || r.randomCalls[file] > 0 && random == nil
-	if live == nil && len(m.Text) > 0 && r.sharesLookups() {
-		m.Lookup, m.Uncertain = true, true
-	}
-	if m.Variant == nil {
-		m.Variant = m.RandomVariant
+	if slices.ContainsFunc(r.documents[name], partial.Document.Uncertain) {
+		if m.Documents = r.documents[name]; variant != nil {
+			m.Documents = withRandomMarked(m.Documents, variant.documents[name])
+		}
 	}
 	return m
 }
 
-// sharesLookups reports whether a template may pass what it looks up to the others, through their context.
-func (r *rendering) sharesLookups() bool {
+func (r *rendering) mentions(text string) bool {
 	for _, file := range r.templates {
-		if p := file.program; p != nil && p.Functions["lookup"] && p.Functions["set"] {
-			return len(r.lookupCalls) > 0
-		}
-	}
-	return false
-}
-
-func (r *rendering) usesRevision() bool {
-	for _, file := range r.templates {
-		if file.program != nil && strings.Contains(file.program.Source, "Revision") {
+		if file.program != nil && strings.Contains(file.program.Source, text) {
 			return true
 		}
 	}
@@ -227,25 +287,30 @@ func hasContent(document string) bool {
 	return false
 }
 
+// render runs Helm's engine, with stand-ins for hidden values. After an error, the rendering
+// says how far it came.
 func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rendering, error) {
-	r := &rendering{
-		chart: cloneChart(c.root), templates: map[string]*sourceFile{},
-		randomCalls: map[string]int{}, lookupCalls: map[string]int{},
-	}
+	r := c.newRendering()
 	err := sandbox.Run(ctx, func(b *sandbox.Budget) error {
 		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
 		values, err := renderValues(r.chart, release, s)
 		if err != nil {
 			return &Error{File: b.File(), Message: oneLine(redact(err.Error(), release.Sensitive))}
 		}
+		given := values["Values"].(common.Values)
+		hidden := func([]string) bool { return false }
+		if release.hidesValues() {
+			values["Values"] = common.Values(withStandIns(given))
+			hidden = func(path []string) bool { return release.hiddenAt(given, path) }
+		}
 		if !release.SkipSchema {
-			if err := c.validateValues(r.chart, values["Values"].(common.Values), b); err != nil {
+			if err := c.validateValues(r.chart, values["Values"].(common.Values), b, hidden); err != nil {
 				err.Message = oneLine(redact(err.Message, release.Sensitive))
 				return err
 			}
 		}
 		c.walkTemplates(r.chart, func(name string, file *sourceFile) { r.templates[name] = file })
-		r.texts, err = engine.Engine{CustomTemplateFuncs: r.functions(b, s)}.RenderWithContext(ctx, r.chart, values)
+		r.texts, err = engine.Engine{CustomTemplateFuncs: r.functions(b, release, s)}.RenderWithContext(ctx, r.chart, values)
 		if err != nil {
 			return inFile(b.File(), engineError(err, r.templates, release.Sensitive))
 		}
@@ -255,10 +320,7 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 		}
 		return nil
 	})
-	if err != nil {
-		return nil, sandboxError(err)
-	}
-	return r, nil
+	return r, sandboxError(err)
 }
 
 var sprigFunctions = sync.OnceValue(sprig.TxtFuncMap)
@@ -276,7 +338,7 @@ var meteredFunctions = sync.OnceValue(func() template.FuncMap {
 // DefaultKubeVersion is the Kubernetes version of a Release that gives none.
 func DefaultKubeVersion() string { return common.DefaultCapabilities.KubeVersion.Version }
 
-func (r *rendering) functions(b *sandbox.Budget, s scenario) template.FuncMap {
+func (r *rendering) functions(b *sandbox.Budget, release Release, s scenario) template.FuncMap {
 	used := map[string]bool{}
 	for _, file := range r.templates {
 		if file.program != nil {
@@ -290,9 +352,8 @@ func (r *rendering) functions(b *sandbox.Budget, s scenario) template.FuncMap {
 		}
 	}
 	random := &fixedRandom{budget: b, alternate: s.otherRandom, calls: r.randomCalls}
-	cluster := &simulatedCluster{budget: b, populated: s.liveCluster, templates: r.templates, callers: r.lookupCalls}
 	maps.Copy(functions, random.functions())
-	maps.Copy(functions, cluster.functions())
+	functions["lookup"] = r.lookup(b, release.Lookup)
 	return functions
 }
 
@@ -321,10 +382,14 @@ func renderValues(ch *chart.Chart, release Release, s scenario) (common.Values, 
 		Name: cmp.Or(release.Name, "release-name"), Namespace: cmp.Or(release.Namespace, "default"),
 		Revision: 1, IsInstall: !release.Upgrade, IsUpgrade: release.Upgrade,
 	}
-	if release.Upgrade && s.liveCluster {
+	if release.Upgrade && s.otherRandom {
 		options.Revision++
 	}
-	if err := chartutil.ProcessDependencies(ch, release.Values); err != nil {
+	values := release.Values
+	if release.hidesValues() {
+		values = withStandIns(values)
+	}
+	if err := chartutil.ProcessDependencies(ch, values); err != nil {
 		return nil, err
 	}
 	return commonutil.ToRenderValuesWithSchemaValidation(ch, release.Values, options, capabilities, true)

@@ -108,42 +108,12 @@ func TestRandomFunctionsAreFixedAndHaveAVariant(t *testing.T) {
 		m := renderOne(t, template, Release{})
 		assert.Equal(t, m, renderOne(t, template, Release{}), expression)
 		assert.NotEmpty(t, m.RandomVariant, expression)
-		assert.Equal(t, m.RandomVariant, m.Variant, expression)
-		assert.False(t, m.Lookup || m.Uncertain, expression)
+		assert.False(t, m.Uncertain, expression)
 	}
 	for _, expression := range []string{`keys (dict "a" 1 "b" 2) | sortAlpha`, `"set" | default (randAlpha 5)`, `date "2006" 0`, `.Release.Revision`} {
-		assert.Nil(t, renderOne(t, "v: {{ "+expression+" }}", Release{}).Variant, expression)
+		assert.Nil(t, renderOne(t, "v: {{ "+expression+" }}", Release{}).RandomVariant, expression)
 	}
-	assert.NotNil(t, renderOne(t, "v: {{ .Release.Revision }}", Release{Upgrade: true}).Variant)
-}
-
-func TestLookupIsSimulated(t *testing.T) {
-	const secret = `{{ $s := lookup "v1" "Secret" "ns" "name" }}`
-	for _, use := range []string{
-		`{{ if $s }}{{ $s.data.token | b64dec }}{{ end }}`,
-		`{{ with $s.data }}{{ .token | b64dec }}{{ end }}`,
-		`{{ if $s }}{{ index $s "data" (print "to" "ken") | b64dec }}{{ end }}`,
-		`{{ if $s }}{{ $s.spec.a.b | b64dec }}{{ end }}`,
-		`{{ get ($s.data | default dict) "token" | b64dec }}`,
-		`{{ dig "status" "a" "b" "" $s | b64dec }}`,
-		`{{ range (lookup "v1" "Node" "" "").items }}{{ .metadata.name }}{{ end }}`,
-	} {
-		want := Manifest{Template: "c/templates/a.yaml", Text: []byte("v: \n"), Variant: []byte("v: simulated\n"), Lookup: true}
-		assert.Equal(t, want, renderOne(t, secret+"v: "+use, Release{}), use)
-	}
-	assert.Equal(t, []byte{}, renderOne(t, secret+`{{ if not $s }}a: 1{{ end }}`, Release{}).Variant)
-	assert.Equal(t, "a: 1\n", string(renderOne(t, secret+`{{ if $s }}a: 1{{ end }}`, Release{}).Variant))
-	assert.True(t, renderOne(t, secret+`a: {{ if $s }}{{ fail "exists" }}{{ end }}`, Release{}).Uncertain)
-	assert.True(t, renderOne(t, secret+`a: {{ eq (dig "data" "size" "" $s) "big" }}`, Release{}).Uncertain)
-}
-
-func TestSharedLookupThatCannotBeSimulated(t *testing.T) {
-	out, err := load(t, files{
-		"templates/b.yaml": `{{ $_ := set $ "found" (lookup "v1" "ConfigMap" "ns" "name") }}`,
-		"templates/a.yaml": `a: {{ with .found }}{{ semver .data.version }}{{ end }}`,
-	}).Render(t.Context(), Release{})
-	require.NoError(t, err)
-	assert.Equal(t, Manifest{Template: "c/templates/a.yaml", Text: []byte("a: \n"), Lookup: true, Uncertain: true}, out.Manifests[0])
+	assert.NotNil(t, renderOne(t, "v: {{ .Release.Revision }}", Release{Upgrade: true}).RandomVariant)
 }
 
 func TestErrorsNameTheLineAndTheCause(t *testing.T) {

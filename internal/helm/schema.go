@@ -117,23 +117,25 @@ func findReferences(node any, pointer string, local *[]string) bool {
 	return ok
 }
 
-// validateValues checks the values of a chart and of its enabled subcharts.
-func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget) *Error {
+// validateValues checks the values of a chart and of its enabled subcharts. Hidden reports
+// whether the value at a path is a stand-in or holds one, so that it cannot be judged.
+func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, hidden func(path []string) bool) *Error {
 	if file := c.files[rawFile(ch, schemaFile)]; file != nil {
 		b.SetFile(file.path)
 		err := file.schema.validate(values, b)
 		if invalid, ok := errors.AsType[*jsonschema.ValidationError](err); ok {
-			found := violations(invalid)
-			slices.Sort(found)
-			return &Error{File: file.path, MissingValues: true, Message: "the values do not match the schema: " + strings.Join(slices.Compact(found), "; ")}
-		}
-		if err != nil {
+			if found := violations(invalid, hidden); len(found) > 0 {
+				slices.Sort(found)
+				return &Error{File: file.path, MissingValues: true, Message: "the values do not match the schema: " + strings.Join(slices.Compact(found), "; ")}
+			}
+		} else if err != nil {
 			return &Error{File: file.path, Message: "invalid schema: " + err.Error()}
 		}
 	}
 	for _, sub := range ch.Dependencies() {
 		if scoped, ok := values[sub.Name()].(map[string]any); ok {
-			if err := c.validateValues(sub, scoped, b); err != nil {
+			hiddenInSub := func(path []string) bool { return hidden(append([]string{sub.Name()}, path...)) }
+			if err := c.validateValues(sub, scoped, b, hiddenInSub); err != nil {
 				return err
 			}
 		}
@@ -142,12 +144,19 @@ func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbo
 }
 
 // violations describes the failed keywords without quoting any value.
-func violations(err *jsonschema.ValidationError) []string {
+func violations(err *jsonschema.ValidationError, hidden func(path []string) bool) []string {
+	switch err.ErrorKind.(type) {
+	case *kind.Schema, *kind.Group, *kind.AllOf, *kind.Reference: // each of their causes is a violation by itself
+	default:
+		if hidden(err.InstanceLocation) {
+			return nil
+		}
+	}
 	var found []string
 	for _, cause := range err.Causes {
-		found = append(found, violations(cause)...)
+		found = append(found, violations(cause, hidden)...)
 	}
-	if len(found) > 0 {
+	if len(err.Causes) > 0 {
 		return found
 	}
 	var text string

@@ -68,6 +68,9 @@ func (e *Evaluator) assign(v *variable, value any) {
 
 func (e *Evaluator) store(m map[string]any, key string, value any) {
 	before, existed := m[key]
+	if existed && same(before, value) {
+		return
+	}
 	e.record(&write{place: place{dict: address(m), key: key}, dict: m, before: before, existed: existed}, e.births[address(m)].time)
 	if isMissing(value) && m[restKey] == nil {
 		delete(m, key)

@@ -48,6 +48,8 @@ func and(a, b condition) condition {
 		return a
 	case b.is(false), a.is(true):
 		return b
+	case a.key() == b.not().key():
+		return constant(false)
 	}
 	return condition{test: &test{id: hash("and", a.key(), b.key()), causes: a.causes.With(b.causes), standIn: a.likely() && b.likely(), all: []condition{a, b}}}
 }
@@ -129,53 +131,6 @@ func (e *Evaluator) resolve(v any) any {
 			return v
 		}
 	}
-}
-
-// maxChoices bounds the alternatives that one value keeps apart.
-const maxChoices = 48
-
-// choose returns the value that is then if c holds, and otherwise if not.
-func (e *Evaluator) choose(c condition, then, otherwise any) any {
-	switch c = e.decide(c); {
-	case c.is(true):
-		return then
-	case c.is(false):
-		return otherwise
-	}
-	then, otherwise = e.resolveIf(c, then), e.resolveIf(c.not(), otherwise)
-	if same(then, otherwise) {
-		return then
-	}
-	// Nested branches that keep an old value would otherwise repeat it at every level.
-	if inner, ok := then.(*choice); ok && same(inner.otherwise, otherwise) {
-		c, then = and(c, inner.when), inner.then
-	} else if ok && same(inner.then, otherwise) {
-		c, then = and(c, inner.when.not()), inner.otherwise
-	} else if inner, ok := otherwise.(*choice); ok && same(inner.then, then) {
-		c, otherwise = or(c, inner.when), inner.otherwise
-	} else if ok && same(inner.otherwise, then) {
-		c, otherwise = or(c, inner.when.not()), inner.then
-	}
-	out := &choice{c, then, otherwise, alternatives(then) + alternatives(otherwise)}
-	if out.size > maxChoices {
-		return e.summarize(out)
-	}
-	return out
-}
-
-func (e *Evaluator) resolveIf(c condition, v any) any {
-	if _, ok := v.(*choice); ok {
-		defer e.forget(e.suppose(c, 0))
-		return e.resolve(v)
-	}
-	return v
-}
-
-func alternatives(v any) int {
-	if c, ok := v.(*choice); ok {
-		return c.size
-	}
-	return 1
 }
 
 // boolean turns a condition into a value.

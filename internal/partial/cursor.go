@@ -44,7 +44,9 @@ func documents(t Text) []Document {
 	c := &cursor{drafts: &drafts}
 	c.startDocument()
 	c.read(t)
-	c.endLine()
+	if c.line.shown != "" || c.line.own {
+		c.endLine()
+	}
 	var out []Document
 	for _, d := range drafts {
 		if len(d.lines) > 0 {

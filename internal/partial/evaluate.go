@@ -83,13 +83,15 @@ type Evaluator struct {
 	facts map[string]bool
 	// edits are the modifications of unknown maps, by the id of their root.
 	edits map[string]*unknown
+	// found are the results of `lookup`, by the id of its arguments.
+	found map[string]any
 }
 
 // New makes an evaluator with the functions of Sprig.
 func New(b *sandbox.Budget, functions template.FuncMap) *Evaluator {
 	e := &Evaluator{
 		budget: b, functions: maps.Clone(functions), templates: map[string]definition{},
-		calls: map[string]int{}, births: map[uintptr]birth{}, facts: map[string]bool{}, edits: map[string]*unknown{},
+		calls: map[string]int{}, births: map[uintptr]birth{}, facts: map[string]bool{}, edits: map[string]*unknown{}, found: map[string]any{},
 	}
 	maps.Copy(e.functions, builtins)
 	maps.Copy(e.functions, encodings(b))

@@ -29,7 +29,12 @@ func (e *Evaluator) lookup(args []any) any {
 	if e.Lookup == nil {
 		return e.created(map[string]any{})
 	}
+	// Charts repeat a call in every helper. Its results must be one value, or they pile up as
+	// alternatives of whatever holds them.
 	given := e.summarize(args)
+	if found, ok := e.found[given.id]; ok {
+		return found
+	}
 	var texts [4]string
 	for i, standIn := range given.standIn.([]any) {
 		texts[i], _ = standIn.(string)
@@ -42,6 +47,15 @@ func (e *Evaluator) lookup(args []any) any {
 	if !answer.Known {
 		return e.unanswered(call, given, map[string]any{})
 	}
+	e.found[given.id] = e.answered(call, given, answer)
+	return e.found[given.id]
+}
+
+func (e *Evaluator) answered(call Call, given *unknown, answer Answer) any {
+	// The object outlives the branch that asks first.
+	branches := e.branches
+	e.branches = nil
+	defer func() { e.branches = branches }()
 	object := e.clone(answer.Object, false, 0).(map[string]any)
 	for _, path := range answer.Unknown {
 		parent := object
@@ -60,7 +74,7 @@ func (e *Evaluator) lookup(args []any) any {
 	found := e.summarize(object)
 	other := derive(given, "lookup", found.id)
 	other.filled = len(object) > 0
-	return e.choose(ask(given, "as assumed", true), object, other)
+	return &choice{ask(given, "as assumed", true), object, other, 2}
 }
 
 func (e *Evaluator) unanswered(call Call, args *unknown, standIn any) *unknown {

@@ -157,7 +157,7 @@ const maxPasses = 8
 // assigns to was unknown at its start, and each result then depends on all the others.
 func (e *Evaluator) furtherIterations(l *loop, of *unknown) bool {
 	var last *branch
-	assigned := map[place]bool{}
+	assigned, start := map[place]bool{}, e.tick()
 	for pass, more := 0, true; more; pass++ {
 		if pass == maxPasses {
 			e.budget.Exceed("a loop over an unknown value assigns to too many places")
@@ -176,7 +176,9 @@ func (e *Evaluator) furtherIterations(l *loop, of *unknown) bool {
 		e.join(last, &branch{})
 		more = false
 		for _, w := range last.writes {
-			more, assigned[w.place] = more || !assigned[w.place], true
+			if e.births[w.place.dict].time < start { // the loop's own maps are new in every pass
+				more, assigned[w.place] = more || !assigned[w.place], true
+			}
 		}
 	}
 	results := make([]any, len(last.writes))
@@ -185,9 +187,20 @@ func (e *Evaluator) furtherIterations(l *loop, of *unknown) bool {
 	}
 	all := e.summarize(results)
 	for i, w := range last.writes {
-		result := derive(all, "loop result", strconv.Itoa(i))
-		result.invented, result.optional = true, w.variable == nil
+		result := w.after
+		if !holdsMap(result) {
+			u := derive(all, "loop result", strconv.Itoa(i))
+			u.invented, u.optional, result = true, w.variable == nil, u
+		}
 		e.rewrite(w, e.choose(ask(derive(all, of.id), "iterates further", false), result, e.read(w)))
 	}
 	return len(assigned) > 0
+}
+
+func holdsMap(v any) bool {
+	if c, ok := v.(*choice); ok {
+		return holdsMap(c.then) || holdsMap(c.otherwise)
+	}
+	_, isMap := asMap(v)
+	return isMap
 }

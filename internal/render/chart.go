@@ -26,14 +26,16 @@ type values = map[string]any
 type chart struct {
 	load func() (*helm.Chart, error)
 	// The rest is known only of a chart in a git source.
-	name  string
-	files []string
+	// loadLocked, if set, follows a Chart.lock that is out of date, as Flux does.
+	loadLocked func() (*helm.Chart, error)
+	name       string
+	files      []string
 	// digest covers the files that may change the output, and exact all of them.
 	digest, exact string
 	content       manifest.Content
 	// remote is true if a dependency has to be downloaded.
-	remote      bool
-	usesVersion bool
+	remote     bool
+	usesLookup bool
 	// keys are the top-level values that the templates use.
 	keys map[string]bool
 	// readsFiles is true if a template may read any file of the chart.
@@ -56,6 +58,9 @@ func (r *recipe) localChart(s *origin, dir string) *chart {
 	r.content |= c.content
 	if c.readsFiles {
 		r.incidental += c.exact
+	}
+	if c.usesLookup { // any file may deliver what it looks up
+		r.incidental += g.everyManifest()
 	}
 	r.remote = r.remote || c.remote
 	if s.label == "" {
@@ -115,18 +120,23 @@ func (g *Graph) inspect(t *revision.Tree, dir string) *chart {
 				c.keys[string(m[1])] = true
 			}
 			c.readsFiles = c.readsFiles || bytes.Contains(text, []byte(".Files")) || revision.IsArchive(name)
-			c.usesVersion = c.usesVersion || bytes.Contains(text, []byte("Chart.Version"))
+			c.usesLookup = c.usesLookup || lookupCall.Match(text)
 		}
-		c.load = sync.OnceValues(func() (*helm.Chart, error) {
-			return helm.Load(g.ctx, t, dir, func(_ context.Context, d helm.Dependency) ([]byte, error) {
-				return g.download("its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
-			})
-		})
+		download := func(_ context.Context, d helm.Dependency) ([]byte, error) {
+			return g.download("its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
+		}
+		c.load = sync.OnceValues(func() (*helm.Chart, error) { return helm.Load(g.ctx, t, dir, download) })
+		if t.IsFile(path.Join(dir, "Chart.lock")) || t.IsFile(path.Join(dir, "requirements.lock")) {
+			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return helm.LoadLocked(g.ctx, t, dir, download) })
+		}
 		return c
 	})
 }
 
-var valuesKey = regexp.MustCompile(`\.Values\.(\w+)`)
+var (
+	valuesKey  = regexp.MustCompile(`\.Values\.(\w+)`)
+	lookupCall = regexp.MustCompile(`[\s({]lookup\s+["($.]`)
+)
 
 // contentID identifies a file of a chart. Comments and layout of values.yaml do not count.
 func (g *Graph) contentID(t *revision.Tree, name string) string {

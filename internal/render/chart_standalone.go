@@ -19,6 +19,10 @@ import (
 // or once for each ci/*-values.yaml, or with its defaults.
 func (g *Graph) standaloneChart(c discover.Candidate) []*node {
 	s, dir := g.workTree(), path.Dir(c.File)
+	packaged := c.Kind != discover.Chart
+	if packaged {
+		c.Kind, dir = discover.Chart, c.File
+	}
 	variants := lists.Filter(s.tree.Files(path.Join(dir, "ci")), func(name string) bool { return strings.HasSuffix(name, "-values.yaml") })
 	if len(variants) == 0 || len(g.Values) > 0 {
 		variants = []string{""}
@@ -32,6 +36,9 @@ func (g *Graph) standaloneChart(c discover.Candidate) []*node {
 				files, r.node.id.Name = []File{{variant, text}}, variant
 				r.node.destination = rel.chart.name + " with " + path.Base(variant)
 			}
+			if packaged {
+				r.node.destination = g.archiveTarget(c.File)
+			}
 			for _, f := range files {
 				r.depend(strings.ReplaceAll(string(f.Text), "\r\n", "\n"))
 				r.content |= manifest.Mentioned(string(f.Text))
@@ -41,13 +48,16 @@ func (g *Graph) standaloneChart(c discover.Candidate) []*node {
 			rel.values = func(*helm.Chart) (values, error) { return valuesFiles(files) }
 			rel.rendered = func(loaded *helm.Chart, rendered *helm.Output, out *output) {
 				out.gaps = append(out.gaps, g.unexercised(loaded, rendered)...)
+				if packaged {
+					out.gaps = append(out.gaps, g.packagedTemplates(c.File, loaded)...)
+				}
 				if len(g.survey(loaded).machines) > 0 && !out.content().Has(manifest.Clusters|manifest.Machines) {
 					out.gaps = append(out.gaps, valuesGap(c.File, 1, "the chart can make machines, but not with these values", rel.chart.digest))
 				}
 			}
 			r.dependSecretly(lists.Pick(rel.chart.files, func(name string) (string, bool) { return s.tree.ID(name), !g.isApproval(s.tree, name) })...)
 			r.release(rel)
-			if variant == variants[0] && len(g.Values) == 0 {
+			if variant == variants[0] && len(g.Values) == 0 && !packaged {
 				r.unusedValues(rel.chart, dir)
 			}
 		})
@@ -57,6 +67,8 @@ func (g *Graph) standaloneChart(c discover.Candidate) []*node {
 func valuesGap(file string, line int, reason, digest string) Gap {
 	return Gap{Position: checks.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Latent: true}
 }
+
+func isPartial(template string) bool { return strings.HasPrefix(path.Base(template), "_") }
 
 // templateAction matches an action. Its comments and strings may hold braces.
 var templateAction = regexp.MustCompile(`(?s)\{\{(?:/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\x60[^\x60]*\x60|.)*?\}\}`)
@@ -73,8 +85,7 @@ func (g *Graph) unexercised(c *helm.Chart, rendered *helm.Output) (gaps []Gap) {
 		if slices.Contains(rendered.Empty, name) {
 			gaps = append(gaps, valuesGap(name, 1, Unexercised, g.Tree.ID(name)))
 		}
-		partial := strings.HasPrefix(path.Base(name), "_")
-		if machines[name] == "" && (!partial || len(machines) == 0) || len(g.Values) > 0 || g.Other == nil || g.Other.ID(name) == g.Tree.ID(name) {
+		if !machines[name] && (!isPartial(name) || len(machines) == 0) || len(g.Values) > 0 || g.Other == nil || g.Other.ID(name) == g.Tree.ID(name) {
 			continue
 		}
 		source := strings.Split(string(templates[name]), "\n")

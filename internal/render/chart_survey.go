@@ -1,50 +1,130 @@
 package render
 
 import (
-	"path"
 	"regexp"
+	"slices"
 	"strings"
+	"sync"
 
+	"k8s.io/client-go/kubernetes/scheme"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
 // survey is what the templates of a chart show without being rendered.
 type survey struct {
-	// machines has a digest for each template that mentions Cluster API or HyperShift.
-	machines map[string]string
-	// apiVersions are those of these projects that the chart looks for in .Capabilities. A
-	// management cluster is assumed to serve them; otherwise its pools would not render.
-	apiVersions []string
+	// machines are the templates that may describe machines.
+	machines map[string]bool
+	// apiVersions are those of Cluster API and HyperShift that the chart looks for in
+	// .Capabilities. A management cluster serves them; otherwise its pools would not render.
+	apiVersions                   []string
+	usesCapabilities, usesVersion bool
+	// passesValues is true if a template writes whole documents that come from values.
+	passesValues bool
+	bounds
 }
 
-var machineAPI = regexp.MustCompile(`[\w.]*(?:cluster\.x-k8s\.io|hypershift\.openshift\.io)/v\w+(?:/\w+)?`)
+// bounds say what text can produce.
+type bounds struct {
+	// unbounded is true if that may be machine-related, or a unit.
+	unbounded bool
+	// holds are the kinds that a pool may refer to.
+	holds []kinds.Link
+}
+
+var (
+	machineAPI = regexp.MustCompile(`[\w.]*(?:cluster\.x-k8s\.io|hypershift\.openshift\.io)/v\w+(?:/\w+)?`)
+	// computedAPI matches an apiVersion with an action in it, or the key in a call of dict or set.
+	computedAPI = regexp.MustCompile(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`)
+	kindLine    = regexp.MustCompile(`(?m)^(?:\{\{[^}\n]*\}\})?\s{0,4}["']?kind["']?\s*:\s*["']?(\w+|\{\{)`)
+	// passedDocument matches an action at the start of a line that prints without indenting.
+	passedDocument = regexp.MustCompile(`(?m)^\s*\{\{-?\s*(?:toYaml|toJson|tpl|include|template|\.|\$\w*[. ][^:=])[^}\n]*\}\}`)
+)
 
 func (r *Renderer) survey(c *helm.Chart) survey {
 	return r.surveys.Get(c, func() survey {
-		s := survey{machines: map[string]string{}}
+		s := survey{machines: map[string]bool{}}
 		for name, data := range c.Templates() {
 			text := string(data)
-			if manifest.Mentioned(text).Has(manifest.Clusters) {
-				s.machines[name] = manifest.Hash(text)
+			if kinds.Mentioned(text) || strings.Contains(text, kinds.ClusterAPI+"/{{") || strings.Contains(text, kinds.HyperShift+"/{{") {
+				s.machines[name] = true
 			}
 			if strings.Contains(text, "APIVersions") {
 				s.apiVersions = append(s.apiVersions, machineAPI.FindAllString(text, -1)...)
 			}
+			s.passesValues = s.passesValues || !isPartial(name) && passesDocuments(text)
+			s.add(text)
+		}
+		for _, data := range c.Data() {
+			s.add(string(data))
 		}
 		s.apiVersions = lists.Set(s.apiVersions)
 		return s
 	})
 }
 
-// hiddenPools reports the machines that a release may make with the values that are not known.
-func (s survey) hiddenPools(rendered *helm.Output, out *output) []Gap {
-	if len(s.machines) > 0 && !out.content().Has(manifest.Clusters|manifest.Machines) {
-		return []Gap{{Reason: "its chart can make machines, but not without the values that are encrypted or not in the repository", How: reviewIt}}
+func (s *survey) add(text string) {
+	s.usesCapabilities = s.usesCapabilities || strings.Contains(text, "Capabilities")
+	s.usesVersion = s.usesVersion || strings.Contains(text, ".Version") || strings.Contains(text, ".Chart ")
+	s.widen(text)
+}
+
+func passesDocuments(text string) bool {
+	return slices.ContainsFunc(passedDocument.FindAllString(text, -1), func(action string) bool { return !strings.Contains(action, "indent") })
+}
+
+func (b *bounds) widen(text string) {
+	if kinds.Mentioned(text) || manifest.Mentioned(text).Has(manifest.Definitions) || computedAPI.MatchString(text) {
+		b.unbounded = true
 	}
-	return lists.Pick(rendered.Empty, func(name string) (Gap, bool) {
-		reason := "the template " + path.Base(name) + " has no output without the values that are encrypted or not in the repository"
-		return Gap{Reason: reason, How: reviewIt, Digest: s.machines[name], Latent: true}, s.machines[name] != ""
-	})
+	for _, m := range kindLine.FindAllStringSubmatch(text, -1) {
+		held := []string{m[1]}
+		switch {
+		case m[1] == "{{":
+			held = []string{manifest.ConfigMap.Kind, manifest.Secret.Kind, manifest.Namespace.Kind}
+		case strings.HasSuffix(m[1], "Secret"): // controllers turn these into Secrets
+			held = []string{manifest.Secret.Kind}
+		}
+		for _, kind := range held {
+			if link := (kinds.Link{Kind: kind}); !slices.Contains(b.holds, link) {
+				b.holds = append(b.holds, link)
+			}
+		}
+	}
+}
+
+// bound notes in the gap of a chart that is not rendered if its templates and the texts of its
+// values can produce nothing machine-related and no unit.
+func (r *recipe) bound(gap Gap, c *helm.Chart, hidesValues bool, texts ...string) Gap {
+	s := r.graph.survey(c)
+	b := bounds{unbounded: s.unbounded || hidesValues && s.passesValues, holds: slices.Clone(s.holds)}
+	for _, text := range texts {
+		b.widen(text)
+	}
+	if gap.Bounded = !b.unbounded; gap.Bounded {
+		gap.Holds = slices.SortedFunc(slices.Values(b.holds), func(a, b kinds.Link) int { return strings.Compare(a.Kind, b.Kind) })
+	}
+	return gap
+}
+
+// builtIn are the kinds of Kubernetes itself.
+var builtIn = sync.OnceValue(func() (all []checks.GroupKind) {
+	for gvk := range scheme.Scheme.AllKnownTypes() {
+		if !kinds.InAPI(gvk.Group) {
+			all = append(all, checks.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
+		}
+	}
+	return all
+})
+
+func builtInKind(kind string) bool {
+	return slices.ContainsFunc(builtIn(), func(gk checks.GroupKind) bool { return gk.Kind == kind })
+}
+
+func builtInGroup(group string) bool {
+	return slices.ContainsFunc(builtIn(), func(gk checks.GroupKind) bool { return gk.Group == group })
 }

@@ -39,7 +39,13 @@ type Renderer struct {
 	charts   manifest.Memo[string, *chart]
 	commits  manifest.Memo[[2]string, *revision.Tree]
 	surveys  manifest.Memo[*helm.Chart, survey]
+	archives manifest.Memo[string, *helm.Chart]
 	conceals sync.Mutex
+	// The rest serves Helm's `lookup`. Cataloging is true for the renderer of a catalog.
+	dumps       manifest.Memo[string, *dump]
+	catalogs    manifest.Memo[catalogKey, *Graph]
+	manifestIDs manifest.Memo[*Graph, string]
+	cataloging  bool
 }
 
 // Remote reads sources outside the repository.
@@ -54,6 +60,8 @@ type Remote struct {
 	File func(ctx context.Context, url string) ([]byte, error)
 	// Local maps normalized URLs to folders on disk.
 	Local map[string]string
+	// Cluster is what charts can learn about the cluster.
+	Cluster Cluster
 }
 
 // Input is one revision with what to render in it. Paths are relative to the tree.

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"encoding/base64"
 	"errors"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+	sigsyaml "sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -27,6 +29,9 @@ type release struct {
 	// origin is nil for a published chart.
 	origin *origin
 	values func(*helm.Chart) (values, error)
+	// overrides is set if a source of values cannot be read. It returns those that take
+	// precedence over that source.
+	overrides func(*helm.Chart) (values, error)
 	// defaults are files that replace the chart's values.yaml.
 	defaults         []string
 	optionalDefaults bool
@@ -51,10 +56,16 @@ func (r *recipe) release(rel *release) {
 	}
 	rel.Sensitive = append(rel.Sensitive, rel.substituted...)
 	r.step(func(out *output) {
+		if !r.graph.wantsChart(rel.chart) {
+			return
+		}
 		part := new(output)
 		if err := r.renderRelease(rel, part); err != nil {
-			part = &output{gaps: []Gap{r.releaseGap(rel, err)}}
+			part = &output{chartFacts: chartFacts{asked: part.asked}, gaps: []Gap{r.releaseGap(rel, err)}}
+			r.boundRelease(rel, part)
 		}
+		out.asked, out.unbounded = append(out.asked, part.asked...), out.unbounded || part.unbounded
+		out.answered = r.dependOnAnswers(out.asked)
 		if out.chart = part.chart; rel.lookups {
 			part.defaultNamespace(rel.Namespace)
 		}
@@ -109,25 +120,53 @@ func (r *recipe) releaseGap(rel *release, err error) Gap {
 	return gap
 }
 
+// boundRelease says what a release that does not render could hold, if its chart is at hand.
+func (r *recipe) boundRelease(rel *release, out *output) {
+	c, err := r.loadChart(rel)
+	if err != nil {
+		return
+	}
+	var options helm.Release
+	if r.setValues(rel, c, &options) != nil {
+		// A values file is missing or broken. The content of the unit covers the text of all of them.
+		if r.content&^manifest.Values == 0 {
+			out.gaps[0] = r.bound(out.gaps[0], c, rel.incomplete)
+		}
+		return
+	}
+	text, err := sigsyaml.Marshal([]values{options.Values, options.Defaults})
+	if err != nil {
+		return
+	}
+	texts := append(lists.Map(rel.postRenderers, func(v checks.Value) string { return manifest.Canonical(v) }), string(text))
+	hidden := r.node.def != nil && rel.incomplete || whyHidden(string(text)) != ""
+	out.gaps[0] = r.bound(out.gaps[0], c, hidden, texts...)
+	out.unbounded = !out.gaps[0].Bounded
+}
+
+func (r *recipe) loadChart(rel *release) (*helm.Chart, error) {
+	if def := r.node.def; def != nil && def.GroupKind() == manifest.HelmRelease && rel.chart.loadLocked != nil {
+		return rel.chart.loadLocked()
+	}
+	return rel.chart.load()
+}
+
 func (r *recipe) renderRelease(rel *release, out *output) error {
-	c, err := rel.chart.load()
+	c, err := r.loadChart(rel)
 	if err != nil {
 		return err
 	}
 	if c.Library() {
 		return errors.New("it is a library chart, and no chart in the repository uses it")
 	}
-	options, survey := rel.Release, r.graph.survey(c)
-	if len(options.APIVersions) == 0 {
-		options.APIVersions = survey.apiVersions
-	}
-	if options.Values, err = rel.values(c); err != nil {
+	options := rel.Release
+	if err := r.setValues(rel, c, &options); err != nil {
 		return err
 	}
-	if options.Defaults, err = rel.readDefaults(c); err != nil {
-		return err
+	if r.setCapabilities(&options, r.graph.survey(c)); rel.lookups {
+		options.Lookup = r.lookupFunction(out)
 	}
-	rendered, err := c.Render(r.graph.ctx, options)
+	rendered, err := r.renderBothWays(c, &options)
 	if err != nil {
 		return err
 	}
@@ -135,25 +174,45 @@ func (r *recipe) renderRelease(rel *release, out *output) error {
 		r.graph.conceal("", value)
 	}
 	out.chart = c.Name()
+	r.dependOnAnswers(out.asked) // the tokens below hold the digest
+	r.dropUnparsed(rendered)
 	objects, err := r.parseRelease(rel, rendered, func(m helm.Manifest) []byte { return m.Text })
 	if out.add(objects); err != nil {
 		return err
 	}
 	r.markUnstable(rel, rendered, out)
+	if err := r.markVersion(rel, c, options, out); err != nil {
+		return err
+	}
 	if rel.rendered != nil {
 		rel.rendered(c, rendered, out)
-	} else if rel.incomplete {
-		out.gaps = append(out.gaps, survey.hiddenPools(rendered, out)...)
 	}
-	if rel.perRevision && rel.chart.usesVersion {
-		options.Version, _, _ = strings.Cut(c.Version(), "+")
-		options.Version += "+0123456789ab"
-		if rendered, err = c.Render(r.graph.ctx, options); err == nil {
-			objects, err = r.parseRelease(rel, rendered, func(m helm.Manifest) []byte { return m.Text })
-			out.markDifferences(objects, Opaque{Token: r.digest, Random: true, Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit"})
+	r.markUnknown(rel, rendered, out)
+	if rendered.Undetermined != "" {
+		gap := Gap{Reason: "it is not known what depends on its hidden inputs: " + rendered.Undetermined, How: reviewIt, Latent: true}
+		gap = r.bound(gap, c, true, fmt.Sprint(options.Values))
+		out.gaps, out.unbounded = append(out.gaps, gap), out.unbounded || !gap.Bounded
+	}
+	return nil
+}
+
+// dropUnparsed leaves out the documents that are no YAML with their stand-ins. Each becomes a
+// gap of its template.
+func (r *recipe) dropUnparsed(rendered *helm.Output) {
+	for i, m := range rendered.Manifests {
+		if m.Documents == nil || r.graph.Parse(m.Template, m.Text, 0).Err == nil {
+			continue
 		}
+		var text []byte
+		for j, d := range m.Documents {
+			if f := r.graph.Parse(m.Template, []byte(d.Text), 0); f.Err != nil && !f.Unsafe && d.Uncertain() {
+				m.Documents[j].Text = ""
+			} else {
+				text = append(append(text, "---\n"...), d.Text...)
+			}
+		}
+		rendered.Manifests[i].Text = text
 	}
-	return err
 }
 
 func (rel *release) readDefaults(c *helm.Chart) (values, error) {

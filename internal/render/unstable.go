@@ -9,24 +9,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
-// markUnstable finds the fields that depend on `lookup`, random functions or the clock.
-// Their token is the unit's digest, so they count as changed whenever its inputs do.
+// markUnstable finds the fields that depend on random functions or the clock. Their token is
+// the unit's digest, so they count as changed whenever its inputs do.
 func (r *recipe) markUnstable(rel *release, rendered *helm.Output, out *output) {
-	variant := func(m helm.Manifest) []byte {
-		if rel.lookups {
-			return m.Variant
-		}
-		return m.RandomVariant
-	}
 	mark := Opaque{Token: r.digest, Reason: "depends on a random value or the clock", Random: true}
-	if rel.lookups && slices.ContainsFunc(rendered.Manifests, func(m helm.Manifest) bool { return m.Lookup }) {
-		mark = Opaque{Token: r.digest, Reason: "depends on `lookup`, a random value or the clock"}
-	}
-	if slices.ContainsFunc(rendered.Manifests, func(m helm.Manifest) bool { return variant(m) != nil }) {
+	if slices.ContainsFunc(rendered.Manifests, func(m helm.Manifest) bool { return m.RandomVariant != nil }) {
 		// If the variant does not parse, every object lacks its counterpart.
 		others, _ := r.parseRelease(rel, rendered, func(m helm.Manifest) []byte {
-			if text := variant(m); text != nil {
-				return text
+			if m.RandomVariant != nil {
+				return m.RandomVariant
 			}
 			return m.Text
 		})
@@ -34,7 +25,7 @@ func (r *recipe) markUnstable(rel *release, rendered *helm.Output, out *output) 
 	}
 	for _, m := range rendered.Manifests {
 		for _, o := range out.objects {
-			if m.Uncertain && (rel.lookups || !m.Lookup) && o.Origin.Template == m.Template {
+			if m.Uncertain && o.Origin.Template == m.Template {
 				o.Opaque = append(o.Opaque, Opaque{Field: "spec", Token: mark.Token, Reason: mark.Reason})
 			}
 		}
