@@ -152,6 +152,7 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (d
 	} else if err != nil {
 		return nil, err
 	}
+	o.check.repository.cluster.inHook = true
 	options, err := o.check.pipelineOptions(ctx)
 	if err != nil {
 		return nil, err

@@ -4,18 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
-
-// affectsMachines reports whether a field can replace machines. Labels, annotations and
-// sizes are updated in place.
-func affectsMachines(field []string) bool {
-	i := slices.Index(field, "metadata")
-	inPlace := i >= 0 && i+1 < len(field) && (field[i+1] == "labels" || field[i+1] == "annotations")
-	return !inPlace && (len(field) == 0 || field[len(field)-1] != "replicas" && field[0] != "status")
-}
 
 // compareOpaque handles the fields whose real values are not known. Where they may have
 // changed, the object is in doubt, and stand-ins do not count as a difference.
@@ -32,10 +25,13 @@ func (o *Outcome) compareOpaque(stored bool) {
 				continue
 			}
 			keys := manifest.Keys(field.Field)
+			if field.Assumed && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) {
+				continue
+			}
 			if field.Masked && manifest.Get(o.Desired[0].Value, keys).Present() {
 				masked = append(masked, keys)
 			}
-			if affectsMachines(keys) {
+			if render.AffectsMachines(keys) {
 				o.Doubt = cmp.Or(o.Doubt, field.Field+" "+field.Reason+", and may have changed")
 			}
 		}
@@ -43,12 +39,23 @@ func (o *Outcome) compareOpaque(stored bool) {
 	o.Desired[0] = restore(o.Desired[0], o.Old[0], masked)
 }
 
+// visiblyChanged reports whether the rules see a change of a field, and so judge it.
+func visiblyChanged(now, old checks.Value, keys []string) bool {
+	for _, key := range keys {
+		now, old = manifest.Get(now, []string{key}), manifest.Get(old, []string{key})
+		if now.Exists() != old.Exists() {
+			return true
+		}
+	}
+	return now.IsScalar() && manifest.Canonical(now) != manifest.Canonical(old)
+}
+
 func (o *Outcome) findUnstable() {
 	if !kinds.OwnsMachines(o.GroupKind) && o.GroupKind != manifest.ClusterClass {
 		return
 	}
 	for _, field := range o.Head[0].Opaque {
-		if field.Random && affectsMachines(manifest.Keys(field.Field)) {
+		if field.Random && render.AffectsMachines(manifest.Keys(field.Field)) {
 			o.Unstable = &field
 			return
 		}

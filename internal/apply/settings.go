@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
 
@@ -104,7 +105,7 @@ func released(was, now target.Member) string {
 		return setting + " is removed, so earlier edits are applied now"
 	}
 	for _, field := range ignoredFields(was) {
-		if affectsMachines(field) && !slices.ContainsFunc(ignoredFields(now), func(other []string) bool { return slices.Equal(field, other) }) {
+		if render.AffectsMachines(field) && !slices.ContainsFunc(ignoredFields(now), func(other []string) bool { return slices.Equal(field, other) }) {
 			return strings.Join(field, ".") + " is no longer ignored, so earlier edits of it are applied now"
 		}
 	}

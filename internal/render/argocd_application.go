@@ -50,7 +50,7 @@ func (r *recipe) application() {
 	build.markVariants()
 	if def.globbing != "" {
 		r.dependSecretly(def.globbing)
-		r.hiddenValues("its ApplicationSet generates it only with Argo CD's "+def.globbing+" file globbing", def.globbing)
+		r.hiddenInput("its ApplicationSet generates it only with Argo CD's "+def.globbing+" file globbing", def.globbing)
 	}
 	r.fill()
 	r.step(func(out *output) {

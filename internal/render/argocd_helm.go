@@ -32,12 +32,19 @@ func (r *argoBuild) argoHelm(from checks.Value, rel *release, dir string) {
 	}
 	r.hasRepeats = r.hasRepeats || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
 	env := r.env
-	rel.incomplete = hidden != "" || len(def.Opaque) > 0
+	rel.incomplete = rel.incomplete || hidden != "" || len(def.Opaque) > 0
 	rel.values = func(c *helm.Chart) (values, error) {
 		return r.argoValues(options, env, withoutRepeats(unpack(files, c), r.repeatValues))
 	}
+	for i, f := range files {
+		if f.unreadable {
+			rel.overrides = func(c *helm.Chart) (values, error) {
+				return r.argoValues(options, env, withoutRepeats(unpack(files[i:], c), r.repeatValues))
+			}
+		}
+	}
 	if r.release(rel); hidden != "" {
-		r.hiddenValues("it takes values that are encrypted or not in the repository", hidden)
+		r.hiddenInput("it takes values that are encrypted or not in the repository", hidden)
 	}
 }
 
@@ -49,10 +56,20 @@ type argoFile struct {
 	packaged, missing bool
 	// matched is true if a glob selects the file.
 	matched bool
+	// unreadable is true for values of which not even the keys are known.
+	unreadable bool
+}
+
+// hiddenFile takes the place of a file that cannot be read.
+func hiddenFile(name, parameter, token string) argoFile {
+	if parameter == "" {
+		return argoFile{File: File{Name: name}, unreadable: true}
+	}
+	return argoFile{File: File{name, []byte(hiddenValue(token))}, parameter: parameter}
 }
 
 // argoValuesFiles reads the files that a Helm source names. It returns a token for those
-// that are encrypted or remote.
+// that are remote, or encrypted as a whole.
 func (r *argoBuild) argoValuesFiles(from checks.Value, rel *release, dir string) (files []argoFile, hidden string) {
 	options := from.Find("helm")
 	for _, entry := range append(options.Find("valueFiles").Items(), options.Find("fileParameters").Items()...) {
@@ -60,14 +77,14 @@ func (r *argoBuild) argoValuesFiles(from checks.Value, rel *release, dir string)
 		if scheme, rest, ok := strings.Cut(name, "://"); ok && strings.HasPrefix(scheme, "secrets") {
 			name = rest[strings.LastIndex(rest, "?")+1:] // the helm-secrets plugin
 		} else if ok {
-			hidden += name
+			files, hidden = append(files, hiddenFile(name, parameter, name)), hidden+name
 			continue
 		}
 		s, name, err := r.argoPath(rel.origin, dir, name)
 		switch {
 		case err != nil:
 			r.gap(unavailable(err))
-			hidden += name
+			files, hidden = append(files, hiddenFile(name, parameter, name)), hidden+name
 			continue
 		case s == nil:
 			files = append(files, argoFile{File: File{Name: name}, parameter: parameter, packaged: true})
@@ -88,8 +105,11 @@ func (r *argoBuild) argoValuesFiles(from checks.Value, rel *release, dir string)
 		}
 		for _, name := range inGlobOrder(name, names) {
 			text, err := s.tree.ReadFile(name)
-			if r.content |= manifest.Mentioned(string(text)); whyHidden(string(text)) != "" {
-				hidden += s.tree.ID(name)
+			r.content |= manifest.Mentioned(string(text))
+			encrypted := whyHidden(string(text)) != ""
+			rel.incomplete = rel.incomplete || encrypted
+			if encrypted && (parameter != "" || !readableValues(string(text))) {
+				files, hidden = append(files, hiddenFile(s.show(name), parameter, s.tree.ID(name))), hidden+s.tree.ID(name)
 			} else {
 				files = append(files, argoFile{File: File{s.show(name), text}, parameter: parameter, missing: err != nil, matched: matched})
 			}

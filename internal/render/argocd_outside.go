@@ -282,10 +282,5 @@ func (c candidate) boundChart(gap Gap) Gap {
 	if err != nil {
 		return gap
 	}
-	texts := slices.Clone(c.values)
-	for _, text := range loaded.Templates() {
-		texts = append(texts, string(text))
-	}
-	gap.Bounded = manifest.Mentioned(strings.Join(texts, "\n"))&^manifest.Values == 0
-	return gap
+	return c.bound(gap, loaded, c.opaque, c.values...)
 }

@@ -60,7 +60,7 @@ func (r *recipe) helmRelease() {
 		r.commonMetadata(spec.Find("commonMetadata"))
 	}
 	if hidden != "" {
-		r.hiddenValues("it takes values that are encrypted or not in the repository", hidden)
+		r.hiddenInput("it takes values that are encrypted or not in the repository", hidden)
 	}
 }
 
@@ -143,6 +143,8 @@ func (r *recipe) fluxValues(rel *release, spec checks.Value) (hidden string) {
 	var all, refs []meta.ValuesReference
 	invalid := manifest.Decode(spec.Find("valuesFrom"), &all)
 	objects := valuesClient{data: map[string]map[string]string{}}
+	// The references from this one on take precedence over all that cannot be read.
+	overridesFrom := -1
 	for _, from := range all {
 		found := r.lookUp(checks.Reference{GroupKind: checks.GroupKind{Kind: from.Kind}, Namespace: def.Namespace, Name: from.Name}, from.GetValuesKey())
 		var data map[string]string
@@ -150,26 +152,44 @@ func (r *recipe) fluxValues(rel *release, spec checks.Value) (hidden string) {
 			data = manifest.Data(found.object.Object)
 		}
 		text := data[from.GetValuesKey()]
+		var token string
 		switch {
 		case found.absent && from.Optional:
+			continue
 		case found.object == nil:
-			hidden += found.token + fmt.Sprint(from)
-		case whyHidden(text) != "":
-			hidden += text + fmt.Sprint(from)
-		default:
-			hidden += found.object.tokens()
-			objects.data[from.Kind+"/"+from.Name], refs = data, append(refs, from)
-			r.content |= manifest.Mentioned(text)
-			rel.substituted = append(rel.substituted, found.object.secrets...)
-			if from.Kind == manifest.Secret.Kind {
-				rel.Sensitive = append(rel.Sensitive, strings.TrimSpace(text))
-				manifest.Leaves(r.graph.Parse("values.yaml", []byte(text), 0).Document(), func(v checks.Value) { rel.Sensitive = append(rel.Sensitive, v.Text()) })
+			token = found.token
+		case whyHidden(text) != "" && (from.TargetPath != "" || !readableValues(text)):
+			token = text
+		}
+		if token != "" {
+			if hidden += token + fmt.Sprint(from); from.TargetPath == "" {
+				overridesFrom = len(refs)
+				continue
 			}
+			from.Name = fmt.Sprint("hidden/", len(refs)) // its other keys may be readable
+			objects.data[from.Kind+"/"+from.Name], refs = map[string]string{from.GetValuesKey(): hiddenValue(token)}, append(refs, from)
+			continue
+		}
+		objects.data[from.Kind+"/"+from.Name], refs = data, append(refs, from)
+		if whyHidden(text) != "" { // only single values are encrypted
+			rel.incomplete = true
+		} else if hidden += found.object.tokens(); found.object.hasStandIns(from.GetValuesKey()) {
+			overridesFrom = len(refs)
+		}
+		r.content |= manifest.Mentioned(text)
+		rel.substituted = append(rel.substituted, found.object.secrets...)
+		if from.Kind == manifest.Secret.Kind {
+			rel.Sensitive = append(rel.Sensitive, strings.TrimSpace(text))
+			manifest.Leaves(r.graph.Parse("values.yaml", []byte(text), 0).Document(), func(v checks.Value) {
+				if whyHidden(v.Text()) == "" && !isSOPSField(v.Path()) {
+					rel.Sensitive = append(rel.Sensitive, v.Text())
+				}
+			})
 		}
 	}
 	rel.incomplete = rel.incomplete || hidden != ""
 	r.content |= mentioned(spec.Find("values"))
-	rel.values = func(*helm.Chart) (values, error) {
+	merge := func(refs []meta.ValuesReference) (values, error) {
 		var inline values
 		if invalid != nil || manifest.Decode(spec.Find("values"), &inline) != nil {
 			return nil, manifest.Errorf(def.At(spec), "spec.values must be a map, and spec.valuesFrom a list of references")
@@ -188,6 +208,10 @@ func (r *recipe) fluxValues(rel *release, spec checks.Value) (hidden string) {
 			return nil, manifest.Errorf(def.At(spec.Find("valuesFrom")), "key %s of %s %s: %v", bad.Key, bad.Kind, bad.Name.Name, bad.Reason)
 		}
 		return merged, err
+	}
+	rel.values = func(*helm.Chart) (values, error) { return merge(refs) }
+	if overridesFrom >= 0 {
+		rel.overrides = func(*helm.Chart) (values, error) { return merge(refs[overridesFrom:]) }
 	}
 	return hidden
 }

@@ -56,7 +56,7 @@ func (g *Graph) findLayout() {
 }
 
 func (g *Graph) planLayout(c discover.Candidate) []*node {
-	if c.Kind == discover.Chart {
+	if g.isChart(c) {
 		return g.standaloneChart(c)
 	}
 	return []*node{g.layoutNode(c, func(r *recipe) {

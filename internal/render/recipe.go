@@ -28,6 +28,8 @@ type recipe struct {
 	content   manifest.Content
 	// chart is nil unless the unit renders one.
 	chart *chart
+	// answers are those to the chart's `lookup`.
+	answers answers
 	// immediate is true if the steps cost nothing, remote if they may download.
 	immediate, remote bool
 	ignored           bool
@@ -53,6 +55,7 @@ type recipe struct {
 
 // output is the result of a recipe, which revisions share.
 type output struct {
+	chartFacts
 	objects             []*Object
 	complete            []checks.Reference
 	gaps                []Gap
@@ -68,26 +71,28 @@ var scheduling = []string{
 }
 
 // planners make the recipe of each kind of definition that can be rendered.
-var planners = map[checks.GroupKind]func(*recipe){
-	manifest.Kustomization:  (*recipe).kustomization,
-	manifest.HelmRelease:    (*recipe).helmRelease,
-	manifest.Application:    (*recipe).application,
-	manifest.ApplicationSet: (*recipe).applicationSet,
-	manifest.FluxInstance:   (*recipe).fluxInstance,
+func planners() map[checks.GroupKind]func(*recipe) {
+	return map[checks.GroupKind]func(*recipe){
+		manifest.Kustomization:  (*recipe).kustomization,
+		manifest.HelmRelease:    (*recipe).helmRelease,
+		manifest.Application:    (*recipe).application,
+		manifest.ApplicationSet: (*recipe).applicationSet,
+		manifest.FluxInstance:   (*recipe).fluxInstance,
+	}
 }
 
 func (g *Graph) plan(n *node) {
 	r := &recipe{graph: g, node: n, ignored: g.Ignored(n.def.Origin.File)}
 	r.depend(n.id.Key(), destination(n.def.Object))
 	r.exact = append(r.exact, n.def.Origin.File)
-	if plan := planners[n.def.GroupKind()]; plan != nil {
+	if plan := planners()[n.def.GroupKind()]; plan != nil {
 		plan(r)
 	} else {
 		r.foreign()
 	}
 	if tokens := n.def.tokens(); tokens != "" {
 		r.dependSecretly(tokens)
-		r.hiddenValues("its definition has a value that "+n.def.Opaque[0].Reason, tokens)
+		r.hiddenInput("its definition has a value that "+n.def.Opaque[0].Reason, tokens)
 	}
 	r.seal()
 }
@@ -103,6 +108,14 @@ func (r *recipe) seal() {
 
 // run renders the recipe, unless an equal one has been rendered.
 func (r *recipe) run() {
+	r.build()
+	for r.answerLookups() {
+		r.build()
+	}
+	r.steps, r.exact = nil, nil
+}
+
+func (r *recipe) build() {
 	g := r.graph
 	r.output = g.builds.Get(manifest.Hash(slices.Concat(r.exact, r.inputs, []string{r.digest, g.given})...), func() *output {
 		out := new(output)
@@ -112,7 +125,6 @@ func (r *recipe) run() {
 		out.finish(g.Namespace, r.digest)
 		return out
 	})
-	r.steps, r.exact = nil, nil
 }
 
 // trial starts a recipe for another definition, or another build of this one. It is no unit.
@@ -190,20 +202,6 @@ func (g *Graph) isApproval(t *revision.Tree, name string) bool {
 func (r *recipe) gap(g Gap) {
 	r.exact = append(r.exact, g.Reason, g.Digest)
 	r.step(func(out *output) { out.gaps = append(out.gaps, g) })
-}
-
-// hiddenValues records values that are left out of a render. They matter if they change
-// and the unit can make machines.
-func (r *recipe) hiddenValues(reason, token string) {
-	r.step(func(out *output) {
-		content := r.content
-		if r.remote {
-			content = out.content()
-		}
-		if content.Has(manifest.Clusters | manifest.Machines | manifest.Definitions) {
-			out.gaps = append(out.gaps, Gap{Reason: reason, How: reviewIt, Digest: manifest.Hash(token), Latent: true})
-		}
-	})
 }
 
 // Advice that several gaps share.

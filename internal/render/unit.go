@@ -176,6 +176,8 @@ type Opaque struct {
 	Masked bool
 	// Random is true if every render gives another value.
 	Random bool
+	// Assumed is true if the field holds its probable value. Where that changes, the rules judge it.
+	Assumed bool
 }
 
 // Relabel returns a copy of the object with other file names in its positions.
