@@ -24,9 +24,7 @@ type Error struct {
 	// Limit is set when the chart exceeds a limit on time, size or nesting.
 	Limit bool
 
-	// atRuntime is set if a template that parses fails to execute.
-	atRuntime bool
-	cause     error
+	cause error
 }
 
 func (e *Error) Error() string {
@@ -110,7 +108,7 @@ func yamlProblem(message string) string {
 
 // engineError reduces an error of Helm's engine to its position and cause.
 func engineError(err error, templates map[string]*sourceFile, sensitive []string) *Error {
-	e := &Error{atRuntime: true}
+	e := &Error{}
 	locate := func(name, line string) bool {
 		file, ok := templates[name]
 		if ok {
@@ -123,7 +121,6 @@ func engineError(err error, templates map[string]*sourceFile, sensitive []string
 	if m := simpleFailure.FindStringSubmatch(text); m != nil {
 		locate(m[2], m[3])
 		e.Message, e.MissingValues = m[4], m[1] == "execution"
-		e.atRuntime = e.MissingValues
 		if e.MissingValues && len(sensitive) > 0 {
 			e.Message = keepLiteralWords(redact(e.Message, sensitive), templates)
 		}

@@ -117,6 +117,8 @@ type rendering struct {
 	documents map[string][]partial.Document
 	// randomCalls is by the template's path.
 	randomCalls map[string]int
+	// failedToExecute is true if the templates parse, and one of them fails.
+	failedToExecute bool
 	// lacksAnswer is true if the engine met a `lookup` without a complete answer.
 	lacksAnswer bool
 	unanswered  []partial.Call
@@ -196,7 +198,7 @@ func samePlace(a *Error, other error) bool {
 
 // needsEvaluation reports whether unknown inputs may change the engine's result or avert its error.
 func (r *rendering) needsEvaluation(release Release, err error) bool {
-	if failed, ok := errors.AsType[*Error](err); err != nil && (!ok || !failed.atRuntime) {
+	if err != nil && !r.failedToExecute {
 		return false
 	}
 	if r.lacksAnswer || release.hidesValues() {
@@ -312,6 +314,7 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 		c.walkTemplates(r.chart, func(name string, file *sourceFile) { r.templates[name] = file })
 		r.texts, err = engine.Engine{CustomTemplateFuncs: r.functions(b, release, s)}.RenderWithContext(ctx, r.chart, values)
 		if err != nil {
+			r.failedToExecute = !strings.HasPrefix(err.Error(), "parse error")
 			return inFile(b.File(), engineError(err, r.templates, release.Sensitive))
 		}
 		// Parsed YAML takes a hundred times the memory of its text, and every caller parses it.

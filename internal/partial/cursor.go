@@ -34,6 +34,8 @@ type pendingLine struct {
 	line
 	// own is true once this cursor has written something that counts.
 	own bool
+	// inItem is true if the line began a list item before the branch that is not taken.
+	inItem bool
 	// structural are the holes that may be any fields at this indentation.
 	structural []mark
 	leaves     []leaf
@@ -89,6 +91,7 @@ func (c *cursor) readBranch(p piece, t Text) Text {
 	other := *c
 	other.absent, other.guards, other.levels = true, guards, slices.Clone(c.levels)
 	other.line.own, other.line.marks, other.line.structural, other.line.leaves = false, slices.Clone(c.line.marks), nil, nil
+	other.line.inItem = c.line.inItem || !c.absent && strings.HasPrefix(strings.TrimLeft(c.line.shown, " "), "- ")
 	t = other.read(t)
 	other.endLine()
 	// What follows a separator at the end of the branch is another document than what preceded it.
@@ -165,7 +168,7 @@ func (c *cursor) endLine() {
 	case blank, strings.HasPrefix(content, "#"):
 		l.path = c.pathAbove(indent)
 	default:
-		parent = c.enter(indent, content, l.own && c.absent)
+		parent = c.enter(indent, content, l.own && c.absent && !l.inItem)
 		l.path = c.pathAbove(maxIndent)
 		c.draft.present = c.draft.present || !c.absent
 	}

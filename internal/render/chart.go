@@ -4,8 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
+	"io/fs"
+	"maps"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -122,15 +126,34 @@ func (g *Graph) inspect(t *revision.Tree, dir string) *chart {
 			c.readsFiles = c.readsFiles || bytes.Contains(text, []byte(".Files")) || revision.IsArchive(name)
 			c.usesLookup = c.usesLookup || lookupCall.Match(text)
 		}
-		download := func(_ context.Context, d helm.Dependency) ([]byte, error) {
-			return g.download("its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
-		}
-		c.load = sync.OnceValues(func() (*helm.Chart, error) { return helm.Load(g.ctx, t, dir, download) })
+		c.load = sync.OnceValues(func() (*helm.Chart, error) { return g.loadFolder(helm.Load, t, dir) })
 		if t.IsFile(path.Join(dir, "Chart.lock")) || t.IsFile(path.Join(dir, "requirements.lock")) {
-			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return helm.LoadLocked(g.ctx, t, dir, download) })
+			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return g.loadFolder(helm.LoadLocked, t, dir) })
 		}
 		return c
 	})
+}
+
+type chartLoader func(context.Context, fs.FS, string, helm.Resolver) (*helm.Chart, error)
+
+// loadFolder loads a chart with its remote dependencies. --unrelated excuses the chart only if it
+// names every missing one, so the error is about one that it does not name.
+func (g *Graph) loadFolder(load chartLoader, t *revision.Tree, dir string) (*helm.Chart, error) {
+	var mu sync.Mutex
+	missing := map[string]error{}
+	loaded, err := load(g.ctx, t, dir, func(_ context.Context, d helm.Dependency) ([]byte, error) {
+		archive, err := g.download("its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
+		if err != nil && !g.unrelated(d.Name) {
+			mu.Lock()
+			defer mu.Unlock()
+			missing[d.Name+" "+d.Version] = err
+		}
+		return archive, err
+	})
+	if first, ok := errors.AsType[*remoteError](err); ok && g.unrelated(first.name) && len(missing) > 0 {
+		return nil, missing[slices.Min(slices.Collect(maps.Keys(missing)))]
+	}
+	return loaded, err
 }
 
 var (

@@ -245,7 +245,7 @@ func (r *recipe) parseRelease(rel *release, rendered *helm.Output, text func(hel
 			return nil, &helm.Error{File: m.Template, Message: "its output is " + f.Err.Problem, MissingValues: rel.incomplete && !f.Unsafe}
 		}
 		for _, o := range f.Objects {
-			if hook, _ := o.Annotation("helm.sh/hook"); hook != "" && !strings.Contains(hook, "install") && !strings.Contains(hook, "upgrade") {
+			if hook, _ := o.Annotation("helm.sh/hook"); hook != "" && !runsOnApply(hook) {
 				continue
 			}
 			if len(o.Duplicates) > 0 {
@@ -303,4 +303,11 @@ func (r *recipe) postRender(objects []*checks.Object, spec checks.Value) ([]*che
 		o.Origin = checks.Origin{File: template, Template: template}
 		return manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, mark, nil) })
 	}), err
+}
+
+// runsOnApply reports whether an install or upgrade applies a hook. Helm ignores the case of
+// its events. The others wait for a test, a rollback or the removal of the release.
+func runsOnApply(events string) bool {
+	events = strings.ToLower(events)
+	return strings.Contains(events, "install") || strings.Contains(events, "upgrade")
 }
