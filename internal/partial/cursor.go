@@ -80,7 +80,9 @@ func (c *cursor) read(t Text) Text {
 }
 
 func (c *cursor) readBranch(p piece, t Text) Text {
-	guards := append(slices.Clip(c.guards), mark{id: p.id, causes: p.causes, guard: true})
+	// What a chart writes when it finds nothing, such as "N/A", is a stand-in too.
+	standIn := !p.absent && !c.absent && p.causes.Has(Encrypted|Lookup)
+	guards := append(slices.Clip(c.guards), mark{id: p.id, causes: p.causes, guard: true, standIn: standIn})
 	if !p.absent {
 		outer := c.guards
 		c.guards = guards

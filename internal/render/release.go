@@ -66,7 +66,7 @@ func (r *recipe) release(rel *release) {
 		}
 		out.asked, out.unbounded = append(out.asked, part.asked...), out.unbounded || part.unbounded
 		out.answered = r.dependOnAnswers(out.asked)
-		if out.chart = part.chart; rel.lookups {
+		if out.chart, out.chartVersion = part.chart, part.chartVersion; rel.lookups {
 			part.defaultNamespace(rel.Namespace)
 		}
 		r.concealValues(rel, part)
@@ -173,7 +173,7 @@ func (r *recipe) renderRelease(rel *release, out *output) error {
 	for _, value := range rendered.Credentials {
 		r.graph.conceal("", value)
 	}
-	out.chart = c.Name()
+	out.chart, out.chartVersion = c.Name(), c.Version()
 	r.dependOnAnswers(out.asked) // the tokens below hold the digest
 	r.dropUnparsed(rendered)
 	objects, err := r.parseRelease(rel, rendered, func(m helm.Manifest) []byte { return m.Text })
