@@ -181,9 +181,12 @@ func (e *Evaluator) furtherIterations(l *loop, of *unknown) bool {
 			}
 		}
 	}
-	results := make([]any, len(last.writes))
-	for i, w := range last.writes {
-		results[i] = w.after
+	// A map keeps its entries apart, and would make everything depend on all of them.
+	var results []any
+	for _, w := range last.writes {
+		if !holdsMap(w.after) {
+			results = append(results, w.after)
+		}
 	}
 	all := e.summarize(results)
 	for i, w := range last.writes {
