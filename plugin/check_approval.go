@@ -43,7 +43,7 @@ type approvalOptions struct {
 	// windows are the starts of the windows that have not opened.
 	windows []time.Time
 	// deferred are the edited settings that are read from the base revision.
-	deferred []string
+	deferred []deferredSetting
 	// trust is nil unless the settings come with the change.
 	trust *baseTrust
 }
@@ -112,7 +112,7 @@ func (o *checkOptions) suppressGated(doc *report.Check, j judged) error {
 	}
 	doc.BaseRef = o.ref
 	for _, setting := range a.deferred {
-		doc.Notes = append(doc.Notes, "The edit of the setting "+setting+" takes effect after the merge. Until then, use --"+setting+".")
+		doc.Notes = append(doc.Notes, "The edit of the setting "+setting.name+" takes effect after the merge. Until then, use --"+setting.flag+".")
 	}
 	if len(a.approvedUnits) > 0 {
 		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.Few(lists.Distinct(a.approvedUnits), defaultLimit)+".")

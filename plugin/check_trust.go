@@ -25,6 +25,9 @@ type baseTrust struct {
 	relaxed []checks.Finding
 }
 
+// deferredSetting is read from the base revision. Its flag takes effect at once.
+type deferredSetting struct{ name, flag string }
+
 func (o *checkOptions) flagGiven(name string) bool {
 	return o.outputOptions.flags != nil && o.outputOptions.flags.Changed(name)
 }
@@ -48,19 +51,19 @@ func (o *checkOptions) applyGateSettings(ctx context.Context) error {
 	}
 	o.approvals.onlyDir = cmp.Or(before.Path(before.ApprovalsDir), current.Path(current.ApprovalsDir))
 	if enabled(current.Fetch) && !enabled(before.Fetch) && !o.flagGiven("fetch") {
-		o.approvals.deferred = append(o.approvals.deferred, "fetch")
+		o.approvals.deferred = append(o.approvals.deferred, deferredSetting{"fetch", "fetch"})
 	}
 	adds := func(was, is []string) bool {
 		return slices.ContainsFunc(is, func(item string) bool { return !slices.Contains(was, item) })
 	}
 	if adds(before.Unrelated, current.Unrelated) {
-		o.approvals.deferred = append(o.approvals.deferred, "unrelated")
+		o.approvals.deferred = append(o.approvals.deferred, deferredSetting{"unrelated", "unrelated"})
 	}
 	if adds(before.FetchAllow, current.FetchAllow) {
-		o.approvals.deferred = append(o.approvals.deferred, "fetchAllow")
+		o.approvals.deferred = append(o.approvals.deferred, deferredSetting{"fetchAllow", "fetch-allow"})
 	}
 	if adds(before.Lookup, current.Lookup) {
-		o.approvals.deferred = append(o.approvals.deferred, "lookup")
+		o.approvals.deferred = append(o.approvals.deferred, deferredSetting{"lookup", "lookup"})
 	}
 	wasGated := enabled(before.NoRollout) && !o.flagGiven("no-rollout") || before.MaxMachines != nil
 	if before == current || !o.limits.Active() && !wasGated {

@@ -232,13 +232,19 @@ func TestApprovalOfOneControllerUpgrade(t *testing.T) {
 
 func TestApplicationSetCoversItsApplications(t *testing.T) {
 	set := UnitSubject(gate.Unit{Kind: "ApplicationSet", Namespace: "argocd", Name: "all", Digest: "inputs"}).Entry()
-	m := matcher(manifests(t), nil, set)
-	m.Change.UnitDigest = func(string) string { return "inputs" }
-	m.Generator = func(unit string) string { return map[string]string{"Application/argocd/c1": set.Subject}[unit] }
-	assert.NotEmpty(t, m.Delivered("Application/argocd/c1").Reason)
-	assert.Empty(t, m.Delivered("Application/argocd/other").Reason)
-	m.Change.UnitDigest = func(string) string { return "edited" }
-	assert.Empty(t, m.Delivered("Application/argocd/c1").Reason)
+	covers := func(application, digest string) bool {
+		desired := manifests(t)
+		for _, o := range desired {
+			o.Origin.Unit = application
+		}
+		m := matcher(desired, nil, set)
+		m.Change.UnitDigest = func(string) string { return digest }
+		m.Generator = func(unit string) string { return map[string]string{"Application/argocd/c1": set.Subject}[unit] }
+		return approved(m)
+	}
+	assert.True(t, covers("Application/argocd/c1", "inputs"))
+	assert.False(t, covers("Application/argocd/other", "inputs"))
+	assert.False(t, covers("Application/argocd/c1", "edited"))
 }
 
 func TestManifest(t *testing.T) {

@@ -49,21 +49,15 @@ func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 		return own
 	}
 	for _, unit := range m.deliveringUnits(r, subject) {
-		if answer, matched := m.matchRendered(unit); matched && !m.changedOutside(unit, r, subject) {
+		if answer, matched := m.matchRendered(unit, subject.Target); matched && !m.changedOutside(unit, r, subject) {
 			return answer
 		}
 	}
 	return own
 }
 
-// Delivered looks up the approval that covers all objects of a unit. It was recorded where
-// the unit did not render, and holds where it does.
-func (m *Matcher) Delivered(unit string) gate.Approval {
-	answer, _ := m.matchRendered(unit)
-	return answer
-}
-
-func (m *Matcher) matchRendered(unit string) (answer gate.Approval, matched bool) {
+// matchRendered looks up the approval of a unit that was recorded where it did not render.
+func (m *Matcher) matchRendered(unit, target string) (answer gate.Approval, matched bool) {
 	if m.Change.UnitDigest == nil {
 		return answer, false
 	}
@@ -75,7 +69,7 @@ func (m *Matcher) matchRendered(unit string) (answer gate.Approval, matched bool
 		if len(m.Ledger.current[id]) == 0 {
 			continue
 		}
-		covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, inputs: m.Change.UnitDigest(id), excerpts: noExcerpts}
+		covering := Subject{ID: id, Target: target, Action: Apply, inputs: m.Change.UnitDigest(id), excerpts: noExcerpts}
 		if answer, matched = m.match(covering); matched {
 			break
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
 // Approvals say which recorded approvals count.
@@ -48,7 +49,8 @@ type GateResult struct {
 // gate holds each management cluster to the limits, then the change as a whole, and joins
 // the verdicts.
 func (r *Result) gate(change *pipeline.Change, scopes []*scope, missing []checks.Problem, options Options) error {
-	g := gatekeeper{Options: options, subjects: map[gate.Unit]*subject{}}
+	g := gatekeeper{Options: options, change: change, subjects: map[gate.Unit]*subject{}}
+	g.sets = sync.OnceValue(func() map[string]*render.Unit { return findSets(change) })
 	first := scopes[0]
 	whole := &gate.Input{Limits: options.Limits, New: first.Desired, Base: first.Base, Unseen: missing}
 	if change.HasBase() {
@@ -72,8 +74,11 @@ func (r *Result) gate(change *pipeline.Change, scopes []*scope, missing []checks
 
 type gatekeeper struct {
 	Options
+	change   *pipeline.Change
 	subjects map[gate.Unit]*subject
-	result   GateResult
+	// sets gives the result of findSets.
+	sets   func() map[string]*render.Unit
+	result GateResult
 }
 
 // runScopes gates each scope by itself, except that --max-machines holds for their sum.
@@ -118,13 +123,13 @@ func (g *gatekeeper) run(v *Verdicts, in *gate.Input, written func(checks.Refere
 		return err
 	}
 	matcher := &approval.Matcher{
-		Ledger: g.Approvals.Ledger, Change: in, Mask: g.Approvals.mask, Written: written, Now: g.Now,
+		Ledger: g.Approvals.Ledger, Change: in, Mask: g.Approvals.mask, Written: written, Generator: g.setKey, Now: g.Now,
 		Live: g.Approvals.EnforceWindows, EnforceWindows: g.Approvals.EnforceWindows,
 	}
 	if in.Base != nil && in.Base.Proves() {
 		matcher.Live = true
 	}
-	in.Approver, g.result.Targets = approver{matcher, g.subjects}, append(g.result.Targets, matcher)
+	in.Approver, g.result.Targets = approver{matcher, g}, append(g.result.Targets, matcher)
 	for i, r := range in.Rollouts {
 		if !gate.NeedsApproval(r) {
 			continue

@@ -1,8 +1,13 @@
 package evaluate
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
 // subject is an unaccounted change as the gate sees it.
@@ -17,16 +22,19 @@ type subject struct {
 // approver adds to the recorded approvals the other ways in which a subject is allowed.
 type approver struct {
 	*approval.Matcher
-	subjects map[gate.Unit]*subject
+	gate *gatekeeper
 }
 
 // Unit implements gate.Approver.
 func (a approver) Unit(u gate.Unit) gate.Approval {
-	own, s := a.Matcher.Unit(u), a.subjects[u]
+	own, s := a.Matcher.Unit(u), a.gate.subjects[u]
 	if own.Reason != "" || s == nil {
 		return own
 	}
 	if covering := a.all(s.coveredBy); covering.Reason != "" {
+		return covering
+	}
+	if covering := a.all(a.gate.generating(s.coveredBy)); covering.Reason != "" {
 		return covering
 	}
 	if s.annotation != "" && !a.Change.RequireApproval {
@@ -42,4 +50,54 @@ func (a approver) all(units []gate.Unit) (last gate.Approval) {
 		}
 	}
 	return last
+}
+
+// setKey is for approval.Matcher.Generator.
+func (g *gatekeeper) setKey(application string) string {
+	if set := g.sets()[application]; set != nil {
+		return set.Key()
+	}
+	return ""
+}
+
+// generating lists the ApplicationSets that generate the units, nil unless each has one.
+func (g *gatekeeper) generating(units []gate.Unit) []gate.Unit {
+	var out []gate.Unit
+	for _, u := range units {
+		set := g.sets()[approval.UnitSubject(u).ID]
+		if set == nil {
+			return nil
+		}
+		digest := findUnitDigests(g.change, u.Target)[set.Key()]
+		out = append(out, gate.Unit{Kind: set.Kind, Namespace: set.Namespace, Name: set.Name, Target: u.Target, Digest: digest})
+	}
+	return out
+}
+
+// findSets finds the ApplicationSet whose approval covers an Application, by the key of that.
+// The set may not have been expanded where the approval was recorded.
+func findSets(change *pipeline.Change) map[string]*render.Unit {
+	sets := map[string]*render.Unit{}
+	for _, u := range slices.Concat(change.Units.Base, change.Units.Head) {
+		delete(sets, u.Key()) // the head decides
+		set := u.Unit.Parent
+		if set != nil && set.Kind == manifest.ApplicationSet.Kind && digestCovers(set, u.Unit, change) {
+			sets[u.Key()] = set
+		}
+	}
+	return sets
+}
+
+// digestCovers reports whether the digest of a set includes every changed file that one of its
+// Applications reads. Without two revisions, any file may have changed.
+func digestCovers(set, application *render.Unit, change *pipeline.Change) bool {
+	for _, name := range application.Inputs {
+		if _, changed := change.Files[name]; !changed && change.ComparesRevisions() {
+			continue
+		}
+		if !slices.Contains(set.Inputs, name) {
+			return false
+		}
+	}
+	return true
 }
