@@ -31,7 +31,7 @@ func (d *Check) Mask(conceal func(string) string) {
 		apply(&r.Why)
 		r.Because, r.TemplateChanges = slices.Clone(r.Because), slices.Clone(r.TemplateChanges) // equal Clusters share them
 		for k := range r.Because {
-			apply(&r.Because[k].Path, &r.Because[k].From, &r.Because[k].To)
+			apply(&r.Because[k].Path, &r.Because[k].Field, &r.Because[k].From, &r.Because[k].To)
 		}
 		for k := range r.TemplateChanges {
 			apply(&r.TemplateChanges[k].Path, &r.TemplateChanges[k].From, &r.TemplateChanges[k].To)

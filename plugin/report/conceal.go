@@ -10,7 +10,7 @@ import (
 )
 
 // identityFields identify a finding or an object. Fingerprints are made of them.
-var identityFields = []string{"About", "APIVersion", "Field", "File", "Kind", "Name", "Namespace", "Rule", "Subject"}
+var identityFields = []string{"About", "APIVersion", "File", "Kind", "Name", "Namespace", "Rule", "Subject"}
 
 // inputTypes are what a document points at, and does not print.
 var inputTypes = []reflect.Type{reflect.TypeFor[checks.Object](), reflect.TypeFor[checks.Snapshot](), reflect.TypeFor[checks.Value]()}
@@ -83,7 +83,10 @@ func (t *textFields) walkStruct(v reflect.Value) {
 	var from, to *string
 	for i := range v.NumField() {
 		field := v.Type().Field(i)
-		if !field.IsExported() && !field.Anonymous || slices.Contains(identityFields, field.Name) {
+		if !field.IsExported() && !field.Anonymous {
+			continue
+		}
+		if slices.Contains(identityFields, field.Name) || field.Name == "Field" && v.Type() == reflect.TypeFor[checks.Finding]() {
 			continue
 		}
 		switch field.Name {
