@@ -88,16 +88,13 @@ func findSets(change *pipeline.Change) map[string]*render.Unit {
 	return sets
 }
 
-// digestCovers reports whether the digest of a set includes every changed file that one of its
-// Applications reads. Without two revisions, any file may have changed.
+// digestCovers reports whether the digest of a set accounts for all that changes in one of its
+// Applications. It holds the set's definition but no content of files, so no file may change.
 func digestCovers(set, application *render.Unit, change *pipeline.Change) bool {
-	for _, name := range application.Inputs {
-		if _, changed := change.Files[name]; !changed && change.ComparesRevisions() {
-			continue
-		}
-		if !slices.Contains(set.Inputs, name) {
+	for _, name := range slices.Concat(set.Inputs, application.Inputs) {
+		if _, changed := change.Files[name]; changed {
 			return false
 		}
 	}
-	return true
+	return change.ComparesRevisions()
 }
