@@ -1,0 +1,3 @@
+package onboard
+
+import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"
