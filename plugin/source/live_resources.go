@@ -199,5 +199,13 @@ func NodePoolResources() []Resource {
 
 // CheckResources is everything that `check --base live` reads.
 func CheckResources() []Resource {
-	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource})
+	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource}, controllerResources)
+}
+
+// controllerResources install controllers. Those of the input are read, to see a version change.
+var controllerResources = []Resource{
+	{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
+	{Group: "operator." + clusterGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "controllers"},
+	{Group: "turtles-capi.cattle.io", Name: "capiproviders", Kind: "CAPIProvider", Get: true, Evidence: "controllers"},
+	{Group: "operators.coreos.com", Name: "subscriptions", Kind: "Subscription", Get: true, Evidence: "controllers"},
 }

@@ -100,6 +100,30 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - apps
+  resources:
+  - deployments
+  verbs:
+  - get
+- apiGroups:
+  - operator.cluster.x-k8s.io
+  resources:
+  - '*'
+  verbs:
+  - get
+- apiGroups:
+  - turtles-capi.cattle.io
+  resources:
+  - capiproviders
+  verbs:
+  - get
+- apiGroups:
+  - operators.coreos.com
+  resources:
+  - subscriptions
+  verbs:
+  - get
+- apiGroups:
   - ""
   resources:
   - namespaces
