@@ -38,13 +38,31 @@ var stopping = []string{
 var afterPause = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
 
 // Condition is one entry of status.conditions.
-type Condition = health.Condition
+type Condition health.Condition
+
+// True reports whether the status is True. A failure may also have an empty status.
+func (c Condition) True() bool { return health.Condition(c).True() }
+
+// False reports whether the status is False.
+func (c Condition) False() bool { return health.Condition(c).False() }
+
+// Summary is the message on one line or, without one, the type, status and reason.
+func (c Condition) Summary() string { return health.Condition(c).Summary() }
+
+// Failed reports whether the message tells of a failure.
+func (c Condition) Failed() bool { return health.Condition(c).Failed() }
 
 // Conditions are the conditions of one object, in its order.
 type Conditions []Condition
 
 // ReadConditions reads a list of conditions, as found below status.
-func ReadConditions(list checks.Value) Conditions { return health.Read(list) }
+func ReadConditions(list checks.Value) Conditions {
+	var out Conditions
+	for _, c := range health.Read(list) {
+		out = append(out, Condition(c))
+	}
+	return out
+}
 
 // Get finds a condition by type.
 func (cs Conditions) Get(typ string) (Condition, bool) {

@@ -38,7 +38,10 @@ func owner(o *checks.Object, kind string) (name string, ok bool) {
 // Drain finds the condition that says that the machine waits for a drain, in
 // either API shape: DrainingSucceeded False of v1beta1, also below
 // status.deprecated, or Deleting True with reason DrainingNode of v1beta2.
-func (m *Machine) Drain() (Condition, bool) { return health.Draining(m.Object) }
+func (m *Machine) Drain() (Condition, bool) {
+	c, ok := health.Draining(m.Object)
+	return Condition(c), ok
+}
 
 // Startup is how long a machine may take to become a node before that counts as
 // holding the rollout: the default of MachineHealthChecks.

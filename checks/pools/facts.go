@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
@@ -107,7 +108,7 @@ func hasNode(m *checks.Object) bool { return m.Get("status", "nodeRef", "name").
 
 // lasting reports whether a condition has had its status for longer than a normal
 // step of a rollout takes.
-func (p *Pool) lasting(c nodepool.Condition) bool { return p.now.Sub(c.Changed) >= nodepool.Startup }
+func (p *Pool) lasting(c health.Condition) bool { return p.now.Sub(c.Changed) >= nodepool.Startup }
 
 // referenced is the object that a reference names, nil when the input lacks it.
 func (p *Pool) referenced(ref checks.Value) *checks.Object {
@@ -116,7 +117,9 @@ func (p *Pool) referenced(ref checks.Value) *checks.Object {
 }
 
 // conditions of an object, those of the newer kind first.
-func conditions(o *checks.Object) nodepool.Conditions { return health.Conditions(o) }
+func conditions(o *checks.Object) nodepool.Conditions {
+	return lists.Map(health.Conditions(o), func(c health.Condition) nodepool.Condition { return nodepool.Condition(c) })
+}
 
 // current reports whether the controller has seen the object as it is.
 func current(o *checks.Object) bool {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 )
 
@@ -30,11 +29,12 @@ var (
 
 // topologyCondition classifies TopologyReconciled. A reason that is not known counts as
 // a failure.
-func (p *Pool) topologyCondition() (nodepool.Condition, topologyStatus) {
+func (p *Pool) topologyCondition() (health.Condition, topologyStatus) {
 	if !p.inTopology() {
-		return nodepool.Condition{}, topologyWorks
+		return health.Condition{}, topologyWorks
 	}
-	c, ok := conditions(p.owner).Get("TopologyReconciled")
+	found, ok := conditions(p.owner).Get("TopologyReconciled")
+	c := health.Condition(found)
 	switch {
 	case !ok || c.True():
 		return c, topologyWorks
