@@ -2,7 +2,9 @@ package render
 
 import (
 	"cmp"
+	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -46,9 +48,11 @@ type unknownMarker struct {
 	out      *output
 	// reaching are the unsettled causes that can reach a field that rolls.
 	reaching partial.Causes
+	// encrypted is true if an encrypted value can reach such a field.
+	encrypted bool
 }
 
-func (r *recipe) markUnknown(rel *release, rendered *helm.Output, out *output) {
+func (r *recipe) markUnknown(rel *release, given values, rendered *helm.Output, out *output) {
 	u := &unknownMarker{recipe: r, rel: rel, rendered: rendered, out: out}
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
@@ -58,7 +62,14 @@ func (r *recipe) markUnknown(rel *release, rendered *helm.Output, out *output) {
 	if u.reaching.Has(unsettled) {
 		out.gaps = append(out.gaps, Gap{Reason: "a field that can replace machines " + u.reason(u.reaching), How: u.advice(u.reaching), Latent: true})
 	}
+	// The approval of a pool holds only stand-ins, so it must not cover new ciphertext.
+	if u.encrypted {
+		digest := manifest.Hash(lists.Set(ciphertext.FindAllString(fmt.Sprint(given), -1))...)
+		out.gaps = append(out.gaps, Gap{Reason: "a field that can replace machines takes encrypted values", How: reviewIt, Digest: digest, Latent: true})
+	}
 }
+
+var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
 
 func (u *unknownMarker) document(template string, d partial.Document) {
 	if !d.Uncertain() {
@@ -106,8 +117,10 @@ func (u *unknownMarker) object(o *Object, d partial.Document) {
 		if mark.Masked && kinds.Describes(o.GroupKind()) {
 			standIns = append(standIns, field.Path)
 		}
-		if field.Causes.Has(unsettled) && AffectsMachines(field.Path) && u.reachesMachines(o) {
-			mark.Token, u.reaching = u.digest, u.reaching.With(field.Causes)
+		if field.Causes.Has(unsettled|partial.Encrypted) && AffectsMachines(field.Path) && u.reachesMachines(o) {
+			if u.encrypted = u.encrypted || field.Causes.Has(partial.Encrypted); field.Causes.Has(unsettled) {
+				mark.Token, u.reaching = u.digest, u.reaching.With(field.Causes)
+			}
 		}
 		o.Opaque = append(o.Opaque, mark)
 	}

@@ -187,7 +187,7 @@ func (r *recipe) renderRelease(rel *release, out *output) error {
 	if rel.rendered != nil {
 		rel.rendered(c, rendered, out)
 	}
-	r.markUnknown(rel, rendered, out)
+	r.markUnknown(rel, options.Values, rendered, out)
 	if rendered.Undetermined != "" {
 		gap := Gap{Reason: "it is not known what depends on its hidden inputs: " + rendered.Undetermined, How: reviewIt, Latent: true}
 		gap = r.bound(gap, c, true, fmt.Sprint(options.Values))
