@@ -25,7 +25,8 @@ func (e *Evaluator) entryOf(v any, key string) any {
 	}
 	switch v := v.(type) {
 	case *choice:
-		return e.choose(v.when, e.entryOf(v.then, key), e.entryOf(v.otherwise, key))
+		then, otherwise := bothSides(e, v, func(side any) any { return e.resolve(e.entryOf(side, key)) })
+		return e.choose(v.when, then, otherwise)
 	case *unknown:
 		u := part(v, "entry", key)
 		u.standIn, u.optional = e.entryOf(v.standIn, key), true
@@ -198,9 +199,13 @@ func (e *Evaluator) entries(v any) (map[string]any, bool) {
 		}
 		out[restKey] = v
 	case *choice:
-		then, thenOK := e.entries(v.then)
-		otherwise, otherwiseOK := e.entries(v.otherwise)
-		if !thenOK || !otherwiseOK {
+		allMaps := true
+		then, otherwise := bothSides(e, v, func(side any) map[string]any {
+			m, ok := e.entries(side)
+			allMaps = allMaps && ok
+			return m
+		})
+		if !allMaps {
 			return e.entries(e.summarize(v))
 		}
 		for _, key := range keysOfAll(then, otherwise) {

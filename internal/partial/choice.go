@@ -128,3 +128,15 @@ func alternatives(v any) int {
 	}
 	return 1
 }
+
+// bothSides reads each side of a choice as if it were the real one. What was assigned to a map
+// through the choice holds only under that condition.
+func bothSides[T any](e *Evaluator, v *choice, read func(any) T) (then, otherwise T) {
+	facts := e.suppose(v.when, 0)
+	then = read(v.then)
+	e.forget(facts)
+	facts = e.suppose(v.when.not(), 0)
+	otherwise = read(v.otherwise)
+	e.forget(facts)
+	return then, otherwise
+}

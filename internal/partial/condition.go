@@ -138,12 +138,7 @@ func (e *Evaluator) boolean(c condition) any { return e.choose(c, true, false) }
 
 // across answers a question for each alternative of a value.
 func (e *Evaluator) across(v *choice, question func(any) condition) condition {
-	facts := e.suppose(v.when, 0)
-	then := question(v.then)
-	e.forget(facts)
-	facts = e.suppose(v.when.not(), 0)
-	otherwise := question(v.otherwise)
-	e.forget(facts)
+	then, otherwise := bothSides(e, v, question)
 	return e.decide(either(v.when, then, otherwise))
 }
 

@@ -222,7 +222,7 @@ func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 	case missing:
 		return &unknown{id: "missing", standIn: v, optional: true}
 	case *choice:
-		then, otherwise := e.summarizeAt(v.then, depth+1), e.summarizeAt(v.otherwise, depth+1)
+		then, otherwise := bothSides(e, v, func(side any) *unknown { return e.summarizeAt(side, depth+1) })
 		chosen := otherwise
 		if v.when.likely() {
 			chosen = then

@@ -111,6 +111,10 @@ func (u *unknownMarker) object(o *Object, d partial.Document) {
 		if field.Causes.Sources == 0 {
 			continue
 		}
+		// Pausing replaces nothing, and a chart may let hidden values tie it to any other value.
+		if field.Causes.Sources == partial.Assumed && mark.Field == "spec.paused" {
+			continue
+		}
 		// A name that differs between two stand-ins differs because of what is known.
 		mark.Masked = field.StandIn && at.Present() && !at.IsMap() && !at.IsList() && !identifies(field.Path)
 		mark.Assumed = !field.Causes.Has(^(partial.Assumed | partial.Capability)) && !mark.Masked
