@@ -81,8 +81,13 @@ func TestRollouts(t *testing.T) {
 			next := strings.Replace(old, test.from, test.to, 1)
 			write := Write{Old: parse(t, old), New: parse(t, next), Resource: schema.GroupVersionResource(deployments)}
 			got := judge(t, p, write)
+			base := snapshot(t, write.Old.Object)
+			if len(write.Old.GetLabels()) > 0 { // check takes the label only from a pool whose Cluster has a topology
+				owner := parse(t, "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: prod, namespace: default}, spec: {topology: {classRef: {name: a}}}}")
+				base = base.With(snapshot(t, owner.Object).All()...)
+			}
 			verdicts, _ := rollout.Evaluate(rollout.Input{
-				New: snapshot(t, write.New.Object), Base: snapshot(t, write.Old.Object), Now: time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC), Selects: func(*checks.Object) bool { return true },
+				New: snapshot(t, write.New.Object), Base: base, Now: time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC), Selects: func(*checks.Object) bool { return true },
 			})
 			if test.rolls == "" {
 				require.Empty(t, got)

@@ -53,7 +53,9 @@ func (s suite) gate(l layout, clusters int, branch string, flags ...string) comm
 	return c
 }
 
-func (s suite) works() []work { return slices.Concat(s.repositoryWorks(), []work{s.historyWork()}, s.fileWorks()) }
+func (s suite) works() []work {
+	return slices.Concat(s.repositoryWorks(), []work{s.historyWork()}, s.fileWorks())
+}
 
 func (s suite) repositoryWorks() []work {
 	var out []work
