@@ -128,6 +128,25 @@ func TestSetWithOutsideData(t *testing.T) {
 	)
 }
 
+func TestSetThatDeliversWhatAPoolReads(t *testing.T) {
+	secret := func(name string) string {
+		return "apiVersion: v1\nkind: Secret\nmetadata:\n  name: " + name + "\n  namespace: fleet\nstringData: {value: '{{ .Values.image }}'}\n"
+	}
+	nodePool := `-- pools/a.yaml --
+apiVersion: hypershift.openshift.io/v1beta1
+kind: NodePool
+metadata: {name: a, namespace: fleet}
+spec: {clusterName: shop, replicas: 2, config: [{name: tuning}], release: {image: "release:4.18.1"}, platform: {type: None}, management: {upgradeType: Replace}}
+`
+	config := "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: tuning\n  namespace: fleet\ndata: {config: '{{ .Values.image }}'}\n"
+	testEdits(t, nodePool+deliveredChart("charts/tuning", config)+deliveredChart("charts/login", secret("login"))+
+		"-- sites/east/tuning.yaml --\nimage: old\n-- sites/east/login.yaml --\nimage: old\n"+
+		argoSet(`{matrix: {generators: [{clusters: {}}, {list: {elements: [{chart: tuning}, {chart: login}]}}]}}`, `path: "charts/{{chart}}", helm: {valueFiles: ["/sites/{{name}}/{{chart}}.yaml"]}`, ""),
+		deliveryEdit{"a ConfigMap of a pool", "sites/east/tuning.yaml", "old", "new", setUnknown},
+		deliveryEdit{"another Secret", "sites/east/login.yaml", "old", "new", ""},
+	)
+}
+
 func TestSetWithSomeClusters(t *testing.T) {
 	const secret = `-- argo/east.yaml --
 apiVersion: v1

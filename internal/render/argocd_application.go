@@ -87,6 +87,8 @@ type argoBuild struct {
 	usesRevision, hasRepeats bool
 	// values are the texts of the Helm options and values files.
 	values []string
+	// hidesValues is true if those texts are not all values of a chart.
+	hidesValues bool
 }
 
 func (r *argoBuild) sources() {

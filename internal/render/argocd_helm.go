@@ -33,6 +33,7 @@ func (r *argoBuild) argoHelm(from checks.Value, rel *release, dir string) {
 	r.hasRepeats = r.hasRepeats || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
 	env := r.env
 	rel.incomplete = rel.incomplete || hidden != "" || len(def.Opaque) > 0
+	r.hidesValues = r.hidesValues || rel.incomplete || appset.IsOpaque(manifest.Canonical(options, "valueFiles"))
 	rel.values = func(c *helm.Chart) (values, error) {
 		return r.argoValues(options, env, withoutRepeats(unpack(files, c), r.repeatValues))
 	}

@@ -53,6 +53,9 @@ func (set *applicationSet) recordRest(generated []appset.Application, err error)
 	}
 	if err == nil || needsData {
 		if candidates, ok := set.candidates(); ok {
+			if err == nil { // released approvals of the other sets do not cover their files
+				set.depend(lists.Map(candidates, func(c candidate) string { return c.approval })...)
+			}
 			set.gapForMachines(gap, candidates, len(generated) == 0)
 			return
 		}
@@ -282,5 +285,5 @@ func (c candidate) boundChart(gap Gap) Gap {
 	if err != nil {
 		return gap
 	}
-	return c.bound(gap, loaded, c.opaque, c.values...)
+	return c.bound(gap, loaded, c.hidesValues, c.values...)
 }
