@@ -50,7 +50,7 @@ func (o *lintOptions) moduleFolders(root string) []string {
 	_ = filepath.WalkDir(root+string(filepath.Separator), func(name string, entry fs.DirEntry, err error) error {
 		relative, _ := filepath.Rel(root, name)
 		if err != nil || relative == "." {
-			return nil
+			return nil //nolint:nilerr // reported already, see above
 		}
 		skipped := strings.HasPrefix(entry.Name(), ".") || source.Ignored(o.ignore, filepath.ToSlash(relative))
 		switch {

@@ -80,6 +80,7 @@ func (f *gapFinder) facts(g Gap) gapChange {
 	case g.Harmless, u.Idle && u.Peer == nil:
 		c.reach = undelivered
 	case u.Endangered != "":
+		c.reach = anything
 	case g.Bounded && !f.holdsInUse(g.Holds):
 		c.reach = noMachineOutput
 	case f.brokenWithoutMachines(g):

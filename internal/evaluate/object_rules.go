@@ -238,7 +238,7 @@ func (c *objectChange) infrastructureUpdate() (Disposition, string) {
 	switch change := c.clusterChange(); {
 	case len(change.Unclassified) > 0:
 		return Unaccounted, unknownEffect(change.Unclassified)
-	case c.coverage == verdictInput:
+	case c.coverage != noVerdict:
 		return Evaluated, "the verdicts of its pools rest on it"
 	case c.base != clusterBase && len(change.ReachesPools) > 0:
 		return c.withoutUsers()

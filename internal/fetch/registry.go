@@ -72,7 +72,7 @@ func registryLogins() (auth.CredentialFunc, error) {
 	}
 	dockerStore, err := credentials.NewStoreFromDocker(options)
 	if err != nil {
-		return credentials.Credential(helmStore), nil // there is no home directory
+		return credentials.Credential(helmStore), nil //nolint:nilerr // there is no home directory
 	}
 	return credentials.Credential(credentials.NewStoreWithFallbacks(helmStore, dockerStore)), nil
 }

@@ -161,9 +161,9 @@ func (e *Evaluator) fork(c condition, then, otherwise func() (any, error)) (any,
 	case likely.err != nil && unlikely.err != nil:
 		return nil, likely.err
 	case likely.err != nil:
-		return e.commit(unlikely), nil
+		return e.commit(unlikely), nil //nolint:nilerr // a render that fails applies nothing
 	case unlikely.err != nil:
-		return e.commit(likely), nil
+		return e.commit(likely), nil //nolint:nilerr // as above
 	}
 	e.emitBranch(a, a != likely)
 	e.emitBranch(b, b != likely)

@@ -2,12 +2,12 @@ package source
 
 import (
 	"bytes"
-	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 )
 
 // identity collects the apiVersion and kind of an object in block style from

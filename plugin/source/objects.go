@@ -2,12 +2,12 @@ package source
 
 import (
 	"cmp"
-	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
 )

@@ -54,12 +54,6 @@ func expiryOf(s *nodepool.Secret) checks.Value {
 	return s.Object.Get("metadata", "annotations", nodepool.AnnotationExpiry)
 }
 
-// drifting lists the states in which the operator keeps an older payload than
-// the one it would make now.
-func drifting(p *nodepool.Pool) bool {
-	return p.State == nodepool.ManagementDrift || p.State == nodepool.CompletedDrift
-}
-
 // effective reports whether a secret is one of the effective payload.
 func effective(p *nodepool.Pool, s *nodepool.Secret) bool {
 	return p.EffectiveHash != "" && s.Hash == p.EffectiveHash

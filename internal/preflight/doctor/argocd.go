@@ -49,7 +49,7 @@ func (a *argoGate) checkServer(ctx context.Context) error {
 	address, err := preflight.ParseServer(a.pod.Flag("--argocd-server"))
 	if err != nil {
 		a.problem("--argocd-server: "+err.Error(), a.regenerate())
-		return nil
+		return nil //nolint:nilerr // it is reported as a problem
 	}
 	name, direct := inspect.ServiceOf(address)
 	if !direct {

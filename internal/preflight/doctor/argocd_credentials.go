@@ -109,7 +109,7 @@ func (a *argoGate) checkCertificate(ctx context.Context) error {
 		}
 		if _, err := cert.ParseCertsPEM(ca.content); err != nil {
 			a.problem(ca.String()+" is missing or holds no certificate", "store Argo CD's CA there, as preflight init prints it")
-			return nil
+			return nil //nolint:nilerr // it is reported as a problem
 		}
 	}
 	if a.instance == nil {
