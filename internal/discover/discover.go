@@ -58,11 +58,12 @@ type Options struct {
 func Find(t *revision.Tree, store *manifest.Store, o Options) ([]Candidate, checks.ReadStats) {
 	w := walker{tree: t, store: store, skip: o.Skip, seen: map[string]bool{}}
 	for _, name := range o.Paths {
-		if t.IsSubmodule(name) {
+		switch {
+		case t.IsSubmodule(name):
 			w.add(Candidate{Kind: Submodule, File: name})
-		} else if t.IsDir(name) {
+		case t.IsDir(name):
 			w.folder(name)
-		} else if t.IsFile(name) {
+		case t.IsFile(name):
 			w.add(Candidate{Kind: Manifests, File: name})
 		}
 		for ; len(w.links) > 0; w.links = w.links[1:] {

@@ -74,12 +74,12 @@ func (n *internet) useProxy(t *testing.T) {
 		if !assert.NoError(t, err) {
 			return
 		}
-		defer server.Close()
+		defer func() { _ = server.Close() }()
 		client, _, err := http.NewResponseController(w).Hijack()
 		if !assert.NoError(t, err) {
 			return
 		}
-		defer client.Close()
+		defer func() { _ = client.Close() }()
 		fmt.Fprint(client, "HTTP/1.1 200 OK\r\n\r\n")
 		go func() { _, _ = io.Copy(client, server) }()
 		_, _ = io.Copy(server, client)
