@@ -34,6 +34,8 @@ type bounds struct {
 	unbounded bool
 	// holds are the kinds that a pool may refer to.
 	holds []kinds.Link
+	// hasSSHKey is true if the text names the key from which HyperShift reads one.
+	hasSSHKey bool
 }
 
 var (
@@ -41,6 +43,9 @@ var (
 	// computedAPI matches an apiVersion with an action in it, or the key in a call of dict or set.
 	computedAPI = regexp.MustCompile(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`)
 	kindLine    = regexp.MustCompile(`(?m)^(?:\{\{[^}\n]*\}\})?\s{0,4}["']?kind["']?\s*:\s*["']?(\w+|\{\{)`)
+	// literalName matches a name without an action in it, as the first key of the metadata.
+	literalName   = regexp.MustCompile(`(?m)^metadata:[ \t]*\n[ \t]+name:[ \t]*["']?([\w.-]+)["']?[ \t]*$`)
+	documentStart = regexp.MustCompile(`(?m)^---`)
 	// passedDocument matches an action at the start of a line that prints without indenting.
 	passedDocument = regexp.MustCompile(`(?m)^\s*\{\{-?\s*(?:toYaml|toJson|tpl|include|template|\.|\$\w*[. ][^:=])[^}\n]*\}\}`)
 )
@@ -81,32 +86,53 @@ func (b *bounds) widen(text string) {
 	if kinds.Mentioned(text) || manifest.Mentioned(text).Has(manifest.Definitions) || computedAPI.MatchString(text) {
 		b.unbounded = true
 	}
-	for _, m := range kindLine.FindAllStringSubmatch(text, -1) {
-		held := []string{m[1]}
-		switch {
-		case m[1] == "{{":
-			held = []string{manifest.ConfigMap.Kind, manifest.Secret.Kind, manifest.Namespace.Kind}
-		case strings.HasSuffix(m[1], "Secret"): // controllers turn these into Secrets
-			held = []string{manifest.Secret.Kind}
-		}
-		for _, kind := range held {
-			if link := (kinds.Link{Kind: kind}); !slices.Contains(b.holds, link) {
-				b.holds = append(b.holds, link)
+	b.hasSSHKey = b.hasSSHKey || strings.Contains(text, "id_rsa.pub")
+	for _, document := range documentStart.Split(text, -1) {
+		found := kindLine.FindAllStringSubmatch(document, -1)
+		for _, m := range found {
+			held, name := []string{m[1]}, ""
+			switch {
+			case m[1] == "{{":
+				held = []string{manifest.ConfigMap.Kind, manifest.Secret.Kind}
+			case strings.HasSuffix(m[1], "Secret"): // controllers turn these into Secrets, of any name
+				held = []string{manifest.Secret.Kind}
+			}
+			if names := literalName.FindAllStringSubmatch(document, 2); len(found) == 1 && len(names) == 1 && held[0] == m[1] {
+				name = names[0][1]
+			}
+			for _, kind := range held {
+				if link := (kinds.Link{Kind: kind, Name: name}); !slices.Contains(b.holds, link) {
+					b.holds = append(b.holds, link)
+				}
 			}
 		}
 	}
+}
+
+// mayMatter leaves out computed names that would otherwise match every Namespace with a pool,
+// and every Secret although the only one that reaches nodes is an SSH key.
+func (b *bounds) mayMatter(link kinds.Link) bool {
+	switch {
+	case link.Name != "":
+		return true
+	case link.Kind == manifest.Secret.Kind:
+		return b.hasSSHKey
+	}
+	return link.Kind != manifest.Namespace.Kind
 }
 
 // bound notes in the gap of a chart that is not rendered if its templates and the texts of its
 // values can produce nothing machine-related and no unit.
 func (r *recipe) bound(gap Gap, c *helm.Chart, hidesValues bool, texts ...string) Gap {
 	s := r.graph.survey(c)
-	b := bounds{unbounded: s.unbounded || hidesValues && s.passesValues, holds: slices.Clone(s.holds)}
+	b := bounds{unbounded: s.unbounded || hidesValues && s.passesValues, holds: slices.Clone(s.holds), hasSSHKey: s.hasSSHKey}
 	for _, text := range texts {
 		b.widen(text)
 	}
 	if gap.Bounded = !b.unbounded; gap.Bounded {
-		gap.Holds = slices.SortedFunc(slices.Values(b.holds), func(a, b kinds.Link) int { return strings.Compare(a.Kind, b.Kind) })
+		gap.Holds = slices.SortedFunc(slices.Values(lists.Filter(b.holds, b.mayMatter)), func(a, b kinds.Link) int {
+			return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name)
+		})
 	}
 	return gap
 }
