@@ -26,8 +26,9 @@ type Secrets struct {
 // maxSecret is more than any one-word value that a report shows.
 const maxSecret = 512
 
-// neverSecret matches booleans, versions, quantities and placeholders.
-var neverSecret = regexp.MustCompile(`^((?i:true|false|null|none)|v?\d+\.\d+(\.\d+)?([+-][\w.+-]+)?|\d{1,5}[A-Za-z]{0,2}|\$\{\w+\})$`)
+// neverSecret matches booleans, versions, quantities, placeholders and timestamps, such as
+// the expiry of a token.
+var neverSecret = regexp.MustCompile(`^((?i:true|false|null|none)|v?\d+\.\d+(\.\d+)?([+-][\w.+-]+)?|\d{1,5}[A-Za-z]{0,2}|\$\{\w+\}|\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d))$`)
 
 // Add takes in values, with the forms in which a template may copy them.
 func (s *Secrets) Add(values ...string) {
