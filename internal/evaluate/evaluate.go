@@ -70,9 +70,10 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 	result := &Result{Gaps: gaps}
+	digests := &unitDigests{change: change}
 	var scopes []*scope
 	for _, s := range change.Scopes {
-		judged, err := judgeScope(change, s, gaps, options)
+		judged, err := judgeScope(change, s, gaps, digests, options)
 		if err != nil {
 			return nil, err
 		}

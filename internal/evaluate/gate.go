@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -49,9 +50,9 @@ type GateResult struct {
 // gate holds each management cluster to the limits, then the change as a whole, and joins
 // the verdicts.
 func (r *Result) gate(change *pipeline.Change, scopes []*scope, missing []checks.Problem, options Options) error {
-	g := gatekeeper{Options: options, change: change, subjects: map[gate.Unit]*subject{}}
-	g.sets = sync.OnceValue(func() map[string]*render.Unit { return findSets(change) })
 	first := scopes[0]
+	g := gatekeeper{Options: options, digests: first.digests, subjects: map[gate.Unit]*subject{}}
+	g.sets = sync.OnceValue(func() map[string]*render.Unit { return findSets(change) })
 	whole := &gate.Input{Limits: options.Limits, New: first.Desired, Base: first.Base, Unseen: missing}
 	if change.HasBase() {
 		whole.Unseen = slices.Concat(missing, change.Problems())
@@ -74,7 +75,7 @@ func (r *Result) gate(change *pipeline.Change, scopes []*scope, missing []checks
 
 type gatekeeper struct {
 	Options
-	change   *pipeline.Change
+	digests  *unitDigests
 	subjects map[gate.Unit]*subject
 	// sets gives the result of findSets.
 	sets   func() map[string]*render.Unit
@@ -106,7 +107,8 @@ func (g *gatekeeper) runScopes(joined *Verdicts, scopes []*scope, whole *gate.In
 // runScope compares approvals with the manifests, without what a server adds to them.
 func (g *gatekeeper) runScope(s *scope, in *gate.Input) error {
 	in.New, in.Base, in.Target, in.Removed = s.opened, s.Base, s.Folder, s.Deleted()
-	in.Rollouts, in.UnitDigest = s.pools(s.desired, s.base), unitDigests(s.change, s.Folder)
+	in.Rollouts = s.pools(s.desired, s.base)
+	in.UnitDigest = func(key string) string { return s.digests.of(s.Folder, key) }
 	in.Unseen = slices.Concat(in.Unseen, s.unseen)
 	return g.run(&s.Verdicts, in, func(ref checks.Reference) approval.Written {
 		object, tokens := s.Written(ref)
@@ -179,10 +181,15 @@ func (g *gatekeeper) track(s approval.Subject, answer gate.Approval, permitted b
 	}
 }
 
-// unitDigests finds the digest under which a unit is approved, by its key.
-func unitDigests(change *pipeline.Change, folder string) func(string) string {
-	digests := sync.OnceValue(func() map[string]string { return findUnitDigests(change, folder) })
-	return func(key string) string { return digests()[key] }
+// unitDigests holds the digests under which units are approved. Each folder's are found once.
+type unitDigests struct {
+	change   *pipeline.Change
+	byFolder manifest.Memo[string, map[string]string]
+}
+
+// of is the digest of the unit with a key, as the management cluster of a folder sees it.
+func (d *unitDigests) of(folder, key string) string {
+	return d.byFolder.Get(folder, func() map[string]string { return findUnitDigests(d.change, folder) })[key]
 }
 
 func findUnitDigests(change *pipeline.Change, folder string) map[string]string {

@@ -103,5 +103,5 @@ func deliveringUnit(s *scope, object *checks.Object) []gate.Unit {
 		return nil
 	}
 	u := members[0].Unit
-	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: unitDigests(s.change, s.Folder)(u.Key())}}
+	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: s.digests.of(s.Folder, u.Key())}}
 }

@@ -20,6 +20,8 @@ type scope struct {
 
 	change *pipeline.Change
 	gaps   []Gap
+	// digests are shared by all scopes.
+	digests *unitDigests
 	// desired and base are the sides as the API server stores them. Base is nil if
 	// nothing exists yet.
 	desired, base *checks.Snapshot
@@ -40,13 +42,13 @@ type scope struct {
 }
 
 // judgeScope gives every pool of one management cluster its final verdict.
-func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, options Options) (*scope, error) {
+func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests *unitDigests, options Options) (*scope, error) {
 	opened, err := snapshot.Open(of.Desired, of.Base)
 	if err != nil {
 		return nil, err
 	}
 	s := &scope{
-		Options: options, Scope: of, change: change, gaps: gaps,
+		Options: options, Scope: of, change: change, gaps: gaps, digests: digests,
 		desired: opened.Objects, base: of.Base, unseen: opened.Unproven,
 		live: change.Live, whole: change.Whole() && len(refusedReads(of.Desired, of.Base)) == 0,
 	}

@@ -68,7 +68,7 @@ func (g *gatekeeper) generating(units []gate.Unit) []gate.Unit {
 		if set == nil {
 			return nil
 		}
-		digest := findUnitDigests(g.change, u.Target)[set.Key()]
+		digest := g.digests.of(u.Target, set.Key())
 		out = append(out, gate.Unit{Kind: set.Kind, Namespace: set.Namespace, Name: set.Name, Target: u.Target, Digest: digest})
 	}
 	return out
