@@ -13,7 +13,7 @@ import (
 )
 
 // Transitions are changes of a unit since the base whose effect no render shows: of a field
-// that is not modeled, or of what keeps an ApplicationSet from updating its Applications.
+// that is not modeled, of what held its updates back, or of a source that cannot be read.
 func Transitions(u *target.Unit) []render.Gap {
 	if u.Peer == nil || u.Definition == nil {
 		return nil
@@ -35,6 +35,15 @@ func Transitions(u *target.Unit) []render.Gap {
 	if setting := endedHold(u); setting != "" {
 		reason := setting + " ends, which applies the earlier edits of the ApplicationSet's template"
 		add(reason, "compare with the cluster, using --base live", reason)
+	}
+	mayDeliverMachines := u.Content&^manifest.Values != 0 || len(u.Gaps) > 0
+	if mayDeliverMachines && Suspended(u.Peer) && !Suspended(u) {
+		const reason = "it is resumed, which applies every change since it was suspended"
+		add(reason, "compare with the cluster, using --base live", reason)
+	}
+	if readsOtherRevision(u, u.Peer) || readsOtherRevision(u.Peer, u) {
+		const reason = "the URL or revision of its source changes to or from one that cannot be read"
+		add(reason, "fetch that tag or commit into this clone, or run with --fetch or --source", reason)
 	}
 	return gaps
 }
@@ -96,4 +105,30 @@ func affectsSources(field string) bool {
 	return !slices.ContainsFunc([]string{".metadata", ".spec.syncPolicy", ".spec.info", ".spec.revisionHistoryLimit"}, func(harmless string) bool {
 		return strings.HasPrefix(field, harmless) && !strings.Contains(field, ",")
 	})
+}
+
+// readsOtherRevision reports whether the work tree stands in for a source of u that the
+// other side does not have.
+func readsOtherRevision(u, other *target.Unit) bool {
+	if len(other.Revisions) == 0 {
+		return false
+	}
+	for _, r := range u.Revisions {
+		if !r.Exact && !slices.ContainsFunc(other.Revisions, func(o render.Revision) bool { return sameSource(r, o) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// sameSource reports whether the work tree may stand in for r, given that the other side
+// has o. For the default branch of the same repository it always may.
+func sameSource(r, o render.Revision) bool {
+	if r.Ref != o.Ref && r.Ref != "HEAD" {
+		return false
+	}
+	if r.URL == "" || o.URL == "" {
+		return r.Name == o.Name
+	}
+	return r.URL == o.URL
 }

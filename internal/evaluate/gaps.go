@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -58,7 +59,11 @@ func findGaps(change *pipeline.Change) ([]Gap, error) {
 		if u.Dormant && !u.Idle {
 			continue
 		}
-		for _, gap := range slices.Concat(u.Gaps, f.transitions(u)) {
+		gaps := u.Gaps
+		if !change.Live {
+			gaps = slices.Concat(gaps, apply.Transitions(u))
+		}
+		for _, gap := range gaps {
 			if err := f.addHead(u, gap); err != nil {
 				return nil, err
 			}
