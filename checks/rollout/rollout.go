@@ -95,6 +95,24 @@ type Rollout struct {
 // Replaces reports whether the change replaces machines, now or at a set time.
 func (r Rollout) Replaces() bool { return r.Rolls == Yes || !r.Due.IsZero() }
 
+// TopologyEntry is the part of a Cluster's topology that the verdict is about.
+func (r Rollout) TopologyEntry(cluster *checks.Object) checks.Value {
+	topology := cluster.Get("spec", "topology")
+	if r.Pool == "" {
+		return topology.Get("controlPlane")
+	}
+	list := "machineDeployments"
+	if r.Kind == "MachinePool" {
+		list = "machinePools"
+	}
+	for _, entry := range topology.Get("workers", list).Items() {
+		if entry.Find("name").Text() == r.Pool {
+			return entry
+		}
+	}
+	return checks.Value{}
+}
+
 // Empty reports whether a pool has no machine that could be replaced. Of one that an
 // autoscaler fills nobody knows.
 func (r Rollout) Empty() bool {

@@ -138,7 +138,7 @@ func (s *state) removed(r rollout.Rollout) bool {
 	if o == nil {
 		return r.How == rollout.Deleted || s.find(ref) == nil
 	}
-	return inTopology(r) && r.Pool != "" && !topologyEntry(o, r).Exists()
+	return inTopology(r) && r.Pool != "" && !r.TopologyEntry(o).Exists()
 }
 
 func (s *state) plainPool(ref checks.Reference, r rollout.Rollout) {

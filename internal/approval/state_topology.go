@@ -16,7 +16,7 @@ func (s *state) topologyPool(ref checks.Reference, r rollout.Rollout) {
 	if cluster == nil {
 		return
 	}
-	entry, classRef := topologyEntry(cluster, r), checks.ClassOf(cluster)
+	entry, classRef := r.TopologyEntry(cluster), checks.ClassOf(cluster)
 	builtins := builtinsRead(s.find(classRef))
 	metadata := func(key string) bool { return isHold(key) || builtins.metadata && !deliveryMetadata.MatchString(key) }
 	s.include(ref, func(e *excerpt) {
@@ -41,14 +41,6 @@ func (s *state) topologyPool(ref checks.Reference, r rollout.Rollout) {
 			e.add("spec.infrastructure", spec.Get("infrastructure"))
 		}
 	})
-}
-
-func topologyEntry(cluster *checks.Object, r rollout.Rollout) checks.Value {
-	topology := cluster.Get("spec", "topology")
-	if r.Pool == "" {
-		return topology.Get("controlPlane")
-	}
-	return worker(topology, r, "name", r.Pool)
 }
 
 // worker finds an entry under "workers" of a topology or a class.

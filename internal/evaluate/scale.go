@@ -122,7 +122,7 @@ func sizeIn(r *rollout.Rollout, sides ...*checks.Snapshot) size {
 			running: o.Find("status", "replicas").Count(),
 		}
 	case r.Group == "":
-		entry := topologyEntry(o, r)
+		entry := r.TopologyEntry(o)
 		return size{in: o, replicas: entry.Get("replicas"), maximum: entry.Get("metadata", "annotations", autoscalerMax)}
 	}
 	out := size{in: o, replicas: o.Get("spec", "replicas"), maximum: o.Get("metadata", "annotations", autoscalerMax)}
@@ -138,21 +138,4 @@ func sizeIn(r *rollout.Rollout, sides ...*checks.Snapshot) size {
 		}
 	}
 	return out
-}
-
-func topologyEntry(cluster *checks.Object, r *rollout.Rollout) checks.Value {
-	spec := cluster.Get("spec", "topology")
-	if r.Pool == "" {
-		return spec.Get("controlPlane")
-	}
-	list := "machineDeployments"
-	if r.Kind == "MachinePool" {
-		list = "machinePools"
-	}
-	for _, entry := range spec.Get("workers", list).Items() {
-		if entry.Find("name").Text() == r.Pool {
-			return entry
-		}
-	}
-	return checks.Value{}
 }

@@ -122,7 +122,7 @@ func (in *Input) reason(r rollout.Rollout) string {
 	if text, _ := c.Annotation(AllowAnnotation); text != "" {
 		return text
 	}
-	if text := in.entry(c, r).Get("metadata", "annotations", AllowAnnotation).Text(); text != "" {
+	if text := r.TopologyEntry(c).Get("metadata", "annotations", AllowAnnotation).Text(); text != "" {
 		return text
 	}
 	return in.classReason(c, r)
@@ -140,24 +140,6 @@ func (in *Input) classReason(c *checks.Object, r rollout.Rollout) string {
 	}
 	text, _ := class.Annotation(AllowAnnotation)
 	return text
-}
-
-// entry is the part of a topology that a verdict is about.
-func (in *Input) entry(c *checks.Object, r rollout.Rollout) checks.Value {
-	topology := c.Get("spec", "topology")
-	if r.Pool == "" {
-		return topology.Get("controlPlane")
-	}
-	list := "machineDeployments"
-	if r.Kind == "MachinePool" {
-		list = "machinePools"
-	}
-	for _, e := range topology.Get("workers", list).Items() {
-		if e.Get("name").Text() == r.Pool {
-			return e
-		}
-	}
-	return checks.Value{}
 }
 
 // object is the one that the input holds: what a controller generated repeats the
