@@ -3,7 +3,6 @@ package apply
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
@@ -67,12 +66,6 @@ func (o *Outcome) mayBeRefused() bool {
 		// The Cluster API contract asks for immutable infrastructure templates.
 		return kinds.Describes(o.GroupKind) && strings.HasSuffix(o.Kind, "MachineTemplate")
 	}
-	admission := kind.Admit(plain(o.Old[0]), plain(o.Desired[0]))
+	admission := kind.Admit(manifest.Map(o.Old[0]), manifest.Map(o.Desired[0]))
 	return admission.Uncertain || len(admission.Refusals) > 0
-}
-
-func plain(o *checks.Object) provider.Object {
-	data, _ := o.Plain() // what cannot be decoded has no fields to compare
-	object, _ := data.(provider.Object)
-	return object
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
 )
 
@@ -77,8 +78,7 @@ func nodePools(in Input) []*pool {
 		if o.Get("spec", "management", "upgradeType").Text() == rollout.InPlace {
 			verdict.How = rollout.InPlace
 		}
-		content, _ := o.Plain() // if it cannot be read, conditions on it are unknown
-		self, _ := content.(provider.Object)
+		self := manifest.Map(o) // if it cannot be read, conditions on it are unknown
 		out = append(out, &pool{verdict: verdict, object: o, operator: p.JudgeOperator(), subject: provider.Subject{
 			Kinds: []string{o.Kind}, Self: self, HAProxy: nodepools.HAProxySource(o, p.HostedCluster),
 		}})

@@ -130,7 +130,7 @@ func (d deliveries) dropUnrendered() {
 	}
 	d.Rollouts = slices.DeleteFunc(d.Rollouts, func(r rollout.Rollout) bool { return lost.hold(d.Outcome(definitionOf(&r))) })
 	d.NodePools = slices.DeleteFunc(d.NodePools, func(n nodepools.Change) bool {
-		return lost.hold(d.Outcome(checks.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}))
+		return lost.hold(d.Outcome(nodePoolOf(n)))
 	})
 }
 

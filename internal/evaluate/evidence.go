@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 )
 
 // This file finds what the input lacks: live objects that could not be read, variables
@@ -108,7 +109,7 @@ func (s *scope) findOnlyInBase() (out checks.Result) {
 		return out
 	}
 	for _, o := range append(rollout.Removed(s.desired, s.base), s.base.List(manifest.NodePool, "")...) {
-		if s.reports(o) && find(o.Reference(), s.desired) == nil && !observed(o) {
+		if s.reports(o) && find(o.Reference(), s.desired) == nil && !ownership.Stored(o) {
 			s.onlyInBase = append(s.onlyInBase, o)
 		}
 	}
@@ -116,9 +117,4 @@ func (s *scope) findOnlyInBase() (out checks.Result) {
 		out.Findings = lists.Map(s.onlyInBase, delivery.OnlyInBase)
 	}
 	return out
-}
-
-// observed reports whether an object was read from a cluster.
-func observed(o *checks.Object) bool {
-	return o != nil && o.Find("metadata", "resourceVersion").Exists()
 }

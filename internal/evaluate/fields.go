@@ -53,7 +53,7 @@ func changedFields(old, changed *checks.Object) []field {
 		return nil
 	}
 	d := differ{}
-	if observed(old) && !observed(changed) {
+	if ownership.Stored(old) && !ownership.Stored(changed) {
 		owned := ownership.Of(old, nil)
 		d.owned = &owned
 	}

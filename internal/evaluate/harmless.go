@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
 )
 
@@ -164,7 +165,7 @@ func hostedClusterRolls(old, changed *checks.Object) bool {
 }
 
 func infrastructurePoolRolls(old, changed *checks.Object) bool {
-	before, after := provider.State{Object: content(old)}, provider.State{Object: content(changed)}
+	before, after := provider.State{Object: manifest.Map(old)}, provider.State{Object: manifest.Map(changed)}
 	if before.Object == nil || after.Object == nil {
 		return true
 	}
@@ -177,8 +178,8 @@ func (c *objectChange) clusterChange() provider.ClusterChange {
 	if c.action != updated || c.refused || !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
 		return provider.ClusterChange{}
 	}
-	change := provider.CompareCluster(content(c.old), content(c.new))
-	if observed(c.old) && c.old.APIVersion == c.new.APIVersion {
+	change := provider.CompareCluster(manifest.Map(c.old), manifest.Map(c.new))
+	if ownership.Stored(c.old) && c.old.APIVersion == c.new.APIVersion {
 		// A stored object also differs in what its controller filled in.
 		change.Unclassified = lists.Filter(change.Unclassified, c.edits)
 	}
@@ -190,11 +191,4 @@ func (c *objectChange) edits(path string) bool {
 	return slices.ContainsFunc(paths(c.fields), func(changed string) bool {
 		return strings.HasPrefix(changed, path) || strings.HasPrefix(path, changed)
 	})
-}
-
-// content is nil for an object that cannot be decoded.
-func content(o *checks.Object) provider.Object {
-	plain, _ := o.Plain()
-	object, _ := plain.(provider.Object)
-	return object
 }

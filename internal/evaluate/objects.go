@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
@@ -219,7 +220,7 @@ func (s *scope) baseKind(c *objectChange) baseKind {
 	switch {
 	case s.change.ComparesRevisions():
 		return wholeBase
-	case s.live, observed(c.old):
+	case s.live, ownership.Stored(c.old):
 		return clusterBase
 	case s.whole, len(s.base.List(c.object().GroupKind(), "")) > 0:
 		return wholeBase

@@ -78,7 +78,7 @@ func (s *scope) judgeNodePools() {
 	})
 	s.Merge(s.selected(found, s.desired, s.base))
 	for _, n := range verdicts {
-		o := find(checks.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}, s.desired, s.base)
+		o := find(nodePoolOf(n), s.desired, s.base)
 		if o == nil || s.reports(o) {
 			s.NodePools = append(s.NodePools, n)
 		}
@@ -154,7 +154,7 @@ func (s *scope) explainUnknownNodePools() {
 		}
 	}
 	for _, n := range s.NodePools {
-		ref := checks.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}
+		ref := nodePoolOf(n)
 		o := find(ref, s.desired)
 		if n.Rolls != nodepool.Unknown || o == nil || explained[ref] {
 			continue

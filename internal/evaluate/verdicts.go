@@ -153,6 +153,11 @@ func definitionOf(r *rollout.Rollout) checks.Reference {
 	return checks.Reference{GroupKind: checks.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
 }
 
+// nodePoolOf names the NodePool that a verdict is about.
+func nodePoolOf(n nodepools.Change) checks.Reference {
+	return checks.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}
+}
+
 // clusterOf names the Cluster or HostedCluster of a pool.
 func clusterOf(r *rollout.Rollout) checks.Reference {
 	if r.Kind == manifest.NodePool.Kind {

@@ -57,6 +57,13 @@ func True(v checks.Value) bool {
 // Texts returns the items of a list of strings.
 func Texts(v checks.Value) []string { return lists.Map(v.Items(), checks.Value.Text) }
 
+// Map decodes an object. It is nil if the object cannot be decoded.
+func Map(o *checks.Object) map[string]any {
+	data, _ := o.Plain()
+	fields, _ := data.(map[string]any)
+	return fields
+}
+
 // JSON encodes a value.
 func JSON(v checks.Value) ([]byte, error) {
 	data, err := v.Plain()

@@ -6,11 +6,12 @@ import "github.com/rollout-pin/kubectl-rollout-pin/checks"
 // of a stored object may never have been in the manifest. If both were exported from a
 // cluster, they are two versions of a manifest.
 func Removes(old, manifest *checks.Object, keys ...string) bool {
-	if !stored(old) || stored(manifest) {
+	if !Stored(old) || Stored(manifest) {
 		return true
 	}
 	owned := Of(old, nil)
 	return owned.Certain && owned.Get(keys...).Owned()
 }
 
-func stored(o *checks.Object) bool { return o.Find("metadata", "resourceVersion").Exists() }
+// Stored reports whether an object was read from a cluster. The object may be nil.
+func Stored(o *checks.Object) bool { return o != nil && o.Find("metadata", "resourceVersion").Exists() }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
@@ -96,7 +97,7 @@ func definesUnits(s *checks.Snapshot) bool {
 
 // deliversOthers is false for a unit in a dump, which has the delivered objects already.
 func deliversOthers(o *checks.Object) bool {
-	return manifest.IsUnit(o) && !o.Find("metadata", "resourceVersion").Exists()
+	return manifest.IsUnit(o) && !ownership.Stored(o)
 }
 
 // mayBeDelivered reports whether a named folder is a tracked part of a larger repository.
