@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
 	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -78,7 +79,7 @@ type chartTree struct {
 
 func (r renderReader) chartTree(ctx context.Context, dir string) (chartTree, error) {
 	tree := chartTree{dir: dir}
-	top, err := repofs.Git(ctx, dir, "rev-parse", "--show-toplevel")
+	top, err := git.Run(ctx, dir, "rev-parse", "--show-toplevel")
 	if err != nil && r.revision == "" {
 		absolute, err := filepath.Abs(dir)
 		if err != nil {
@@ -89,7 +90,7 @@ func (r renderReader) chartTree(ctx context.Context, dir string) (chartTree, err
 		tree.prefix, err = filepath.Rel(root, absolute)
 		return tree, err
 	}
-	if tree.prefix, err = repofs.Git(ctx, dir, "rev-parse", "--show-prefix"); err != nil {
+	if tree.prefix, err = git.Run(ctx, dir, "rev-parse", "--show-prefix"); err != nil {
 		return tree, err
 	}
 	// The head includes ignored files, because `helm dependency build` writes some.

@@ -18,7 +18,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -136,12 +136,12 @@ func jsonFields(cases string) (map[string]fieldTypes, error) {
 
 // enterCase makes a copy of a case the working directory. That of a git case is its after/
 // folder, with before/ as the last commit.
-func enterCase(from, to string, git bool) error {
-	if err := errors.Join(os.CopyFS(to, os.DirFS(from)), os.Chdir(to)); err != nil || !git {
+func enterCase(from, to string, isGitCase bool) error {
+	if err := errors.Join(os.CopyFS(to, os.DirFS(from)), os.Chdir(to)); err != nil || !isGitCase {
 		return err
 	}
 	for _, args := range []string{"init -q -b main", "add -Af", "-c user.name=case -c user.email=case@example.com -c commit.gpgsign=false commit -qm before"} {
-		if _, err := revision.Git(context.Background(), "before", strings.Fields(args)...); err != nil {
+		if _, err := git.Run(context.Background(), "before", strings.Fields(args)...); err != nil {
 			return err
 		}
 	}

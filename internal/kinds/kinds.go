@@ -97,9 +97,6 @@ func Describes(gk checks.GroupKind) bool {
 	return InAPI(gk.Group) && auxiliaryGroups[gk.Group] == ""
 }
 
-// IsControlPlane reports whether a kind is a control plane, with or without machines.
-func IsControlPlane(gk checks.GroupKind) bool { return RoleOf(gk) == ControlPlane }
-
 // IsTemplate reports whether machines or clusters are created from objects of the kind.
 func IsTemplate(gk checks.GroupKind) bool { return RoleOf(gk) == Template }
 

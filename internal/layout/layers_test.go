@@ -16,7 +16,7 @@ var layers = []struct {
 	packages []string
 }{
 	{"commands", []string{"cmd/...", "plugin", "plugin/internal/..."}},
-	{"output and hooks", []string{"plugin/report", "plugin/config", "internal/preflight/...", "internal/onboard"}},
+	{"output and hooks", []string{"plugin/report", "plugin/config", "internal/preflight/..."}},
 	{"input", []string{"plugin/source"}},
 	{"decision", []string{
 		"internal/evaluate", "internal/approval", "internal/apiserver", "internal/snapshot", "internal/delivery", "internal/controller",

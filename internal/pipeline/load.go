@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -107,7 +108,7 @@ func mayBeDelivered(ctx context.Context, names []string) bool {
 		if !l.git || slices.Contains(l.paths(), ".") {
 			return false
 		}
-		tracked, _ := revision.Git(ctx, l.top, append([]string{"ls-files", "--"}, l.paths()...)...)
+		tracked, _ := git.Run(ctx, l.top, append([]string{"ls-files", "--"}, l.paths()...)...)
 		return tracked != ""
 	})
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
@@ -193,7 +194,7 @@ func (l *location) renderer(ctx context.Context, o Options) *render.Renderer {
 	r := o.Renderer()
 	if l.git {
 		r.GitDir = l.top
-		remotes, _ := revision.Git(ctx, l.top, "config", "--get-regexp", `^remote\..*\.url$`) // it fails if there is none
+		remotes, _ := git.Run(ctx, l.top, "config", "--get-regexp", `^remote\..*\.url$`) // it fails if there is none
 		for line := range strings.Lines(remotes) {
 			if _, url, _ := strings.Cut(strings.TrimSpace(line), " "); fetch.Host(url) != "" {
 				r.RemoteURLs = append(r.RemoteURLs, fetch.NormalizeURL(url))

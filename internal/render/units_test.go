@@ -13,12 +13,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
 const chart = `-- charts/pool/Chart.yaml --
@@ -91,7 +91,7 @@ func TestRemoteBase(t *testing.T) {
 	shared := "-- base/kustomization.yaml --\nresources: [pool.yaml]\n-- base/pool.yaml --\n" + pipelinetest.Object(pipelinetest.Pool, "name: a", "replicas: 2")
 	require.NoError(t, os.CopyFS(dir, pipelinetest.Tree(shared)))
 	for _, command := range []string{"init -q", "add .", "-c user.name=test -c user.email=test@example.com commit -qm base", "tag v1"} {
-		_, err := revision.Git(t.Context(), dir, strings.Fields(command)...)
+		_, err := git.Run(t.Context(), dir, strings.Fields(command)...)
 		require.NoError(t, err)
 	}
 	client := fetch.New(fetch.Options{CacheDir: t.TempDir(), Local: map[string]string{"https://git.example.com/shared": dir}})

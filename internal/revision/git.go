@@ -15,11 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
-// Git runs git in dir and returns its output without the final newline.
-func Git(ctx context.Context, dir string, args ...string) (string, error) {
-	return git.Run(ctx, dir, args...)
-}
-
 // ErrNotCloned means that a revision lists a file whose content the clone does not hold.
 var ErrNotCloned = errors.New("this clone lacks the content of the file")
 

@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 // checkout reads the files of a work tree with the line ends that a commit would store.
@@ -51,12 +53,12 @@ func (c *checkout) edited(e *entry) ([]byte, error) {
 // storesLF asks git whether `git add` would store a file as lf. Where git fails, the file
 // is taken as it is.
 func (c *checkout) storesLF(name string, lf []byte) bool {
-	if id, err := Git(c.ctx, c.dir, "hash-object", "--", name); err != nil || id != blobID(lf) {
+	if id, err := git.Run(c.ctx, c.dir, "hash-object", "--", name); err != nil || id != blobID(lf) {
 		return false
 	}
 	// Automatic conversion spares a file that was committed with CRLF. Hash-object does not
 	// read the index, so it misses that.
-	info, err := Git(c.ctx, c.dir, "--literal-pathspecs", "ls-files", "--eol", "--", name)
+	info, err := git.Run(c.ctx, c.dir, "--literal-pathspecs", "ls-files", "--eol", "--", name)
 	if err != nil {
 		return false
 	}

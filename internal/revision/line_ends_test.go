@@ -7,12 +7,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 func TestWorkTreeHasTheLineEndsOfItsCommit(t *testing.T) {
 	dir := t.TempDir()
 	git := func(args ...string) {
-		_, err := Git(t.Context(), dir, args...)
+		_, err := git.Run(t.Context(), dir, args...)
 		require.NoError(t, err)
 	}
 	write := func(text string, names ...string) {

@@ -34,7 +34,7 @@ func OptionalCommit(ctx context.Context, dir, ref string) *Tree {
 }
 
 func (x index) addCommit(objects *blobs, ref, prefix string) error {
-	out, err := Git(objects.ctx, objects.dir, "ls-tree", "-r", "-z", "--full-tree", "--end-of-options", ref)
+	out, err := git.Run(objects.ctx, objects.dir, "ls-tree", "-r", "-z", "--full-tree", "--end-of-options", ref)
 	read := objects.read
 	for record := range records(out) {
 		head, name, _ := strings.Cut(record, "\t")
@@ -67,7 +67,7 @@ func WorkTree(ctx context.Context, top string, include ...string) (*Tree, error)
 // addWorkTree takes ids from git's index where it can, so unchanged files are not read.
 func (x index) addWorkTree(ctx context.Context, top, prefix string) error {
 	dir := filepath.Join(top, prefix)
-	out, err := Git(ctx, dir, "ls-files", "-z", "-v", "--stage", "--modified", "--others", "--exclude-standard")
+	out, err := git.Run(ctx, dir, "ls-files", "-z", "-v", "--stage", "--modified", "--others", "--exclude-standard")
 	disk, stored := &checkout{ctx: ctx, dir: dir, prefix: prefix, disk: diskReader(top)}, (&blobs{ctx: ctx, dir: dir}).read
 	for record := range records(out) {
 		status, name, mode, id := record[0], strings.TrimSuffix(record[2:], "/"), fs.FileMode(0), ""

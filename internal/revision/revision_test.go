@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 func TestWorkTreeAgainstCommit(t *testing.T) {
 	dir := t.TempDir()
 	git := func(args ...string) {
-		_, err := Git(t.Context(), dir, append([]string{"-c", "user.name=test", "-c", "user.email=test@example.com"}, args...)...)
+		_, err := git.Run(t.Context(), dir, append([]string{"-c", "user.name=test", "-c", "user.email=test@example.com"}, args...)...)
 		require.NoError(t, err)
 	}
 	write := func(text string, names ...string) {

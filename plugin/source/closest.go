@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 )
 
 // Closest is the object whose file shares most folders with a path, nil when that does
@@ -65,7 +65,7 @@ func Repository(ctx context.Context, name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	up, err := revision.Git(ctx, dir, "rev-parse", "--show-cdup")
+	up, err := git.Run(ctx, dir, "rev-parse", "--show-cdup")
 	if err != nil {
 		return "", err
 	}

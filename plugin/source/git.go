@@ -26,7 +26,7 @@ func (r *revisions) at(ctx context.Context, name string) (*revision.Tree, string
 	if err != nil {
 		return nil, "", err
 	}
-	out, err := revision.Git(ctx, dir, "rev-parse", "--show-toplevel", "--show-prefix")
+	out, err := git.Run(ctx, dir, "rev-parse", "--show-toplevel", "--show-prefix")
 	if err != nil {
 		return nil, "", fmt.Errorf("is not in a readable git repository: %w", err)
 	}
@@ -65,13 +65,13 @@ func Ahead(ctx context.Context, near, ref string) bool {
 	if err != nil {
 		return false
 	}
-	out, err := revision.Git(ctx, dir, "rev-list", "--max-count=1", "--end-of-options", ref, "^HEAD")
+	out, err := git.Run(ctx, dir, "rev-list", "--max-count=1", "--end-of-options", ref, "^HEAD")
 	return err == nil && out != ""
 }
 
 // Tracked reports whether the repository around a file has it now.
 func Tracked(ctx context.Context, name string) bool {
-	out, err := revision.Git(ctx, filepath.Dir(name), "ls-files", "--", filepath.Base(name))
+	out, err := git.Run(ctx, filepath.Dir(name), "ls-files", "--", filepath.Base(name))
 	return err == nil && out != ""
 }
 
@@ -80,7 +80,7 @@ func Tracked(ctx context.Context, name string) bool {
 func Differs(ctx context.Context, ref, name string) bool {
 	dir, rest, err := existingDir(name)
 	if err == nil {
-		_, err = revision.Git(ctx, dir, "diff", "--quiet", ref, "--", orDot(rest))
+		_, err = git.Run(ctx, dir, "diff", "--quiet", ref, "--", orDot(rest))
 	}
 	return err != nil
 }

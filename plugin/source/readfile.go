@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
@@ -30,7 +31,7 @@ func ReadFile(ctx context.Context, ref, name string) ([]byte, error) {
 	shown := ref + ":" + name
 	if filepath.Dir(name) == "." {
 		// Most repositories have no settings file, and listing a large revision takes a while.
-		if listed, err := revision.Git(ctx, ".", "--literal-pathspecs", "ls-tree", "--end-of-options", ref, name); err == nil && listed == "" {
+		if listed, err := git.Run(ctx, ".", "--literal-pathspecs", "ls-tree", "--end-of-options", ref, name); err == nil && listed == "" {
 			return nil, fmt.Errorf("%s: %w", shown, ErrAbsent)
 		}
 	}
