@@ -16,6 +16,9 @@ func main() {
 	var s suite
 	flag.StringVar(&s.binary, "binary", "", "absolute path of kubectl-rollout_pin as released")
 	flag.StringVar(&s.conform, "kubeconform", "kubeconform", "absolute path of kubeconform")
+	flag.StringVar(&s.kustomize, "kustomize", "kustomize", "absolute path of kustomize")
+	flag.StringVar(&s.helm, "helm", "helm", "absolute path of helm")
+	flag.StringVar(&s.dir, "inputs", "", "absolute path of a folder that keeps the generated inputs for later runs")
 	flag.IntVar(&s.pools, "pools", 21_700, "pools of the must-gather; 21,700 make 826 MB")
 	flag.IntVar(&s.clusters, "clusters", 1_000, "Clusters in each repository")
 	runs := flag.Int("runs", 5, "runs of each pair")
@@ -36,10 +39,15 @@ func run(s suite, runs int, only, out string) (err error) {
 	if err != nil {
 		return err
 	}
-	if s.dir, err = os.MkdirTemp("", "bench"); err != nil {
+	if s.dir == "" {
+		if s.dir, err = os.MkdirTemp("", "bench"); err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()
+	}
+	if err := os.MkdirAll(s.dir, 0o755); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(s.dir)) }()
 	works := slices.DeleteFunc(s.works(), func(w work) bool { return !selected.MatchString(w.id) })
 	if len(works) == 0 {
 		return fmt.Errorf("no row matches %q: see the first column of docs/performance.md", only)

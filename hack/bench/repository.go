@@ -24,11 +24,16 @@ const (
 
 const classFile = "classes/general.yaml"
 
+// pullRequest is a branch that replaces some text in one file.
+type pullRequest struct{ branch, file, from, to string }
+
+var classEdit = pullRequest{"class", classFile, "/node:", "/node-v2:"}
+
 // pullRequests are the branches besides main.
-var pullRequests = []struct{ branch, file, from, to string }{
+var pullRequests = []pullRequest{
 	{"docs", "README.md", "fleet", "the fleet"},
 	{"one", "clusters/c0/cluster.yaml", "build-0", "build-next"},
-	{"class", classFile, "/node:", "/node-v2:"},
+	classEdit,
 }
 
 // writeRepository commits Clusters that all differ, and as many unrelated applications.

@@ -19,7 +19,7 @@ type work struct {
 
 // suite knows the programs, and the directory of the inputs.
 type suite struct {
-	binary, conform, dir string
+	binary, conform, kustomize, helm, dir string
 	// pools is the size of the must-gather, clusters that of the repositories.
 	pools, clusters int
 }
@@ -54,7 +54,7 @@ func (s suite) gate(l layout, clusters int, branch string, flags ...string) comm
 }
 
 func (s suite) works() []work {
-	return slices.Concat(s.repositoryWorks(), []work{s.historyWork()}, s.fileWorks())
+	return slices.Concat(s.repositoryWorks(), s.scriptWorks(), []work{s.historyWork()}, s.fileWorks())
 }
 
 func (s suite) repositoryWorks() []work {
@@ -64,14 +64,14 @@ func (s suite) repositoryWorks() []work {
 			ours := s.gate(l, s.clusters, branch, flags...)
 			out = append(out, work{id: string(l) + "/" + id, name: name + "; kubeconform", ours: ours, peer: s.kubeconform(ours.dir), ratio: ratio, resident: 300})
 		}
-		add("docs", "README edit, `--changed-only`", 1, "docs", "--changed-only")
-		add("one", "edit of one Cluster, `--changed-only`", 1, "one", "--changed-only")
-		add("full", "edit of one Cluster, full run", 8, "one")
-		add("class", "ClusterClass edit that rolls every worker, full run", 8, "class")
+		add("docs", "README edit, `--changed-only`", 0.8, "docs", "--changed-only")
+		add("one", "edit of one Cluster, `--changed-only`", 0.8, "one", "--changed-only")
+		add("full", "edit of one Cluster, full run", 6, "one")
+		add("class", "ClusterClass edit that rolls every worker, full run", 6, "class")
 	}
 	return append(out, work{
 		id: "scale", name: "`plain/class` with ten times the Clusters; `plain/class`",
-		ours: s.gate(plain, 10*s.clusters, "class"), peer: s.gate(plain, s.clusters, "class"), once: true, ratio: 12,
+		ours: s.gate(plain, 10*s.clusters, "class"), peer: s.gate(plain, s.clusters, "class"), once: true, ratio: 12, resident: 400,
 	})
 }
 
