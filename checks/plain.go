@@ -2,6 +2,7 @@ package checks
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -45,6 +46,9 @@ func (v Value) plainScalar() (any, error) {
 	case "!!bool":
 		return plainAs[bool](v)
 	case "!!int":
+		if n, ok := decimal(v.Written()); ok {
+			return n, nil
+		}
 		return plainAs[int64](v)
 	case "!!float":
 		if text := v.Written(); strings.Trim(text, "+-0123456789") == "" {
@@ -60,6 +64,16 @@ func (v Value) plainScalar() (any, error) {
 	default:
 		return text, nil
 	}
+}
+
+// decimal reads the usual form of an integer without a YAML decoder, which takes a
+// leading zero for octal.
+func decimal(text string) (int64, bool) {
+	if text == "" || text[0] < '1' || text[0] > '9' {
+		return 0, false
+	}
+	n, err := strconv.ParseInt(text, 10, 64)
+	return n, err == nil
 }
 
 func orText(plain, value bool, text string) any {

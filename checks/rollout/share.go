@@ -235,10 +235,20 @@ func (t *topology) speaksForTwins(p *pool) bool {
 // sameSources reports whether two sides give the generator the same input.
 func (v *view) sameSources(other *view) bool {
 	a, b := v.blueprint, other.blueprint
-	if a != b && (a == nil || b == nil || a.err != nil || b.err != nil || !a.Equal(b.Blueprint)) {
+	if a != b && (a == nil || b == nil || a.err != nil || b.err != nil || !a.generatesLike(b)) {
 		return false
 	}
 	return maps.Equal(v.versions, other.versions) && (identical(v.cluster, other.cluster) || reflect.DeepEqual(v.data(v.cluster), other.data(other.cluster)))
+}
+
+// generatesLike compares two classes once, however many Clusters use them.
+func (b *blueprint) generatesLike(other *blueprint) bool {
+	equal, known := b.equals.Load(other)
+	if !known {
+		equal = b.Equal(other.Blueprint)
+		b.equals.Store(other, equal)
+	}
+	return equal.(bool)
 }
 
 // shareVersions saves memory: with equal fingerprints, hold has found the same for both.

@@ -111,6 +111,8 @@ type blueprint struct {
 	compared sync.Once
 	// masked caches masks, by field.
 	masked sync.Map
+	// equals caches generatesLike, by the other blueprint.
+	equals sync.Map
 	err    error
 }
 

@@ -19,8 +19,8 @@ import (
 
 // Cluster API's patch engine spends most of its time converting every template to JSON and
 // back, to protect the fields that the controller owns. If no patch can reach such a field,
-// its patch generator can work on the generated objects directly. Selectors, variables and
-// templates are still evaluated by Cluster API, and on any error its full engine runs.
+// its patch generator can work on the generated objects directly. Selectors and variables are
+// still evaluated by Cluster API, and on any error its full engine runs.
 
 const templateSpecPath = "/spec/template/spec"
 
@@ -88,17 +88,11 @@ func (b *Blueprint) patchSpecs(blueprint *scope.ClusterBlueprint, state *scope.C
 func (b *Blueprint) operations(global []hooksv1.Variable, target *patchTarget) (jsonpatch.Patch, error) {
 	var out jsonpatch.Patch
 	for _, patch := range b.patches {
-		items, err := patch.generate(global, target)
+		operations, err := patch.generate(global, target)
 		if err != nil {
 			return nil, err
 		}
-		for _, item := range items {
-			operations, err := jsonpatch.DecodePatch(item.Patch)
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, operations...)
-		}
+		out = append(out, operations...)
 	}
 	return out, nil
 }
@@ -152,7 +146,10 @@ func (t *patchTarget) apply(operations jsonpatch.Patch) error {
 		return nil
 	}
 	spec, _, _ := unstructured.NestedFieldNoCopy(t.object.Object, t.spec...)
-	before, err := json.Marshal(Object{"spec": Object{"template": Object{"spec": spec}}})
+	if _, isMap := spec.(Object); !isMap {
+		return errors.New("the generated object has no spec")
+	}
+	before, err := json.Marshal(spec)
 	if err != nil {
 		return err
 	}
@@ -164,6 +161,5 @@ func (t *patchTarget) apply(operations jsonpatch.Patch) error {
 	if err := json.Unmarshal(after, &patched); err != nil {
 		return err
 	}
-	spec, _, _ = unstructured.NestedFieldNoCopy(patched, templateSpec...)
-	return unstructured.SetNestedField(t.object.Object, spec, t.spec...)
+	return unstructured.SetNestedField(t.object.Object, patched, t.spec...)
 }

@@ -4,11 +4,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
+	jsonpatch "github.com/evanphx/json-patch/v5"
 	"k8s.io/utils/lru"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	hooksv1 "sigs.k8s.io/cluster-api/api/runtime/hooks/v1alpha1"
-	"sigs.k8s.io/cluster-api/core/reconcilers/topology/cluster/patches/inline"
 )
 
 // cachedResults bounds the memory of one patch.
@@ -22,6 +23,9 @@ type cachedPatch struct {
 	expressions string
 	// results is nil if the patch may read builtin variables, which differ for every pool.
 	results *lru.Cache
+	// selections caches selected, by targetPlace.
+	selections *sync.Map
+	templates  valueTemplates
 }
 
 // allVariables matches a dot or dollar sign that may hand on all variables at once.
@@ -36,39 +40,60 @@ func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
 			}
 		}
 	}
-	p := cachedPatch{patch: &patch, expressions: strings.Join(expressions, " ")}
+	p := cachedPatch{patch: &patch, expressions: strings.Join(expressions, " "), selections: new(sync.Map), templates: newValueTemplates(patch)}
 	if !strings.Contains(p.expressions, hooksv1.BuiltinsName) && !allVariables.MatchString(p.expressions) {
 		p.results = lru.New(cachedResults)
 	}
 	return p
 }
 
-// generate returns the JSON patches for one target.
-func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) ([]hooksv1.GeneratePatchesResponseItem, error) {
-	kind := t.item.Object.Object.GetObjectKind().GroupVersionKind().Kind
-	if !slices.ContainsFunc(p.patch.Definitions, func(d clusterv1.PatchDefinition) bool { return d.Selector.Kind == kind }) {
-		return nil, nil
-	}
-	var key string
-	if p.results != nil {
-		global = p.read(global)
-		parts := []string{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
-		for _, v := range slices.Concat(global, p.read(t.item.Variables)) {
-			parts = append(parts, v.Name, string(v.Value.Raw))
-		}
-		key = strings.Join(parts, "\x00")
-		if items, ok := p.results.Get(key); ok {
-			return items.([]hooksv1.GeneratePatchesResponseItem), nil
-		}
-	}
-	response, err := inline.NewGenerator(p.patch).Generate(quiet(), nil, &hooksv1.GeneratePatchesRequest{Variables: global, Items: []hooksv1.GeneratePatchesRequestItem{t.item}})
-	if err != nil {
+// generate returns the operations for one target, with paths that start at its spec.
+func (p cachedPatch) generate(global []hooksv1.Variable, t *patchTarget) (jsonpatch.Patch, error) {
+	definitions, err := p.selected(t)
+	if err != nil || len(definitions) == 0 {
 		return nil, err
 	}
-	if p.results != nil {
-		p.results.Add(key, response.Items)
+	if p.results == nil {
+		return p.evaluate(definitions, global, t.item)
 	}
-	return response.Items, nil
+	global = p.read(global)
+	parts := []string{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
+	for _, v := range slices.Concat(global, p.read(t.item.Variables)) {
+		parts = append(parts, v.Name, string(v.Value.Raw))
+	}
+	key := strings.Join(parts, "\x00")
+	if operations, ok := p.results.Get(key); ok {
+		return operations.(jsonpatch.Patch), nil
+	}
+	operations, err := p.evaluate(definitions, global, t.item)
+	if err == nil {
+		p.results.Add(key, operations)
+	}
+	return operations, err
+}
+
+// targetPlace is all that a selector can tell apart among the targets of one class.
+type targetPlace struct{ holder, field, class string }
+
+// selected lists the definitions whose selector matches a target.
+func (p cachedPatch) selected(t *patchTarget) ([]clusterv1.PatchDefinition, error) {
+	place := targetPlace{t.item.HolderReference.Kind, t.item.HolderReference.FieldPath, t.class}
+	if definitions, ok := p.selections.Load(place); ok {
+		return definitions.([]clusterv1.PatchDefinition), nil
+	}
+	var definitions []clusterv1.PatchDefinition
+	for _, d := range p.patch.Definitions {
+		// The generator answers with an item for each definition that matches, even an empty one.
+		items, err := runGenerator([]clusterv1.PatchDefinition{{Selector: d.Selector}}, nil, t.item)
+		if err != nil {
+			return nil, err
+		}
+		if len(items) > 0 {
+			definitions = append(definitions, d)
+		}
+	}
+	p.selections.Store(place, definitions)
+	return definitions, nil
 }
 
 // read keeps the variables that the patch may read.

@@ -64,12 +64,13 @@ func randomPatch(random *rand.Rand, apiVersion string) string {
 		path = pick(templateSpecPath, templateSpecPath+"/replicas", templateSpecPath+"/machineTemplate/metadata", "/spec/template/metadata/labels/e")
 	}
 	return fmt.Sprintf(`{name: p, enabledIf: %q, definitions: [{selector: {apiVersion: %s, kind: %sTemplate, matchResources: {%s, %s}}, jsonPatches: [{op: %s, path: %s, %s}]}]},`,
-		pick("", "", "{{ gt (int .size) 1 }}"), apiVersion, pick("Cluster", "Plane", "Machine", "Config"),
+		pick("", "", "{{ gt (int .size) 1 }}", "{{ if .builtin.controlPlane }}yes{{ end }}"), apiVersion, pick("Cluster", "Plane", "Machine", "Config"),
 		pick("controlPlane: true", "infrastructureCluster: true"),
 		pick("machineDeploymentClass", "machinePoolClass")+": {names: ["+pick("a", "b", "'*'")+"]}",
 		pick("add", "add", "add", "replace", "remove"), path,
 		pick("value: '<a>'", "value: [{}, 2]", "valueFrom: {variable: size}", "valueFrom: {template: '{{ toJson . }}'}", "valueFrom: {template: 'null'}",
-			"valueFrom: {template: '{{ toJson $ }}'}", "valueFrom: {variable: builtin.cluster.name}", "valueFrom: {template: '{{ $.size }}'}"))
+			"valueFrom: {template: '{{ toJson $ }}'}", "valueFrom: {variable: builtin.cluster.name}", "valueFrom: {template: '{{ $.size }}'}",
+			`valueFrom: {template: '{{ $_ := set . "size" 9 }}[on, {{ .size }}, 010]'}`, "valueFrom: {template: '{{ .absent }}'}"))
 }
 
 func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
