@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -37,7 +38,7 @@ func TestPlanAndVerdictsAgree(t *testing.T) {
 // agree returns how many verdicts were compared.
 func agree(t *testing.T, input, base string) (n int) {
 	load := func(name string) *checks.Snapshot {
-		s, err := source.Load(context.Background(), source.Options{Filenames: []string{name}, Recursive: true, Namespace: "default", Kinds: checkReads})
+		s, err := source.Load(context.Background(), source.Options{Filenames: []string{name}, Recursive: true, Namespace: "default", Kinds: check.Reads})
 		if err != nil {
 			t.Skip(err)
 		}

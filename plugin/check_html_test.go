@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // TestCheckHTML draws changes of every kind, one of them with names that are markup.
@@ -16,7 +18,7 @@ func TestCheckHTML(t *testing.T) {
 	hostile := "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: " + evil + ", namespace: " + evil + "}\n" +
 		"spec: {topology: {classRef: {name: " + evil + "}, version: " + evil + ", workers: {machineDeployments: [{name: " + evil + ", class: a}]}}}\n"
 	file := filepath.Join(t.TempDir(), "evil.yaml")
-	require.NoError(t, writeFile(file, []byte(hostile)))
+	require.NoError(t, cli.WriteFile(file, []byte(hostile)))
 	for _, c := range []struct {
 		input, base string
 		want        []string

@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // differingFleet writes a ClusterClass and n Clusters with their own pools, sizes and
@@ -38,7 +40,7 @@ spec:
 `, i, i+1)
 	}
 	file := filepath.Join(t.TempDir(), "fleet.yaml")
-	require.NoError(t, writeFile(file, []byte(strings.NewReplacer(edits...).Replace(text))))
+	require.NoError(t, cli.WriteFile(file, []byte(strings.NewReplacer(edits...).Replace(text))))
 	return file
 }
 
@@ -47,7 +49,7 @@ func refusedReport(t *testing.T, desired, base string, args ...string) string {
 	t.Helper()
 	var out bytes.Buffer
 	args = append([]string{"kubectl-rollout_pin", "check", "-f", desired, "--base", base, "--no-rollout"}, args...)
-	require.Equal(t, exitFindings, Main(t.Context(), args, strings.NewReader(""), &out, &out), out.String())
+	require.Equal(t, cli.ExitFindings, Main(t.Context(), args, strings.NewReader(""), &out, &out), out.String())
 	return out.String()
 }
 

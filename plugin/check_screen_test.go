@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 func TestManyPoolsOfOneClusterFitAScreen(t *testing.T) {
@@ -26,7 +28,7 @@ spec: {path: ./pools, prune: false, sourceRef: {kind: GitRepository, name: flux-
 	unpack(t, dir, side("base", "a", 80)+side("new", "b", 40))
 	t.Chdir(dir)
 	var out strings.Builder
-	require.Equal(t, exitFindings, Main(t.Context(), strings.Fields("rollout-pin check -f new --base base --no-rollout"), strings.NewReader(""), &out, &out), out.String())
+	require.Equal(t, cli.ExitFindings, Main(t.Context(), strings.Fields("rollout-pin check -f new --base base --no-rollout"), strings.NewReader(""), &out, &out), out.String())
 	assert.Contains(t, out.String(), "Replaced: 40,000 machines in 40 pools")
 	assert.Contains(t, out.String(), "And 35 more like these")
 	assert.LessOrEqual(t, strings.Count(out.String(), "\n"), 40, out.String())

@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/completion"
 )
 
 // complete runs the plugin under a name and returns what it prints.
@@ -86,7 +88,7 @@ func TestCompletionThroughKubectl(t *testing.T) {
 	var out, errOut strings.Builder
 	install := []string{"kubectl-rollout_pin", "completion", "install"}
 	require.Zero(t, Main(context.Background(), install, nil, &out, &errOut), errOut.String())
-	require.Contains(t, out.String(), "wrote "+filepath.Join(dir, completionName))
+	require.Contains(t, out.String(), "wrote "+filepath.Join(dir, completion.ProgramName))
 	require.Zero(t, Main(context.Background(), install, nil, &out, &errOut))
 	require.Contains(t, out.String(), "is up to date")
 
@@ -100,10 +102,10 @@ func TestCompletionThroughKubectl(t *testing.T) {
 
 func TestCompletionNeverTouchesAForeignFile(t *testing.T) {
 	dir := t.TempDir()
-	name := filepath.Join(dir, completionName)
+	name := filepath.Join(dir, completion.ProgramName)
 	require.NoError(t, os.WriteFile(name, []byte("#!/bin/sh\necho mine\n"), 0o755))
 	var out, errOut strings.Builder
-	require.Equal(t, exitFailed, Main(context.Background(), []string{"x", "completion", "install", "--dir", dir}, nil, &out, &errOut))
+	require.Equal(t, cli.ExitFailed, Main(context.Background(), []string{"x", "completion", "install", "--dir", dir}, nil, &out, &errOut))
 	require.Contains(t, errOut.String(), "was not written by this command")
 	data, err := os.ReadFile(name)
 	require.NoError(t, err)

@@ -1,9 +1,7 @@
 package plugin
 
 import (
-	"context"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -13,28 +11,18 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/cli-runtime/pkg/genericclioptions"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // demoReport explains the sample, or the pools of it that are named.
 func demoReport(t *testing.T, names ...string) *report.Explain {
 	t.Helper()
-	sh := &shared{
-		IOStreams: genericiooptions.IOStreams{In: strings.NewReader(""), Out: io.Discard, ErrOut: io.Discard},
-		config:    genericclioptions.NewConfigFlags(true),
-	}
-	o := &explainOptions{inputOptions: inputOptions{shared: sh}, generation: "auto", demo: true}
-	require.NoError(t, o.Complete(names))
-	v, err := o.look(context.Background(), nil)
+	doc, err := explain.Demo(t.Context(), names...)
 	require.NoError(t, err)
-	require.Empty(t, v.missing)
-	doc := &report.Explain{Pools: v.pools, ClusterPools: v.clusterPools}
-	doc.Seal()
 	return doc
 }
 

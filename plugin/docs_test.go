@@ -3,6 +3,7 @@ package plugin
 import (
 	"bytes"
 	"fmt"
+	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
@@ -20,6 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
 var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
@@ -185,7 +188,7 @@ func docsRepository(t *testing.T) string {
 	require.NoError(t, err)
 	unpack(t, dir, string(tree))
 	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join("..", "gitops", "flux"))))
-	rules := catalog()
+	rules := catalog.Rules()
 	i := slices.IndexFunc(rules, func(m checks.Meta) bool { return m.ID == "pool/bootstrap-rolls" })
 	require.GreaterOrEqual(t, i, 0)
 	unpack(t, filepath.Join(dir, "modules"), rules[i].Passes.Files)
@@ -261,4 +264,24 @@ func headingAnchors(text string) []string {
 		anchors = append(anchors, strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
 	}
 	return anchors
+}
+
+// TestRuleDocsAreFresh compares docs/rules with the catalog.
+func TestRuleDocsAreFresh(t *testing.T) {
+	const dir, cure = "../docs/rules", "run: go run ./cmd/gen docs"
+	pages := RuleDocs()
+	for name, want := range pages {
+		got, err := os.ReadFile(filepath.Join(dir, filepath.FromSlash(name)))
+		if assert.NoError(t, err, cure) {
+			assert.Equal(t, string(want), string(got), "%s is out of date; %s", name, cure)
+		}
+	}
+	require.NoError(t, filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		name, err := filepath.Rel(dir, path)
+		assert.Contains(t, pages, filepath.ToSlash(name), "%s belongs to no rule; %s", path, cure)
+		return err
+	}))
 }

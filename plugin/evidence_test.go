@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // inShop enters an empty directory with shop.yaml, a Cluster without a topology, and
@@ -72,7 +73,7 @@ func TestGateNeedsLiveReads(t *testing.T) {
 			for _, gate := range []string{"--no-rollout", "--max-machines=99"} {
 				got := runLive(t, s.Kubeconfig(t, "", "east"), "check", "-f", "shop.yaml", gate)
 				passes := !needed && status == http.StatusForbidden
-				assert.Equal(t, passes, got.code == exitOK, "%d on %s: %v", status, resource, got)
+				assert.Equal(t, passes, got.code == cli.ExitOK, "%d on %s: %v", status, resource, got)
 				if !passes {
 					assert.NotRegexp(t, `(?m)^nothing rolls$`, got.out+got.errOut, resource)
 				}

@@ -19,13 +19,15 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sarifschema"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 var ruleID = regexp.MustCompile(`^(nodepool|topology|pin|admission|rollout|render|input|output|pool|module|machinepool|config)/[a-z0-9]+(-[a-z0-9]+)*$`)
 
 func TestCatalogIsWellFormed(t *testing.T) {
 	seen := map[string]bool{}
-	for _, m := range catalog() {
+	for _, m := range catalog.Rules() {
 		assert.Regexp(t, ruleID, m.ID)
 		assert.False(t, seen[m.ID], "%s is there twice", m.ID)
 		seen[m.ID] = true
@@ -43,7 +45,7 @@ func TestCatalogIsWellFormed(t *testing.T) {
 // TestExamples runs the examples of every rule: Fails yields a finding of the
 // rule, Passes does not, and both evaluate.
 func TestExamples(t *testing.T) {
-	for _, m := range catalog() {
+	for _, m := range catalog.Rules() {
 		t.Run(m.ID+"/fails", func(t *testing.T) {
 			out, isJSON := runExample(t, m.Fails)
 			if isJSON {
@@ -66,7 +68,7 @@ func TestExamples(t *testing.T) {
 // TestExamplesAsSARIF holds the SARIF of every failing example to the schema.
 func TestExamplesAsSARIF(t *testing.T) {
 	schema := sarifschema.Published(t)
-	for _, m := range catalog() {
+	for _, m := range catalog.Rules() {
 		if strings.Contains(m.Fails.Args, " -o") || strings.HasPrefix(m.Fails.Args, "fn") || strings.Contains(m.Fails.Args, "--json") {
 			continue
 		}
@@ -102,7 +104,7 @@ func runExample(t *testing.T, e checks.Example) (out []byte, isJSON bool) {
 	}
 	var stdout, stderr bytes.Buffer
 	code := Main(context.Background(), append([]string{"kubectl-rollout_pin"}, args...), bytes.NewReader(stdin), &stdout, &stderr)
-	require.Contains(t, []int{exitOK, exitFindings, exitIncomplete}, code,
+	require.Contains(t, []int{cli.ExitOK, cli.ExitFindings, cli.ExitIncomplete}, code,
 		"the example is not evaluated:\n%s\n%s", stderr.String(), stdout.String())
 	return stdout.Bytes(), isJSON
 }

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -239,7 +240,7 @@ func TestHostileNames(t *testing.T) {
 
 func TestHTMLWithoutPools(t *testing.T) {
 	code, out := runExplain(t, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n", "-o", "html")
-	assert.Equal(t, exitOK, code)
+	assert.Equal(t, cli.ExitOK, code)
 	assert.Contains(t, out, "No pools in the input.")
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 )
 
 // clusterAPI is a management cluster without HyperShift: a Cluster with a control
@@ -58,7 +59,7 @@ func statesOf(t *testing.T, r ran) []string {
 
 func TestLiveClusterPools(t *testing.T) {
 	s := clusterAPI(t)
-	got := runLive(t, s.Kubeconfig(t, "", "east"), "explain", "-o", "json", "--now", demoTime)
+	got := runLive(t, s.Kubeconfig(t, "", "east"), "explain", "-o", "json", "--now", explain.DemoTime)
 	require.Zero(t, got.code, got.errOut)
 	assert.Equal(t, []string{"shop-cp RollingOut", "shop-md-0 RollingOut"}, statesOf(t, got))
 	for _, r := range s.Requests() {
@@ -67,7 +68,7 @@ func TestLiveClusterPools(t *testing.T) {
 	}
 	assert.True(t, slices.ContainsFunc(s.Requests(), func(r string) bool { return strings.HasSuffix(r, "/kubeadmconfigs/shop-cp-0") }), "read by reference")
 
-	got = runLive(t, s.Kubeconfig(t, "", "east"), "explain", "md/shop-md-0", "-o", "json", "--now", demoTime)
+	got = runLive(t, s.Kubeconfig(t, "", "east"), "explain", "md/shop-md-0", "-o", "json", "--now", explain.DemoTime)
 	assert.Equal(t, []string{"shop-md-0 RollingOut"}, statesOf(t, got))
 	got = runLive(t, s.Kubeconfig(t, "", "east"), "explain", "kcp/shop-md-0")
 	assert.Equal(t, 2, got.code)
@@ -84,7 +85,7 @@ func TestLiveClusterPoolsWithoutRights(t *testing.T) {
 		}
 		return 0
 	}
-	got := runLive(t, s.Kubeconfig(t, "", "east"), "explain", "-o", "json", "--now", demoTime)
+	got := runLive(t, s.Kubeconfig(t, "", "east"), "explain", "-o", "json", "--now", explain.DemoTime)
 	require.Zero(t, got.code, got.errOut)
 	assert.Equal(t, []string{"shop-cp Undetermined", "shop-md-0 Undetermined"}, statesOf(t, got))
 	assert.Contains(t, got.out, "refuses to list machines")

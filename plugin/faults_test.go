@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // faults are what an API server or the way to it does to a request. They answer
@@ -87,11 +88,11 @@ func TestFaultyServer(t *testing.T) {
 				t.Cleanup(s.Close)
 				got := runLive(t, s.Kubeconfig(t, "", "east"), append(demoArgs, "--request-timeout", "20s")...)
 				require.Positive(t, count.Load())
-				if got.code == exitOK {
+				if got.code == cli.ExitOK {
 					assert.Equal(t, whole.out, got.out)
 					return
 				}
-				assert.Equal(t, exitFailed, got.code)
+				assert.Equal(t, cli.ExitFailed, got.code)
 				assert.Empty(t, got.out)
 				assert.Contains(t, got.errOut, resource)
 			})
@@ -168,7 +169,7 @@ func TestFilesNeedNoConnection(t *testing.T) {
 	for _, line := range fileModes {
 		var out, errOut bytes.Buffer
 		code := Main(context.Background(), append([]string{"kubectl-rollout_pin"}, strings.Fields(line)...), bytes.NewReader(stdin), &out, &errOut)
-		assert.Contains(t, []int{exitOK, exitFindings}, code, "%s: %s", line, errOut.String())
+		assert.Contains(t, []int{cli.ExitOK, cli.ExitFindings}, code, "%s: %s", line, errOut.String())
 	}
 }
 
@@ -182,9 +183,9 @@ func TestFullDisk(t *testing.T) {
 	defer full.Close()
 	var errOut bytes.Buffer
 	argv := []string{"kubectl-rollout_pin", "explain", "--demo", "--fail-on", "never"}
-	assert.Equal(t, exitFailed, Main(context.Background(), argv, strings.NewReader(""), full, &errOut))
+	assert.Equal(t, cli.ExitFailed, Main(context.Background(), argv, strings.NewReader(""), full, &errOut))
 	assert.Contains(t, errOut.String(), "no space left")
-	assert.Equal(t, exitFailed, Main(context.Background(), append(argv, "--report", "json=/dev/full"), strings.NewReader(""), &bytes.Buffer{}, &errOut))
+	assert.Equal(t, cli.ExitFailed, Main(context.Background(), append(argv, "--report", "json=/dev/full"), strings.NewReader(""), &bytes.Buffer{}, &errOut))
 }
 
 // TestKilledWhileWriting kills the program at any moment: the report is the one
@@ -230,7 +231,7 @@ func TestClockSkew(t *testing.T) {
 		for _, format := range []string{"wide", "json"} {
 			var out, errOut bytes.Buffer
 			argv := []string{"kubectl-rollout_pin", "explain", "--demo", "--fail-on", "never", "-o", format, "--now", now}
-			require.Equal(t, exitOK, Main(context.Background(), argv, strings.NewReader(""), &out, &errOut), errOut.String())
+			require.Equal(t, cli.ExitOK, Main(context.Background(), argv, strings.NewReader(""), &out, &errOut), errOut.String())
 			assert.NotRegexp(t, `(^|[\s(])-\d+(\.\d+)?(s|m|h|d)\b`, out.String(), now)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 func TestFetchOfARemoteResource(t *testing.T) {
@@ -53,35 +54,35 @@ func TestFetchOfARemoteResource(t *testing.T) {
 	commitOnMain(t, ".")
 
 	require.NoError(t, os.WriteFile("README.md", []byte("text"), 0o600))
-	assert.Equal(t, exitOK, check(" --fetch").code)
+	assert.Equal(t, cli.ExitOK, check(" --fetch").code)
 	use(known + "/v1.0.1")
-	assert.Equal(t, exitFindings, check("").code)
+	assert.Equal(t, cli.ExitFindings, check("").code)
 	assert.Zero(t, requests.Load(), "neither the README nor a run without --fetch needs a download")
-	assert.Equal(t, exitOK, check(" --fetch").code)
-	assert.Equal(t, exitOK, check("").code, "from the cache")
+	assert.Equal(t, cli.ExitOK, check(" --fetch").code)
+	assert.Equal(t, cli.ExitOK, check("").code, "from the cache")
 
 	use(known + "/v2.0.0")
-	assert.Equal(t, exitOK, check(" --fetch").code, "scaling")
+	assert.Equal(t, cli.ExitOK, check(" --fetch").code, "scaling")
 	use(known + "/v3.0.0")
 	got := check(" --fetch")
-	assert.Equal(t, exitFindings, got.code)
+	assert.Equal(t, cli.ExitFindings, got.code)
 	assert.Contains(t, got.out, "rollout/not-allowed")
 
 	use(known + "/v9.0.0")
 	got = check(" --fetch -o json")
-	assert.Equal(t, exitFindings, got.code)
+	assert.Equal(t, cli.ExitFindings, got.code)
 	assert.Regexp(t, `v9.0.0/shop.yaml: the server answered 404 Not Found`, got.out)
 
 	use(second+"/v1.0.0", third+"/v1.0.0")
 	before := requests.Load()
 	got = check(" --fetch -o json")
-	assert.Equal(t, exitFindings, got.code)
+	assert.Equal(t, cli.ExitFindings, got.code)
 	assert.Contains(t, got.out, "--fetch-allow "+min(second, third)+","+max(second, third))
 	require.NoError(t, os.WriteFile(".rollout-pin.yaml", []byte("fetchAllow: ['"+second+"']"), 0o600))
 	use(second + "/v1.0.0")
-	assert.Equal(t, exitFindings, check(" --fetch").code, "a change cannot allow its own host")
+	assert.Equal(t, cli.ExitFindings, check(" --fetch").code, "a change cannot allow its own host")
 	assert.Equal(t, before, requests.Load())
-	assert.Equal(t, exitOK, check(" --fetch --fetch-allow "+second).code)
+	assert.Equal(t, cli.ExitOK, check(" --fetch --fetch-allow "+second).code)
 
 	require.NoError(t, os.Remove(".rollout-pin.yaml"))
 	use(third + "/v3.0.0")

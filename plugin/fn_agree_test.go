@@ -25,6 +25,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // fnInvocation is a command line expressed as a call of the function.
@@ -173,7 +175,7 @@ func runMain(args []string, stdin []byte) (code int, stdout []byte, stderr strin
 func (c *fnInvocation) findings(t *testing.T) []string {
 	t.Helper()
 	code, out, errOut := runMain(append(c.args, "--force"), c.resourceList(t))
-	require.NotEqual(t, exitFailed, code, errOut)
+	require.NotEqual(t, cli.ExitFailed, code, errOut)
 	var list struct {
 		Results []struct {
 			Severity    string
@@ -197,7 +199,7 @@ func (c *fnInvocation) findings(t *testing.T) []string {
 func commandFindings(t *testing.T, args []string) (found []string, evaluated bool) {
 	t.Helper()
 	code, out, _ := runMain(append(slices.Clone(args), "-o", "json"), nil)
-	if code == exitFailed {
+	if code == cli.ExitFailed {
 		return nil, false
 	}
 	var doc struct {
@@ -272,15 +274,15 @@ func TestFunctionAgreesWithCommands(t *testing.T) {
 
 func cannotReport(finding string) bool {
 	rule, _, _ := strings.Cut(finding, " ")
-	return notInFunction[rule] != ""
+	return catalog.NotInFunction[rule] != ""
 }
 
 // TestFunctionReportsEveryRule passes the failing example of each rule to the function.
 func TestFunctionReportsEveryRule(t *testing.T) {
-	for _, m := range catalog() {
+	for _, m := range catalog.Rules() {
 		t.Run(m.ID, func(t *testing.T) {
-			require.Equal(t, notInFunction[m.ID] == "", slices.Contains(m.RunsIn, "fn"), "a rule runs in fn, or has a reason in notInFunction")
-			if reason := notInFunction[m.ID]; reason != "" {
+			require.Equal(t, catalog.NotInFunction[m.ID] == "", slices.Contains(m.RunsIn, "fn"), "a rule runs in fn, or has a reason in notInFunction")
+			if reason := catalog.NotInFunction[m.ID]; reason != "" {
 				t.Log(reason)
 				return
 			}

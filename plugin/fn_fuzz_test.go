@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -31,7 +32,7 @@ func FuzzFunction(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text []byte) {
 		code, out, errOut := call(text)
 		require.NotContains(t, errOut, checks.InternalError)
-		if code == exitFailed {
+		if code == cli.ExitFailed {
 			require.NotEmpty(t, errOut)
 			require.Empty(t, out, "half a list would be taken for a whole one")
 			return

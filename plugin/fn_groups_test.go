@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // listOf is a ResourceList with a spec and items in flow style.
@@ -45,22 +47,22 @@ func TestFnGroups(t *testing.T) {
 		"explain is opt-in":      {list: listOf("", pool), lacks: "state NodePool"},
 		"explain":                {list: listOf("checks: [explain]", pool), out: "state: ", errOut: "state NodePool a/workers: "},
 		"explain reads the base": {list: listOf("checks: [explain], "+base(pool), other), errOut: "state NodePool a/workers: "},
-		"nothing to explain":     {list: listOf("checks: [explain], requireComplete: true", other), code: exitIncomplete, errOut: "no pool to explain"},
+		"nothing to explain":     {list: listOf("checks: [explain], requireComplete: true", other), code: cli.ExitIncomplete, errOut: "no pool to explain"},
 
 		"lint is opt-in":        {list: listOf("", broken), lacks: "input/required"},
-		"lint a ConfigMap":      {list: listOf("checks: [lint]", broken), code: exitFindings, out: "path: data[main.tf]", errOut: "warning input/sensitive ConfigMap/a/pool/main.tf:2:1 "},
-		"folders in keys":       {list: listOf("checks: [lint]", nested), code: exitFindings, out: "path: data[group__bucket.tf]", errOut: "pool/prevent-destroy"},
-		"a key that is no path": {list: listOf("checks: [lint]", moduleConfigMap(t, map[string]string{"a__..__b.tf": ""})), code: exitFailed, errOut: "is no path below the module"},
+		"lint a ConfigMap":      {list: listOf("checks: [lint]", broken), code: cli.ExitFindings, out: "path: data[main.tf]", errOut: "warning input/sensitive ConfigMap/a/pool/main.tf:2:1 "},
+		"folders in keys":       {list: listOf("checks: [lint]", nested), code: cli.ExitFindings, out: "path: data[group__bucket.tf]", errOut: "pool/prevent-destroy"},
+		"a key that is no path": {list: listOf("checks: [lint]", moduleConfigMap(t, map[string]string{"a__..__b.tf": ""})), code: cli.ExitFailed, errOut: "is no path below the module"},
 		"a module that does not parse": {
-			list: listOf("checks: [lint]", moduleConfigMap(t, map[string]string{"main.tf": "variable {"})), code: exitFailed, errOut: "ConfigMap/a/pool/main.tf:1",
+			list: listOf("checks: [lint]", moduleConfigMap(t, map[string]string{"main.tf": "variable {"})), code: cli.ExitFailed, errOut: "ConfigMap/a/pool/main.tf:1",
 		},
 		"a module of another kind": {
 			list: listOf("checks: [lint]", moduleConfigMap(t, map[string]string{"main.tf": "variable \"cidr\" {}\nresource \"aws_vpc\" \"a\" {}\n"})), errOut: "not a pool module",
 		},
-		"a missing folder": {list: listOf("checks: [lint], modules: [absent]"), code: exitFailed, errOut: "functionConfig: modules: "},
-		"nothing to lint":  {list: listOf("checks: [lint], requireComplete: true", other), code: exitIncomplete, errOut: "no pool module to lint"},
+		"a missing folder": {list: listOf("checks: [lint], modules: [absent]"), code: cli.ExitFailed, errOut: "functionConfig: modules: "},
+		"nothing to lint":  {list: listOf("checks: [lint], requireComplete: true", other), code: cli.ExitIncomplete, errOut: "no pool module to lint"},
 
-		"a missed bump":        {list: listOf(base(versioned("", "a")), versioned("", "b")), code: exitFindings, errOut: "error render/missing-bump"},
+		"a missed bump":        {list: listOf(base(versioned("", "a")), versioned("", "b")), code: cli.ExitFindings, errOut: "error render/missing-bump"},
 		"no base for the bump": {list: listOf("", versioned("", "b")), errOut: "no base to compare the annotation"},
 		"a base from a cluster": {
 			list: listOf(base(versioned("resourceVersion: '5', ", "a")), versioned("", "b")), errOut: "is from a cluster", lacks: "error",
@@ -70,10 +72,10 @@ func TestFnGroups(t *testing.T) {
 		},
 
 		"the orchestrator's annotations are no change": {list: listOf("noRollout: true, "+base(pool), orchestrated), out: "kustomize.config.k8s.io/id", lacks: "rollout/"},
-		"prune":                {list: listOf("noRollout: true, prune: true, "+base(pool), other), code: exitFindings, errOut: "error rollout/not-allowed NodePool a/workers"},
+		"prune":                {list: listOf("noRollout: true, prune: true, "+base(pool), other), code: cli.ExitFindings, errOut: "error rollout/not-allowed NodePool a/workers"},
 		"without prune":        {list: listOf("noRollout: true, "+base(pool), other), errOut: "rollout/only-in-base"},
-		"prune without a base": {list: listOf("prune: true", pool), code: exitFailed, errOut: "prune needs a base"},
-		"a gate beside lint":   {list: listOf("checks: [lint], noRollout: true, prune: true, "+base(pool), other), code: exitFindings, errOut: "rollout/not-allowed"},
+		"prune without a base": {list: listOf("prune: true", pool), code: cli.ExitFailed, errOut: "prune needs a base"},
+		"a gate beside lint":   {list: listOf("checks: [lint], noRollout: true, prune: true, "+base(pool), other), code: cli.ExitFindings, errOut: "rollout/not-allowed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, out, errOut := callFn(t, c.list)

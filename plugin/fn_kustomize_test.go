@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/fn"
 )
 
 // kustomizeRun is what one build did.
@@ -109,7 +110,7 @@ func TestKustomizeMatrix(t *testing.T) {
 			run := buildWith(t, row.example, row.version, row.edit, row.flags...)
 			require.Equal(t, row.Want == "fails", run.failed, "%s\n%s", run.stdout, run.stderr)
 			require.Contains(t, run.stderr, row.stderr)
-			stamped := strings.Contains(run.stdout, stampKey)
+			stamped := strings.Contains(run.stdout, fn.StampKey)
 			require.Equal(t, row.example == "transformer" && row.Want == "passes", stamped, run.stdout)
 			if row.Want == "passes" {
 				require.Contains(t, run.stdout, "name: prod")

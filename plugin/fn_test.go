@@ -6,6 +6,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/fn"
 )
 
 const fnCluster = `  # kept
@@ -47,49 +50,49 @@ func callFn(t *testing.T, in string, args ...string) (code int, out, errOut stri
 
 func TestFnEchoesItems(t *testing.T) {
 	code, out, errOut := callFn(t, resourceList("v1.32.1", ""))
-	require.Equal(t, exitOK, code, errOut)
+	require.Equal(t, cli.ExitOK, code, errOut)
 	require.Contains(t, out, "kind: ResourceList")
 	require.Contains(t, out, "# with its comment")
 	require.Contains(t, out, "classRef: {name: standard}")
 	require.NotContains(t, out, "config.kubernetes.io/index")
 	code, again, errOut := callFn(t, out)
-	require.Equal(t, exitOK, code, errOut)
+	require.Equal(t, cli.ExitOK, code, errOut)
 	require.Equal(t, out, again, "running twice changes nothing")
 }
 
 func TestFnFindsErrors(t *testing.T) {
 	code, out, errOut := callFn(t, resourceList("1.32", ""))
-	require.Equal(t, exitFindings, code)
+	require.Equal(t, cli.ExitFindings, code)
 	require.Regexp(t, `(?m)^error topology/version-syntax Cluster clusters/prod \(clusters/prod.yaml\) spec.topology.version: `, errOut)
 	for _, want := range []string{"severity: error", "rule: topology/version-syntax", "path: clusters/prod.yaml", "path: spec.topology.version", "name: prod"} {
 		require.Contains(t, out, want)
 	}
 	code, _, _ = callFn(t, resourceList("1.32", fnFlat))
-	require.Equal(t, exitOK, code, "failOn: never")
+	require.Equal(t, cli.ExitOK, code, "failOn: never")
 }
 
 func TestFnEmitNone(t *testing.T) {
 	code, out, errOut := callFn(t, resourceList("v1.32.1", fnNone))
-	require.Equal(t, exitOK, code, errOut)
+	require.Equal(t, cli.ExitOK, code, errOut)
 	require.Contains(t, out, "items: []")
 	named := strings.Replace(resourceList("v1.32.1", fnNone), "annotations:", "annotations:\n      internal.config.kubernetes.io/path: prod.yaml", 1)
 	code, out, errOut = callFn(t, named)
-	require.Equal(t, exitFailed, code)
+	require.Equal(t, cli.ExitFailed, code)
 	require.Empty(t, out)
 	require.Contains(t, errOut, "would make the orchestrator delete prod.yaml")
 	code, _, errOut = callFn(t, named, "--force")
-	require.Equal(t, exitOK, code, errOut)
+	require.Equal(t, cli.ExitOK, code, errOut)
 }
 
 func TestFnStamps(t *testing.T) {
 	code, out, errOut := callFn(t, resourceList("v1.32.1", fnStamp))
-	require.Equal(t, exitOK, code, errOut)
-	require.Contains(t, out, stampKey+": 'passed'")
+	require.Equal(t, cli.ExitOK, code, errOut)
+	require.Contains(t, out, fn.StampKey+": 'passed'")
 	code, again, _ := callFn(t, out)
-	require.Equal(t, exitOK, code)
+	require.Equal(t, cli.ExitOK, code)
 	require.Equal(t, out, again)
 	_, out, _ = callFn(t, resourceList("1.32", fnStamp))
-	require.NotContains(t, out, stampKey, "what fails is not stamped")
+	require.NotContains(t, out, fn.StampKey, "what fails is not stamped")
 }
 
 func TestFnRefuses(t *testing.T) {
@@ -102,7 +105,7 @@ func TestFnRefuses(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			code, out, errOut := callFn(t, c.in)
-			require.Equal(t, exitFailed, code)
+			require.Equal(t, cli.ExitFailed, code)
 			require.Empty(t, out, "never half a list, never prose")
 			require.Contains(t, errOut, c.want)
 		})
@@ -112,10 +115,10 @@ func TestFnRefuses(t *testing.T) {
 func TestFnPin(t *testing.T) {
 	pin := "functionConfig:\n  apiVersion: rollout-pin.dev/v1alpha1\n  kind: RenderPin\n  metadata: {name: x}\n  spec: {versionFrom: {value: 7}, cases: [{name: all}]}\n"
 	code, _, errOut := callFn(t, resourceList("v1.32.1", pin))
-	require.Equal(t, exitOK, code, errOut)
+	require.Equal(t, cli.ExitOK, code, errOut)
 	require.Contains(t, errOut, "info render/unpinned")
 	pin = strings.Replace(pin, "  spec: ", "  pinned: {version: 7, fingerprint: 'sha256:"+strings.Repeat("0", 64)+"'}\n  spec: ", 1)
 	code, _, errOut = callFn(t, resourceList("v1.32.1", pin))
-	require.Equal(t, exitFindings, code)
+	require.Equal(t, cli.ExitFindings, code)
 	require.Contains(t, errOut, "error render/missing-bump")
 }

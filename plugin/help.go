@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // reportFlags are told by `options`, too: every command that reports has them.
@@ -123,7 +124,7 @@ func addHelp(root *cobra.Command) {
 	root.AddCommand(&cobra.Command{
 		Use:   "options",
 		Short: "List the flags that commands share",
-		Args:  takesNone(""),
+		Args:  cli.TakesNone(""),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, err := fmt.Fprintf(cmd.OutOrStdout(), "Every command:\n%s\nCommands that report:\n%s", cmd.InheritedFlags().FlagUsages(), commonFlags(root).FlagUsages())
 			return err

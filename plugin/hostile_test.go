@@ -23,6 +23,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // What any input may cost.
@@ -163,7 +165,7 @@ func TestHostileInputs(t *testing.T) {
 			cmd.Env = append(os.Environ(), "HOME="+dir, "KUBECONFIG="+filepath.Join(dir, "none"), peakEnv+"="+peak)
 			out, _ := cmd.CombinedOutput()
 			state := cmd.ProcessState
-			require.Contains(t, []int{exitOK, exitFindings, exitFailed}, state.ExitCode(), "%.2000s", out)
+			require.Contains(t, []int{cli.ExitOK, cli.ExitFindings, cli.ExitFailed}, state.ExitCode(), "%.2000s", out)
 			require.NotContains(t, string(out), "internal error")
 			require.Less(t, len(out), 64<<10, "the answer is as long as the input")
 			megabytes, err := strconv.Atoi(read(t, peak))

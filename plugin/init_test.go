@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/onboard"
 )
 
@@ -52,8 +53,8 @@ func TestInitAgreesWithCheck(t *testing.T) {
 		results[c.Result] = true
 		run("checkout", "-q", c.ID)
 		alone := runPiped(t, "", "check -f . --no-rollout --changed-only -o json --base-ref "+c.Parent)
-		assert.Equal(t, alone.code == exitOK, c.Result == onboard.Passes, c.Subject)
-		if alone.code == exitFailed {
+		assert.Equal(t, alone.code == cli.ExitOK, c.Result == onboard.Passes, c.Subject)
+		if alone.code == cli.ExitFailed {
 			assert.Equal(t, onboard.Invalid, c.Result, c.Subject)
 			continue
 		}

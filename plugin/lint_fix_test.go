@@ -13,14 +13,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // TestAFixThatWorsensIsNotWritten: the flags of the provider are what rolls this
 // scale set for a new version too, so that switching them off would end upgrades.
 // What else can be repaired is.
 func TestAFixThatWorsensIsNotWritten(t *testing.T) {
-	i := slices.IndexFunc(catalog(), func(m checks.Meta) bool { return m.ID == "module/azure-features" })
-	files := catalog()[i].Fails.Files
+	i := slices.IndexFunc(catalog.Rules(), func(m checks.Meta) bool { return m.ID == "module/azure-features" })
+	files := catalog.Rules()[i].Fails.Files
 	require.Contains(t, files, "  sensitive = true\n")
 	files = strings.Replace(files, "  sensitive = true\n", "", 1)
 	for _, c := range []struct {
@@ -42,11 +44,11 @@ func TestAFixThatWorsensIsNotWritten(t *testing.T) {
 			require.NoError(t, err)
 			assert.NotContains(t, stdout.String(), "input/sensitive")
 			if c.fixed {
-				assert.Equal(t, exitOK, code, stdout.String())
+				assert.Equal(t, cli.ExitOK, code, stdout.String())
 				assert.NotEqual(t, string(before), string(after))
 				return
 			}
-			assert.Equal(t, exitFindings, code)
+			assert.Equal(t, cli.ExitFindings, code)
 			assert.Equal(t, string(before), string(after))
 			assert.Contains(t, stderr.String(), "module/azure-features for azurerm_linux_virtual_machine_scale_set.set is not fixed, because that would lead to pool/version-no-roll")
 			assert.Contains(t, stdout.String(), "module/azure-features")
@@ -57,8 +59,8 @@ func TestAFixThatWorsensIsNotWritten(t *testing.T) {
 // TestFixesOfOneModuleDoNotHangOnAnother: what two modules share is repaired for
 // both, and what only one of them has does not keep the other as it is.
 func TestFixesOfOneModuleDoNotHangOnAnother(t *testing.T) {
-	i := slices.IndexFunc(catalog(), func(m checks.Meta) bool { return m.ID == "module/azure-features" })
-	files := strings.Replace(catalog()[i].Fails.Files, "  sensitive = true\n", "", 1)
+	i := slices.IndexFunc(catalog.Rules(), func(m checks.Meta) bool { return m.ID == "module/azure-features" })
+	files := strings.Replace(catalog.Rules()[i].Fails.Files, "  sensitive = true\n", "", 1)
 	dir := t.TempDir()
 	unpack(t, dir, strings.ReplaceAll(files, "-- module/", "-- good/"))
 	unpack(t, dir, strings.ReplaceAll(strings.Replace(files, "-${substr(sha256(jsonencode(var.kubernetes_version)), 0, 8)}", "", 1), "-- module/", "-- bad/"))

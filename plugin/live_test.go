@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -12,15 +11,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"k8s.io/cli-runtime/pkg/genericclioptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 )
 
 // ran is what a run of the program gave.
@@ -68,15 +65,15 @@ func (r ran) report(t *testing.T) liveReport {
 func demoServer(t *testing.T) *fakekube.Server {
 	t.Helper()
 	s := fakekube.New(t)
-	s.Add(t, string(demoFleet))
+	s.Add(t, string(explain.DemoFleet))
 	return s
 }
 
-var demoArgs = []string{"explain", "-A", "-o", "json", "--fail-on", "never", "--now", demoTime}
+var demoArgs = []string{"explain", "-A", "-o", "json", "--fail-on", "never", "--now", explain.DemoTime}
 
 func assumed(args []string) []string {
 	args = slices.Clone(args)
-	for _, text := range demoAssumptions() {
+	for _, text := range explain.DemoAssumptions() {
 		args = append(args, "--assume", text)
 	}
 	return args
@@ -359,56 +356,6 @@ func TestLiveUnreachable(t *testing.T) {
 	assert.Contains(t, got.errOut, "refused")
 }
 
-func TestFollowerSaysWhatChanged(t *testing.T) {
-	var out bytes.Buffer
-	f := &follower{out: &out, last: map[string]pulse{}}
-	at := time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)
-	pools := demoReport(t).Pools[:2]
-	v := watched(t, pools)
-	require.NoError(t, f.take(v, at))
-	require.NoError(t, f.take(v, at))
-	assert.Equal(t, 2, strings.Count(out.String(), "\n"), "nothing changed after the first look")
-	out.Reset()
-	old := *pools[0]
-	old.State, old.EffectiveHash, old.Verdicts = "Steady", "00000001", nil
-	v.pools = pools[1:]
-	f.last[pools[1].ID()] = pulseOf(&old)
-	require.NoError(t, f.take(v, at))
-	assert.Contains(t, out.String(), "payload 00000001 becomes "+cmp.Or(pools[1].EffectiveHash, "not known"))
-	assert.Contains(t, out.String(), report.Clean(pools[0].ID())+" is gone")
-	assert.Contains(t, f.summary(), "3 polls, 2 changes")
-}
-
-// watched is a look at some pools.
-func watched(t *testing.T, pools []*nodepool.Pool) *view {
-	t.Helper()
-	sh := &shared{config: genericclioptions.NewConfigFlags(true)}
-	o := &explainOptions{inputOptions: inputOptions{shared: sh}, outputOptions: outputOptions{shared: sh, command: "explain"}}
-	return &view{explainOptions: o, snapshot: pools[0].Snapshot, pools: pools}
-}
-
-// TestFollowerIsCalm: of very many pools it tells what they have in common, and once.
-func TestFollowerIsCalm(t *testing.T) {
-	var out bytes.Buffer
-	f := &follower{out: &out, limit: 2, last: map[string]pulse{}}
-	at := time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)
-	v := watched(t, fleetOf(t, 5000).Pools)
-	require.NoError(t, f.take(v, at))
-	lines := strings.Count(out.String(), "\n")
-	assert.Less(t, lines, 30, out.String())
-	assert.Regexp(t, `(?m)^2026-09-20T10:00:00Z \d+ pools: Steady \(\S+, \S+, and [\d,]+ more\)$`, out.String())
-
-	out.Reset()
-	for i := range v.pools[:400] {
-		moved := *v.pools[i]
-		moved.State, moved.EffectiveHash, moved.Rollout.BlockedBy = "NewRollout", fmt.Sprint(i), nil
-		v.pools[i] = &moved
-	}
-	require.NoError(t, f.take(v, at))
-	assert.Less(t, strings.Count(out.String(), "\n"), lines)
-	assert.Contains(t, out.String(), "pools: Steady becomes NewRollout (")
-}
-
 // TestWatchEndsWithSuccess: the interrupt is its regular end.
 func TestWatchEndsWithSuccess(t *testing.T) {
 	s := demoServer(t)
@@ -439,7 +386,7 @@ spec:
 
 func TestCheckLive(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "new.yaml")
-	require.NoError(t, writeFile(file, []byte(desiredCluster)))
+	require.NoError(t, cli.WriteFile(file, []byte(desiredCluster)))
 	refuse := func(resource string, code int) ran {
 		s := fakekube.New(t)
 		s.Add(t, strings.ReplaceAll(desiredCluster, "v1.32.1", "v1.31.0")+"status: {phase: Provisioned}\n")
@@ -519,7 +466,7 @@ func TestCheckFollowsReferences(t *testing.T) {
 // hook must not stop the sync that brings both.
 func TestCheckBeforeTheFirstSync(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "new.yaml")
-	require.NoError(t, writeFile(file, []byte(desiredCluster)))
+	require.NoError(t, cli.WriteFile(file, []byte(desiredCluster)))
 	s := fakekube.New(t)
 	s.Kinds = slices.DeleteFunc(s.Kinds, func(k fakekube.Kind) bool { return strings.HasSuffix(k.Group, "cluster.x-k8s.io") })
 	got := runLive(t, s.Kubeconfig(t, "", "east"), "check", "-f", file, "-o", "json")
@@ -530,7 +477,7 @@ func TestCheckBeforeTheFirstSync(t *testing.T) {
 
 func TestCheckWithoutClusterSaysWhatToDo(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "new.yaml")
-	require.NoError(t, writeFile(file, []byte(desiredCluster)))
+	require.NoError(t, cli.WriteFile(file, []byte(desiredCluster)))
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
 	got := runLive(t, "", "check", "-f", file)
 	assert.Equal(t, 2, got.code)

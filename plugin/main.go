@@ -1,5 +1,5 @@
-// Package plugin holds the commands of `kubectl rollout-pin`, one file each:
-// an options struct with Complete, Validate and Run, as kubectl's own commands.
+// Package plugin is the root command of `kubectl rollout-pin`. Each subcommand is a package
+// below internal: an options struct with Complete, Validate and Run, as in kubectl.
 package plugin
 
 import (
@@ -15,26 +15,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/completion"
 )
-
-// Exit codes. They never depend on the output format.
-const (
-	exitOK         = 0
-	exitFindings   = 1
-	exitFailed     = 2
-	exitIncomplete = 3
-)
-
-// exitError carries an exit code whose reason is already on the screen.
-type exitError struct{ code int }
-
-func (e exitError) Error() string { return fmt.Sprintf("exit code %d", e.code) }
 
 // Main runs the program and returns its exit code. argv[0] decides the name
 // that help and errors show.
 func Main(ctx context.Context, argv []string, in io.Reader, out, errOut io.Writer) int {
-	streams := genericiooptions.IOStreams{In: in, Out: out, ErrOut: sanitized(errOut)}
+	streams := genericiooptions.IOStreams{In: in, Out: out, ErrOut: cli.Sanitized(errOut)}
 	root := NewRootCommand(displayName(argv[0]), streams)
 	args := argv[1:]
 	if completing(argv[0]) {
@@ -44,19 +32,19 @@ func Main(ctx context.Context, argv []string, in io.Reader, out, errOut io.Write
 	ctx, done := revision.RequireContent(ctx)
 	defer done()
 	err := root.ExecuteContext(ctx)
-	var exit exitError
+	var exit cli.ExitError
 	switch {
 	case errors.Is(context.Cause(ctx), revision.ErrNotCloned):
 		err = context.Cause(ctx)
 	case err == nil:
-		return exitOK
+		return cli.ExitOK
 	case errors.As(err, &exit):
-		return exit.code
+		return exit.Code
 	case ctx.Err() != nil:
 		err = errors.New("interrupted")
 	}
-	fmt.Fprintf(errOut, "error: %s\n", escapeLines(once(err.Error())))
-	return exitFailed
+	fmt.Fprintf(errOut, "error: %s\n", cli.EscapeLines(once(err.Error())))
+	return cli.ExitFailed
 }
 
 // displayName is what a user typed to get here: kubectl and flux start the
@@ -85,16 +73,6 @@ func once(text string) string {
 	return strings.Join(lists.Distinct(strings.Split(strings.TrimSuffix(text, "\n"), "\n")), "\n")
 }
 
-// escapeLines makes control characters in names harmless on a terminal; line
-// breaks stay, since errors may list several files.
-func escapeLines(s string) string {
-	return strings.Map(func(r rune) rune {
-		if r == '\n' || r == '\t' {
-			return r
-		}
-		if r < 0x20 || (r >= 0x7f && r < 0xa0) {
-			return '\uFFFD'
-		}
-		return r
-	}, report.Sanitize(s))
-}
+// completing reports whether the program runs under the name by which kubectl
+// asks for completions.
+func completing(argv0 string) bool { return programName(argv0) == completion.ProgramName }

@@ -1,69 +1,36 @@
 package plugin
 
 import (
-	"encoding/json"
 	"flag"
 	"io"
-	"slices"
 
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"k8s.io/klog/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/admission"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/approve"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/completion"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/fn"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/lint"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/merge"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/onboard"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/preflight"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/renderversion"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rules"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/snapshot"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/version"
 )
-
-// shared is what every command gets: where to write and how to reach a cluster.
-type shared struct {
-	genericiooptions.IOStreams
-	config *genericclioptions.ConfigFlags
-
-	settingsFile string
-	loaded       *config.Loaded
-
-	// variables are the values of placeholders, nil for commands that fill none in.
-	variables *source.Variables
-	// template is that of --output, for commands without a report.
-	template *report.Template
-}
-
-// chooseOutput checks the --output of a command without a report. YAML and formats
-// with a template print what json has.
-func (sh *shared) chooseOutput(format *string, known ...string) error {
-	if slices.Contains(known, *format) {
-		return nil
-	}
-	t, err := report.NewTemplate(*format)
-	switch {
-	case err != nil:
-		return err
-	case *format == "yaml":
-		t = report.YAML()
-	case t == nil:
-		return report.UnknownFormat(*format, append(known, "yaml"))
-	}
-	sh.template, *format = t, "json"
-	return nil
-}
-
-// json prints a value as --output wants it.
-func (sh *shared) json(v any) error {
-	if sh.template != nil {
-		return sh.template.Print(sh.Out, v)
-	}
-	enc := json.NewEncoder(sh.Out)
-	enc.SetEscapeHTML(false)
-	enc.SetIndent("", "  ")
-	return enc.Encode(v)
-}
 
 // NewRootCommand builds the command tree under the given display name.
 func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Command {
-	sh := &shared{IOStreams: streams, config: genericclioptions.NewConfigFlags(true)}
-	root := group(&cobra.Command{
+	sh := &cli.Shared{IOStreams: streams, Config: genericclioptions.NewConfigFlags(true), Build: readBuild()}
+	root := cli.Group(&cobra.Command{
 		Use:           "rollout-pin",
 		Short:         "Predict, gate and explain node rollouts in Cluster API and HyperShift",
 		SilenceErrors: true,
@@ -75,36 +42,36 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
   # which machines would this branch replace or delete?
   kubectl rollout-pin check -f . --base-ref origin/main`,
 	})
-	root.SetFlagErrorFunc(unknownFlag)
+	root.SetFlagErrorFunc(cli.UnknownFlag)
 	root.SetIn(streams.In)
 	root.SetOut(streams.Out)
 	root.SetErr(streams.ErrOut)
-	sh.config.AddFlags(root.PersistentFlags())
-	sh.addSettingsFlag(root.PersistentFlags())
+	sh.Config.AddFlags(root.PersistentFlags())
+	sh.AddSettingsFlag(root.PersistentFlags())
 	addLogFlags(root)
 	root.AddCommand(commands(sh)...)
-	addCompletion(root, sh)
+	completion.Add(root, sh)
 	addHelp(root)
 	return root
 }
 
 // commands lists the subcommands in the order of the help.
-func commands(sh *shared) []*cobra.Command {
+func commands(sh *cli.Shared) []*cobra.Command {
 	return []*cobra.Command{
-		newExplainCommand(sh),
-		newRenderVersionCommand(sh),
-		newFnCommand(sh),
-		newSnapshotCommand(sh),
-		newInitCommand(sh),
-		newCheckCommand(sh),
-		newApproveCommand(sh),
-		newPreflightCommand(sh),
-		newLintCommand(sh),
-		newAdmissionCommand(sh),
-		newRulesCommand(sh),
-		newReportCommand(sh),
-		newConfigCommand(sh),
-		newVersionCommand(sh),
+		explain.NewCommand(sh),
+		renderversion.NewCommand(sh),
+		fn.NewCommand(sh),
+		snapshot.NewCommand(sh),
+		onboard.NewCommand(sh),
+		check.NewCommand(sh),
+		approve.NewCommand(sh),
+		preflight.NewCommand(sh),
+		lint.NewCommand(sh),
+		admission.NewCommand(sh),
+		rules.NewCommand(sh),
+		merge.NewCommand(sh),
+		config.NewCommand(sh),
+		version.NewCommand(sh),
 	}
 }
 

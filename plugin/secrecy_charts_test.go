@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 const zonedPool = `apiVersion: cluster.x-k8s.io/v1beta2
@@ -72,7 +74,7 @@ func TestChartsShowNoSecret(t *testing.T) {
 			dir := t.TempDir()
 			unpack(t, dir, secretRelease+template)
 			t.Chdir(dir + "/repo")
-			for _, format := range formatNames("check") {
+			for _, format := range cli.FormatNames("check") {
 				var out, errOut strings.Builder
 				Main(t.Context(), strings.Fields("rollout-pin check -f . --base ../base.yaml --no-rollout -o "+format), strings.NewReader(""), &out, &errOut)
 				all := out.String() + errOut.String()
@@ -92,7 +94,7 @@ func TestFunctionResultsShowNoSecret(t *testing.T) {
 	pool := strings.Replace(zonedPool, "v1.32.0", "abcdef.0123456789abcdef", 1) + "a"
 	input := "apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems:\n- " + strings.ReplaceAll(pool, "\n", "\n  ")
 	var out strings.Builder
-	require.Equal(t, exitFindings, Main(t.Context(), strings.Fields("rollout-pin fn --emit none"), strings.NewReader(input), &out, &out), out.String())
+	require.Equal(t, cli.ExitFindings, Main(t.Context(), strings.Fields("rollout-pin fn --emit none"), strings.NewReader(input), &out, &out), out.String())
 	assert.Contains(t, out.String(), "results:")
 	assert.NotContains(t, out.String(), "0123456789abcdef")
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -157,12 +158,12 @@ func TestNoCommandShowsASecret(t *testing.T) {
 		"render-version diff --open-embedded --base base.yaml --head new.yaml" + opaque, "render-version check -c pin.yaml",
 	} {
 		command, _, _ := strings.Cut(line, " ")
-		for _, format := range formatNames(command) {
+		for _, format := range cli.FormatNames(command) {
 			var out bytes.Buffer
 			args := append(strings.Fields(line), "-o", format, "-v=9")
 			code := Main(context.Background(), append([]string{"kubectl-rollout_pin"}, args...), strings.NewReader(""), &out, &out)
 			if broken := line == "lint module" || format == report.CompatibleLint; !broken {
-				assert.NotEqual(t, exitFailed, code, "%s\n%s", strings.Join(args, " "), out.String())
+				assert.NotEqual(t, cli.ExitFailed, code, "%s\n%s", strings.Join(args, " "), out.String())
 			}
 			p.absentFrom(t, out.String(), strings.Join(args, " "))
 			if command == "check" && strings.Contains(line, "base.yaml") && format == "json" {
@@ -180,7 +181,7 @@ func TestSnapshotHoldsNoSecret(t *testing.T) {
 	unpack(t, dir, p.in(secretFiles))
 	t.Chdir(dir)
 	var out bytes.Buffer
-	require.Equal(t, exitOK, Main(context.Background(), []string{"kubectl-rollout_pin", "snapshot", "-f", "new.yaml"}, strings.NewReader(""), &out, &out), out.String())
+	require.Equal(t, cli.ExitOK, Main(context.Background(), []string{"kubectl-rollout_pin", "snapshot", "-f", "new.yaml"}, strings.NewReader(""), &out, &out), out.String())
 	require.NotEmpty(t, out.String())
 	p.absentFrom(t, out.String(), "snapshot")
 }

@@ -10,6 +10,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 var secretSeed = flag.Uint64("secret-seed", 1, "seed of TestPlantedCredentials")
@@ -110,7 +113,7 @@ func TestPlantedCredentials(t *testing.T) {
 			}
 			search := func(stdin, line string) string {
 				got := runPiped(t, stdin, line)
-				assert.NotEqual(t, exitFailed, got.code, "%s\n%s", line, got.errOut)
+				assert.NotEqual(t, cli.ExitFailed, got.code, "%s\n%s", line, got.errOut)
 				// Markdown and HTML escape some characters of a value.
 				p.absentFrom(t, strings.NewReplacer(`\`, "", "&#43;", "+", "%25", "%").Replace(got.out+got.errOut), line)
 				p.absentFrom(t, got.out+got.errOut, line)
@@ -118,7 +121,7 @@ func TestPlantedCredentials(t *testing.T) {
 			}
 			everyFormat := func(line string) {
 				command, _, _ := strings.Cut(line, " ")
-				for _, format := range formatNames(command) {
+				for _, format := range cli.FormatNames(command) {
 					if !strings.Contains(line, "--since") || format != "html" && format != "mermaid" {
 						search("", line+" -o "+format)
 					}
@@ -128,12 +131,12 @@ func TestPlantedCredentials(t *testing.T) {
 			everyFormat("check -f new --base old --require-approval")
 			search("", "snapshot -f new")
 			search("", "approve -f new --base old --reason planned")
-			for _, file := range filesBelow(defaultApprovalsDir, func(string) bool { return true }) {
+			for _, file := range check.FilesBelow(check.DefaultApprovalsDir, func(string) bool { return true }) {
 				text, err := os.ReadFile(file)
 				require.NoError(t, err)
 				p.absentFrom(t, string(text), file)
 			}
-			require.NoError(t, os.RemoveAll(defaultApprovalsDir))
+			require.NoError(t, os.RemoveAll(check.DefaultApprovalsDir))
 			if shape.values != "" { // the other commands take rendered manifests
 				return
 			}

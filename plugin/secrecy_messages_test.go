@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // quotedClass has variables whose rules repeat the value.
@@ -100,7 +102,7 @@ func TestNoMessageRepeatsASecret(t *testing.T) {
 			var p plant
 			t.Chdir(t.TempDir())
 			unpack(t, ".", "-- base.yaml --\n"+class("", "")+"-- new.yaml --\n"+p.in(c.input))
-			for _, format := range formatNames("check") {
+			for _, format := range cli.FormatNames("check") {
 				var out bytes.Buffer
 				Main(context.Background(), []string{"kubectl-rollout_pin", "check", "-f", "new.yaml", "--base", "base.yaml", "-o", format}, strings.NewReader(""), &out, &out)
 				p.absentFrom(t, out.String(), format)

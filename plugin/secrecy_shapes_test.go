@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // These secrets sit under harmless keys, so only their content gives them away.
@@ -23,9 +25,9 @@ func TestSecretsAreMaskedByContent(t *testing.T) {
 		edited := strings.NewReplacer("node:1", quoted, "failureDomain: a", "failureDomain: "+quoted, "v1.11.3", quoted).Replace(shop)
 		require.NoError(t, os.WriteFile("new.yaml", []byte(edited), 0o600))
 		for _, line := range []string{"check -f new.yaml --base shop.yaml", "explain -f new.yaml", "render-version diff shop.yaml new.yaml"} {
-			for _, format := range formatNames(strings.Fields(line)[0]) {
+			for _, format := range cli.FormatNames(strings.Fields(line)[0]) {
 				got := runPiped(t, "", line+" -o "+format)
-				assert.NotEqual(t, exitFailed, got.code, got.errOut)
+				assert.NotEqual(t, cli.ExitFailed, got.code, got.errOut)
 				p.absentFrom(t, got.out+got.errOut, line+" -o "+format)
 			}
 		}

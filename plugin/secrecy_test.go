@@ -14,6 +14,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 // planted makes a secret value that nothing else contains.
@@ -186,11 +188,11 @@ func TestNoSecretValueIsShown(t *testing.T) {
 	for _, readable := range []bool{true, false} {
 		var p plant
 		input := p.fleet(readable)
-		for _, format := range formatNames("explain") {
+		for _, format := range cli.FormatNames("explain") {
 			for _, more := range [][]string{nil, {"--payloads", "-v=9"}, {"--assume", "hash=8d3fc104", "--operator-generation", "A", "--payloads", "workers"}} {
 				args := append([]string{"-o", format}, more...)
 				code, out := runExplain(t, input, args...)
-				require.Contains(t, []int{exitOK, exitFindings}, code, out)
+				require.Contains(t, []int{cli.ExitOK, cli.ExitFindings}, code, out)
 				require.NotEmpty(t, out)
 				p.absentFrom(t, out, fmt.Sprintf("readable=%t %s", readable, strings.Join(args, " ")))
 			}

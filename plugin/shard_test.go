@@ -17,6 +17,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -46,7 +48,7 @@ spec: {clusterName: gone, replicas: 1, template: {spec: {version: v1.33.1}}}
 func fleetText() string {
 	var b strings.Builder
 	for i := range 4 {
-		b.WriteString("\n---\n" + strings.ReplaceAll(string(demoFleet), "clusters", fmt.Sprintf("fleet%d", i)))
+		b.WriteString("\n---\n" + strings.ReplaceAll(string(explain.DemoFleet), "clusters", fmt.Sprintf("fleet%d", i)))
 		fmt.Fprintf(&b, ownPools, i)
 	}
 	return b.String()
@@ -64,14 +66,14 @@ func runFiles(t *testing.T, args ...string) ran {
 func TestShardsMakeTheWhole(t *testing.T) {
 	dir := t.TempDir()
 	file, settings := filepath.Join(dir, "fleet.yaml"), filepath.Join(dir, "settings.yaml")
-	require.NoError(t, writeFile(file, []byte(fleetText())))
-	require.NoError(t, writeFile(settings, []byte("ignore:\n- {rule: nodepool/paused, reason: one needs it}\n- {rule: nodepool/name-too-long, reason: nobody needs it}\n")))
-	explain := []string{"explain", "-f", file, "--now", demoTime, "--config", settings}
+	require.NoError(t, cli.WriteFile(file, []byte(fleetText())))
+	require.NoError(t, cli.WriteFile(settings, []byte("ignore:\n- {rule: nodepool/paused, reason: one needs it}\n- {rule: nodepool/name-too-long, reason: nobody needs it}\n")))
+	explain := []string{"explain", "-f", file, "--now", explain.DemoTime, "--config", settings}
 	merge := []string{"report", "merge"}
 	for i := range 5 {
 		part := filepath.Join(dir, fmt.Sprintf("%d.json", 5-i))
 		got := runFiles(t, append(slices.Clone(explain), "--shard", fmt.Sprintf("%d/5", i+1), "--report", "json="+part)...)
-		require.Less(t, got.code, exitFailed, got.errOut)
+		require.Less(t, got.code, cli.ExitFailed, got.errOut)
 		merge = append(merge, part)
 	}
 	for _, f := range report.Formats() {
@@ -87,7 +89,7 @@ func TestShardsMakeTheWhole(t *testing.T) {
 	assert.Contains(t, runFiles(t, append(explain, "-o", "json")...).out, "suppression of nodepool/name-too-long matches no finding")
 
 	got := runFiles(t, append(slices.Clone(merge[:2]), merge[3:]...)...)
-	assert.Equal(t, exitFailed, got.code, "no whole answer")
+	assert.Equal(t, cli.ExitFailed, got.code, "no whole answer")
 	assert.Contains(t, got.out, "of 5 shards these have no report: 1")
 	got = runFiles(t, append(merge, merge[2])...)
 	assert.Contains(t, got.errOut, "shard 1/5 is there twice")
@@ -103,8 +105,8 @@ func TestAnySplitMakesTheWhole(t *testing.T) {
 		r.Shuffle(len(docs), func(i, j int) { docs[i], docs[j] = docs[j], docs[i] })
 		dir, of := t.TempDir(), 1+r.IntN(9)
 		file := filepath.Join(dir, "fleet.yaml")
-		require.NoError(t, writeFile(file, []byte(strings.Join(docs[:1+r.IntN(len(docs))], "\n---\n"))))
-		explain := []string{"explain", "-f", file, "--now", demoTime, "--fail-on", "never"}
+		require.NoError(t, cli.WriteFile(file, []byte(strings.Join(docs[:1+r.IntN(len(docs))], "\n---\n"))))
+		explain := []string{"explain", "-f", file, "--now", explain.DemoTime, "--fail-on", "never"}
 		parts := make([]string, of)
 		for i := range parts {
 			parts[i] = filepath.Join(dir, fmt.Sprintf("%d.json", i))
@@ -163,7 +165,7 @@ func TestLiveShards(t *testing.T) {
 		return map[string]int{"clusters": http.StatusForbidden}[resource]
 	}
 	got := runLive(t, kubeconfig, "explain", "-A", "--shard", "2/3")
-	assert.Equal(t, exitFailed, got.code, "a shard that does not know the clusters cannot tell what is its own")
+	assert.Equal(t, cli.ExitFailed, got.code, "a shard that does not know the clusters cannot tell what is its own")
 }
 
 // TestReportsInConfigMaps: what a Job leaves in the cluster is merged from there.
@@ -172,7 +174,7 @@ func TestReportsInConfigMaps(t *testing.T) {
 	t.Setenv("JOB_NAME", "fleet")
 	t.Setenv("JOB_UID", "1234")
 	for i := range 2 {
-		t.Setenv(completionIndex, fmt.Sprint(i))
+		t.Setenv(explain.CompletionIndex, fmt.Sprint(i))
 		got := runFiles(t, "explain", "--demo", "--shard", "2", "-o", "configmap", "--fail-on", "never")
 		require.Zero(t, got.code, got.errOut)
 		var m fakekube.Object
@@ -191,35 +193,15 @@ func TestReportsInConfigMaps(t *testing.T) {
 }
 
 func TestShardFlag(t *testing.T) {
-	require.NoError(t, os.Unsetenv(completionIndex))
+	require.NoError(t, os.Unsetenv(explain.CompletionIndex))
 	for text, want := range map[string]string{
 		"0/3": "use I/N with I from 1 to N", "4/3": "use I/N", "1/3x": "use I/N", "3": "use I/3", "a": "use I/N",
 	} {
 		got := runFiles(t, "explain", "--demo", "--shard", text)
-		assert.Equal(t, exitFailed, got.code, text)
+		assert.Equal(t, cli.ExitFailed, got.code, text)
 		assert.Contains(t, got.errOut, want, text)
 	}
 	assert.Contains(t, runFiles(t, "explain", "--demo", "gpu", "--shard", "1/3").errOut, "cannot be used with pool names")
-}
-
-// TestShardsAreStable: reports of one run may be made by several versions, so that a
-// cluster never changes its shard; and shards are of about the same size.
-func TestShardsAreStable(t *testing.T) {
-	count := map[int]int{}
-	shardOf := func(name string) int {
-		for i := 1; ; i++ {
-			if (&part{Shard: report.Shard{Index: i, Of: 20}}).takes("clusters", name) {
-				return i
-			}
-		}
-	}
-	for i := range 4000 {
-		count[shardOf(fmt.Sprintf("hc-%d", i))]++
-	}
-	for i := 1; i <= 20; i++ {
-		assert.InDelta(t, 200, count[i], 60, "shard %d", i)
-	}
-	assert.Equal(t, []int{10, 8, 6}, []int{shardOf("prod-eu"), shardOf("prod-us"), shardOf("stage")})
 }
 
 // TestShardsOfContexts: a cluster that cannot be read does not take the others of its shard
@@ -228,7 +210,7 @@ func TestShardsOfContexts(t *testing.T) {
 	s := demoServer(t)
 	kubeconfig := s.Kubeconfig(t, "", "east", "west")
 	dir := t.TempDir()
-	args := []string{"explain", "-A", "--now", demoTime, "--fail-on", "never", "--contexts", "east,nowhere,west"}
+	args := []string{"explain", "-A", "--now", explain.DemoTime, "--fail-on", "never", "--contexts", "east,nowhere,west"}
 	merge := []string{"report", "merge", "--fail-on", "never", "-o", "json"}
 	for i := range 2 {
 		file := filepath.Join(dir, fmt.Sprintf("%d.json", i))
@@ -237,15 +219,8 @@ func TestShardsOfContexts(t *testing.T) {
 		merge = append(merge, file)
 	}
 	want, got := runLive(t, kubeconfig, append(args, "-o", "json")...), runFiles(t, merge...)
-	assert.Equal(t, exitFailed, want.code)
-	assert.Equal(t, exitFailed, got.code)
+	assert.Equal(t, cli.ExitFailed, want.code)
+	assert.Equal(t, cli.ExitFailed, got.code)
 	assert.Contains(t, got.out, "context nowhere could not be read")
 	assert.Equal(t, strings.Split(want.out, "\n"), strings.Split(got.out, "\n"))
-}
-
-func TestContextsAreDealt(t *testing.T) {
-	contexts := []string{"a", "b", "c", "d", "e"}
-	assert.Equal(t, []string{"a", "d"}, dealt(contexts, report.Shard{Index: 1, Of: 3}))
-	assert.Equal(t, []string{"c"}, dealt(contexts, report.Shard{Index: 3, Of: 3}))
-	assert.Empty(t, dealt(contexts, report.Shard{Index: 7, Of: 7}))
 }

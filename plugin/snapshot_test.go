@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 func TestSnapshotFitsClientSideApply(t *testing.T) {
@@ -32,7 +33,7 @@ func TestSnapshotFitsClientSideApply(t *testing.T) {
 	assert.Zero(t, runPiped(t, written.out, "check -f - --base shop.yaml").code)
 
 	first := runPiped(t, configMaps[0], "check -f - --base shop.yaml")
-	assert.Equal(t, exitFailed, first.code)
+	assert.Equal(t, cli.ExitFailed, first.code)
 	assert.Contains(t, first.errOut, "ConfigMap 2 of 3")
 }
 
@@ -41,12 +42,12 @@ func TestSnapshotChecksumsAreNoProof(t *testing.T) {
 	got := runPiped(t, written, "check -f - --base shop.yaml --no-rollout")
 	assert.Zero(t, got.code, got)
 	assert.Contains(t, got.out, "snapshot-checksums")
-	assert.Equal(t, exitIncomplete, runPiped(t, written, "check -f - --base shop.yaml --require-complete").code)
+	assert.Equal(t, cli.ExitIncomplete, runPiped(t, written, "check -f - --base shop.yaml --require-complete").code)
 }
 
 func TestSnapshotOfNewerFormat(t *testing.T) {
 	written := runPiped(t, inShop(t), "snapshot -f -").out
 	got := runPiped(t, strings.ReplaceAll(written, `format: "2"`, `format: "3"`), "check -f - --base shop.yaml")
-	assert.Equal(t, exitFailed, got.code)
+	assert.Equal(t, cli.ExitFailed, got.code)
 	assert.Contains(t, got.errOut, `snapshot format "3" is not supported`)
 }

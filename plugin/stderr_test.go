@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
 func TestInputNeverBecomesACICommand(t *testing.T) {
@@ -20,7 +22,7 @@ func TestInputNeverBecomesACICommand(t *testing.T) {
 		require.NoError(t, os.WriteFile("base.yaml", []byte(base), 0o600))
 		edited := strings.ReplaceAll(base, "v1.32.1", "v1.32.4")
 		for _, line := range []string{"check -f - --base base.yaml --no-rollout", "check -f shop.yaml --base base.yaml", "explain -f -", "check --base none -f " + name} {
-			for _, format := range formatNames(strings.Fields(line)[0]) {
+			for _, format := range cli.FormatNames(strings.Fields(line)[0]) {
 				got := runPiped(t, edited, line+" -o "+format)
 				assert.NotRegexp(t, command, got.out+"\n"+got.errOut, "%s -o %s", line, format)
 			}

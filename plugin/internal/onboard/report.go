@@ -1,4 +1,4 @@
-// Package onboard is the logic of `init`: it surveys a repository, replays its history through
+// Package onboard is the `init` command. It surveys a repository, replays its history through
 // the gate, and writes the settings and the CI job.
 package onboard
 

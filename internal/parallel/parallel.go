@@ -1,0 +1,48 @@
+// Package parallel has the loop that works on the items of a list at the same time.
+package parallel
+
+import (
+	"cmp"
+	"context"
+	"runtime"
+	"sync"
+	"sync/atomic"
+)
+
+// Processors is the limit for work that computes rather than waits.
+const Processors = 0
+
+// Each calls do for every item, at most limit at a time. A call should write only to its own
+// item or index, so that the result does not depend on the limit.
+func Each[T any](limit int, items []T, do func(i int, item T)) {
+	var next atomic.Int64
+	var workers sync.WaitGroup
+	for range min(cmp.Or(limit, runtime.GOMAXPROCS(0)), len(items)) {
+		workers.Go(func() {
+			for {
+				i := int(next.Add(1)) - 1
+				if i >= len(items) {
+					return
+				}
+				do(i, items[i])
+			}
+		})
+	}
+	workers.Wait()
+}
+
+// UntilError is Each for work that can fail. The first error cancels the context of the
+// other calls, and is returned.
+func UntilError[T any](ctx context.Context, limit int, items []T, do func(ctx context.Context, i int, item T) error) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var failed sync.Once
+	var first error
+	Each(limit, items, func(i int, item T) {
+		if err := do(ctx, i, item); err != nil {
+			failed.Do(func() { first = err })
+			cancel()
+		}
+	})
+	return first
+}

@@ -1,0 +1,117 @@
+package check
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	targets "github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// reportUnits accounts for the units and files of a change.
+func (o *Options) reportUnits(doc *report.Check, change *pipeline.Change) {
+	gaps := map[*targets.Unit][]evaluate.Gap{}
+	for _, g := range o.Gaps {
+		if !g.Unit.Idle || g.Blocks() {
+			gaps[g.Unit] = append(gaps[g.Unit], g)
+		}
+		if o.notesGap(g, change) {
+			doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{gapNote(g)}})
+		}
+	}
+	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.Peer == nil })
+	units := lists.Pick(targets.Awake(slices.Concat(change.Units.Head, removed)), func(u *targets.Unit) (report.Unit, bool) {
+		own := slices.Concat(gaps[u], gaps[u.Peer])
+		entry := unitEntry(u, own)
+		entry.Changed = entry.Changed && (entry.Rendered || change.HasBase())
+		if entry.Changed && !entry.Rendered && !slices.ContainsFunc(own, evaluate.Gap.Blocks) {
+			entry.Skipped = true // it cannot reach a machine
+		}
+		return entry, u.InScope() && u.Name != "" && (!u.Idle || len(own) > 0) && (!change.ChangedOnly || entry.Changed)
+	})
+	// The manifests of one folder are one unit.
+	doc.Units = lists.Map(lists.Groups(units, func(u report.Unit) report.Unit {
+		u.Changed = false
+		return u
+	}), func(group []report.Unit) report.Unit {
+		group[0].Changed = slices.ContainsFunc(group, func(u report.Unit) bool { return u.Changed })
+		return group[0]
+	})
+	doc.Notes = append(doc.Notes, o.Repository.resolutions()...)
+}
+
+// notesGap reports whether a gap is listed as not evaluated.
+func (o *Options) notesGap(g evaluate.Gap, change *pipeline.Change) bool {
+	switch {
+	case g.Excluded:
+		return false
+	case g.Blocks():
+		return true
+	case g.Changed:
+		return g.Unit.Idle || !change.HasBase()
+	}
+	return o.RequireComplete && g.Unit.Definition == nil
+}
+
+func gapNote(g evaluate.Gap) checks.NotEvaluated {
+	if def := g.Unit.Definition; def != nil {
+		return checks.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.How}
+	}
+	return cli.Unread([]checks.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
+}
+
+// unitEntry describes a unit. One that is only partly rendered counts as changed if the
+// missing part is.
+func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
+	out := report.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.String(), Changed: u.Changed(), Rendered: !u.Pending, Skipped: u.Pending}
+	if len(gaps) == 0 {
+		if u.Kind == string(discover.Manifests) {
+			out.Name = path.Dir(u.Name)
+		}
+		return out
+	}
+	g := gaps[max(0, slices.IndexFunc(gaps, evaluate.Gap.Blocks))]
+	out.Reason, out.Skipped = g.Reason, g.Excluded
+	if out.Rendered = u.Changed() && !g.Changed && !g.Blocks() && len(u.Objects) > 0; !out.Rendered {
+		out.Changed = g.Changed
+	}
+	return out
+}
+
+// explainEmpty says why a report has no answer about any pool.
+func (o *Options) explainEmpty(doc *report.Check, change *pipeline.Change) {
+	explained := slices.ContainsFunc(doc.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "input" }) ||
+		slices.ContainsFunc(o.Gaps, func(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil })
+	if explained || !doc.Empty() || len(doc.Result.Findings) > 0 || change.ChangedOnly {
+		return
+	}
+	objects := lists.Concat(change.Scopes, func(s *pipeline.Scope) []*checks.Object { return lists.Filter(s.Desired.All(), s.Reports) })
+	has := func(kind func(checks.GroupKind) bool) bool {
+		return slices.ContainsFunc(objects, func(object *checks.Object) bool { return kind(object.GroupKind()) })
+	}
+	note := checks.NotEvaluated{ID: "input", Because: "the input has no Cluster with a topology, no NodePool and no MachinePool", How: "name the manifests with --filename or --kustomize"}
+	switch {
+	case len(objects) > 0 && !slices.ContainsFunc(objects, o.Selects):
+		note.Because, note.How = "the filters match no object in the input", "check --namespace, --selector and --field-selector"
+	case has(cli.PoolKind):
+		return
+	case has(func(gk checks.GroupKind) bool {
+		return gk == manifest.ClusterClass || kinds.IsTemplate(gk)
+	}):
+		note.Because = "no Cluster in the input or the base uses these ClusterClasses and templates, so their effect is unknown"
+		note.How = "use --base live, or add the folder of the Clusters with --filename"
+		doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{note}})
+		return
+	}
+	fmt.Fprintln(o.InputOptions.ErrOut, "Nothing to check: "+note.Because+".")
+	doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{note}})
+}

@@ -1,0 +1,57 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// SettingsAt returns the settings that a change cannot have edited: those of the git
+// revision ref. With --config, without a revision, or when the working directory is in no
+// repository, they are the current settings.
+func (sh *Shared) SettingsAt(ctx context.Context, ref string) (*config.Loaded, error) {
+	root, inRepository := RepositoryRoot()
+	if ref == "" || sh.settingsFile != "" || !inRepository {
+		return sh.Settings()
+	}
+	// The change may have added, moved or deleted the file, so the search starts over.
+	for dir := "."; ; dir = filepath.Join(dir, "..") {
+		for _, base := range settingsNames {
+			name := filepath.Join(dir, base)
+			data, err := source.ReadFile(ctx, ref, name)
+			if err != nil {
+				continue
+			}
+			if settings, err := config.Parse(data, name); err == nil {
+				return settings, nil
+			}
+			// A change that repairs the settings must be able to pass.
+			fmt.Fprintf(sh.ErrOut, "%s is not valid in the base revision; none of its settings apply.\n", name)
+			return &config.Loaded{}, nil
+		}
+		if dir == root {
+			return &config.Loaded{}, ctx.Err()
+		}
+	}
+}
+
+// RepositoryRoot is the top of the git repository relative to the working directory, or
+// "." when there is no repository.
+func RepositoryRoot() (root string, found bool) {
+	dir, err := os.Getwd()
+	if err != nil {
+		return ".", false
+	}
+	for root = "."; ; dir, root = filepath.Dir(dir), filepath.Join(root, "..") {
+		if _, err := os.Lstat(filepath.Join(dir, ".git")); err == nil {
+			return root, true
+		}
+		if dir == filepath.Dir(dir) {
+			return ".", false
+		}
+	}
+}

@@ -1,0 +1,261 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/labels"
+	operator "k8s.io/apimachinery/pkg/selection"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// OpenCluster prepares the access to the cluster of the flags.
+func OpenCluster(flags *genericclioptions.ConfigFlags) (*source.Cluster, error) {
+	name := ContextName(flags)
+	if err := Reachable(flags, name); err != nil {
+		return nil, err
+	}
+	return source.NewCluster(flags, name)
+}
+
+// Reachable is the error when nothing says which cluster to ask: without that client-go
+// tries a port of this machine. It names the contexts that there are when the chosen one is
+// none, or none is chosen.
+func Reachable(flags *genericclioptions.ConfigFlags, name string) error {
+	raw, err := flags.ToRawKubeConfigLoader().RawConfig() // client-go tells what is wrong with it
+	direct := given(flags.APIServer) || os.Getenv("KUBERNETES_SERVICE_HOST") != ""
+	if err == nil && len(raw.Clusters) == 0 && !direct {
+		return ErrNoCluster
+	}
+	if _, there := raw.Contexts[name]; there || len(raw.Contexts) == 0 || name == "" && (direct || given(flags.ClusterName)) {
+		return nil
+	}
+	names := slices.Sorted(maps.Keys(raw.Contexts))
+	if name == "" {
+		return fmt.Errorf("the kubeconfig has no current context: choose one with --context from %s", strings.Join(names, ", "))
+	}
+	if near, ok := checks.Nearest(name, names); ok {
+		return fmt.Errorf("context %q does not exist: did you mean %s?", name, near)
+	}
+	return fmt.Errorf("context %q does not exist: use one of %s", name, strings.Join(names, ", "))
+}
+
+func given(flag *string) bool { return flag != nil && *flag != "" }
+
+// ContextName is the context that the flags choose, "" when there is none.
+func ContextName(flags *genericclioptions.ConfigFlags) string {
+	if given(flags.Context) {
+		return *flags.Context
+	}
+	raw, err := flags.ToRawKubeConfigLoader().RawConfig()
+	if err != nil {
+		return ""
+	}
+	return raw.CurrentContext
+}
+
+// WithContext is a copy of the flags for another context.
+func WithContext(flags *genericclioptions.ConfigFlags, name string) *genericclioptions.ConfigFlags {
+	out := genericclioptions.NewConfigFlags(true)
+	out.CacheDir, out.KubeConfig, out.Timeout, out.Namespace = flags.CacheDir, flags.KubeConfig, flags.Timeout, flags.Namespace
+	out.Impersonate, out.ImpersonateUID, out.ImpersonateGroup = flags.Impersonate, flags.ImpersonateUID, flags.ImpersonateGroup
+	out.ImpersonateUserExtra = flags.ImpersonateUserExtra
+	out.DisableCompression, out.ProxyURL, out.WrapConfigFn = flags.DisableCompression, flags.ProxyURL, flags.WrapConfigFn
+	out.Context = &name
+	return out
+}
+
+// RefusedKinds says which kinds of a cluster could not be read, and what is
+// missing without them.
+func RefusedKinds(s *checks.Snapshot) []checks.NotEvaluated {
+	kinds := lists.Filter(s.Problems(), func(p checks.Problem) bool { return p.Evidence != "" })
+	return lists.Map(kinds, func(p checks.Problem) checks.NotEvaluated {
+		return checks.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How}
+	})
+}
+
+// ErrNoCluster says that neither the flags nor the environment name a cluster.
+var ErrNoCluster = errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig, or name files with --filename")
+
+// LiveBase reads from the cluster what the desired objects are compared with.
+// Without any that could be compared the cluster is not contacted.
+func (o *InputOptions) LiveBase(ctx context.Context, desired *checks.Snapshot) (*checks.Snapshot, error) {
+	var n baseNeeds
+	for _, obj := range desired.All() {
+		n.add(obj)
+	}
+	named, installed := o.comparedByName(desired), lists.Filter(desired.All(), install.Defines)
+	if len(n.listings())+len(named)+len(installed) == 0 {
+		return checks.NewBuilder().Snapshot(), nil
+	}
+	c, err := OpenCluster(o.Config)
+	if err != nil {
+		return nil, err
+	}
+	p := NewProgress(o.ErrOut, "reading cluster "+cmp.Or(c.Context, "(no context)"))
+	defer p.Stop()
+	c.Read = p.Add
+	c.Versions = map[checks.GroupKind]string{}
+	for _, gk := range desired.Kinds() {
+		c.Versions[gk] = desired.List(gk, "")[0].Version()
+	}
+	running, err := o.liveControllers(ctx, c, installed)
+	if err != nil {
+		return nil, err
+	}
+	n.addFleet(controller.Changes(running, installed))
+	r, err := c.List(ctx, n.listings())
+	if err != nil {
+		return nil, err
+	}
+	for _, kind := range r.Absent() {
+		fmt.Fprintf(o.ErrOut, "The cluster does not serve %s yet, so they are treated as new, as with --base none.\n", kind)
+	}
+	referring := desired
+	if n.fleet {
+		referring = r.Snapshot().With(desired.All()...)
+	}
+	if n.topology {
+		named = append(named, rollout.References(referring, r.Snapshot())...)
+	}
+	more, err := c.FollowAll(ctx, named, source.TemplateEvidence)
+	if err != nil {
+		return nil, err
+	}
+	r.Add(more)
+	return r.Snapshot().With(running...), nil
+}
+
+// comparedByName lists the machine-related objects of kinds that no rule reads. Without
+// their live state, an edit would look like a new object.
+func (o *InputOptions) comparedByName(desired *checks.Snapshot) []checks.Reference {
+	var out []checks.Reference
+	for _, object := range desired.All() {
+		switch gk := object.GroupKind(); {
+		case kinds.InAPI(gk.Group), manifest.IsUnit(object):
+		case gk == InputProviderKind, o.HasMachineKind(gk), kinds.MachineRelated(object):
+			out = append(out, object.Reference())
+		}
+	}
+	return out
+}
+
+// HasMachineKind reports whether the settings or an unrendered unit make a kind machine-related.
+func (o *InputOptions) HasMachineKind(gk checks.GroupKind) bool {
+	return kinds.AnyHasKind(o.MachineKinds, gk) || kinds.AnyHasKind(o.LinkedKinds, gk)
+}
+
+// baseNeeds is what the input is about, with the namespaces where its other side
+// lies: Clusters with their classes, HostedClusters with their pools, and the
+// control planes of these.
+type baseNeeds struct {
+	topology, class, pools, config bool
+	clusters, hosted, planes       []string
+	// fleet is true if a controller changes, which reaches the pools of all namespaces.
+	fleet bool
+	// deployments are MachineDeployments that no topology makes.
+	deployments []string
+}
+
+func (n *baseNeeds) add(o *checks.Object) {
+	switch gk := o.GroupKind(); {
+	case gk == nodepool.NodePoolKind:
+		n.pool(o.Namespace, o.Get("spec", "clusterName").Text())
+	case gk == nodepool.HostedClusterKind:
+		n.pool(o.Namespace, o.Name)
+	case gk == nodepool.ConfigMapKind:
+		n.config = true
+		n.hosted = append(n.hosted, o.Namespace)
+	case strings.HasSuffix(gk.Group, "cluster.x-k8s.io"):
+		n.topology = true
+		n.class = n.class || gk.Kind == "ClusterClass"
+		if gk.Kind == "MachineDeployment" {
+			n.deployments = append(n.deployments, o.Name)
+		}
+		n.clusters = append(n.clusters, o.Namespace, checks.ClassOf(o).Namespace)
+	}
+}
+
+func (n *baseNeeds) pool(namespace, cluster string) {
+	n.pools = true
+	n.hosted = append(n.hosted, namespace)
+	n.planes = append(n.planes, nodepool.ControlPlaneNamespace(namespace, cluster))
+}
+
+// listings are what to read. A class is compared with all Clusters that use it,
+// wherever they are.
+func (n *baseNeeds) listings() []source.Listing {
+	var out []source.Listing
+	if n.topology {
+		for _, r := range source.TopologyResources() {
+			if !r.List || r.Kind == "MachineSet" && !n.owners(&r) {
+				continue
+			}
+			spaces := n.clusters
+			if r.Kind == "MachineDeployment" {
+				spaces = slices.Concat(spaces, n.planes)
+			}
+			out = append(out, baseListing(r, spaces, n.class || n.fleet))
+		}
+	}
+	for _, r := range source.NodePoolResources() {
+		switch {
+		case !n.pools && (!n.config || n.topology) || n.topology && r.Kind == "MachineDeployment":
+			continue
+		case r.Kind == "ConfigMap" && len(n.hosted) == 0:
+			continue
+		case r.Primary && !n.pools: // a ConfigMap says little about what it is for
+			r.Primary, r.Optional = false, true
+		}
+		spaces := n.planes
+		if r.Primary || slices.Contains([]string{"NodePool", "HostedCluster", "ConfigMap"}, r.Kind) {
+			spaces = n.hosted
+		}
+		out = append(out, baseListing(r, spaces, n.fleet))
+	}
+	return out
+}
+
+// owners limits MachineSets to those of the MachineDeployments that are asked about;
+// false when there are none.
+func (n *baseNeeds) owners(r *source.Resource) bool {
+	const most = 100 // a selector is part of a URL
+	owned, err := labels.NewRequirement("cluster.x-k8s.io/deployment-name", operator.In, n.deployments)
+	if err == nil && len(n.deployments) <= most {
+		r.Labels = owned.String()
+	}
+	return len(n.deployments) > 0
+}
+
+// baseListing reads one namespace by itself and several with the whole cluster,
+// but ConfigMaps, of which there are very many, only where the input is. Of a kind
+// that is not installed yet nothing exists: the first sync of an application brings
+// the API and the objects.
+func baseListing(r source.Resource, spaces []string, everywhere bool) source.Listing {
+	r.Optional = true
+	spaces = lists.Filter(lists.Set(spaces), func(ns string) bool { return ns != "" })
+	l := source.Listing{Resource: r, Otherwise: spaces}
+	if r.Kind == "ConfigMap" || len(spaces) == 1 && !everywhere {
+		l.Namespaces = spaces
+	}
+	return l
+}
+
+// InputProviderKind is named by a ResourceSet without its group.
+var InputProviderKind = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSetInputProvider"}

@@ -1,0 +1,38 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// liveControllers reads the running side of the objects that install controllers. A refusal
+// is only a warning: roles that were granted for pools do not cover these kinds.
+func (o *InputOptions) liveControllers(ctx context.Context, c *source.Cluster, installed []*checks.Object) ([]*checks.Object, error) {
+	r, err := c.FollowAll(ctx, lists.Map(installed, (*checks.Object).Reference), "controllers")
+	if err != nil {
+		return nil, err
+	}
+	running := r.Snapshot()
+	for _, p := range running.Problems() {
+		fmt.Fprintf(o.ErrOut, "Warning: upgrades of controllers are not checked: %s; %s.\n", p.Message, p.How)
+	}
+	return running.All(), nil
+}
+
+// addFleet asks for all pools that changed controllers manage, in whichever namespace.
+func (n *baseNeeds) addFleet(changes []controller.Change) {
+	for _, c := range changes {
+		n.fleet = true
+		if c.Controller.ManagesAny([]string{nodepool.NodePoolKind.Kind}) {
+			n.pools = true
+		} else {
+			n.topology = true
+		}
+	}
+}

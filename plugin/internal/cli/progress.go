@@ -1,0 +1,77 @@
+package cli
+
+import (
+	"io"
+	"os"
+	"sync"
+	"time"
+
+	"github.com/schollz/progressbar/v3"
+	"golang.org/x/term"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// patience is how long a read may take before progress is shown.
+const patience = time.Second
+
+// pace is how long the line stays as it is.
+const pace = 250 * time.Millisecond
+
+// Progress shows on a terminal how many objects came in. It is silent elsewhere.
+type Progress struct {
+	mu    sync.Mutex
+	timer *time.Timer
+	bar   *progressbar.ProgressBar
+	count int
+	ended bool
+}
+
+// NewProgress follows reads of clusters. However many objects come in, the line is
+// written a few times a second.
+func NewProgress(w io.Writer, text string) *Progress {
+	p := &Progress{}
+	file, ok := w.(*os.File)
+	if !ok || !term.IsTerminal(int(file.Fd())) {
+		return p
+	}
+	p.timer = time.AfterFunc(patience, func() { p.show(w, report.Clean(text)) })
+	return p
+}
+
+func (p *Progress) show(w io.Writer, text string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.ended {
+		return
+	}
+	p.bar = progressbar.NewOptions(-1, progressbar.OptionSetWriter(w), progressbar.OptionSetDescription(text),
+		progressbar.OptionShowCount(), progressbar.OptionSetItsString("objects"), progressbar.OptionThrottle(pace), progressbar.OptionClearOnFinish())
+	_ = p.bar.Set(p.count) // nothing depends on what a terminal shows
+}
+
+// Add counts what came in; nobody has to watch.
+func (p *Progress) Add(objects int) {
+	if p == nil {
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.count += objects
+	if p.bar != nil {
+		_ = p.bar.Set(p.count)
+	}
+}
+
+// Stop removes what is shown.
+func (p *Progress) Stop() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.ended = true
+	if p.timer != nil {
+		p.timer.Stop()
+	}
+	if p.bar != nil {
+		_ = p.bar.Finish()
+	}
+}

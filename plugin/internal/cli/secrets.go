@@ -1,0 +1,27 @@
+package cli
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+)
+
+// SecretsOf finds the secret values of the input: those that its objects hold, and those
+// that rendering met on the way.
+func (sh *Shared) SecretsOf(snapshots ...*checks.Snapshot) *mask.Secrets {
+	var documents []checks.Value
+	seen := map[*checks.Object]bool{} // the two sides share what did not change
+	for _, s := range snapshots {
+		if s == nil {
+			continue
+		}
+		for _, o := range s.Every() {
+			if !seen[o] {
+				seen[o], documents = true, append(documents, o.Value)
+			}
+		}
+	}
+	secrets := new(mask.Secrets)
+	secrets.Add(sh.Variables.Credentials()...)
+	secrets.Collect(documents)
+	return secrets
+}

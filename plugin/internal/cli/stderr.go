@@ -1,0 +1,49 @@
+package cli
+
+import (
+	"io"
+	"os"
+	"strings"
+
+	"golang.org/x/term"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// Sanitized keeps secrets and CI commands out of standard error, whichever command or
+// library writes to it. A terminal is left as it is, so that progress bars can detect it.
+func Sanitized(w io.Writer) io.Writer {
+	if file, ok := w.(*os.File); ok && term.IsTerminal(int(file.Fd())) && os.Getenv("CI") == "" {
+		return w
+	}
+	return sanitizingWriter{w}
+}
+
+type sanitizingWriter struct{ out io.Writer }
+
+// Write takes one whole message.
+func (w sanitizingWriter) Write(message []byte) (int, error) {
+	if _, err := io.WriteString(w.out, report.Sanitize(string(message))); err != nil {
+		return 0, err
+	}
+	return len(message), nil
+}
+
+func isTerminal(w io.Writer) bool {
+	file, ok := w.(interface{ Fd() uintptr })
+	return ok && term.IsTerminal(int(file.Fd()))
+}
+
+// EscapeLines makes control characters in names harmless on a terminal; line
+// breaks stay, since errors may list several files.
+func EscapeLines(s string) string {
+	return strings.Map(func(r rune) rune {
+		if r == '\n' || r == '\t' {
+			return r
+		}
+		if r < 0x20 || (r >= 0x7f && r < 0xa0) {
+			return '\uFFFD'
+		}
+		return r
+	}, report.Sanitize(s))
+}

@@ -1,0 +1,37 @@
+package explain
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// TestShardsAreStable: reports of one run may be made by several versions, so that a
+// cluster never changes its shard; and shards are of about the same size.
+func TestShardsAreStable(t *testing.T) {
+	count := map[int]int{}
+	shardOf := func(name string) int {
+		for i := 1; ; i++ {
+			if (&part{Shard: report.Shard{Index: i, Of: 20}}).takes("clusters", name) {
+				return i
+			}
+		}
+	}
+	for i := range 4000 {
+		count[shardOf(fmt.Sprintf("hc-%d", i))]++
+	}
+	for i := 1; i <= 20; i++ {
+		assert.InDelta(t, 200, count[i], 60, "shard %d", i)
+	}
+	assert.Equal(t, []int{10, 8, 6}, []int{shardOf("prod-eu"), shardOf("prod-us"), shardOf("stage")})
+}
+
+func TestContextsAreDealt(t *testing.T) {
+	contexts := []string{"a", "b", "c", "d", "e"}
+	assert.Equal(t, []string{"a", "d"}, dealt(contexts, report.Shard{Index: 1, Of: 3}))
+	assert.Equal(t, []string{"c"}, dealt(contexts, report.Shard{Index: 3, Of: 3}))
+	assert.Empty(t, dealt(contexts, report.Shard{Index: 7, Of: 7}))
+}

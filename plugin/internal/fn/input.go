@@ -1,0 +1,176 @@
+package fn
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+	"sigs.k8s.io/kustomize/kyaml/kio"
+	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// fnCall is one call of the function.
+type fnCall struct {
+	settings *config.Loaded
+	emit     string
+	// items are prepared trees for the rules, nodes the same items for the echo.
+	items []checks.Value
+	nodes []*kyaml.RNode
+	rw    *kio.ByteReadWriter
+	// manifests are the items as one List, without what the orchestrator added to them.
+	manifests []byte
+	// modules maps the name of each module tree to the ConfigMap that holds it.
+	modules map[string]*checks.Object
+	// states are the results of the explain group that are no findings.
+	states []poolState
+}
+
+// read parses the input twice: first within budgets and into trees that rules
+// can walk, then by kyaml for an echo that keeps comments and style.
+func (o *fnOptions) read() (*fnCall, error) {
+	data, err := io.ReadAll(o.In)
+	if err != nil {
+		return nil, fmt.Errorf("read standard input: %w", err)
+	}
+	docs, err := source.ParseDocuments("<stdin>", data, source.Limits{})
+	if err != nil {
+		return nil, err
+	}
+	if len(docs) != 1 || docs[0].Get("kind").Text() != kio.ResourceListKind {
+		return nil, fmt.Errorf("standard input is not a %s: functions are called by kustomize or kpt; for a plain stream use check -f -", kio.ResourceListKind)
+	}
+	root := docs[0].Value
+	if err := validList(root); err != nil {
+		return nil, err
+	}
+	call := &fnCall{items: root.Get("items").Items()}
+	if call.settings, err = functionSettings(root.Get("functionConfig")); err != nil {
+		return nil, err
+	}
+	o.Loaded = call.settings
+	call.emit = cmp.Or(o.emit, call.settings.Emit, emitItems)
+	if call.emit == emitNone && !o.force {
+		if err := call.guard(); err != nil {
+			return nil, err
+		}
+	}
+	call.rw = &kio.ByteReadWriter{Reader: bytes.NewReader(data), OmitReaderAnnotations: true, KeepReaderAnnotations: true}
+	if call.nodes, err = call.rw.Read(); err != nil {
+		return nil, errors.New("<stdin>: not a valid ResourceList")
+	}
+	call.manifests, err = manifestList(data)
+	return call, err
+}
+
+// orchestratorPrefixes begin the annotations that kustomize and kpt put on items while
+// functions run. They never reach a cluster.
+var orchestratorPrefixes = []string{"config.kubernetes.io/", "internal.config.kubernetes.io/", "config.k8s.io/", "kustomize.config.k8s.io/"}
+
+// manifestList turns a ResourceList into a List that the commands read like any other
+// input. The document stays whole, so that aliases resolve and repeated keys remain.
+func manifestList(resourceList []byte) ([]byte, error) {
+	root, err := kyaml.Parse(string(resourceList))
+	if err != nil {
+		return nil, errors.New("<stdin>: not a valid ResourceList")
+	}
+	root.SetKind("List")
+	root.SetApiVersion("v1")
+	if items := root.Field("items"); items != nil {
+		for _, item := range items.Value.Content() {
+			dropOrchestratorAnnotations(kyaml.NewRNode(item))
+		}
+	}
+	return yaml.Marshal(root.YNode())
+}
+
+func dropOrchestratorAnnotations(item *kyaml.RNode) {
+	metadata := item.Field("metadata")
+	if metadata == nil {
+		return
+	}
+	annotations := metadata.Value.Field("annotations")
+	if annotations == nil || annotations.Value.YNode().Kind != yaml.MappingNode {
+		return
+	}
+	node := annotations.Value.YNode()
+	var kept []*yaml.Node
+	for pair := range slices.Chunk(node.Content, 2) {
+		added := slices.ContainsFunc(orchestratorPrefixes, func(prefix string) bool { return strings.HasPrefix(pair[0].Value, prefix) })
+		if !added {
+			kept = append(kept, pair...)
+		}
+	}
+	if len(kept) == 0 && len(node.Content) > 0 {
+		_, _ = metadata.Value.Pipe(kyaml.Clear("annotations")) // metadata is a mapping
+	}
+	node.Content = kept
+}
+
+// hasBase reports whether the functionConfig gives the previous state.
+func (c *fnCall) hasBase() bool {
+	base := c.settings.Base
+	return base != nil && len(base.Objects)+len(base.Files) > 0
+}
+
+// baseInput returns the file names of the base. Objects in the functionConfig take the
+// place of files: the name is then "-", and stdin holds them.
+func (c *fnCall) baseInput() (names []string, stdin []byte, err error) {
+	if !c.hasBase() {
+		return nil, nil, nil
+	}
+	base := c.settings.Base
+	if len(base.Objects) == 0 {
+		return lists.Map(base.Files, check.NamedFile), nil, nil
+	}
+	stdin, err = yaml.Marshal(map[string]any{"apiVersion": "v1", "kind": "List", "items": base.Objects})
+	if err != nil {
+		return nil, nil, fmt.Errorf("functionConfig: base.objects: %w", err)
+	}
+	return []string{"-"}, stdin, nil
+}
+
+// validList refuses a ResourceList whose items are not plainly there: what is not
+// judged must not pass.
+func validList(root checks.Value) error {
+	for _, d := range checks.RepeatedKeys(root, checks.Origin{File: "<stdin>"}) {
+		if !strings.ContainsAny(d.Path, ".[") {
+			return fmt.Errorf("<stdin>:%d: key %s appears twice, first in line %d", d.Second.Line, d.Path, d.First.Line)
+		}
+	}
+	items := root.Get("items")
+	if !items.IsList() {
+		return errors.New("<stdin>: the ResourceList has no list of items")
+	}
+	for i, item := range items.Items() {
+		if !item.IsMap() {
+			return fmt.Errorf("<stdin>:%d: item %d of the ResourceList is not an object", item.Line(), i)
+		}
+	}
+	return nil
+}
+
+// guard refuses to return no items when they name files: kpt and kustomize cfg
+// would delete those.
+func (c *fnCall) guard() error {
+	for _, item := range c.items {
+		a := item.Get("metadata", "annotations")
+		for _, key := range []string{"internal.config.kubernetes.io/path", "config.kubernetes.io/path"} {
+			if path := a.Get(key).Text(); path != "" {
+				return fmt.Errorf("emit none would make the orchestrator delete %s: use emit items here, or --force", report.Clean(path))
+			}
+		}
+	}
+	return nil
+}

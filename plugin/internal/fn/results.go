@@ -1,0 +1,170 @@
+package fn
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"sigs.k8s.io/kustomize/kyaml/fn/framework"
+	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// results are the findings in the wire format of functions. Values of fields
+// are left out: they could be secret.
+func (c *fnCall) results(doc *report.Check) framework.Results {
+	open := lists.Filter(doc.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil })
+	return slices.Concat(lists.Map(open, c.result), lists.Map(c.states, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
+}
+
+func notEvaluatedResult(n checks.NotEvaluated) *framework.Result {
+	return &framework.Result{
+		Message: "not evaluated: " + n.Because, Severity: framework.Info, ResourceRef: resourceRef(n.Object),
+		Tags: map[string]string{"notEvaluated": n.ID, "how": n.How},
+	}
+}
+
+func (c *fnCall) result(f *checks.Finding) *framework.Result {
+	r := &framework.Result{
+		Message: f.Message, Severity: framework.Severity(f.Severity), ResourceRef: resourceRef(f.Object),
+		Tags: map[string]string{"rule": f.Rule},
+	}
+	if f.Subject != "" {
+		r.Tags["subject"] = f.Subject
+	}
+	if f.Assumed {
+		r.Tags["assumed"] = "true"
+	}
+	if f.Object == nil {
+		c.locateInModule(r, f)
+		return r
+	}
+	if f.Field != "" {
+		r.Field = &framework.Field{Path: f.Field}
+	}
+	r.File = c.file(f.Object)
+	return r
+}
+
+// modulePosition is the place of a finding in a module file, "" for any other finding.
+func modulePosition(f *checks.Finding) string {
+	inModule := module.IsModuleFile(f.File) || len(f.Path) > 0 // a data flow may begin in a template
+	if f.Object != nil || !inModule {
+		return ""
+	}
+	return fmt.Sprintf("%s:%d:%d", f.File, f.Line, f.Column)
+}
+
+// locateInModule points a result at its module file, or at the key of the ConfigMap that holds the file.
+func (c *fnCall) locateInModule(r *framework.Result, f *checks.Finding) {
+	position := modulePosition(f)
+	if position == "" {
+		return
+	}
+	r.Tags["position"] = position
+	for name, configMap := range c.modules {
+		if file, ok := strings.CutPrefix(f.File, name+"/"); ok {
+			r.ResourceRef, r.File = resourceRef(configMap.Ref()), itemFile(configMap)
+			r.Field = &framework.Field{Path: "data[" + strings.ReplaceAll(file, "/", keySeparator) + "]"}
+			return
+		}
+	}
+	r.File = &framework.File{Path: f.File}
+}
+
+// sanitizeStrings removes secrets and CI commands from results, which kpt prints as they are.
+func sanitizeStrings(n *kyaml.Node, conceal func(string) string) {
+	if n.ShortTag() == kyaml.NodeTagString {
+		n.Value = report.Sanitize(conceal(n.Value))
+	}
+	for i, child := range n.Content {
+		if n.Kind != kyaml.MappingNode || i%2 == 1 {
+			sanitizeStrings(child, conceal)
+		}
+	}
+}
+
+func resourceRef(o *checks.ObjectRef) *kyaml.ResourceIdentifier {
+	if o == nil {
+		return nil
+	}
+	return &kyaml.ResourceIdentifier{
+		TypeMeta: kyaml.TypeMeta{APIVersion: o.APIVersion, Kind: o.Kind},
+		NameMeta: kyaml.NameMeta{Name: o.Name, Namespace: o.Namespace},
+	}
+}
+
+// file is where the orchestrator says that an object came from: kustomize does
+// with buildMetadata originAnnotations, kpt always.
+func (c *fnCall) file(ref *checks.ObjectRef) *framework.File {
+	for _, item := range c.items {
+		o := checks.NewObject(item.Node(), checks.Origin{})
+		if o.Kind != ref.Kind || o.Name != ref.Name || o.APIVersion != ref.APIVersion || cmp.Or(o.Namespace, ref.Namespace) != ref.Namespace {
+			continue
+		}
+		return itemFile(o)
+	}
+	return nil
+}
+
+func itemFile(o *checks.Object) *framework.File {
+	for _, prefix := range []string{"internal.config.kubernetes.io/", "config.kubernetes.io/"} {
+		if path, _ := o.Annotation(prefix + "path"); path != "" {
+			index, _ := o.Annotation(prefix + "index")
+			n, _ := strconv.Atoi(index)
+			return &framework.File{Path: path, Index: n}
+		}
+	}
+	origin, _ := o.Annotation("config.kubernetes.io/origin")
+	for _, line := range strings.Split(origin, "\n") {
+		if path, ok := strings.CutPrefix(line, "path: "); ok {
+			return &framework.File{Path: strings.Trim(path, `"'`)}
+		}
+	}
+	return nil
+}
+
+// lines are the findings for people, one a line, worst first: the only thing of
+// a function that kustomize shows.
+func (c *fnCall) lines(doc *report.Check) string {
+	var b strings.Builder
+	for _, f := range doc.Findings() {
+		if f.Suppressed != nil {
+			continue
+		}
+		parts := []string{string(f.Severity), f.Rule}
+		if f.Object != nil {
+			parts = append(parts, f.Object.Kind, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/"))
+			if file := c.file(f.Object); file != nil {
+				parts = append(parts, "("+file.Path+")")
+			}
+		}
+		for _, part := range []string{modulePosition(f), f.Subject, f.Field} {
+			if part != "" {
+				parts = append(parts, part)
+			}
+		}
+		b.WriteString(report.Clean(strings.Join(parts, " ")+": "+f.Message) + "\n")
+	}
+	for _, s := range c.states {
+		b.WriteString(report.Clean(s.line()) + "\n")
+	}
+	for _, n := range doc.NotEvaluated() {
+		b.WriteString(report.Clean("not evaluated "+n.ID+": "+n.Because) + "\n")
+	}
+	if n := len(doc.Approve); n > 0 {
+		b.WriteString(report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]) + "\n")
+	}
+	return b.String()
+}
+
+// inputMissing says that a group had nothing, or not everything, to evaluate.
+func inputMissing(object *checks.ObjectRef, because, how string) checks.Result {
+	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "input", Object: object, Because: because, How: how}}}
+}

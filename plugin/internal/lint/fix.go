@@ -1,0 +1,103 @@
+package lint
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/rogpeppe/go-internal/diff"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// fixModules applies the mechanical fixes in memory first, then writes them. The
+// answer is the modules as they are then; with --diff nothing is written and the
+// answer is the modules as they were.
+func (o *Options) fixModules(trees []*module.Tree, modules []*Module) ([]*Module, error) {
+	original := map[string]*module.Tree{}
+	for _, t := range trees {
+		original[t.Name] = t
+	}
+	accepted, err := o.Suppressor("lint", cli.Judged{Clock: o.Clock})
+	if err != nil {
+		return nil, err
+	}
+	fixed, refused := o.repair(modules, accepted)
+	for _, r := range refused {
+		fmt.Fprintln(o.InputOptions.ErrOut, report.Clean(r))
+	}
+	files := changedFiles(original, fixed)
+	if o.diff {
+		return modules, o.showDiff(files)
+	}
+	return fixed, o.writeFixes(files)
+}
+
+// fixedFile is a file before and after the fixes.
+type fixedFile struct {
+	name          string
+	before, after []byte
+}
+
+func treesOf(modules []*Module) []*module.Tree {
+	return lists.Distinct(lists.Map(modules, func(m *Module) *module.Tree { return m.Tree }))
+}
+
+func changedFiles(original map[string]*module.Tree, modules []*Module) []fixedFile {
+	var out []fixedFile
+	for _, t := range treesOf(modules) {
+		for _, p := range slices.Sorted(maps.Keys(t.Files)) {
+			if before := original[t.Name].Files[p]; !bytes.Equal(before, t.Files[p]) {
+				out = append(out, fixedFile{t.DisplayPath(p), before, t.Files[p]})
+			}
+		}
+	}
+	return out
+}
+
+func (o *Options) showDiff(files []fixedFile) error {
+	for _, f := range files {
+		text := diff.Diff(filepath.ToSlash(f.name), f.before, filepath.ToSlash(f.name)+" (fixed)", f.after)
+		if _, err := o.InputOptions.Out.Write(text); err != nil {
+			return err
+		}
+	}
+	noun := "files"
+	if len(files) == 1 {
+		noun = "file"
+	}
+	_, err := fmt.Fprintf(o.InputOptions.ErrOut, "%d %s would change\n", len(files), noun)
+	return err
+}
+
+// writeFixes writes each file as a whole, if it still is what was checked.
+func (o *Options) writeFixes(files []fixedFile) error {
+	for _, f := range files {
+		info, err := os.Stat(f.name)
+		if err != nil {
+			return fmt.Errorf("fix: %w", err)
+		}
+		now, err := os.ReadFile(f.name)
+		if err != nil {
+			return fmt.Errorf("fix: %w", err)
+		}
+		if bytes.Equal(now, f.after) {
+			continue // read as part of two directories
+		}
+		if !bytes.Equal(now, f.before) {
+			return fmt.Errorf("fix %s: the file changed while it was being checked", f.name)
+		}
+		if err := errors.Join(cli.WriteFile(f.name, f.after), os.Chmod(f.name, info.Mode().Perm())); err != nil {
+			return fmt.Errorf("fix: %w", err)
+		}
+		fmt.Fprintf(o.InputOptions.ErrOut, "fixed %s\n", report.Clean(f.name))
+	}
+	return nil
+}

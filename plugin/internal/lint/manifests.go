@@ -1,0 +1,41 @@
+package lint
+
+import (
+	"context"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// manifests checks what --filename names; the snapshot is nil without it.
+func (o *Options) manifests(ctx context.Context, doc *report.Lint) (*checks.Snapshot, error) {
+	if !o.FromFiles() {
+		return nil, nil
+	}
+	opts := o.FileOptions()
+	opts.Kinds = manifest.Reads
+	snapshot, err := source.Load(ctx, opts)
+	if err != nil {
+		return nil, err
+	}
+	hasPools := slices.ContainsFunc(snapshot.Kinds(), cli.PoolKind)
+	unread, err := o.unreadModules(hasPools)
+	if err != nil {
+		return nil, err
+	}
+	doc.Result.Merge(checks.Result{NotEvaluated: unread})
+	doc.Result.Merge(manifest.Evaluate(&manifest.Input{New: snapshot, Clock: o.Clock, ClockKnown: o.Now != ""}))
+	doc.Result.Merge(checks.Result{Findings: checks.DuplicateKeys(snapshot.All())})
+	doc.Result.Findings = checks.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
+	doc.Result.Merge(checks.Placeholders(snapshot.All()))
+	if !hasPools {
+		doc.Result.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"}}})
+	}
+	stats := snapshot.Stats()
+	doc.Summary.Read, doc.Summary.Objects = &stats, snapshot.Objects()
+	return snapshot, nil
+}

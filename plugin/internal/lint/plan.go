@@ -1,0 +1,61 @@
+package lint
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// validatePlans checks what goes with --plan.
+func (o *Options) validatePlans() error {
+	switch {
+	case len(o.plans) > 2:
+		return errors.New("--plan accepts one plan, or two that differ only in the bootstrap token")
+	case len(o.plans) > 0 && o.compatibleJSON:
+		return errors.New("--json does not support plans: use -o json")
+	}
+	return nil
+}
+
+// planned adds what the plans say to the report; positions are those of the
+// modules that were read.
+func (o *Options) planned(ctx context.Context, doc *report.Lint, modules []*Module) error {
+	if len(o.plans) == 0 {
+		return nil
+	}
+	sources := lists.Map(modules, func(m *Module) *module.Module { return m.module })
+	in := planned.Input{Table: provider.Known(), Locate: planned.Locate(sources)}
+	for _, name := range o.plans {
+		data, err := source.ReadFile(ctx, "", name)
+		if err != nil {
+			return err
+		}
+		p, err := planned.Read(report.Clean(name), data)
+		if err != nil {
+			return err
+		}
+		in.Plans = append(in.Plans, p)
+	}
+	answer, result, err := planned.Evaluate(in)
+	if err != nil {
+		return err
+	}
+	doc.Planned = answer
+	// What the source of the module proves already is told once.
+	result.Findings = slices.DeleteFunc(result.Findings, func(f checks.Finding) bool {
+		return slices.ContainsFunc(doc.Result.Findings, func(told checks.Finding) bool {
+			return told.Rule == f.Rule && (f.Subject == told.Subject || strings.HasSuffix(f.Subject, "."+told.Subject))
+		})
+	})
+	doc.Result.Merge(result)
+	return nil
+}

@@ -1,0 +1,86 @@
+package lint
+
+import (
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// unreadModules reports the modules in the folders of --filename, which reads manifests
+// only. It is an error if the user evidently meant them: the folder itself is a pool
+// module, or there is nothing else to check.
+func (o *Options) unreadModules(hasPools bool) ([]checks.NotEvaluated, error) {
+	nothingElse := !hasPools && len(o.Dirs) == 0
+	var out []checks.NotEvaluated
+	for _, name := range o.Filenames {
+		for _, dir := range o.moduleFolders(name) {
+			if o.checksModule(dir) {
+				continue
+			}
+			if !nothingElse && !isPoolModule(dir) {
+				continue
+			}
+			if dir == filepath.Clean(name) {
+				return nil, fmt.Errorf("%s is a module, and --filename reads only manifests: use lint %s", dir, dir)
+			}
+			if nothingElse {
+				return nil, fmt.Errorf("%s holds modules and no MachinePool, and --filename reads only manifests: use lint %s --recursive", name, name)
+			}
+			out = append(out, checks.NotEvaluated{
+				ID: "input", Because: dir + " is a pool module, and --filename reads only manifests", How: "also pass " + dir + " as an argument",
+			})
+		}
+	}
+	return out, nil
+}
+
+// moduleFolders lists the folders with module files at or below a path, sorted.
+func (o *Options) moduleFolders(root string) []string {
+	var out []string
+	// The separator makes the walk follow a root that is a link. What cannot be read was
+	// reported when the manifests were read.
+	_ = filepath.WalkDir(root+string(filepath.Separator), func(name string, entry fs.DirEntry, err error) error {
+		relative, _ := filepath.Rel(root, name)
+		if err != nil || relative == "." {
+			return nil //nolint:nilerr // reported already, see above
+		}
+		skipped := strings.HasPrefix(entry.Name(), ".") || source.Ignored(o.Ignore, filepath.ToSlash(relative))
+		switch {
+		case skipped && entry.IsDir():
+			return fs.SkipDir
+		case !skipped && !entry.IsDir() && module.IsModuleFile(entry.Name()):
+			out = append(out, filepath.Dir(name))
+		}
+		return nil
+	})
+	slices.Sort(out)
+	return slices.Compact(out)
+}
+
+// checksModule reports whether a folder is one of the arguments, or lies below one.
+func (o *Options) checksModule(dir string) bool {
+	target, _ := filepath.Abs(dir) // fails only without a working directory
+	return slices.ContainsFunc(o.Dirs, func(argument string) bool {
+		root, _ := filepath.Abs(argument)
+		relative, err := filepath.Rel(root, target)
+		return err == nil && filepath.IsLocal(relative)
+	})
+}
+
+// isPoolModule reports a folder whose module has the names of the contract.
+func isPoolModule(dir string) bool {
+	tree, err := source.ModuleTree(dir)
+	if err != nil {
+		return false
+	}
+	m, err := module.Load(tree, ".", module.RuntimeOf(tree, ".", module.Terraform))
+	return err == nil && machinepool.NoPool(m, contract.V1Alpha1(), true) == ""
+}

@@ -1,0 +1,188 @@
+package onboard
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// setupOptions are the flags of `init`.
+type setupOptions struct {
+	*cli.Shared
+	check *check.Options
+
+	folder, ci, output string
+	history            int
+	write              bool
+
+	// setup is what --write writes.
+	setup Setup
+}
+
+// setupFlags are those of `check` that `init` has too.
+var setupFlags = []string{"fetch", "fetch-allow", "fetch-strict", "source", "unrelated", "ignore"}
+
+// NewCommand builds `init`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	o := &setupOptions{Shared: sh, check: check.NewOptions(sh)}
+	cmd := &cobra.Command{
+		Use:   "init [--write]",
+		Short: "Try the gate on a repository's history, and set it up",
+		Long: `Show the management clusters, pools and unreadable units of a git repository, and
+replay its last commits to list those that the gate would have blocked.
+
+With --write, create the settings and a GitHub or GitLab job. No file is overwritten,
+the index is not touched, and nothing is downloaded without --fetch.`,
+		Example: `  # what would the gate have said about the last 30 commits?
+  kubectl rollout-pin init --fetch
+
+  # write the settings and the CI job
+  kubectl rollout-pin init --fetch --write`,
+		Args:       cli.TakesNone("filename"),
+		SuggestFor: []string{"setup", "replay"},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := o.Validate(); err != nil {
+				return err
+			}
+			if err := o.Complete(cmd); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	fs, ofCheck := cmd.Flags(), pflag.NewFlagSet("check", pflag.ContinueOnError)
+	o.check.AddFlags(ofCheck)
+	ofCheck.VisitAll(func(f *pflag.Flag) {
+		if slices.Contains(setupFlags, f.Name) {
+			fs.AddFlag(f)
+		}
+	})
+	fs.StringVarP(&o.folder, "filename", "f", "", "folder with the manifests (default: the root of the repository)")
+	fs.IntVar(&o.history, "history", 30, "number of commits to replay")
+	fs.BoolVar(&o.write, "write", false, "create the settings file and the CI job")
+	fs.StringVar(&o.ci, "ci", "", "job to write: github, gitlab or none (default: what the repository uses)")
+	fs.StringVarP(&o.output, "output", "o", "table", cli.OneOf("table", "wide", "json", "yaml"))
+	return cmd
+}
+
+// Validate checks the flags.
+func (o *setupOptions) Validate() error {
+	switch {
+	case o.history < 0:
+		return fmt.Errorf("--history %d: give 0 or more", o.history)
+	case !slices.Contains([]string{"", GitHub, GitLab, NoCI}, o.ci):
+		return fmt.Errorf("--ci %q: use github, gitlab or none", o.ci)
+	}
+	if info, err := os.Stat(cmp.Or(o.folder, ".")); err != nil || !info.IsDir() {
+		return fmt.Errorf("--filename %s: name a folder of the repository", mask.Text(o.folder))
+	}
+	return o.ChooseOutput(&o.output, "table", "wide", "json")
+}
+
+// Complete finds the repository, and sets up `check` as the CI job runs it.
+func (o *setupOptions) Complete(cmd *cobra.Command) error {
+	if err := o.findRepository(cmd.Context()); err != nil {
+		return err
+	}
+	c := o.check
+	o.setup.Unrelated, o.setup.IgnorePaths, o.setup.FetchAllow = c.Repository.Unrelated, slices.Clone(c.Ignore), c.Repository.FetchAllow
+	if text := strings.Join(o.setup.FetchAllow, " "); o.write && mask.Text(text) != text {
+		return errors.New("--fetch-allow seems to contain a credential, and would be committed: name only the host")
+	}
+	// As a flag it wins over the setting, so that only --fetch connects.
+	if err := cmd.Flags().Set("fetch", strconv.FormatBool(c.Repository.Fetch)); err != nil {
+		return err
+	}
+	c.Filenames = []string{o.folder}
+	if err := c.Complete(cmd); err != nil {
+		return err
+	}
+	c.Limits.NoRollout = true
+	return c.OutputOptions.Validate()
+}
+
+func (o *setupOptions) findRepository(ctx context.Context) error {
+	root, inRepository := cli.RepositoryRoot()
+	if !inRepository {
+		return errors.New("this is not a git repository: run init in a clone of the repository with your clusters; to check a plain folder, use `check -f FOLDER --base none`")
+	}
+	o.folder = cmp.Or(o.folder, root)
+	top, err := source.Repository(ctx, o.folder)
+	if err != nil {
+		return fmt.Errorf("%s: %w", o.folder, err)
+	}
+	here, hereErr := os.Stat(root)
+	there, thereErr := os.Stat(top)
+	if hereErr != nil || thereErr != nil || !os.SameFile(here, there) {
+		return fmt.Errorf("--filename %s is in another repository: run init there", o.folder)
+	}
+	prefix, err := git.Run(ctx, o.folder, "rev-parse", "--show-prefix")
+	o.setup.Root, o.setup.Manifests = root, filepath.ToSlash(filepath.Clean(prefix))
+	return err
+}
+
+// Run replays the history, surveys the work tree, and writes the files if it is asked to.
+func (o *setupOptions) Run(ctx context.Context) error {
+	ctx, done := context.WithCancel(ctx) // ends the git processes
+	defer done()
+	commits, note, err := LastCommits(ctx, o.setup.Root, o.history)
+	if err != nil {
+		return err
+	}
+	r, err := newReplayer(ctx, o.check)
+	if err != nil {
+		return err
+	}
+	if err := r.replay(ctx, commits); err != nil {
+		return err
+	}
+	out := &Report{APIVersion: report.APIVersion, Kind: "Init", Commits: commits, Files: []File{}, Notes: []string{}}
+	if out.Survey, err = r.survey(ctx); err != nil {
+		return err
+	}
+	out.Proposals = Propose(out.Survey, commits)
+	if note != "" {
+		out.Notes = append(out.Notes, note)
+	}
+	if hosts := o.check.Repository.Client.Refused(); len(hosts) > 0 {
+		out.Notes = append(out.Notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
+	}
+	if err := o.finish(ctx, out); err != nil {
+		return err
+	}
+	if o.output == "json" {
+		return o.JSON(out)
+	}
+	return out.Print(o.Out, o.output == "wide")
+}
+
+func (o *setupOptions) finish(ctx context.Context, out *Report) error {
+	if !o.write {
+		out.Notes = append(out.Notes, "Nothing was written. Add --write to create the settings and the CI job.")
+		return nil
+	}
+	o.setup.Proposals = out.Proposals
+	if o.setup.CI = cmp.Or(o.ci, DetectCI(ctx, o.setup.Root)); o.setup.CI == "" {
+		o.setup.CI = GitHub
+		out.Notes = append(out.Notes, "Nothing shows which CI system this repository uses, so the job is for GitHub. --ci gitlab writes the other.")
+	}
+	files, steps, err := o.setup.Write()
+	out.Files, out.Notes = files, append(out.Notes, steps...)
+	return err
+}

@@ -1,0 +1,52 @@
+package preflight
+
+import (
+	"cmp"
+	"path"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// summary explains a hook's result, or the error that kept it from having one.
+func (o *preflightOptions) summary(doc *report.Check, err error) preflight.Summary {
+	clean := func(text string) string { return report.Sanitize(report.Clean(o.check.MaskSecrets(text))) }
+	s := preflight.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), Idle: o.idle}
+	if o.reportOnly {
+		s.Status = "WOULD BLOCK (--report-only)"
+	}
+	if err != nil {
+		s.Verdict, s.Reasons = "the revision could not be checked", []string{"error: " + clean(err.Error())}
+		return s
+	}
+	noPools := "the revision has no pools"
+	if o.idle > 0 {
+		noPools = "the revision changes no pool"
+	}
+	s.Verdict = clean(cmp.Or(strings.TrimPrefix(doc.Verdict(), "not allowed: "), noPools))
+	code := o.check.ExitCode(doc)
+	if code == cli.ExitOK {
+		s.Status = "PASSED"
+		return s
+	}
+	reasons := lists.Map(lists.Filter(doc.Findings(), o.check.Context().Fails), blockingReason)
+	for _, n := range doc.NotEvaluated() {
+		if code == cli.ExitIncomplete || n.ID == checks.InternalError {
+			reasons = append(reasons, "not evaluated: "+n.Because)
+		}
+	}
+	s.Reasons, s.Approve = lists.Map(reasons, clean), lists.Map(doc.Approve, o.check.MaskSecrets)
+	return s
+}
+
+func blockingReason(f *checks.Finding) string {
+	text := f.Message + " [" + f.Rule + "]"
+	if f.Object != nil && !strings.HasPrefix(text, f.Object.Kind+" "+f.Object.Namespace+"/") {
+		text = f.Object.Kind + " " + path.Join(f.Object.Namespace, f.Object.Name) + ": " + text
+	}
+	return text
+}

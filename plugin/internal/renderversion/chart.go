@@ -1,0 +1,145 @@
+package renderversion
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
+	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// chartCases renders the cases of a pin in dir. It also lists the templates that none of them renders.
+func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec) (cases []render.Case, unused []string, err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel() // ends git
+	tree, err := r.chartTree(ctx, dir)
+	if err != nil {
+		return nil, nil, err
+	}
+	chart, err := tree.load(ctx, spec.Chart.Path)
+	if err != nil {
+		return nil, nil, tree.relocate(err)
+	}
+	for i, c := range spec.Cases {
+		release := helm.Release{KubeVersion: spec.Chart.KubeVersion, APIVersions: spec.Chart.APIVersions, IncludeCRDs: true}
+		if release.Values, err = r.chartValues(ctx, dir, c.Values); err != nil {
+			return nil, nil, fmt.Errorf("case %s: %w", c.Name, err)
+		}
+		out, err := chart.Render(ctx, release)
+		if err != nil {
+			return nil, nil, fmt.Errorf("case %s: %w", c.Name, tree.relocate(err))
+		}
+		renders, err := tree.bothRenders(out)
+		if err != nil {
+			return nil, nil, fmt.Errorf("case %s: in the output of %w", c.Name, err)
+		}
+		cases = append(cases, render.Case{Name: c.Name, Renders: renders, SameOrder: true})
+		if i == 0 {
+			unused = slices.Clone(out.Empty)
+		}
+		unused = slices.DeleteFunc(unused, func(name string) bool { return !slices.Contains(out.Empty, name) })
+	}
+	for i, name := range unused {
+		unused[i] = tree.displayPath(name)
+	}
+	return cases, unused, nil
+}
+
+func (r Reader) chartValues(ctx context.Context, dir string, files []string) (map[string]any, error) {
+	var merged map[string]any
+	for _, file := range files {
+		name := filepath.Join(dir, file)
+		data, err := source.ReadFile(ctx, r.revision, name)
+		if err != nil {
+			return nil, err
+		}
+		values, err := helm.ParseValues(data)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		merged = helm.MergeValues(merged, values)
+	}
+	return merged, nil
+}
+
+// chartTree is what a pin's chart may read: the pin's repository, or the disk if there is none.
+type chartTree struct {
+	files fs.FS
+	// dir is the pin's folder as the user wrote it, and prefix its path in files.
+	dir, prefix string
+}
+
+func (r Reader) chartTree(ctx context.Context, dir string) (chartTree, error) {
+	tree := chartTree{dir: dir}
+	top, err := git.Run(ctx, dir, "rev-parse", "--show-toplevel")
+	if err != nil && r.revision == "" {
+		absolute, err := filepath.Abs(dir)
+		if err != nil {
+			return tree, err
+		}
+		root := filepath.VolumeName(absolute) + string(filepath.Separator)
+		tree.files = os.DirFS(root)
+		tree.prefix, err = filepath.Rel(root, absolute)
+		return tree, err
+	}
+	if tree.prefix, err = git.Run(ctx, dir, "rev-parse", "--show-prefix"); err != nil {
+		return tree, err
+	}
+	// The head includes ignored files, because `helm dependency build` writes some.
+	tree.files = repofs.Directory(top)
+	if r.revision != "" {
+		tree.files, err = repofs.Commit(ctx, top, r.revision)
+	}
+	return tree, err
+}
+
+func (t chartTree) load(ctx context.Context, chartPath string) (*helm.Chart, error) {
+	name := filepath.ToSlash(filepath.Join(t.prefix, chartPath))
+	if !fs.ValidPath(name) {
+		return nil, fmt.Errorf("the chart %s is outside the pin's repository; keep the pin with the chart", chartPath)
+	}
+	return helm.Load(ctx, t.files, name, nil)
+}
+
+func (t chartTree) displayPath(name string) string {
+	relative, err := filepath.Rel(t.prefix, name)
+	if err != nil {
+		return name
+	}
+	return filepath.Join(t.dir, relative)
+}
+
+// relocate makes the file of an error relative to the working directory.
+func (t chartTree) relocate(err error) error {
+	if e, ok := errors.AsType[*helm.Error](err); ok && e.File != "" {
+		e.File = t.displayPath(e.File)
+	}
+	return err
+}
+
+// bothRenders returns a release's documents under two sets of random values.
+func (t chartTree) bothRenders(out *helm.Output) ([]render.Render, error) {
+	var first, second render.Render
+	for _, m := range out.Manifests {
+		documents, err := render.ParseChartRender(t.displayPath(m.Template), m.Text)
+		if err != nil {
+			return nil, err
+		}
+		first = append(first, documents...)
+		if m.RandomVariant != nil {
+			if documents, err = render.ParseChartRender(t.displayPath(m.Template), m.RandomVariant); err != nil {
+				return nil, err
+			}
+		}
+		second = append(second, documents...)
+	}
+	return []render.Render{first, second}, nil
+}

@@ -1,0 +1,142 @@
+package renderversion
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// Reader reads renders and pins of the working tree, or of a git revision.
+type Reader struct {
+	revision string
+	// extra options of the command line.
+	ignore, secret render.Globs
+	open           bool
+	// unusedTemplates, if set, receives the templates of a chart that no case renders.
+	unusedTemplates func([]string)
+}
+
+func (r Reader) options(o render.Options) render.Options {
+	o.Ignore = append(append(render.Globs{}, o.Ignore...), r.ignore...)
+	o.SecretPaths = append(append(render.Globs{}, o.SecretPaths...), r.secret...)
+	o.OpenEmbedded = o.OpenEmbedded || r.open
+	return o
+}
+
+// render reads one render: a stream or a folder of streams.
+func (r Reader) render(ctx context.Context, name string) (render.Render, error) {
+	docs, err := source.Documents(ctx, source.Options{Filenames: []string{name}, Recursive: true, Revision: r.revision})
+	if err != nil {
+		return nil, err
+	}
+	// A path that a revision lacks is read as empty.
+	if len(docs) == 0 && r.revision != "" {
+		if _, err := source.ReadFile(ctx, r.revision, name); err != nil {
+			return nil, fmt.Errorf("%s is %w", name, errNotCommitted)
+		}
+	}
+	out := make(render.Render, 0, len(docs))
+	for _, d := range docs {
+		one, err := render.NewDocument(d.File, d.Value)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, one)
+	}
+	return out, nil
+}
+
+// pin reads a pin file.
+func (r Reader) pin(ctx context.Context, name string) (*render.Pin, error) {
+	data, err := source.ReadFile(ctx, r.revision, name)
+	if err != nil {
+		return nil, err
+	}
+	return render.ParsePin(name, data)
+}
+
+// pinnedSide reads the version and renders that a pin names, relative to it. A
+// version that cannot be read is part of the side; a render that cannot is an error.
+func (r Reader) pinnedSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
+	dir := filepath.Dir(name)
+	cases, err := r.cases(ctx, dir, pin.Spec)
+	if err != nil {
+		return nil, err
+	}
+	outputs := lists.Map(cases, func(c render.Case) render.Output { return c.Merge(r.options(pin.Options())) })
+	version, err := r.Version(ctx, dir, name, pin.Spec.VersionFrom)
+	return render.NewSide(version, err, outputs), nil
+}
+
+func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) ([]render.Case, error) {
+	if spec.Chart != nil {
+		cases, unused, err := r.chartCases(ctx, dir, spec)
+		if len(unused) > 0 && r.unusedTemplates != nil {
+			r.unusedTemplates(unused)
+		}
+		return cases, err
+	}
+	var cases []render.Case
+	for _, c := range spec.Cases {
+		one := render.Case{Name: c.Name}
+		for _, file := range c.Renders {
+			docs, err := r.render(ctx, filepath.Join(dir, file))
+			if err != nil {
+				return nil, fmt.Errorf("case %s: %w", c.Name, err)
+			}
+			one.Renders = append(one.Renders, docs)
+		}
+		cases = append(cases, one)
+	}
+	return cases, nil
+}
+
+// Version reads the version that a pin declares.
+func (r Reader) Version(ctx context.Context, dir, pin string, from render.VersionFrom) (render.Version, error) {
+	switch {
+	case !from.Value.IsZero():
+		version, err := render.VersionOf(pin, checks.NewValue(&from.Value))
+		if err != nil {
+			err = fmt.Errorf("%s:%d:%d: spec.versionFrom.value: %w", pin, from.Value.Line, from.Value.Column, err)
+		}
+		return version, err
+	case from.GoConst != nil:
+		name := filepath.Join(dir, from.GoConst.File)
+		src, err := source.ReadFile(ctx, r.revision, name)
+		if err != nil {
+			return render.Version{}, err
+		}
+		return render.GoConst(name, src, from.GoConst.Name)
+	}
+	return r.fieldVersion(ctx, filepath.Join(dir, from.Field.File), from.Field.Path)
+}
+
+func (r Reader) fieldVersion(ctx context.Context, name, field string) (render.Version, error) {
+	path, err := render.ParseFieldPath(field)
+	if err != nil {
+		return render.Version{}, err
+	}
+	data, err := source.ReadFile(ctx, r.revision, name)
+	if err != nil {
+		return render.Version{}, err
+	}
+	docs, err := render.ParseRender(name, data)
+	if err != nil {
+		return render.Version{}, err
+	}
+	fields := lists.Map(docs, func(d render.Document) checks.Value { return path.In(d.Root) })
+	found := lists.Filter(fields, checks.Value.Present)
+	if len(found) != 1 {
+		return render.Version{}, fmt.Errorf("%s: %d documents have the field %s; exactly one must", name, len(found), field)
+	}
+	version, err := render.VersionOf(name, found[0])
+	if err != nil {
+		return render.Version{}, fmt.Errorf("%s:%d:%d: %s: %w", name, version.Line, version.Column, field, err)
+	}
+	return version, nil
+}

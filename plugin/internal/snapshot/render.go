@@ -1,0 +1,102 @@
+package snapshot
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// render returns the objects as their controllers would apply them.
+func (o *snapshotOptions) render(ctx context.Context) (*checks.Snapshot, error) {
+	ctx, done := context.WithCancel(ctx) // ends the git processes
+	defer done()
+	options, err := o.check.PipelineOptions(ctx)
+	if err != nil {
+		return nil, err
+	}
+	input, _, err := o.check.Inputs(ctx, o.check.CheckFiles())
+	if err != nil {
+		return nil, err
+	}
+	side, err := pipeline.Load(ctx, options, input)
+	if err != nil {
+		return nil, err
+	}
+	for _, u := range side.Selected() {
+		for _, gap := range u.Gaps {
+			if o.Kustomize != "" && u.Definition == nil || pipeline.Fatal(u, gap) {
+				return nil, pipeline.Fault(u, gap)
+			}
+		}
+	}
+	rendered := side.Snapshot()
+	for _, p := range rendered.Problems() {
+		if !p.Idle {
+			fmt.Fprintln(o.ErrOut, report.Clean(o.check.MaskSecrets("warning: not in the snapshot: "+p.File+": "+p.Message+"; "+p.How)))
+		}
+	}
+	return o.storable(rendered.Every(), o.check.InputOptions.SecretsOf(rendered)), nil
+}
+
+// storable selects the objects of a snapshot.
+func (o *snapshotOptions) storable(objects []*checks.Object, secrets *mask.Secrets) *checks.Snapshot {
+	objects = lists.Filter(objects, func(object *checks.Object) bool { return desired.Reads(object.GroupKind()) })
+	// An application also delivers its previous snapshot.
+	if manifests := slices.DeleteFunc(slices.Clone(objects), isFromSnapshot); len(manifests) > 0 {
+		objects = manifests
+	}
+	b, seen := checks.NewBuilder(), map[checks.Reference]*checks.Object{}
+	for _, object := range objects {
+		if other := seen[object.Reference()]; other != nil && kinds.Describes(object.GroupKind()) && !manifest.Equal(other, object) {
+			fmt.Fprintln(o.ErrOut, report.Clean(o.check.MaskSecrets(fmt.Sprintf(
+				"warning: %s %s/%s is defined more than once, and the snapshot holds one definition; name the manifests of one management cluster", object.Kind, object.Namespace, object.Name))))
+		}
+		seen[object.Reference()] = object
+		if object = o.withPlaceholders(object); !secrets.Empty() && len(object.Duplicates) == 0 {
+			object = desired.LeaveOut(object, secrets.Contains)
+		}
+		b.Add(object)
+	}
+	return b.Snapshot()
+}
+
+func isFromSnapshot(o *checks.Object) bool {
+	_, marked := o.Annotation(format.VersionAnnotation)
+	return marked
+}
+
+// withPlaceholders puts placeholders back where a value is secret, or is not known here:
+// the hook may know it, and a snapshot is committed.
+func (o *snapshotOptions) withPlaceholders(object *checks.Object) *checks.Object {
+	if len(object.Duplicates) > 0 || len(object.Placeholders) == 0 && !o.Variables.Secret() {
+		return object
+	}
+	out := manifest.Edited(object, func(root *yaml.Node) {
+		manifest.Leaves(object.Value, func(v checks.Value) {
+			if masked := o.check.MaskSecrets(v.Text()); masked != v.Text() && v.Path() != "apiVersion" && v.Path() != "kind" {
+				manifest.Set(root, manifest.Keys(v.Path()), manifest.String(masked))
+			}
+		})
+		for _, p := range object.Placeholders {
+			guessed := p.Use == checks.Default || p.Use == checks.Named || p.Use == checks.Dropped
+			if p.Field != "" && (p.Secret || guessed && !object.Follow(p.Field).IsMap()) {
+				manifest.Set(root, manifest.Keys(p.Field), manifest.String(p.Text))
+			}
+		}
+	})
+	out.Name, out.Namespace = out.Get("metadata", "name").Text(), cmp.Or(out.Get("metadata", "namespace").Text(), out.Namespace)
+	return out
+}

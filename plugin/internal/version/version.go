@@ -1,0 +1,81 @@
+// Package version is the `version` command.
+package version
+
+import (
+	"context"
+	"fmt"
+	"runtime"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+)
+
+type versionInfo struct {
+	Version   string `json:"version"`
+	Commit    string `json:"commit"`
+	Date      string `json:"date"`
+	GoVersion string `json:"goVersion"`
+	Platform  string `json:"platform"`
+	Rules     int    `json:"rules"`
+	// ClusterAPI is the version whose code says what rolls.
+	ClusterAPI string `json:"clusterAPI"`
+	// Contracts are the upstream contracts that the rules were written against.
+	Contracts contracts `json:"contracts"`
+}
+
+type contracts struct {
+	ClusterAPI          []string `json:"clusterAPI"`
+	CAPTF               string   `json:"captf"`
+	OperatorGenerations []string `json:"operatorGenerations"`
+}
+
+type versionOptions struct {
+	*cli.Shared
+	output string
+}
+
+// NewCommand builds `version`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	o := &versionOptions{Shared: sh}
+	cmd := &cobra.Command{
+		Use:   "version",
+		Short: "Print the version of the plugin",
+		Args:  cli.TakesNone(""),
+		RunE:  cli.Validated(o),
+	}
+	cmd.Flags().StringVarP(&o.output, "output", "o", "", cli.OneOf("json", "yaml"))
+	return cmd
+}
+
+// Validate checks the flags.
+func (o *versionOptions) Validate() error {
+	if o.output == "" {
+		return nil
+	}
+	return o.ChooseOutput(&o.output, "json")
+}
+
+// Run prints the version.
+func (o *versionOptions) Run(context.Context) error {
+	info := readVersion(o.Build)
+	if o.output == "json" {
+		return o.JSON(info)
+	}
+	_, err := fmt.Fprintf(o.Out, "rollout-pin %s, built with Cluster API %s\n", info.Version, info.ClusterAPI)
+	return err
+}
+
+func readVersion(b cli.Build) versionInfo {
+	return versionInfo{
+		Version: b.Version, Commit: b.Commit, Date: b.Date,
+		GoVersion: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH,
+		Rules: len(catalog.Rules()), ClusterAPI: rollout.ClusterAPI,
+		Contracts: contracts{
+			ClusterAPI: []string{"v1beta1", "v1beta2"}, CAPTF: contract.V1Alpha1().Version, OperatorGenerations: []string{"A", "B", "C"},
+		},
+	}
+}
