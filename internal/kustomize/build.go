@@ -163,7 +163,7 @@ func (p *Plan) run(trim bool) (text []byte, err error) {
 // are variables, whose type depends on their quoting.
 func asJSON(built resmap.ResMap) (text []byte, ok bool) {
 	for _, resource := range built.Resources() {
-		document, err := resource.MarshalJSON()
+		document, err := marshalJSON(resource)
 		if err != nil || bytes.Contains(document, []byte("${")) {
 			return nil, false
 		}

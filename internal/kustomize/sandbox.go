@@ -65,6 +65,8 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 	switch l := s.layers[name]; {
 	case err != nil:
 		return nil, err
+	case l != nil && s.trim:
+		return s.plan.inlineBases(l).text()
 	case l != nil:
 		return l.text()
 	case s.trim && slices.ContainsFunc(s.plan.layers, func(l *layer) bool { return slices.Contains(l.supplied, path.Base(name)) }):
