@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
 )
 
@@ -38,7 +39,7 @@ func stepMatches(wanted, step string) bool { return wanted == "*" || wanted == s
 // paths names fields as a user would find them.
 func paths(fields []field) []string {
 	return lists.Distinct(lists.Map(fields, func(f field) string {
-		if f.new.Exists() {
+		if f.new.Exists() || !f.old.Present() {
 			return f.new.Path()
 		}
 		return f.old.Path()
@@ -52,8 +53,8 @@ func changedFields(old, changed *checks.Object) []field {
 	if old.Value == changed.Value {
 		return nil
 	}
-	d := differ{}
-	if ownership.Stored(old) && !ownership.Stored(changed) {
+	d := differ{stored: ownership.Stored(old), typed: kinds.InAPI(old.Group())}
+	if d.stored && !ownership.Stored(changed) {
 		owned := ownership.Of(old, nil)
 		d.owned = &owned
 	}
@@ -72,6 +73,11 @@ type differ struct {
 	fields []field
 	// owned is nil unless the old version is one that a server stored.
 	owned *ownership.Fields
+	// stored is true if the old version comes from a server, where a controller may have
+	// dropped its empty values.
+	stored bool
+	// typed is true if the API server drops nulls. In free-form values, a null switches off a default.
+	typed bool
 }
 
 func (d *differ) add(path []string, old, changed checks.Value) {
@@ -85,8 +91,12 @@ func (d *differ) compare(path []string, old, changed checks.Value) {
 		d.compareMaps(path, old, changed)
 	case old.IsList() && changed.IsList():
 		d.compareLists(path, old, changed)
-	case old.IsScalar() && changed.IsScalar() && old.Text() == changed.Text():
-	case empty(old) && empty(changed):
+	case !old.Exists() && !changed.Exists():
+		if old.Null() != changed.Null() && !d.typed && !d.stored {
+			d.add(path, old, changed)
+		}
+	case old.IsScalar() && changed.IsScalar() && d.sameScalar(old, changed):
+	case d.stored && !old.Exists() && changed.IsList() && len(changed.Items()) == 0:
 	default:
 		d.add(path, old, changed)
 	}
@@ -100,11 +110,16 @@ func (d *differ) removes(path []string) bool {
 	return d.owned.Certain && !slices.Contains(path, "*") && d.owned.Get(path...).Owned()
 }
 
-func empty(v checks.Value) bool {
-	if v.IsList() {
-		return len(v.Items()) == 0
+// sameScalar tells false from "false" in free-form values, where a template takes the string for true.
+func (d *differ) sameScalar(old, changed checks.Value) bool {
+	if old.Text() != changed.Text() {
+		return false
 	}
-	return !v.Exists()
+	return d.typed || isNumberOrBool(old) == isNumberOrBool(changed)
+}
+
+func isNumberOrBool(v checks.Value) bool {
+	return slices.Contains([]string{"!!bool", "!!int", "!!float"}, v.Tag())
 }
 
 func (d *differ) compareMaps(path []string, old, changed checks.Value) {
