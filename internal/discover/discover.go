@@ -95,6 +95,17 @@ const ChartFile = "Chart.yaml"
 // chartFolders hold parts of a chart, which are no manifests even if they parse.
 var chartFolders = []string{"templates", "charts", "crds", "files", "ci", "tests"}
 
+// IsChartData reports whether discovery leaves a file to a chart, whose templates may or may not
+// output it. That is neither a template nor a fixture of the chart's tests.
+func IsChartData(t *revision.Tree, name string) bool {
+	for dir := range revision.Ancestors(name) {
+		if slices.Contains(chartFolders, path.Base(dir)) && t.IsFile(path.Join(path.Dir(dir), ChartFile)) {
+			return !slices.Contains([]string{"templates", "ci", "tests"}, path.Base(dir))
+		}
+	}
+	return false
+}
+
 var markers = map[string]Kind{
 	ChartFile: Chart, "fleet.yaml": Fleet, "fleet.yml": Fleet, "helmfile.yaml": Helmfile, "helmfile.yaml.gotmpl": Helmfile,
 }

@@ -22,7 +22,8 @@ type fileChange struct {
 	reader *Change
 	// ignored is true if --ignore names the file.
 	ignored bool
-	// stray names a pool or unit that the file changes, although no unit reads it.
+	// stray names a pool or unit that the file changes, although no unit reads it, or the
+	// chart that does has no such change in its output.
 	stray string
 	// parsed is true if the file holds Kubernetes objects.
 	parsed bool
@@ -31,6 +32,8 @@ type fileChange struct {
 // disposition applies the first rule that fits.
 func (c fileChange) disposition() (Disposition, string) {
 	switch {
+	case c.reader != nil && c.stray != "":
+		return Unaccounted, "it changes " + c.stray + ", but the output of its chart does not show that"
 	case c.reader != nil && c.reader.Disposition == Evaluated:
 		return Evaluated, "its objects are compared"
 	case c.reader != nil:
@@ -57,10 +60,14 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 			continue
 		}
 		c := fileChange{reader: readers[name], ignored: file.Ignored(), parsed: file.Parsed()}
-		if c.reader == nil && !c.ignored && !idle[name] {
+		switch {
+		case c.ignored, idle[name]:
+		case c.reader == nil:
 			c.stray = strayObject(change, file, options)
+		case c.reader.Disposition == Evaluated && file.IsChartData():
+			c.stray = notInOutput(change, name, options)
 		}
-		entry := Change{Type: File, Name: name, OfUnit: c.reader != nil}
+		entry := Change{Type: File, Name: name, OfUnit: c.reader != nil && c.stray == ""}
 		entry.Disposition, entry.Reason = c.disposition()
 		if c.stray != "" {
 			entry.subject = &subject{Unit: gate.Unit{

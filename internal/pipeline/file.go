@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
@@ -27,6 +28,15 @@ func (f ChangedFile) Ignored() bool { return f.head.Ignored(f.name) }
 
 // InBase is false for a new file.
 func (f ChangedFile) InBase() bool { return f.base.Tree.IsFile(f.name) }
+
+// IsChartData reports whether the file reaches a cluster only if a chart's templates output it.
+// An archive among a chart's files is a dependency.
+func (f ChangedFile) IsChartData() bool {
+	if revision.IsArchive(f.name) {
+		return false
+	}
+	return discover.IsChartData(f.head.Tree, f.name) || discover.IsChartData(f.base.Tree, f.name)
+}
 
 // Texts returns the content on both sides. It is empty where the file does not exist.
 func (f ChangedFile) Texts() (before, after []byte) {

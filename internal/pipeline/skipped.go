@@ -15,7 +15,8 @@ import (
 )
 
 // CompareSkipped adds to a comparison of two folders or archives the files that differ where
-// discovery does not look: in hidden folders and in Components. Two revisions list all files anyway.
+// discovery does not look: in hidden folders, in Components and among the files of charts. Two
+// revisions list all files anyway.
 func (c *Change) CompareSkipped(ctx context.Context, o Options, head, base Input) error {
 	if len(head.Filenames) != len(base.Filenames) {
 		return nil
@@ -81,6 +82,8 @@ func skippedFiles(g *render.Graph, dir string) []string {
 			out = append(out, lists.Filter(g.Tree.Files(name), discover.IsManifest)...)
 		case e.IsDir():
 			out = append(out, skippedFiles(g, name)...)
+		case discover.IsManifest(name) && discover.IsChartData(g.Tree, name):
+			out = append(out, name)
 		}
 	}
 	return out
