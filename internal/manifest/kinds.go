@@ -48,27 +48,17 @@ var unitKinds = []checks.GroupKind{
 	{Group: "provisioning.cattle.io", Kind: "Cluster"},
 }
 
-// wrapperKinds carry the manifests that they deliver inside themselves.
-var wrapperKinds = []checks.GroupKind{
-	{Group: "work.open-cluster-management.io", Kind: "ManifestWork"},
-	{Group: "policy.open-cluster-management.io", Kind: "Policy"},
-	{Group: "policy.open-cluster-management.io", Kind: "ConfigurationPolicy"},
-	{Group: "kubernetes.crossplane.io", Kind: "Object"},
-	{Group: "kubernetes.m.crossplane.io", Kind: "Object"},
-	{Group: "apiextensions.crossplane.io", Kind: "Composition"},
-	{Group: "kro.run", Kind: "ResourceGraphDefinition"},
-}
-
 // DefinesUnit reports whether objects of the kind deliver other objects.
 func DefinesUnit(gk checks.GroupKind) bool {
-	return slices.Contains(unitKinds, gk) || slices.Contains(wrapperKinds, gk)
+	return slices.Contains(unitKinds, gk) || IsWrapper(gk)
 }
 
 // IsUnit reports whether an object is a unit. A wrapper is one only around objects of
-// Cluster API or HyperShift.
+// Cluster API or HyperShift, or around units, their sources or their values.
 func IsUnit(o *checks.Object) bool {
-	if slices.Contains(wrapperKinds, o.GroupKind()) {
-		return Mentioned(Canonical(o.Find("spec"))).Has(Clusters)
+	if IsWrapper(o.GroupKind()) {
+		carried, ok := Unwrap(o)
+		return !ok || len(carried) > 0
 	}
 	return DefinesUnit(o.GroupKind())
 }

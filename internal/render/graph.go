@@ -198,7 +198,8 @@ func (g *Graph) children(parents []*node) []*node {
 				continue
 			}
 			if g.nodes[key] == nil {
-				n := &node{id: id, def: o, parent: parent, root: parent.root, destination: cmp.Or(destination(o.Object), parent.destination)}
+				n := &node{id: id, def: o, parent: parent, root: parent.root}
+				n.destination = cmp.Or(destination(o.Object), manifest.WrapperDestination(o.Object), parent.destination)
 				n.seed = cmp.Or(parent.seed, n)
 				g.nodes[key] = n
 			}

@@ -38,6 +38,8 @@ type recipe struct {
 	unmodeled                  map[string]string
 	// cyclic is true for a kustomization that includes itself. It is a root all the same.
 	cyclic bool
+	// unwrapped is true if the output is a part of the definition, and shows what that hides.
+	unwrapped bool
 
 	// downloads are what the steps will fetch, so that it can be fetched in parallel beforehand.
 	downloads []func()
@@ -87,12 +89,16 @@ func (g *Graph) plan(n *node) {
 	r.exact = append(r.exact, n.def.Origin.File)
 	if plan := planners()[n.def.GroupKind()]; plan != nil {
 		plan(r)
+	} else if manifest.IsWrapper(n.def.GroupKind()) {
+		r.wrapper()
 	} else {
 		r.foreign()
 	}
 	if tokens := n.def.tokens(); tokens != "" {
 		r.dependSecretly(tokens)
-		r.hiddenInput("its definition has a value that "+n.def.Opaque[0].Reason, tokens)
+		if !r.unwrapped {
+			r.hiddenInput("its definition has a value that "+n.def.Opaque[0].Reason, tokens)
+		}
 	}
 	r.seal()
 }
