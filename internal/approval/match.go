@@ -20,7 +20,9 @@ type Matcher struct {
 	// Generator gives the ApplicationSet whose approval covers an Application, or "". Both
 	// are named as "Kind/namespace/name". It may be nil.
 	Generator func(unit string) string
-	Now       time.Time
+	// Supplements gives those of a unit in a target. It may be nil.
+	Supplements func(target, unit string) []Supplement
+	Now         time.Time
 	// Live is true when the base is a cluster. References may be resolved then, and the
 	// cluster does not know what the repository calls it.
 	Live bool
@@ -70,7 +72,7 @@ func (m *Matcher) matchRendered(unit, target string) (answer gate.Approval, matc
 			continue
 		}
 		covering := Subject{ID: id, Target: target, Action: Apply, inputs: m.Change.UnitDigest(id), excerpts: noExcerpts}
-		if answer, matched = m.match(covering); matched {
+		if answer, matched = m.match(m.supplemented(covering)); matched {
 			break
 		}
 	}
@@ -79,7 +81,7 @@ func (m *Matcher) matchRendered(unit, target string) (answer gate.Approval, matc
 
 // Unit implements gate.Approver.
 func (m *Matcher) Unit(u gate.Unit) gate.Approval {
-	answer, _ := m.match(UnitSubject(u))
+	answer, _ := m.match(m.UnitSubject(u))
 	return answer
 }
 

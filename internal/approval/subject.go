@@ -22,6 +22,8 @@ type Subject struct {
 	names []string
 	// inputs is the digest of a unit's inputs.
 	inputs string
+	// supplements are those of a unit.
+	supplements []Supplement
 	// upgrade is the controller upgrade that rolls a pool, if there is one.
 	upgrade  string
 	excerpts func() []*excerpt
@@ -61,7 +63,27 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 	return s
 }
 
-// UnitSubject describes a unit that could not be rendered.
+// Supplement is an input of a unit that the digest of its approval leaves out.
+type Supplement struct {
+	Name, Digest string
+	// Changed is true if the base revision has another one. Only then must an entry hold it,
+	// so entries of earlier releases and from hooks count wherever their digest covers the change.
+	Changed bool
+}
+
+func (s Supplement) source() Source { return Source{Object: s.Name, Digest: hash(s.Digest)} }
+
+// UnitSubject describes a unit that could not be rendered, with its supplements.
+func (m *Matcher) UnitSubject(u gate.Unit) Subject { return m.supplemented(UnitSubject(u)) }
+
+func (m *Matcher) supplemented(s Subject) Subject {
+	if m.Supplements != nil {
+		s.supplements = m.Supplements(s.Target, s.ID)
+	}
+	return s
+}
+
+// UnitSubject describes a unit that could not be rendered, by its digest alone.
 func UnitSubject(u gate.Unit) Subject {
 	return Subject{
 		ID: u.Kind + "/" + u.Namespace + "/" + u.Name, Target: u.Target, Action: Apply, Namespace: u.Namespace, Owner: u.Name,
@@ -98,6 +120,9 @@ func (s Subject) Entry() Entry {
 	if s.upgrade != "" {
 		e.Sources, parts = append(e.Sources, s.upgradeSource()), append(parts, s.upgrade)
 	}
+	for _, supplement := range s.supplements {
+		e.Sources = append(e.Sources, supplement.source())
+	}
 	e.Digest = hash(parts...)
 	return e
 }
@@ -115,7 +140,10 @@ func (s Subject) coversUpgrade(e Entry, resolved bool) bool {
 		// Earlier releases recorded no upgrade, but the base shows that the entry came with it.
 		return true
 	}
-	want := s.upgradeSource()
+	return e.holds(s.upgradeSource())
+}
+
+func (e Entry) holds(want Source) bool {
 	return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == want.Object && source.Digest == want.Digest })
 }
 
@@ -131,6 +159,11 @@ func (s Subject) Mismatch(e Entry, resolved bool) string {
 		return "the approval does not include the upgrade of " + s.upgrade
 	case len(e.Sources) == 0 || len(s.excerpts()) == 0:
 		return "it changed after the approval"
+	}
+	for _, supplement := range s.supplements {
+		if supplement.Changed && !e.holds(supplement.source()) {
+			return "the approval does not include this change of " + supplement.Name
+		}
 	}
 	for _, excerpt := range s.excerpts() {
 		i := slices.IndexFunc(e.Sources, func(source Source) bool { return source.Object == excerpt.id() })

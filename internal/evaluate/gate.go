@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -125,7 +124,8 @@ func (g *gatekeeper) run(v *Verdicts, in *gate.Input, written func(checks.Refere
 		return err
 	}
 	matcher := &approval.Matcher{
-		Ledger: g.Approvals.Ledger, Change: in, Mask: g.Approvals.mask, Written: written, Generator: g.setKey, Now: g.Now,
+		Ledger: g.Approvals.Ledger, Change: in, Mask: g.Approvals.mask, Written: written, Now: g.Now,
+		Generator: g.setKey, Supplements: g.digests.supplements,
 		Live: g.Approvals.EnforceWindows, EnforceWindows: g.Approvals.EnforceWindows,
 	}
 	if in.Base != nil && in.Base.Proves() {
@@ -145,7 +145,7 @@ func (g *gatekeeper) run(v *Verdicts, in *gate.Input, written func(checks.Refere
 	}
 	for _, u := range in.Units {
 		answer := in.UnitApproval(u)
-		g.track(approval.UnitSubject(u), answer, answer.Reason != "")
+		g.track(matcher.UnitSubject(u), answer, answer.Reason != "")
 		if answer.Reason != "" {
 			g.result.ApprovedUnits = append(g.result.ApprovedUnits, u.Kind+" "+u.Name+" ("+answer.Reason+")")
 		}
@@ -179,30 +179,4 @@ func (g *gatekeeper) track(s approval.Subject, answer gate.Approval, permitted b
 	} else if !permitted {
 		g.result.Pending = append(g.result.Pending, s)
 	}
-}
-
-// unitDigests holds the digests under which units are approved. Each folder's are found once.
-type unitDigests struct {
-	change   *pipeline.Change
-	byFolder manifest.Memo[string, map[string]string]
-}
-
-// of is the digest of the unit with a key, as the management cluster of a folder sees it.
-func (d *unitDigests) of(folder, key string) string {
-	return d.byFolder.Get(folder, func() map[string]string { return findUnitDigests(d.change, folder) })[key]
-}
-
-func findUnitDigests(change *pipeline.Change, folder string) map[string]string {
-	out := map[string]string{}
-	for _, u := range change.Units.Head {
-		if out[u.Key()] == "" || u.Target.Folder == folder {
-			out[u.Key()] = u.Approval
-		}
-	}
-	for _, u := range change.Units.Base {
-		if change.Live && u.Peer == nil && out[u.Key()] == "" {
-			out[u.Key()] = baseApprovalDigest(u)
-		}
-	}
-	return out
 }
