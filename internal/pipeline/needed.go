@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
@@ -45,7 +46,13 @@ func (c *Change) needed() []*render.Unit {
 		return pending(func(u *target.Unit) bool { return u.Content != 0 })
 	}
 	changes := lists.Filter(c.outcomes, func(o *apply.Outcome) bool {
-		return o.Changes() && (manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0 || o.GroupKind == manifest.Namespace || o.GroupKind == manifest.CRD)
+		switch {
+		case !o.Changes():
+			return false
+		case manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0, o.GroupKind == manifest.Namespace, o.GroupKind == manifest.CRD:
+			return true
+		}
+		return isWrapper(o)
 	})
 	if len(changes) == 0 {
 		return nil
@@ -60,11 +67,16 @@ func (c *Change) needed() []*render.Unit {
 	hyperShift := slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == manifest.HyperShift })
 	// In several homes, other Clusters of the same name decide what the environments are.
 	homes := lists.Distinct(lists.Pick(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
-	if isolated && !hyperShift && len(homes) < 2 {
+	if isolated && !hyperShift && len(homes) < 2 && !slices.ContainsFunc(changes, isWrapper) {
 		return nil
 	}
 	classChanged := len(c.ClassEdits()) > 0
 	return pending(func(u *target.Unit) bool { return u.Content != 0 || classChanged && u.InScope() })
+}
+
+// isWrapper reports whether an object embeds manifests, whose users may be in any unit.
+func isWrapper(o *apply.Outcome) bool {
+	return slices.ContainsFunc(o.Desired, kinds.Embeds) || slices.ContainsFunc(o.Old, kinds.Embeds)
 }
 
 // changesController reports whether a controller is updated, which can reach every pool.
