@@ -245,7 +245,7 @@ func neededApprovals(target *approval.Matcher) []needed {
 		out = append(out, needed{target.PoolSubject(r), target.Change.Approval(r)})
 	}
 	for _, u := range target.Change.Units {
-		out = append(out, needed{approval.UnitSubject(u), target.Change.UnitApproval(u)})
+		out = append(out, needed{target.UnitSubject(u), target.Change.UnitApproval(u)})
 	}
 	return out
 }
