@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/gctune"
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/gctune/auto"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 

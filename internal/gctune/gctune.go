@@ -1,8 +1,5 @@
 // Package gctune sets up the garbage collector for a short-lived command, unless GOGC or
-// GOMEMLIMIT is set. Import it for that side effect, from a main package only.
-//
-// It imports nothing but the standard library, so it is initialized before the Kubernetes
-// packages, whose initialization would otherwise trigger several collections.
+// GOMEMLIMIT is set. It does nothing unless the main package imports gctune/auto.
 package gctune
 
 import (
@@ -10,6 +7,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync/atomic"
 )
 
 const (
@@ -22,9 +20,19 @@ const (
 	// rendering do. Each collection raises the minimum heap by heapStep, up to busyHeap.
 	heapStep = 5 << 20
 	busyHeap = 140 << 20
+	// renderingRoom is how much garbage ExpectGarbage allows, at least.
+	renderingRoom = 120 << 20
 )
 
-func init() {
+// room is the garbage that may collect whatever the size of the heap.
+var room atomic.Uint64
+
+// ExpectGarbage makes collections rare at once, for work that is known to discard most of
+// what it allocates.
+func ExpectGarbage() { room.Store(renderingRoom) }
+
+// Start takes over the collector's target for the rest of the process.
+func Start() {
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return
 	}
@@ -44,7 +52,7 @@ func afterCollection(f func()) {
 func adjust(cycle, previous int) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
-	next := percent(cycle, live[0].Value.Uint64())
+	next := percent(cycle, live[0].Value.Uint64(), room.Load())
 	if current := debug.SetGCPercent(next); current != previous {
 		debug.SetGCPercent(current)
 		return
@@ -53,8 +61,8 @@ func adjust(cycle, previous int) {
 }
 
 // percent is the GOGC value after a collection that left some bytes alive.
-func percent(cycle int, live uint64) int {
-	heap := min(uint64(cycle)*heapStep, busyHeap)
+func percent(cycle int, live, room uint64) int {
+	heap := max(live+room, min(uint64(cycle)*heapStep, busyHeap))
 	// The runtime scales its minimum heap of 4 MB and the roots by GOGC, too.
 	return max(leanPercent, int(100*heap/(live+4<<20))-100)
 }

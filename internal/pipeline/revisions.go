@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gctune"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
@@ -22,6 +23,7 @@ type Revisions struct {
 // LoadRevisions finds the units of the work tree and of ref. Compare renders them. The
 // revisions can be read until ctx ends.
 func LoadRevisions(ctx context.Context, o Options, head, base Input, ref string) (*Revisions, error) {
+	gctune.ExpectGarbage()
 	locations, err := locate(lists.Filter(append([]string{head.Kustomize}, head.Filenames...), func(name string) bool { return name != "" }))
 	if err != nil {
 		return nil, err
