@@ -57,13 +57,25 @@ func Distinct[S ~[]E, E comparable](list S) S {
 
 // Groups puts elements with the same key together, in the order of the first of each.
 func Groups[S ~[]E, E any, K comparable](list S, key func(E) K) []S {
-	at, out := map[K]int{}, []S(nil)
-	for _, x := range list {
+	// Counting first keeps a large group from being copied as it grows.
+	at, groupOf := map[K]int{}, make([]int, len(list))
+	var sizes []int
+	for i, x := range list {
 		k := key(x)
-		if _, seen := at[k]; !seen {
-			at[k], out = len(out), append(out, nil)
+		group, seen := at[k]
+		if !seen {
+			group = len(sizes)
+			at[k], sizes = group, append(sizes, 0)
 		}
-		out[at[k]] = append(out[at[k]], x)
+		groupOf[i] = group
+		sizes[group]++
+	}
+	var out []S
+	for _, size := range sizes {
+		out = append(out, make(S, 0, size))
+	}
+	for i, x := range list {
+		out[groupOf[i]] = append(out[groupOf[i]], x)
 	}
 	return out
 }

@@ -36,13 +36,17 @@ func heading(r rollout.Rollout) string {
 }
 
 func (d *Check) impact() impact {
-	out := impact{}
+	found := map[rollout.Answer][]*rollout.Rollout{}
 	for _, list := range [][]rollout.Rollout{d.Rollouts, lists.Map(d.NodePools, asRollout)} {
 		for i := range list {
 			if answer := answerOf(list[i]); answer != rollout.No {
-				out[answer] = append(out[answer], list[i])
+				found[answer] = append(found[answer], &list[i])
 			}
 		}
+	}
+	out := impact{}
+	for answer, pools := range found { // verdicts are large, so each is copied only once
+		out[answer] = lists.Map(pools, func(r *rollout.Rollout) rollout.Rollout { return *r })
 	}
 	return out
 }

@@ -3,6 +3,7 @@ package report
 import (
 	"reflect"
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
@@ -19,16 +20,21 @@ var inputTypes = []reflect.Type{reflect.TypeFor[checks.Object](), reflect.TypeFo
 // them. It goes by reflection, so that a new field or document cannot be forgotten.
 // Secrets is called only if the document shows values: finding them reads the whole input.
 func Conceal(doc Document, secrets func() *mask.Secrets) {
-	texts := textFields{seen: map[visited]bool{}}
-	texts.walk(reflect.ValueOf(doc))
-	if _, isCheck := doc.(*Check); len(texts.changes) == 0 && (!isCheck || len(doc.Findings()) == 0) {
+	texts := sync.OnceValue(func() *textFields {
+		t := &textFields{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
+		t.walk(reflect.ValueOf(doc))
+		return t
+	})
+	_, isCheck := doc.(*Check)
+	hasMessages := isCheck && len(doc.Findings()) > 0
+	if !hasMessages && len(texts().changes) == 0 {
 		return
 	}
 	s := secrets()
 	if s.Empty() {
 		return
 	}
-	for _, change := range texts.changes {
+	for _, change := range texts().changes {
 		if !s.Hides(*change[0]) && !s.Hides(*change[1]) {
 			continue
 		}
@@ -38,7 +44,7 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 			}
 		}
 	}
-	for _, text := range texts.all {
+	for _, text := range texts().all {
 		*text = s.Redact(*text)
 	}
 }
@@ -49,6 +55,32 @@ type textFields struct {
 	// changes are the fields From and To of one struct, if they show a value.
 	changes [][2]*string
 	seen    map[visited]bool
+	// printed caches printedFields.
+	printed map[reflect.Type][]printedField
+}
+
+type printedField struct {
+	index int
+	name  string
+}
+
+// printedFields lists the fields of a struct in which a secret may be shown.
+func printedFields(of reflect.Type) []printedField {
+	if slices.Contains(inputTypes, of) {
+		return nil
+	}
+	var out []printedField
+	for i := range of.NumField() {
+		field := of.Field(i)
+		if !field.IsExported() && !field.Anonymous {
+			continue
+		}
+		if slices.Contains(identityFields, field.Name) || field.Name == "Field" && of == reflect.TypeFor[checks.Finding]() {
+			continue
+		}
+		out = append(out, printedField{i, field.Name})
+	}
+	return out
 }
 
 type visited struct {
@@ -77,25 +109,20 @@ func (t *textFields) walk(v reflect.Value) {
 }
 
 func (t *textFields) walkStruct(v reflect.Value) {
-	if slices.Contains(inputTypes, v.Type()) {
-		return
+	fields, known := t.printed[v.Type()]
+	if !known {
+		fields = printedFields(v.Type())
+		t.printed[v.Type()] = fields
 	}
 	var from, to *string
-	for i := range v.NumField() {
-		field := v.Type().Field(i)
-		if !field.IsExported() && !field.Anonymous {
-			continue
-		}
-		if slices.Contains(identityFields, field.Name) || field.Name == "Field" && v.Type() == reflect.TypeFor[checks.Finding]() {
-			continue
-		}
-		switch field.Name {
+	for _, field := range fields {
+		switch field.name {
 		case "From":
-			from = editable(v.Field(i))
+			from = editable(v.Field(field.index))
 		case "To":
-			to = editable(v.Field(i))
+			to = editable(v.Field(field.index))
 		}
-		t.walk(v.Field(i))
+		t.walk(v.Field(field.index))
 	}
 	if from != nil && to != nil && (showsValue(*from) || showsValue(*to)) {
 		t.changes = append(t.changes, [2]*string{from, to})
