@@ -2,11 +2,11 @@
 package install
 
 import (
-	"bytes"
 	"cmp"
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
@@ -53,23 +53,36 @@ func Reads(gk checks.GroupKind) bool {
 
 // Mentioned reports whether the text of a Deployment may be that of a controller.
 func Mentioned(text []byte) bool {
-	if bytes.Contains(text, []byte(providerLabel)) {
-		return true
-	}
-	for _, c := range provider.Controllers() {
-		namespace, name, _ := strings.Cut(c.Deployment, "/")
-		if !isDistinctive(name) {
-			name = namespace
-		}
-		for _, word := range append([]string{name}, c.Images...) {
-			word, _, _ = strings.Cut(word, "*")
-			if word != "" && bytes.Contains(text, []byte(word)) {
+	words := controllerWords()
+	for i, first := range text {
+		for _, word := range words[first] {
+			if end := i + len(word); end <= len(text) && text[end-1] == word[len(word)-1] && string(text[i:end]) == word {
 				return true
 			}
 		}
 	}
 	return false
 }
+
+// controllerWords are the labels, names and images of controllers by their first byte, so that
+// one pass over a text finds any of them.
+var controllerWords = sync.OnceValue(func() *[256][]string {
+	words := []string{providerLabel}
+	for _, c := range provider.Controllers() {
+		namespace, name, _ := strings.Cut(c.Deployment, "/")
+		if !isDistinctive(name) {
+			name = namespace
+		}
+		words = append(append(words, name), c.Images...)
+	}
+	var byFirst [256][]string
+	for _, word := range words {
+		if word, _, _ = strings.Cut(word, "*"); word != "" {
+			byFirst[word[0]] = append(byFirst[word[0]], word)
+		}
+	}
+	return &byFirst
+})
 
 // isDistinctive reports whether a Deployment's name identifies it in any namespace.
 func isDistinctive(name string) bool { return strings.Contains(name, "-") }
