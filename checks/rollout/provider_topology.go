@@ -2,7 +2,6 @@ package rollout
 
 import (
 	"fmt"
-	"reflect"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -24,7 +23,7 @@ type comparison struct {
 func (p *pool) replaces(before, after engine.Made) (comparison, error) {
 	old, changed, edited := engine.Aligned(before, after)
 	if judge, builtin := judgeOf(p.Kind); builtin {
-		if reflect.DeepEqual(old, changed) {
+		if engine.Equal(old, changed) {
 			return comparison{}, nil
 		}
 		reasons, err := judge.Replaces(old, changed, engine.Observed{}, p.topology.Now)

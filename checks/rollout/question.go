@@ -2,7 +2,6 @@ package rollout
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"time"
 
@@ -46,7 +45,7 @@ func (q *question) admit() ([]engine.Refusal, error) {
 // news leaves out what admission says about the persisted object as well: it was
 // taken, so those reasons cannot be true there.
 func news(admit engine.Hook, old, changed engine.Object) ([]engine.Refusal, error) {
-	if old != nil && reflect.DeepEqual(old, changed) {
+	if old != nil && engine.Equal(old, changed) {
 		return nil, nil
 	}
 	list, err := admit(old, changed)

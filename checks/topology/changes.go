@@ -26,7 +26,7 @@ func Changes(in Input) []*Change {
 	if in.New == nil {
 		in.New = checks.NewBuilder().Snapshot()
 	}
-	m := &matcher{Input: in, inventory: newInventory(in.Base, in.Live), first: map[string]*Change{}}
+	m := &matcher{Input: in, inventory: newInventory(in.Base, in.Live), first: map[string]*Change{}, classes: map[*checks.Object]*Class{}}
 	var out []*Change
 	for _, o := range in.New.List(clusterKind, "") {
 		if c := m.change(o, baseCluster(in, o)); c != nil {
@@ -54,7 +54,7 @@ func (m *matcher) bystanders() []*Change {
 		if _, both := m.New.Get(clusterKind, o.Namespace, o.Name); both {
 			continue
 		}
-		if c := newChange(m.Input, m.inventory, o, o); c != nil && c.classChanges {
+		if c := m.newChange(o, o); c != nil && c.classChanges {
 			c.bystander = true
 			out = append(out, c)
 		}
@@ -65,24 +65,33 @@ func (m *matcher) bystanders() []*Change {
 // Reported is false for clusters that the input does not hold.
 func (c *Change) Reported() bool { return !c.bystander }
 
-func newChange(in Input, inv *inventory, o, old *checks.Object) *Change {
+func (m *matcher) newChange(o, old *checks.Object) *Change {
 	if len(o.Duplicates) > 0 || (old != nil && len(old.Duplicates) > 0) {
 		return nil
 	}
-	c := &Change{Settings: in.Settings, Kind: Create, New: newCluster(o), live: in.Live, inventory: inv}
-	if old != nil && !c.compareWith(newCluster(old)) {
+	c := &Change{Settings: m.Settings, Kind: Create, New: newCluster(o), live: m.Live, inventory: m.inventory}
+	if old != nil && !c.compareWith(c.New.before(old)) {
 		return nil
 	}
 	if old == nil && !c.New.managed() {
 		return nil
 	}
-	c.observe(in)
+	c.observe(m)
 	c.limit()
 	c.join()
 	c.stability = c.settle()
 	c.refused = c.refusals()
 	c.makePlan()
 	return c
+}
+
+// before reads the persisted side of a Cluster. If both sides are the same parsed document,
+// they share its entries.
+func (c *Cluster) before(old *checks.Object) *Cluster {
+	if old.Value != c.Value || old.Namespace != c.Namespace {
+		return newCluster(old)
+	}
+	return &Cluster{Object: old, ref: old.Ref(), topology: c.topology, version: c.version, class: c.class, entries: c.entries}
 }
 
 // compareWith sets the persisted side; false when neither side is managed.
@@ -107,13 +116,13 @@ func (c *Change) compareWith(old *Cluster) bool {
 }
 
 // observe collects what else is known.
-func (c *Change) observe(in Input) {
+func (c *Change) observe(m *matcher) {
 	if c.Old != nil {
 		c.controlPlane = c.inventory.controlPlane(c.Old)
 	}
-	c.class, c.classChanges = findClass(in, c.New.class)
-	c.oldClass, _ = findClass(Input{Base: in.Base}, c.New.class)
-	for _, s := range []*checks.Snapshot{in.New, in.Base} {
+	c.class, c.classChanges = m.findClass(c.New.class, m.New, m.Base)
+	c.oldClass, _ = m.findClass(c.New.class, nil, m.Base)
+	for _, s := range []*checks.Snapshot{m.New, m.Base} {
 		if s == nil {
 			continue
 		}
@@ -125,13 +134,16 @@ func (c *Change) observe(in Input) {
 }
 
 // findClass prefers the class of the input, which is applied with the change.
-func findClass(in Input, name className) (class *Class, changes bool) {
-	for _, s := range []*checks.Snapshot{in.New, in.Base} {
+func (m *matcher) findClass(name className, input, base *checks.Snapshot) (class *Class, changes bool) {
+	for _, s := range []*checks.Snapshot{input, base} {
 		if s == nil {
 			continue
 		}
 		if o, ok := s.Get(classKind, name.namespace, name.name); ok && len(o.Duplicates) == 0 {
-			return newClass(o), s == in.New
+			if m.classes[o] == nil {
+				m.classes[o] = newClass(o)
+			}
+			return m.classes[o], s == input
 		}
 	}
 	return nil, false

@@ -20,16 +20,18 @@ type matcher struct {
 	// first are the changes that others can follow, by their marks.
 	first map[string]*Change
 	mark  []byte
+	// classes are those that were read, which Clusters share.
+	classes map[*checks.Object]*Class
 }
 
 // change is nil for Clusters without a topology.
 func (m *matcher) change(o, old *checks.Object) *Change {
 	if !m.marked(o, old) {
-		return newChange(m.Input, m.inventory, o, old)
+		return m.newChange(o, old)
 	}
 	first, seen := m.first[string(m.mark)]
 	if !seen {
-		first = newChange(m.Input, m.inventory, o, old)
+		first = m.newChange(o, old)
 		m.first[string(m.mark)] = first
 		return first
 	}

@@ -22,6 +22,9 @@ func sameTopology(a, b *Cluster) bool {
 	if a.version.Version.String() != b.version.Version.String() || a.version.problem != b.version.problem || a.version.blank && a.version.Text() != b.version.Text() {
 		return false
 	}
+	if a.topology == b.topology { // the revisions share what did not change
+		return true
+	}
 	rest := []string{"classRef", "class", "classNamespace", "version"}
 	return canonical(a.topology, rest...) == canonical(b.topology, rest...)
 }

@@ -29,6 +29,9 @@ func Aligned(old, changed Made) (before, after Object, edited bool) {
 		}
 		rename(before, "made", append(strings.Split(path, "."), "name")...)
 		rename(after, "made", fields...)
+		if Equal(was["spec"], is["spec"]) {
+			continue
+		}
 		if equality.Semantic.DeepEqual(was["spec"], is["spec"]) || equality.Semantic.DeepEqual(asDryRun(was)["spec"], asDryRun(is)["spec"]) {
 			continue
 		}

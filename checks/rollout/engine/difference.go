@@ -28,7 +28,7 @@ const Hidden = "(changed)"
 // Differences lists the fields in which two objects differ, by path. Lists of
 // different lengths are one field.
 func Differences(path string, from, to any) []Difference {
-	if reflect.DeepEqual(from, to) {
+	if Equal(from, to) {
 		return nil
 	}
 	a, isMap := from.(Object)
@@ -50,6 +50,21 @@ func Differences(path string, from, to any) []Difference {
 		return out
 	}
 	return []Difference{{Path: path, From: text(path, from), To: text(path, to)}}
+}
+
+// Equal is reflect.DeepEqual, but much faster on the maps and lists of an Object.
+func Equal(a, b any) bool {
+	switch a := a.(type) {
+	case Object:
+		b, ok := b.(Object)
+		return ok && (a == nil) == (b == nil) && maps.EqualFunc(a, b, Equal)
+	case []any:
+		b, ok := b.([]any)
+		return ok && (a == nil) == (b == nil) && slices.EqualFunc(a, b, Equal)
+	case string, int64, bool:
+		return a == b
+	}
+	return reflect.DeepEqual(a, b)
 }
 
 func union(a, b Object) Object {
