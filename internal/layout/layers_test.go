@@ -29,7 +29,7 @@ var layers = []struct {
 	{"rules", []string{"checks/..."}},
 	{"pure support", []string{
 		"internal/provider", "internal/crd", "internal/ownership", "internal/mask", "internal/health", "internal/snapshot/format",
-		"internal/controller/install", "internal/gctune", "gitops/ci",
+		"internal/controller/install", "internal/gctune/...", "gitops/ci",
 	}},
 	{"model", []string{"checks", "checks/tree", "checks/lists", "checks/version", "internal/kinds", "internal/parallel"}},
 }
