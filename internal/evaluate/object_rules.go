@@ -87,6 +87,9 @@ type objectChange struct {
 	// ofClass is true for a template that a ClusterClass refers to.
 	ofClass bool
 
+	// contents says what the change does to the manifests that a wrapper embeds.
+	contents contents
+
 	coverage coverage
 	users    users
 	base     baseKind
@@ -113,6 +116,10 @@ func (c *objectChange) disposition() (Disposition, string) {
 		return NoEffect, "only metadata changes that no controller acts on"
 	case c.role == kinds.NodeManager:
 		return NotCovered, kinds.Manager(c.object().GroupKind()) + " may replace or restart nodes for it"
+	case c.contents == poolTemplates:
+		return NoEffect, "it embeds only templates that no ClusterClass uses, and pools compare only their names"
+	case c.contents == unaffectedPools:
+		return NoEffect, "only the pools that it embeds change, and they keep their machines"
 	case c.action == created:
 		return c.creation()
 	case c.action == deleted:

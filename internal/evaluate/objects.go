@@ -209,6 +209,9 @@ func (a *accountant) addFacts(s *scope, c *objectChange) {
 	if c.role == kinds.Unrelated && c.relation == "" {
 		return
 	}
+	if c.relation == embedsManifests {
+		c.contents = a.judgeContents(s, c)
+	}
 	for _, other := range a.scopes {
 		if other.key(o.Reference()) == key {
 			other.addUsers(c)

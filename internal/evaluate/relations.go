@@ -16,6 +16,9 @@ import (
 // configuresNodes is the relation of a ConfigMap or Secret whose content HyperShift puts on nodes.
 const configuresNodes = "its content reaches the nodes of a NodePool"
 
+// embedsManifests is the relation of a wrapper; see wrappers.go.
+const embedsManifests = "it embeds a pool, a cluster or a template"
+
 // relations finds out why an object is machine-related although its kind does not say so.
 type relations struct {
 	machineKinds []kinds.Link
@@ -116,7 +119,7 @@ func (r *relations) classify(c *objectChange) {
 	} else if link, found := findLink(r.rendered(), ref); found {
 		c.renderedBy = link.unit
 	} else if embeds(c.old) || embeds(c.new) {
-		c.relation = "it embeds a pool, a cluster or a template"
+		c.relation = embedsManifests
 	}
 }
 

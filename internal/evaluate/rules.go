@@ -63,7 +63,7 @@ func (s *scope) judgeRollouts() {
 	}
 	verdicts, found := rollout.Evaluate(rollout.Input{
 		New: s.desired, Base: s.base, Whole: s.whole, Rejected: s.rejected,
-		Removed: lists.Filter(s.Removed, s.reports), Gone: s.Gone,
+		Removed: lists.Filter(s.Removed, s.reports), Gone: s.goneForGood(),
 		Now: s.Now, Gates: s.Settings.Gates, Pins: s.Settings.Profile != topology.Released,
 		Selects: s.judges,
 		Refused: func(c *checks.Object) bool { return refused[c] },

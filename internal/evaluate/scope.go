@@ -39,6 +39,8 @@ type scope struct {
 	controllers controller.Assessment
 	// after and before are the references between objects, found when first needed.
 	after, before *manifest.Dependencies
+	// templates says who uses and embeds templates. It is found when first needed.
+	templates *templateUse
 }
 
 // judgeScope gives every pool of one management cluster its final verdict.

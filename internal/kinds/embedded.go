@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 // markers are in the apiVersion of every object that is machine-related by its kind.
@@ -40,38 +41,47 @@ func MayEmbed(text []byte) bool {
 
 // Embeds reports whether an object carries the manifest of a pool, control plane, cluster,
 // class or template, as a value or as text. A reference to one has no spec, and does not count.
-func Embeds(o *checks.Object) bool {
+func Embeds(o *checks.Object) bool { return len(Embedded(o)) > 0 }
+
+// Embedded lists those manifests. A name that is filled in later is left empty.
+func Embedded(o *checks.Object) []Link {
 	// A Secret is not searched: an approval would have to store a digest of its values.
 	if o.Kind == "CustomResourceDefinition" || o.Kind == "Secret" {
-		return false
+		return nil
 	}
+	var out []Link
 	for key, field := range o.Fields() {
-		if key != "metadata" && key != "status" && holdsManifest(field) {
-			return true
+		if key != "metadata" && key != "status" {
+			out = appendManifests(out, field)
 		}
 	}
-	return false
+	return out
 }
 
-func holdsManifest(v checks.Value) bool {
+func appendManifests(out []Link, v checks.Value) []Link {
 	if v.IsScalar() {
-		return textHoldsManifest(v.Text())
+		return append(out, ManifestsInText(v.Text())...)
 	}
 	hasSpec := v.Find("spec").Exists() || v.Find("data", "spec").Exists() // as in a generate rule of Kyverno
-	if hasSpec && describesMachines(v.Find("apiVersion").Text(), v.Find("kind").Text()) {
-		return true
+	if apiVersion, kind := v.Find("apiVersion").Text(), v.Find("kind").Text(); hasSpec && describesMachines(apiVersion, kind) {
+		out = append(out, manifestLink(apiVersion, kind, v.Find("metadata", "name").Text()))
 	}
 	for _, field := range v.Fields() {
-		if holdsManifest(field) {
-			return true
-		}
+		out = appendManifests(out, field)
 	}
 	for _, item := range v.Items() {
-		if holdsManifest(item) {
-			return true
-		}
+		out = appendManifests(out, item)
 	}
-	return false
+	return out
+}
+
+var literalName = regexp.MustCompile(`^[a-z0-9.-]+$`)
+
+func manifestLink(apiVersion, kind, name string) Link {
+	if !literalName.MatchString(name) {
+		name = ""
+	}
+	return Link{Group: checks.GroupOf(apiVersion), Kind: kind, Name: name}
 }
 
 // Embedded text is often a template, so it is searched and not parsed.
@@ -81,18 +91,22 @@ var (
 	specField       = regexp.MustCompile(`\bspec["']?\s*:`)
 )
 
-// mapping is what the lines at one indentation say so far.
+// mapping is what the lines at one indentation say. In flow style, or in a script that
+// writes one manifest after another, it has several kinds.
 type mapping struct {
-	indentation      int
-	apiVersion, kind string
-	hasSpec          bool
+	indentation               int
+	apiVersions, kinds, names []string
+	hasSpec                   bool
+	// inMetadata is true while the lines below it are its metadata.
+	inMetadata bool
 }
 
-func textHoldsManifest(text string) bool {
+// ManifestsInText is Embedded for one text.
+func ManifestsInText(text string) []Link {
 	if !strings.Contains(text, "apiVersion") || !Mentioned(text) {
-		return false
+		return nil
 	}
-	var open []mapping
+	var open, all []*mapping
 	for line := range strings.Lines(text) {
 		content := strings.TrimLeft(line, " \t-")
 		indentation := len(line) - len(content)
@@ -111,30 +125,60 @@ func textHoldsManifest(text string) bool {
 			open = open[:len(open)-1]
 		}
 		if len(open) == 0 || open[len(open)-1].indentation < indentation {
-			open = append(open, mapping{indentation: indentation})
+			m := &mapping{indentation: indentation}
+			open, all = append(open, m), append(all, m)
 		}
-		if open[len(open)-1].add(content) {
-			return true
+		open[len(open)-1].add(content)
+		if name, isName := strings.CutPrefix(content, "name:"); isName && len(open) > 1 && open[len(open)-2].inMetadata {
+			owner := open[len(open)-2]
+			owner.names = append(owner.names, strings.Trim(name, " \t\r\n\"'"))
 		}
 	}
-	return false
+	var out []Link
+	for _, m := range all {
+		out = append(out, m.manifests()...)
+	}
+	return out
 }
 
-// add takes a line, which in flow style may be a whole manifest, and reports whether the
-// mapping is now that of a machine-related object.
-func (m *mapping) add(line string) bool {
+// add takes a line, which in flow style may be a whole manifest.
+func (m *mapping) add(line string) {
 	for _, match := range apiVersionField.FindAllStringSubmatch(line, -1) {
-		if m.apiVersion = match[1]; Mentioned(m.apiVersion) {
-			break
+		if Mentioned(match[1]) {
+			m.apiVersions = append(m.apiVersions, match[1])
 		}
+	}
+	for _, match := range kindField.FindAllStringSubmatch(line, -1) {
+		m.kinds = append(m.kinds, match[1])
 	}
 	m.hasSpec = m.hasSpec || specField.MatchString(line)
-	for _, match := range kindField.FindAllStringSubmatch(line, -1) {
-		if m.kind = match[1]; describesMachines(m.apiVersion, m.kind) {
-			break
+	m.inMetadata = strings.TrimSpace(line) == "metadata:"
+}
+
+// maxKinds bounds the pairs of an apiVersion and a kind that one mapping is taken for.
+const maxKinds = 1000
+
+func (m *mapping) manifests() []Link {
+	if !m.hasSpec {
+		return nil
+	}
+	apiVersions, kinds := lists.Set(m.apiVersions), lists.Set(m.kinds)
+	if len(apiVersions)*len(kinds) > maxKinds {
+		return []Link{{}} // it may be anything
+	}
+	name := ""
+	if len(m.names) == 1 && len(m.kinds) == 1 {
+		name = m.names[0]
+	}
+	var out []Link
+	for _, apiVersion := range apiVersions {
+		for _, kind := range kinds {
+			if describesMachines(apiVersion, kind) {
+				out = append(out, manifestLink(apiVersion, kind, name))
+			}
 		}
 	}
-	return m.hasSpec && describesMachines(m.apiVersion, m.kind)
+	return out
 }
 
 func describesMachines(apiVersion, kind string) bool {
