@@ -17,6 +17,10 @@ func (o *Outcome) compareOpaque(stored bool) {
 	if len(o.Base) > 0 {
 		before = o.Base[0].Opaque
 	}
+	// A pool that now exists for certain is either new or the one that the fields describe.
+	if kinds.RoleOf(o.GroupKind) == kinds.Pool && !slices.ContainsFunc(now, isGuard) {
+		before = slices.DeleteFunc(slices.Clone(before), isGuard)
+	}
 	var masked [][]string
 	for _, sides := range [][2][]render.Opaque{{now, before}, {before, now}} {
 		for _, field := range sides[0] {
@@ -38,6 +42,8 @@ func (o *Outcome) compareOpaque(stored bool) {
 	}
 	o.Desired[0] = restore(o.Desired[0], o.Old[0], masked)
 }
+
+func isGuard(field render.Opaque) bool { return field.Guard }
 
 // visiblyChanged reports whether the rules see a change of a field, and so judge it.
 func visiblyChanged(now, old checks.Value, keys []string) bool {

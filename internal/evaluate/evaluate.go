@@ -65,7 +65,7 @@ type Result struct {
 
 // Run judges a change. An error means bad input, such as a unit that the change breaks.
 func Run(change *pipeline.Change, options Options) (*Result, error) {
-	gaps, err := findGaps(change)
+	gaps, err := findGaps(change, options.MachineKinds)
 	if err != nil {
 		return nil, err
 	}

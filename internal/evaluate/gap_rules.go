@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"slices"
@@ -119,6 +120,11 @@ func (f *gapFinder) holdsInUse(holds []kinds.Link) bool {
 	for _, link := range holds {
 		if slices.ContainsFunc(f.inUse(), link.Names) {
 			return true
+		}
+		for _, named := range f.machineKinds {
+			if link.HasKind(checks.GroupKind{Group: cmp.Or(named.Group, link.Group), Kind: named.Kind}) {
+				return true
+			}
 		}
 	}
 	return false

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -42,15 +43,16 @@ func (g Gap) Blocks() bool { return g.Disposition == Unaccounted }
 
 type gapFinder struct {
 	*pipeline.Change
-	classes []pipeline.ClassEdit
+	classes      []pipeline.ClassEdit
+	machineKinds []kinds.Link
 	// inUse are the ConfigMaps, Secrets and Namespaces that pools depend on.
 	inUse func() []checks.Reference
 	found []Gap
 }
 
 // findGaps lists the gaps of both sides. A unit that the change breaks is an error.
-func findGaps(change *pipeline.Change) ([]Gap, error) {
-	f := &gapFinder{Change: change, classes: change.ClassEdits()}
+func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error) {
+	f := &gapFinder{Change: change, classes: change.ClassEdits(), machineKinds: machineKinds}
 	f.inUse = sync.OnceValue(f.findInUse)
 	for _, u := range change.Units.Head {
 		if !u.InScope() {

@@ -3,6 +3,7 @@ package evaluate
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -87,6 +88,8 @@ type objectChange struct {
 	// ofClass is true for a template that a ClusterClass refers to.
 	ofClass bool
 
+	// now is the time of the controllers.
+	now time.Time
 	// contents says what the change does to the manifests that a wrapper embeds.
 	contents contents
 

@@ -202,6 +202,7 @@ func (a *accountant) addFacts(s *scope, c *objectChange) {
 	key := s.key(o.Reference())
 	c.excluded, c.coverage, c.base = !a.Selects(o), a.coverage[key], s.baseKind(c)
 	c.recorded = c.action == updated && !c.old.Rendered() && !c.new.Rendered() && !a.change.ComparesRevisions()
+	c.now = a.Now
 	a.relations.classify(c)
 	if c.coverage == ownVerdict || c.role == kinds.Auxiliary {
 		return

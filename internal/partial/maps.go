@@ -258,6 +258,10 @@ func (e *Evaluator) mergeEntry(name string, old, given any, depth int) (any, err
 		}
 	case name == "mergeOverwrite" && !givenIsMap && !uncertain(given):
 		return given, nil
+	case name == "mergeOverwrite" && isFilledText(given):
+		return given, nil
+	case name == "merge" && isFilledText(old):
+		return old, nil
 	case name == "merge" && !uncertain(old) && e.truth(old).is(true):
 		return old, nil
 	}
@@ -271,4 +275,10 @@ func (e *Evaluator) mergeEntry(name string, old, given any, depth int) (any, err
 	}
 	merged, err := e.opaqueFunction(name, pair)
 	return e.entryOf(merged, key), err
+}
+
+// isFilledText reports whether a value is an unknown text that is certainly there and not empty.
+func isFilledText(v any) bool {
+	u, ok := v.(*unknown)
+	return ok && u.filled && !u.optional
 }

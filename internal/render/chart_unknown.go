@@ -50,10 +50,13 @@ type unknownMarker struct {
 	reaching partial.Causes
 	// encrypted is true if an encrypted value can reach such a field.
 	encrypted bool
+	// alternatives are the pools that hidden values may give in another form; see chart_alternatives.go.
+	alternatives map[string]*Object
 }
 
 func (r *recipe) markUnknown(rel *release, given values, rendered *helm.Output, out *output) {
 	u := &unknownMarker{recipe: r, rel: rel, rendered: rendered, out: out}
+	u.findAlternatives()
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
 			u.document(m.Template, d)
@@ -79,6 +82,10 @@ func (u *unknownMarker) document(template string, d partial.Document) {
 	for _, o := range objects {
 		u.object(o, d)
 	}
+	if pool := u.poolOf(d); pool != nil {
+		u.markAlternative(pool, template, d)
+		return
+	}
 	if d.Text == "" || len(objects) == 0 || len(lists.Distinct(kindsOf(d))) > 1 {
 		u.missing(template, d, allFields(d))
 	}
@@ -100,9 +107,9 @@ func (u *unknownMarker) objectsOf(template string, d partial.Document) []*Object
 func (u *unknownMarker) object(o *Object, d partial.Document) {
 	u.out.unbounded = u.out.unbounded || kinds.MachineRelated(o.Object)
 	var standIns [][]string
-	for _, field := range append([]partial.Field{d.Guard}, d.Fields...) {
+	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
 		at := manifest.Get(o.Value, field.Path)
-		mark := Opaque{Field: fieldName(field.Path), Token: field.Token, Reason: u.reason(field.Causes)}
+		mark := Opaque{Field: fieldName(field.Path), Token: field.Token, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
 		if field.Causes.Has(partial.Lookup) { // a chart keeps a random value by looking it up
 			o.Opaque = slices.DeleteFunc(o.Opaque, func(old Opaque) bool { return old.Random && old.Field == mark.Field })
 		} else if field.Causes.Sources == partial.Random {
@@ -125,6 +132,9 @@ func (u *unknownMarker) object(o *Object, d partial.Document) {
 			if u.encrypted = u.encrypted || field.Causes.Has(partial.Encrypted); field.Causes.Has(unsettled) {
 				mark.Token, u.reaching = u.digest, u.reaching.With(field.Causes)
 			}
+		}
+		if field.Causes.Has(unsettled) && AffectsMachines(field.Path) && mayBeInHouse(o.GroupKind()) {
+			mark.Token = u.digest
 		}
 		o.Opaque = append(o.Opaque, mark)
 	}
@@ -208,6 +218,9 @@ func (u *unknownMarker) missing(template string, d partial.Document, content par
 		return
 	case reachesByName:
 		gap.Bounded, gap.Holds = true, linksOf(d)
+		if content.Causes.Has(unsettled) && slices.ContainsFunc(kindsOf(d), mayBeInHouse) {
+			gap.Digest = u.digest
+		}
 	case reachesMachines:
 		if content.Causes.Has(unsettled) {
 			u.reaching = u.reaching.With(content.Causes)
@@ -222,7 +235,7 @@ type reach int
 
 const (
 	reachesNothing reach = iota
-	// reachesByName is for what matters only if a pool refers to it.
+	// reachesByName is for what matters only if a pool refers to it, or machineKinds names it.
 	reachesByName
 	// reachesIfEdited is for what replaces no machines by merely existing.
 	reachesIfEdited
@@ -255,10 +268,15 @@ func reachOfKind(gk checks.GroupKind) reach {
 		return reachesNothing
 	case kinds.InAPI(gk.Group), role == kinds.Product:
 		return reachesMachines
-	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace:
+	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, mayBeInHouse(gk):
 		return reachesByName
 	}
 	return reachesNothing
+}
+
+// mayBeInHouse reports whether only the setting machineKinds can relate a kind to machines.
+func mayBeInHouse(gk checks.GroupKind) bool {
+	return kinds.RoleOf(gk) == kinds.Unrelated && manifest.ContentOf(gk) == 0 && gk != manifest.CRD && !builtInGroup(gk.Group) && !builtInKind(gk.Kind)
 }
 
 func isBuiltInAPI(apiVersion partial.Scalar) bool {
@@ -281,9 +299,9 @@ func linksOf(d partial.Document) []kinds.Link {
 		case manifest.MakesSecret(gk):
 			return kinds.Link{Kind: manifest.Secret.Kind}
 		case d.Name.Computed:
-			return kinds.Link{Kind: gk.Kind}
+			return kinds.Link{Group: gk.Group, Kind: gk.Kind}
 		}
-		return kinds.Link{Kind: gk.Kind, Name: d.Name.Text}
+		return kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: d.Name.Text}
 	}))
 }
 

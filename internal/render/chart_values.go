@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
@@ -114,11 +116,18 @@ func (r *recipe) hiddenInput(reason, token string) {
 			return
 		}
 		for _, o := range out.objects {
-			if o.Origin.Template != "" && manifest.ContentOf(o.GroupKind()) == manifest.Values {
-				gap.Bounded, gap.Holds = true, append(gap.Holds, heldAs(o))
+			switch gk := o.GroupKind(); {
+			case o.Origin.Template == "":
+			case manifest.ContentOf(gk) == manifest.Values:
+				gap.Holds = append(gap.Holds, heldAs(o))
+			case mayBeInHouse(gk):
+				gap.Holds = append(gap.Holds, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: o.Name})
 			}
 		}
-		if gap.Bounded {
+		for _, unrendered := range out.gaps {
+			gap.Holds = append(gap.Holds, lists.Filter(unrendered.Holds, func(l kinds.Link) bool { return l.Group != "" })...)
+		}
+		if gap.Bounded = len(gap.Holds) > 0; gap.Bounded {
 			out.gaps = append(out.gaps, gap)
 		}
 	})

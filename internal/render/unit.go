@@ -145,7 +145,8 @@ type Gap struct {
 	// Excluded is true if --ignore or --unrelated names the part.
 	Excluded bool
 	// Bounded is true if the part is known to hold nothing machine-related and no unit,
-	// except that a pool may refer to what Holds lists: ConfigMaps, Secrets and Namespaces.
+	// except for what Holds lists: ConfigMaps, Secrets and Namespaces that a pool may refer to,
+	// and kinds that the setting machineKinds may name.
 	Bounded bool
 	Holds   []kinds.Link
 	// Uses are the objects that the part may read, beside those that Digest covers.
@@ -178,6 +179,10 @@ type Opaque struct {
 	Random bool
 	// Assumed is true if the field holds its probable value. Where that changes, the rules judge it.
 	Assumed bool
+	// Computed is true if the token stands for how a chart computes the field.
+	Computed bool
+	// Guard is true if the token stands for the conditions under which the object exists.
+	Guard bool
 }
 
 // Relabel returns a copy of the object with other file names in its positions.
