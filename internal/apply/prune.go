@@ -120,7 +120,18 @@ func (options Options) handover(was target.Member, head []target.Member) (Action
 	if why := reinstalled(unit); why != "" && !helmKeeps(o) {
 		return Recreate, why
 	}
+	if becomesHelmHook(was, head) && !helmKeeps(o) {
+		return Delete, "it becomes a Helm hook, so the upgrade of " + unit.String() + " removes it from the release"
+	}
 	return Unchanged, ""
+}
+
+// becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.
+func becomesHelmHook(was target.Member, head []target.Member) bool {
+	if !deliveredBy(was, manifest.HelmRelease) || render.IsHelmHook(was.Object.Object) {
+		return false
+	}
+	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == was.Unit.Peer && render.IsHelmHook(m.Object.Object) })
 }
 
 // reinstalled says why helm-controller uninstalls a release before it installs it again.

@@ -44,7 +44,7 @@ func syncOption(u *target.Unit, o *checks.Object, name string) string {
 
 // skipped names the setting that keeps a controller from updating an object, "" if none does.
 func skipped(m target.Member) string {
-	if hook, _ := m.Annotation("argocd.argoproj.io/hook"); hook == "Skip" && deliveredBy(m, manifest.Application) {
+	if deliveredBy(m, manifest.Application) && render.SyncRoleOf(m.Object.Object) == render.SyncSkips {
 		return "hook: Skip"
 	}
 	for _, setting := range [][2]string{{"reconcile", "disabled"}, {"ssa", "Ignore"}, {"ssa", "IfNotPresent"}} {
@@ -70,10 +70,10 @@ func replaced(m target.Member, updated bool) string {
 		return ""
 	}
 	helmHook, _ := m.Annotation("helm.sh/hook")
-	if strings.Contains(helmHook, "upgrade") && !deliveredBy(m, manifest.Kustomization) {
+	if deliveredBy(m, manifest.HelmRelease) && strings.Contains(strings.ToLower(helmHook), "upgrade") {
 		return "it is a Helm hook, which every upgrade deletes and creates again"
 	}
-	if deliveredBy(m, manifest.Application) && isSyncHook(m.Object.Object) {
+	if deliveredBy(m, manifest.Application) && render.SyncRoleOf(m.Object.Object) == render.SyncRecreates {
 		return "it is an Argo CD hook, which every sync deletes and creates again"
 	}
 	set := func(name string) bool { return syncOption(m.Unit, m.Object.Object, name) == "true" }
@@ -81,19 +81,6 @@ func replaced(m target.Member, updated bool) string {
 		return m.Unit.String() + " deletes and recreates it, because of Force=true and Replace=true"
 	}
 	return ""
-}
-
-// isSyncHook reports whether Argo CD runs an object as a hook of every sync. It cannot tell an
-// install from an upgrade, and ignores Helm's hooks where its own annotation names a type.
-func isSyncHook(o *checks.Object) bool {
-	has := func(annotation string, types ...string) bool {
-		list, _ := o.Annotation(annotation)
-		return slices.ContainsFunc(strings.Split(list, ","), func(name string) bool { return slices.Contains(types, strings.TrimSpace(name)) })
-	}
-	if has("argocd.argoproj.io/hook", "PreSync", "Sync", "PostSync") {
-		return true
-	}
-	return !has("argocd.argoproj.io/hook", "Skip", "SyncFail") && has("helm.sh/hook", "pre-install", "post-install", "pre-upgrade", "post-upgrade")
 }
 
 // released says why edits of earlier commits may reach the cluster only now.

@@ -217,6 +217,29 @@ func TestArgoVariants(t *testing.T) {
 	)
 }
 
+func TestHookAnnotations(t *testing.T) {
+	annotated := func(annotations string) string {
+		return strings.Replace(deliveredPool("a", "old"), "  namespace: fleet\n", "  namespace: fleet\n  annotations: {"+annotations+"}\n", 1)
+	}
+	const plain, template, deleted = "pools/a.yaml", "charts/pools/templates/all.yaml", `"how": "Deleted"`
+	testEdits(t, argoApp("path: pools")+"-- "+plain+" --\n"+annotated("a: b"),
+		deliveryEdit{"Argo CD prunes what becomes a Helm test", plain, "a: b", "helm.sh/hook: test", deleted},
+		deliveryEdit{"and what becomes a hook of no known type", plain, "a: b", "argocd.argoproj.io/hook: presync", deleted},
+		deliveryEdit{"and a hook of failed syncs", plain, "a: b", "argocd.argoproj.io/hook: SyncFail", deleted},
+		deliveryEdit{"crd-install is no hook", plain, "a: b", "helm.sh/hook: crd-install", ""},
+		deliveryEdit{"Skip wins over Helm's hooks", plain, "a: b", "argocd.argoproj.io/hook: Skip, helm.sh/hook: post-upgrade", ""},
+	)
+	for _, annotations := range []string{"helm.sh/hook: test, argocd.argoproj.io/hook: Sync", "helm.sh/hook: post-install, argocd.argoproj.io/hook: PostDelete"} {
+		testEdits(t, argoApp("path: charts/pools")+deliveredChart("charts/pools", annotated(annotations)),
+			deliveryEdit{"every sync runs " + annotations, template, "name: old", "name: new", deleted})
+	}
+	testEdits(t, fluxRelease("interval: 1m")+deliveredChart("charts/pools", annotated("a: b")),
+		deliveryEdit{"Helm removes what becomes an install hook", template, "a: b", "helm.sh/hook: post-install", deleted},
+		deliveryEdit{"and drops an unknown hook", template, "a: b", "helm.sh/hook: crd-install", deleted},
+		deliveryEdit{"Helm does not read Argo CD's annotation", template, "a: b", "argocd.argoproj.io/hook: PostDelete", ""},
+	)
+}
+
 const fluxSource = `-- flux/source.yaml --
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository

@@ -52,6 +52,6 @@ func (s *Sync) objects(app *checks.Object, parse manifest.Parser) ([]*checks.Obj
 	}
 	return slices.DeleteFunc(objects, func(o *checks.Object) bool {
 		// The API masks the data of Secrets.
-		return last[o.Reference()] != o || o.GroupKind() == manifest.Secret || render.IsDeleteHook(o)
+		return last[o.Reference()] != o || o.GroupKind() == manifest.Secret || render.SyncRoleOf(o) == render.SyncIgnores
 	}), nil
 }

@@ -60,15 +60,9 @@ func (r *recipe) application() {
 			last[o.Reference()] = o
 		}
 		out.objects = slices.DeleteFunc(out.objects, func(o *Object) bool {
-			return last[o.Reference()] != o || IsDeleteHook(o.Object)
+			return last[o.Reference()] != o || SyncRoleOf(o.Object) == SyncIgnores
 		})
 	})
-}
-
-// IsDeleteHook reports whether Argo CD creates an object only when its Application is deleted.
-func IsDeleteHook(o *checks.Object) bool {
-	hook, _ := o.Annotation("argocd.argoproj.io/hook")
-	return strings.HasSuffix(hook, "Delete") && !strings.Contains(hook, "Sync")
 }
 
 // argoBuild plans the sources of an Application as one repo-server would build them.

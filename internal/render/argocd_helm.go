@@ -20,6 +20,7 @@ func (r *argoBuild) argoHelm(from checks.Value, rel *release, dir string) {
 	rel.Namespace = cmp.Or(options.Find("namespace").Text(), def.Find("spec", "destination", "namespace").Text())
 	rel.KubeVersion, rel.APIVersions = options.Find("kubeVersion").Text(), manifest.Texts(options.Find("apiVersions"))
 	rel.IncludeCRDs, rel.SkipSchema = !manifest.True(options.Find("skipCrds")), manifest.True(options.Find("skipSchemaValidation"))
+	rel.templateOnly, rel.skipTests = true, manifest.True(options.Find("skipTests"))
 	r.content |= mentioned(options)
 	files, hidden := r.argoValuesFiles(from, rel, dir)
 	if options.Mentions("ARGOCD_APP_") {

@@ -38,6 +38,9 @@ type release struct {
 	postRenderers    []checks.Value
 	// lookups is true if `lookup` reaches a cluster, as it does under Flux.
 	lookups bool
+	// templateOnly is true under Argo CD, which takes the output of helm template and runs
+	// hooks in its own way. skipTests is the option of that command.
+	templateOnly, skipTests bool
 	// perRevision is true if every commit gives the chart another version.
 	perRevision bool
 	// incomplete is true if some values are not known, so that a failure proves nothing.
@@ -245,7 +248,7 @@ func (r *recipe) parseRelease(rel *release, rendered *helm.Output, text func(hel
 			return nil, &helm.Error{File: m.Template, Message: "its output is " + f.Err.Problem, MissingValues: rel.incomplete && !f.Unsafe}
 		}
 		for _, o := range f.Objects {
-			if hook, _ := o.Annotation("helm.sh/hook"); hook != "" && !runsOnApply(hook) {
+			if !rel.keeps(o) {
 				continue
 			}
 			if len(o.Duplicates) > 0 {
@@ -303,11 +306,4 @@ func (r *recipe) postRender(objects []*checks.Object, spec checks.Value) ([]*che
 		o.Origin = checks.Origin{File: template, Template: template}
 		return manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, mark, nil) })
 	}), err
-}
-
-// runsOnApply reports whether an install or upgrade applies a hook. Helm ignores the case of
-// its events. The others wait for a test, a rollback or the removal of the release.
-func runsOnApply(events string) bool {
-	events = strings.ToLower(events)
-	return strings.Contains(events, "install") || strings.Contains(events, "upgrade")
 }
