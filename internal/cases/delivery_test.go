@@ -310,8 +310,21 @@ spec:
 			deliveryEdit{"a file is excluded", "flux/generator.yaml", `pools/**"`, `pools/**", exclude: [a.yaml]`, `"how": "Deleted"`},
 		)
 	}
+	nested := "-- pools/legacy/b.yaml --\n" + deliveredPool("b", "old")
+	for from, to := range map[string]string{"pools/**": "@artifact/pools/", "pools/": "@artifact/", "p*": "@artifact/", "pools/*": "@artifact/"} {
+		repository := strings.Replace(generator(to, "pools"), `"@repo/pools/**"`, `"@repo/`+from+`"`, 1) + nested
+		testEdits(t, repository,
+			deliveryEdit{from + " is rendered", "pools/legacy/b.yaml", "replicas: 2", "replicas: 3", ""},
+			deliveryEdit{from + " rolls a pool", "pools/legacy/b.yaml", "name: old", "name: new", `"rolls": "yes"`},
+			deliveryEdit{from + " without a folder", "flux/generator.yaml", from + `"`, from + `", exclude: [legacy]`, `"how": "Deleted"`},
+			deliveryEdit{from + " without other files", "flux/generator.yaml", from + `"`, from + `", exclude: ["*.md"]`, ""},
+			deliveryEdit{from + " becomes a single file", "flux/generator.yaml", from + `", to: "` + to, `pools/a.yaml", to: "@artifact/pools/`, `"how": "Deleted"`},
+		)
+	}
+	testEdits(t, strings.Replace(generator("@artifact/b.yaml", "./"), "pools/**", "pools/a.yaml", 1),
+		deliveryEdit{"a renamed file is not rendered", "pools/a.yaml", "replicas: 2", "replicas: 3", "ArtifactGenerator"})
 	testEdits(t, generator("@artifact/renamed/", "renamed"),
-		deliveryEdit{"a renamed folder is not", "pools/a.yaml", "replicas: 2", "replicas: 3", "ArtifactGenerator"},
+		deliveryEdit{"nor is a renamed folder", "pools/a.yaml", "replicas: 2", "replicas: 3", "ArtifactGenerator"},
 		deliveryEdit{"a file that is not copied", "web/a.yaml", "", "{apiVersion: v1, kind: Service, metadata: {name: web}}", ""},
 	)
 }

@@ -23,8 +23,8 @@ var errRearranged = errors.New("an ArtifactGenerator assembles its source in a w
 type artifactCopy struct {
 	operation checks.Value
 	source    checks.Reference
-	// folder is the fixed part of the pattern to copy, and glob the rest.
-	folder, glob string
+	// pattern selects files and folders of the source. Folder is its fixed part.
+	pattern, folder string
 	// settings are all that the generator says about the operation.
 	settings string
 	// templated is true if the generator fills placeholders into it.
@@ -70,7 +70,10 @@ func (r *recipe) artifactCopies(ref checks.Reference) []artifactCopy {
 			for _, operation := range artifact.Find("copy").Items() {
 				c := artifactCopy{operation: operation, templated: templated, settings: generator.public(operation) + artifact.Find("name").Text()}
 				alias, pattern, _ := strings.Cut(strings.TrimPrefix(operation.Find("from").Text(), "@"), "/")
-				c.folder, c.glob = doublestar.SplitPattern(pattern)
+				c.pattern = path.Clean(pattern)
+				if c.folder = c.pattern; templated || isGlob(pattern) {
+					c.folder, _ = doublestar.SplitPattern(c.pattern)
+				}
 				for _, source := range spec.Find("sources").Items() {
 					if source.Find("alias").Text() == alias {
 						c.source = sourceRef(generator.Object, source)
@@ -84,10 +87,10 @@ func (r *recipe) artifactCopies(ref checks.Reference) []artifactCopy {
 }
 
 // root returns the folder of the source that the artifact's root stands for, if the
-// operation does nothing but copy a folder below it to the same relative path.
+// operation does nothing but copy files below it to the same relative paths.
 func (c artifactCopy) root() (string, bool) {
 	// Generators could take each other's artifacts without end.
-	if c.templated || c.glob != "**" || c.source.Kind == externalArtifact {
+	if c.templated || c.source.Kind == externalArtifact {
 		return "", false
 	}
 	for key, v := range c.operation.Fields() {
@@ -95,19 +98,51 @@ func (c artifactCopy) root() (string, bool) {
 			return "", false
 		}
 	}
-	to := strings.TrimPrefix(path.Clean(c.operation.Find("to").Text()), "@artifact")
-	root, ok := strings.CutSuffix("/"+c.folder, to)
+	// base is the folder of the source that the destination stands for.
+	base, to := ".", c.operation.Find("to").Text()
+	switch {
+	case c.pattern == c.folder+"/**":
+		base = c.folder
+	case isGlob(c.pattern):
+		// Matches keep their whole path.
+	case strings.HasSuffix(to, "/"):
+		base = path.Dir(c.pattern)
+	default:
+		return "", false // it may rename a file
+	}
+	root, ok := strings.CutSuffix(path.Join("/", base), strings.TrimPrefix(path.Clean(to), "@artifact"))
 	return path.Join(".", root), ok
 }
 
-// copies reports whether an operation with a root takes a file of its source.
+// copies reports whether an operation with a root takes a file of its source. It selects
+// files and whole folders as fs.Glob does, in which ** matches one path element.
 func (c artifactCopy) copies(name string) bool {
-	return revision.Within(name, c.folder) && !slices.ContainsFunc(manifest.Texts(c.operation.Find("exclude")), func(pattern string) bool {
-		if !strings.Contains(pattern, "/") {
-			return doublestar.MatchUnvalidated(pattern, path.Base(name))
+	for at := range revision.Ancestors(name) {
+		selected, _ := path.Match(c.pattern, at) // an invalid pattern selects nothing
+		switch {
+		case at == c.folder && at != name:
+			return at == c.pattern // excludes do not apply to a folder that is named
+		case c.excludes(at):
+			return false
+		case selected:
+			return true
 		}
-		return doublestar.MatchUnvalidated(pattern, name) || doublestar.MatchUnvalidated(pattern, strings.TrimPrefix(name, c.folder+"/"))
-	})
+	}
+	return false
+}
+
+// excludes reports whether an operation skips a file, or a folder with all its content.
+func (c artifactCopy) excludes(name string) bool {
+	for _, pattern := range manifest.Texts(c.operation.Find("exclude")) {
+		names := []string{name, strings.TrimPrefix(name, c.folder+"/")}
+		if !strings.Contains(pattern, "/") {
+			names = append(names, path.Base(name))
+		}
+		if slices.ContainsFunc(names, func(name string) bool { return doublestar.MatchUnvalidated(pattern, name) }) {
+			return true
+		}
+	}
+	return false
 }
 
 // commonRoot reports whether an artifact is a part of one folder of one source.
