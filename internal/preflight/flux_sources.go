@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
@@ -73,7 +74,7 @@ func (s *liveSources) artifact(ref checks.Reference, next *checks.Object) (*revi
 }
 
 // chart returns the artifact of a release's chart, or nil if the release asks for another one.
-func (s *liveSources) chart(release, source *checks.Object) ([]byte, error) {
+func (s *liveSources) chart(release, source *checks.Object) (*render.LiveChart, error) {
 	if source == nil {
 		return nil, nil
 	}
@@ -84,7 +85,30 @@ func (s *liveSources) chart(release, source *checks.Object) ([]byte, error) {
 	if live == nil || artifactRevision(live) == "" {
 		return nil, err
 	}
-	return s.charts.get(live.Reference(), func() ([]byte, error) { return downloadArtifact(s.ctx, live) })
+	archive, err := s.charts.get(live.Reference(), func() ([]byte, error) { return downloadArtifact(s.ctx, live) })
+	if err != nil {
+		return nil, err
+	}
+	return &render.LiveChart{Archive: archive, Version: s.installedVersion(release, live)}, nil
+}
+
+// installedVersion returns the chart version of a release that was last made from a source's
+// present artifact. A feature gate decides whether helm-controller adds the artifact's digest
+// to that version, so it is read and not computed.
+func (s *liveSources) installedVersion(release, source *checks.Object) string {
+	installed, _ := s.get(release.Reference()) // without it, the version stays unknown
+	if installed == nil {
+		return ""
+	}
+	history := installed.Get("status", "history").Items()
+	if len(history) == 0 {
+		return ""
+	}
+	digest := history[0].Get("ociDigest").Text()
+	if digest == "" || !strings.HasSuffix(artifactRevision(source), digest) {
+		return ""
+	}
+	return history[0].Get("chartVersion").Text()
 }
 
 // specDefaults are the values that Flux's CRDs fill in, or that its controllers omit.

@@ -16,6 +16,8 @@ func (r *recipe) versionMark(rel *release, c *helm.Chart) (mark Opaque, changes 
 	}
 	ref := def.Find("spec", "chartRef")
 	switch {
+	case rel.Version != "":
+		return Opaque{}, false // the cluster shows it
 	case rel.perRevision:
 		return Opaque{Token: r.digest, Random: true, Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit"}, true
 	case ref.Find("kind").Text() == "OCIRepository":

@@ -116,9 +116,14 @@ func (r *recipe) fluxChart(rel *release, spec checks.Value) error {
 		rel.chart = r.artifactChart(repository.Find("spec"))
 	}
 	if live := r.graph.Live; live != nil {
-		if archive, err := live.Chart(owner.Object, cmp.Or(direct, new(Object)).Object); archive != nil || err != nil {
-			rel.chart = &chart{load: func() (*helm.Chart, error) { return helm.LoadArchive(archive) }}
+		held, err := live.Chart(owner.Object, cmp.Or(direct, new(Object)).Object)
+		if err != nil {
 			return err
+		}
+		if held != nil {
+			rel.chart = &chart{load: func() (*helm.Chart, error) { return helm.LoadArchive(held.Archive) }}
+			rel.Version = held.Version
+			return nil
 		}
 	}
 	if url == "" {

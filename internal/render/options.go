@@ -113,9 +113,16 @@ type Live struct {
 	// Artifact returns the files of a Flux source. Source is the object as it will be,
 	// nil if it is unknown.
 	Artifact func(ref checks.Reference, source *checks.Object) (*revision.Tree, error)
-	// Chart returns the archive that a HelmRelease will use, or nil to fetch it. Source
+	// Chart returns the chart that a HelmRelease will use, or nil to fetch it. Source
 	// is the repository or the target of chartRef as it will be, nil if it is unknown.
-	Chart func(release, source *checks.Object) ([]byte, error)
+	Chart func(release, source *checks.Object) (*LiveChart, error)
+}
+
+// LiveChart is a chart that source-controller holds.
+type LiveChart struct {
+	Archive []byte
+	// Version is the one that helm-controller gives the chart, "" if that is not known.
+	Version string
 }
 
 func (r *Renderer) conceal(name, value string) {
