@@ -3,7 +3,6 @@ package render
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"path"
 	"regexp"
 	"slices"
@@ -17,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
@@ -109,7 +109,12 @@ func (r *argoBuild) source(from checks.Value) {
 		r.gap(unavailable(err))
 		return
 	}
-	dir, ok := r.folder(s, name)
+	r.sourceFolder(s, from)
+}
+
+// sourceFolder plans the folder that a source names, with the tool that Argo CD picks for it.
+func (r *argoBuild) sourceFolder(s *origin, from checks.Value) {
+	dir, ok := r.folder(s, from.Find("path").Text())
 	if !ok {
 		return
 	}
@@ -151,14 +156,34 @@ func (r *argoBuild) publishedChart(from checks.Value) {
 	c := r.remoteChart(src.url, "", src.ref)
 	r.public = append(r.public[:recorded], name, src.ref)
 	r.names = append(r.names, name)
-	if inside := from.Find("path"); path.Join("/", inside.Text()) != "/" {
-		r.unmodeledField(r.node.def, inside)
-		c = &chart{load: func() (*helm.Chart, error) {
-			return nil, errors.New("its source is a folder of an OCI artifact, which is not read")
-		}}
-		r.exact = append(r.exact, inside.Text())
+	inside := from.Find("path")
+	if path.Join("/", inside.Text()) == "/" {
+		r.argoHelm(from, &release{chart: c}, "")
+		return
 	}
-	r.argoHelm(from, &release{chart: c}, "")
+	r.exact = append(r.exact, inside.Text())
+	s, err := r.artifactFiles(src)
+	if err == nil {
+		r.sourceFolder(s, from)
+		return
+	}
+	r.unmodeledField(r.node.def, inside)
+	r.argoHelm(from, &release{chart: &chart{load: func() (*helm.Chart, error) { return nil, err }}}, "")
+}
+
+// artifactFiles downloads an OCI artifact. Unlike a git source, it is never taken for this repository.
+func (r *argoBuild) artifactFiles(src gitSource) (*origin, error) {
+	var t *revision.Tree
+	err := fetch.ErrDisabled
+	if !r.excluded() {
+		t, err = r.graph.downloadSource(src)
+	}
+	if err != nil {
+		return nil, &remoteError{"its source is a folder of an OCI artifact", path.Base(src.url), err}
+	}
+	s := &origin{tree: t, root: ".", label: src.url + "@" + src.ref + ":"}
+	r.exact = append(r.exact, s.label)
+	return s, nil
 }
 
 // withoutEmptyOptions drops the options that say nothing, as the application controller does.
