@@ -87,7 +87,9 @@ apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {namespace: HOME, name: HOME}
 spec: {project: infra}
-status: {controllerNamespace: HOME}
+status:
+  controllerNamespace: HOME
+  operationState: {phase: Succeeded, syncResult: {resources: [{kind: Job, name: rollout-pin-HOME}]}}
 `
 	o.put(strings.ReplaceAll(stream, "HOME", a.namespace))
 	if a.clusterAdmin {
@@ -116,6 +118,12 @@ func TestPreflightOnStockArgoCD(t *testing.T) {
 	o.requireProblems("ServiceAccount stock-pools/rollout-pin-stock does not exist", "key token of Secret", "key ca.crt of Secret")
 	o.storeToken(o.install("argocd"))
 	o.requireProblems()
+
+	// Without a complete sync, nothing shows that the hook was added to the Application.
+	o.patch("stock", "application/stock", `{"status": {"operationState": null}}`)
+	unproven := run(t, append([]string{"preflight", "doctor", "--kubeconfig", o.admin}, o.target...)...)
+	require.Equal(t, 3, unproven.code, unproven.out)
+	require.Contains(t, unproven.out, "no sync has run the Job yet")
 
 	// The certificate is never renewed, and a new one is not the one that the Job trusts.
 	o.put(selfSigned(t, "stock", -time.Hour))

@@ -26,6 +26,7 @@ apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata: {namespace: tenant, name: sharded, labels: {example.com/shard: blue}}
 spec:
+  path: ./clusters
   sourceRef: {kind: GitRepository, name: fleet}
   dependsOn: [{name: sharded-preflight}]
   postBuild: {substituteFrom: [{kind: Secret, name: variables}]}
@@ -103,4 +104,10 @@ func TestPreflightOnShardedFlux(t *testing.T) {
 	o.patch("tenant", "kustomization/sharded", `{"spec": {"dependsOn": [{"name": "sharded-preflight", "readyExpr": "true"}], "postBuild": {"substituteFrom": [{"kind": "Secret", "name": "new"}]}}}`)
 	o.patch("tenant", "kustomization/sharded-preflight", `{"metadata": {"labels": null}, "spec": {"wait": false}}`)
 	o.requireProblems("leaves rollout-approvals out of the artifact", "tenant/sharded does not wait for the preflight", "--secret tenant/new", "is not in the shard", "does not wait for the Job")
+
+	// A gate must not depend on what it blocks.
+	require.NotRegexp(t, "inside the path|applies itself", o.generate("flux"))
+	require.Contains(t, o.generate("flux", "--dir", "clusters/gate"), "clusters/gate is inside the path")
+	o.kubectl("", "label", "-n", "tenant", "kustomization/sharded", "kustomize.toolkit.fluxcd.io/name=sharded", "kustomize.toolkit.fluxcd.io/namespace=tenant")
+	require.Contains(t, o.generate("flux"), "applies itself")
 }

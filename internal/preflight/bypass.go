@@ -126,7 +126,7 @@ func (a *fluxAudit) auditValues(unit *checks.Object) {
 		if values == nil {
 			continue
 		}
-		from, applied := appliedBy(values)
+		from, applied := AppliedBy(values)
 		if applied && !slices.ContainsFunc(a.units, func(u *checks.Object) bool { return u.Reference() == from }) {
 			a.add(unit, "takes values from "+describe(ref)+", which "+describe(from)+" applies outside the gate", "move that "+ref.Kind+" into "+describe(a.target.Reference()))
 		}

@@ -128,7 +128,7 @@ type waiter struct {
 func (w *waiter) isBlocked(ref checks.Reference) bool { return slices.Contains(w.blocked, ref) }
 
 func (w *waiter) awaitOwner(ctx context.Context, object *checks.Object) error {
-	if owner, found := appliedBy(object); found {
+	if owner, found := AppliedBy(object); found {
 		return w.await(ctx, owner)
 	}
 	return nil

@@ -26,8 +26,8 @@ func SourceOf(o *checks.Object) checks.Reference {
 	return reference(manifest.FluxSource, ref.Find("kind").Text(), cmp.Or(ref.Find("namespace").Text(), o.Namespace), ref.Find("name").Text())
 }
 
-// appliedBy returns the Kustomization that applied an object.
-func appliedBy(object *checks.Object) (checks.Reference, bool) {
+// AppliedBy returns the Kustomization that applied an object.
+func AppliedBy(object *checks.Object) (checks.Reference, bool) {
 	namespace, _ := object.Label(kustomizeGroup + "/namespace")
 	name, found := object.Label(kustomizeGroup + "/name")
 	return KustomizationRef(namespace, name), found

@@ -90,6 +90,6 @@ func (o *owner) installed(object *checks.Object) bool {
 // lost reports whether an object of the inventory is already being deleted, or was
 // adopted by another Kustomization, in which case Flux does not prune it.
 func (o *owner) lost(object *checks.Object) bool {
-	current, labelled := appliedBy(object)
+	current, labelled := AppliedBy(object)
 	return object.Get("metadata", "deletionTimestamp").Exists() || o.Group() == kustomizeGroup && labelled && current != o.Reference()
 }

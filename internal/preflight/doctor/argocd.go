@@ -116,7 +116,11 @@ func (a *argoGate) checkApplication(ctx context.Context) (err error) {
 	if a.app.Get("spec", "sourceHydrator").Exists() {
 		a.problem("it has spec.sourceHydrator, so the Job blocks every sync", "remove the hook, and run check in CI")
 	}
-	a.checkLastSync()
+	return cmp.Or(a.checkLastSync(), a.checkPermissions(ctx))
+}
+
+// checkPermissions checks that the project and the application controller may run the Job.
+func (a *argoGate) checkPermissions(ctx context.Context) error {
 	if err := a.checkProject(ctx); err != nil {
 		return err
 	}
@@ -129,22 +133,24 @@ func (a *argoGate) checkApplication(ctx context.Context) (err error) {
 }
 
 // checkLastSync finds out whether the Application has the hook, which only a sync shows.
-func (a *argoGate) checkLastSync() {
+func (a *argoGate) checkLastSync() error {
 	state := a.app.Get("status", "operationState")
 	sync := state.Get("operation", "sync")
-	if state.Get("phase").Text() != "Succeeded" || len(sync.Get("resources").Items()) > 0 {
-		return // Self-healing syncs selected resources, without hooks.
-	}
 	ran := slices.ContainsFunc(state.Get("syncResult", "resources").Items(), func(r checks.Value) bool {
 		return r.Get("kind").Text() == "Job" && r.Get("name").Text() == a.Job.Name
 	})
+	// Self-healing syncs selected resources, without hooks.
+	complete := state.Get("phase").Text() == "Succeeded" && len(sync.Get("resources").Items()) == 0
 	switch {
 	case ran:
-	case sync.Get("syncStrategy", "apply").Exists():
+	case complete && sync.Get("syncStrategy", "apply").Exists():
 		a.problem("its last sync used the apply strategy, which runs no hooks", "sync it again without --strategy apply")
-	default:
+	case complete:
 		a.problem("its last sync did not run the Job", "add hook/job.yaml to its manifests or sources, and sync it")
+	case a.Job.UID == "": // it was read from a file
+		return errors.New("no sync has run the Job yet; add hook/job.yaml to the Application and sync it")
 	}
+	return nil
 }
 
 func (a *argoGate) checkProject(ctx context.Context) (err error) {

@@ -82,7 +82,8 @@ func (e *examination) examineGate(ctx context.Context) {
 // checkCoverage finds the units that apply machines and that no preflight looks at.
 func (e *examination) checkCoverage(ctx context.Context) error {
 	if len(e.gates) == 0 {
-		e.problem("no preflight Job was found", "run kubectl rollout-pin preflight init flux or argocd")
+		e.problem("no preflight Job was found", "run kubectl rollout-pin preflight init flux or argocd. "+
+			"To check a Job that the cluster does not have yet, pass --kustomization or --application in the root of the repository")
 	}
 	deliveries, err := e.deliveries()
 	if err != nil {

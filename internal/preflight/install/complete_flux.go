@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
 // FluxNamespace is where Flux is installed by default.
@@ -46,6 +47,7 @@ func (c *completion) discoverFlux(ctx context.Context) (*checks.Object, error) {
 		return nil, err
 	}
 	flux.Source = preflight.SourceOf(live)
+	c.warnAboutLockout(live)
 	secrets, err := preflight.SecretsOf(ctx, read, live)
 	if err != nil {
 		return nil, err
@@ -74,6 +76,17 @@ func (c *completion) discoverFlux(ctx context.Context) (*checks.Object, error) {
 		}
 	}
 	return cmp.Or(source, &checks.Object{}), nil
+}
+
+// warnAboutLockout warns if the gated Kustomization would deliver a repair of its own gate.
+func (c *completion) warnAboutLockout(gated *checks.Object) {
+	if owner, found := preflight.AppliedBy(gated); found && owner == gated.Reference() {
+		c.note("Warning: Kustomization %s applies itself, so no commit could remove the gate while it blocks. Move the clusters to a Kustomization of their own, and gate that.", c.Target)
+		return
+	}
+	if dir := path.Join(".", gated.Get("spec", "path").Text()); revision.Within(c.Dir, dir) {
+		c.note("Warning: %s is inside the path of Kustomization %s, which must not apply it. Pass another --dir, or leave it out of the kustomization.yaml there.", c.Dir, c.Target)
+	}
 }
 
 // assumeArtifactServers adds the servers of a stock installation, and those of the shard.
