@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
-# Builds Argo CD and tests the PreSync hook with it. Linux only. Arguments go to go test.
+# Builds Argo CD and tests the PreSync hook and our rendering against it. Linux only.
+# Arguments go to go test.
 set -euo pipefail
 cd "$(dirname "$0")"
+. ../env.sh
 if ! command -v redis-server >/dev/null || ! command -v ip >/dev/null; then
   if [ "$(id -u)" != 0 ] || ! command -v apt-get >/dev/null; then
     echo "install redis-server and iproute2 first" >&2
@@ -17,11 +19,11 @@ ROLLOUT_PIN_ARGOCD=$(../tool.sh argocd)
 go -C ../argocd mod download github.com/argoproj/argo-cd/v3
 ROLLOUT_PIN_ARGOCD_SOURCE=$(go -C ../argocd list -m -f '{{.Dir}}' github.com/argoproj/argo-cd/v3)
 export KUBEBUILDER_ASSETS ROLLOUT_PIN_HELM ROLLOUT_PIN_KUSTOMIZE ROLLOUT_PIN_ARGOCD ROLLOUT_PIN_ARGOCD_SOURCE
-export CGO_ENABLED=0 ROLLOUT_PIN_REQUIRE=kube,helm,kustomize,argocd,redis-server
+export ROLLOUT_PIN_REQUIRE=kube,helm,kustomize,argocd,redis-server
 
 # The application controller's metrics listen on every interface, so the test runs in a
 # network namespace that has only loopback. Modules have to be downloaded before that.
 go -C ../.. list -deps ./cmd/kubectl-rollout_pin >/dev/null
 go list -deps -test . >/dev/null
 exec unshare --net --map-root-user sh -c 'ip link set lo up && exec "$@"' sh \
-  go test -trimpath -vet=off -count=1 -timeout 30m -v -run TestArgoCD "$@" .
+  go test -count=1 -timeout 30m -v -run TestArgoCD "$@" .

@@ -21,6 +21,7 @@ import (
 
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/sync/common"
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/sync/hook"
+	"github.com/argoproj/argo-cd/gitops-engine/pkg/sync/ignore"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -113,11 +114,35 @@ func (a argoAPI) call(t *testing.T, method, path string, in, out any) error {
 	return json.Unmarshal(text, out)
 }
 
-// argoState is what Argo CD would apply for a revision.
+// argoRole is what a sync does with a manifest.
+type argoRole int
+
+const (
+	applied argoRole = iota
+	skipped
+	recreated
+	ignored
+)
+
+// roleOf asks the sync engine. The application controller drops delete hooks before that.
+func roleOf(o *unstructured.Unstructured) argoRole {
+	annotations := o.GetAnnotations()
+	switch {
+	case slices.ContainsFunc(hook.Types(o), func(phase common.HookType) bool { return phase != common.HookTypeSkip }):
+		return recreated
+	case ignore.Ignore(o), strings.Contains(annotations[common.AnnotationKeyHook], "Delete"), strings.Contains(annotations["helm.sh/hook"], "-delete"):
+		return ignored
+	case hook.Skip(o):
+		return skipped
+	}
+	return applied
+}
+
+// argoState is what Argo CD would apply for a revision. Its maps have the keys of pools.
 type argoState struct {
-	pools pools
-	// hooks are the pools that every sync creates anew.
-	hooks map[string]bool
+	pools        pools
+	roles        map[string]argoRole
+	applications map[string]string
 }
 
 // render adds the pools of an Application, or of the Applications of an ApplicationSet.
@@ -127,7 +152,7 @@ func (a argoAPI) render(t *testing.T, definition, commit string, into argoState)
 	generated := struct{ Applications []map[string]any }{[]map[string]any{object.Object}}
 	if object.GetKind() == "ApplicationSet" {
 		generated.Applications = nil
-		require.NoError(t, a.call(t, http.MethodPost, "applicationsets/generate", map[string]any{"applicationSet": object.Object}, &generated), definition)
+		assert.NoError(t, a.call(t, http.MethodPost, "applicationsets/generate", map[string]any{"applicationSet": object.Object}, &generated), definition)
 	}
 	for _, app := range generated.Applications {
 		name, _, _ := unstructured.NestedString(app, "metadata", "name")
@@ -135,19 +160,21 @@ func (a argoAPI) render(t *testing.T, definition, commit string, into argoState)
 		// Storing an Application normalizes it.
 		require.NoError(t, a.call(t, http.MethodPost, "applications?upsert=true&validate=false", app, new(struct{})), definition)
 		var rendered struct{ Manifests []string }
-		require.NoError(t, a.call(t, http.MethodGet, "applications/"+name+"/manifests", nil, &rendered), definition)
+		assert.NoError(t, a.call(t, http.MethodGet, "applications/"+name+"/manifests", nil, &rendered), definition)
 		for _, text := range rendered.Manifests {
 			var o unstructured.Unstructured
 			require.NoError(t, o.UnmarshalJSON([]byte(strings.ReplaceAll(text, "at-"+commit[:7], "at-"+commitStandIn))))
 			o.SetNamespace(cmp.Or(o.GetNamespace(), namespace))
-			syncs := slices.ContainsFunc(hook.Types(&o), func(phase common.HookType) bool { return phase != common.HookTypeSyncFail })
-			if hook.IsHook(&o) && !syncs {
-				continue // it runs when the Application is deleted
+			// Of two manifests with one name, the last counts.
+			key := o.GetNamespace() + "/" + o.GetName()
+			delete(into.pools, key)
+			into.roles[key], into.applications[key] = roleOf(&o), name
+			if into.roles[key] == ignored {
+				continue
 			}
 			list, err := (&unstructured.UnstructuredList{Object: map[string]any{"kind": "List"}, Items: []unstructured.Unstructured{o}}).MarshalJSON()
 			require.NoError(t, err)
 			maps.Copy(into.pools, decodePools(t, string(list)))
-			into.hooks[o.GetNamespace()+"/"+o.GetName()] = syncs
 		}
 	}
 }
@@ -177,6 +204,8 @@ func TestArgoCDDifferential(t *testing.T) {
 	p.run(t, "", p.kubectl, "apply", "-f", "testdata/argocd.yaml")
 	p.run(t, "", p.kubectl, "config", "set-context", "--current", "--namespace=argocd")
 	p.apply(t, argoClusters)
+	chartsURL, chartsDir := serveChart(t, p)
+	counts := map[string]int{}
 	for parity, globbing := range []string{"default globbing", "newer globbing"} {
 		var seeds []uint64
 		for seed := *firstSeed; seed < *firstSeed+*argoSeeds; seed++ {
@@ -184,82 +213,142 @@ func TestArgoCDDifferential(t *testing.T) {
 				seeds = append(seeds, seed)
 			}
 		}
-		if len(seeds) > 0 {
-			t.Run(globbing, func(t *testing.T) { compareWithArgoCD(t, p, seeds, parity == 1) })
+		var fleets []*argoFleet
+		for some := range slices.Chunk(seeds, seedsPerRepository) {
+			fleets = append(fleets, &argoFleet{repo: newRepo(t, p), seeds: some, newGlobbing: parity == 1, chartsURL: chartsURL, chartsDir: chartsDir})
 		}
+		if len(fleets) == 0 {
+			continue
+		}
+		for _, edited := range []bool{false, true} {
+			// A new repo-server does not take a branch for the commit that it has cached.
+			t.Run(fmt.Sprintf("%s/edited %t", globbing, edited), func(t *testing.T) {
+				a := startArgoAPI(t, p, parity == 1)
+				for _, fleet := range fleets {
+					fleet.publish(t, a, edited)
+					fleet.compareObjects(t)
+				}
+			})
+		}
+		for _, fleet := range fleets {
+			fleet.compareVerdicts(t, counts)
+		}
+	}
+	t.Logf("%v", counts)
+	assert.LessOrEqual(t, counts["unknown to us"], 1+counts["pools"]/20)
+	if *argoSeeds >= 200 {
+		assert.Positive(t, min(counts["no"], counts["yes"], counts["deleted"], counts["unknown"]))
 	}
 }
 
-func compareWithArgoCD(t *testing.T, p *plane, seeds []uint64, newGlobbing bool) {
-	chartsURL, chartsDir := serveChart(t, p)
-	r := newRepo(t, p)
-	gitURL := "file://" + r.dir
-	flags := fmt.Sprintf(" -f apps --source %s=%s -o json", chartsURL, chartsDir)
-	var states []argoState
-	for _, edited := range []bool{false, true} {
-		files := map[string]string{"apps/argocd.yaml": argoClusters + fmt.Sprintf(`---
-{apiVersion: v1, kind: ConfigMap, metadata: {name: argocd-cmd-params-cm, namespace: argocd}, data: {applicationsetcontroller.enable.new.git.file.globbing: "%t"}}`, newGlobbing)}
-		var definitions []string
-		for _, seed := range seeds {
-			g := argoGenerator{generator{seed, edited, files}, gitURL, chartsURL}
-			g.generate()
-			definitions = append(definitions, files[g.definition()])
-		}
-		r.shell(t, "git rm -rq --ignore-unmatch .")
-		for name, content := range files {
-			r.write(t, name, content)
-		}
-		commit := r.commit(t)
-		state := argoState{pools{}, map[string]bool{}}
-		// A new repo-server does not take the branch for the commit that it has cached.
-		step(t, "render", func(t *testing.T) {
-			a := startArgoAPI(t, p, newGlobbing)
-			for _, definition := range definitions {
-				a.render(t, definition, commit, state)
-			}
-		})
-		states = append(states, state)
+// seedsPerRepository is small because the repo-server checks out and cleans the whole
+// repository for every source that it renders.
+const seedsPerRepository = 10
 
-		ours := decodePools(t, r.shell(t, "kubectl rollout-pin snapshot"+flags))
-		assert.ElementsMatch(t, slices.Collect(maps.Keys(state.pools)), slices.Collect(maps.Keys(ours)), "edited: %t", edited)
-		for name, theirs := range state.pools {
-			if rendered, found := ours[name]; found {
-				assert.Equal(t, theirs, rendered, "%s, edited: %t", name, edited)
-			}
-		}
+// argoFleet is a generated repository.
+type argoFleet struct {
+	*repo
+	seeds                []uint64
+	newGlobbing          bool
+	chartsURL, chartsDir string
+	// states are Argo CD's results for the commits so far.
+	states []argoState
+}
+
+// input is what the plugin needs to read the repository.
+func (f *argoFleet) input() string {
+	return fmt.Sprintf(" -f apps --source %s=%s", f.chartsURL, f.chartsDir)
+}
+
+// publish commits a revision and has Argo CD render it.
+func (f *argoFleet) publish(t *testing.T, a argoAPI, edited bool) {
+	files := map[string]string{"apps/argocd.yaml": argoClusters + fmt.Sprintf(`---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: argocd-cmd-params-cm, namespace: argocd}, data: {applicationsetcontroller.enable.new.git.file.globbing: "%t"}}`, f.newGlobbing)}
+	var definitions []string
+	for _, seed := range f.seeds {
+		g := argoGenerator{generator{seed, edited, files}, "file://" + f.dir, f.chartsURL}
+		g.generate()
+		definitions = append(definitions, files[g.definition()])
 	}
-	compareVerdicts(t, states[0], states[1], (&flux{repo: r}).verdicts(t, "check --base-ref HEAD^"+flags))
+	f.git(t, "rm", "-rq", "--ignore-unmatch", ".")
+	for name, content := range files {
+		f.write(t, name, content)
+	}
+	commit := f.commit(t)
+	state := argoState{pools{}, map[string]argoRole{}, map[string]string{}}
+	for _, definition := range definitions {
+		a.render(t, definition, commit, state)
+	}
+	f.states = append(f.states, state)
+}
+
+// compareObjects holds our pools of the last commit against Argo CD's.
+func (f *argoFleet) compareObjects(t *testing.T) {
+	theirs := f.states[len(f.states)-1].pools
+	ours := decodePools(t, f.shell(t, "kubectl rollout-pin snapshot -o json"+f.input()))
+	for name, pool := range theirs {
+		assert.Equal(t, pool, ours[name], name)
+	}
+	for name := range ours {
+		_, found := theirs[name]
+		assert.True(t, found, "Argo CD does not render %s", name)
+	}
 }
 
 // compareVerdicts holds the answers of check against what Argo CD's objects say.
-func compareVerdicts(t *testing.T, before, after argoState, verdicts map[string]string) {
-	counts := map[string]int{}
-	for name, old := range before.pools {
-		now, exists := after.pools[name]
-		want := "no"
-		switch changed := !assert.ObjectsAreEqual(old.Machine, now.Machine); {
-		case !exists, changed && after.hooks[name]:
-			want = "deleted"
-		case changed:
-			want = "yes"
-		case strings.Contains(fmt.Sprint(now.Machine), commitStandIn):
-			want = "unknown" // each commit replaces its machines
-		}
-		got := cmp.Or(verdicts[name], "no")
+func (f *argoFleet) compareVerdicts(t *testing.T, counts map[string]int) {
+	require.Len(t, f.states, 2)
+	before, after := f.states[0], f.states[1]
+	verdicts := (&flux{repo: f.repo}).verdicts(t, "check --base-ref HEAD^"+f.input())
+	for name := range before.pools {
+		counts["pools"]++
+		want, got := wantedVerdict(before, after, name), cmp.Or(verdicts[name], "no")
 		switch {
 		case got == want:
 			counts[want]++
 		case got == "unknown":
 			counts["unknown to us"]++
-		case got == "deleted" && after.hooks[name]:
-			counts["deleted by the sync of another object"]++
+			t.Logf("%s is unknown, and could be %q", name, want)
+		case got == "deleted" && after.roles[name] == recreated:
+			counts["hooks that only a manual sync deletes"]++
 		default:
 			assert.Equal(t, want, got, name)
 		}
 	}
-	t.Logf("%d pools: %v", len(before.pools), counts)
-	assert.LessOrEqual(t, counts["unknown to us"], 1+len(before.pools)/10)
-	if *argoSeeds >= 200 {
-		assert.Positive(t, min(counts["no"], counts["yes"], counts["deleted"], counts["unknown"]))
+}
+
+// wantedVerdict says what the step between two revisions does to the machines of a pool.
+func wantedVerdict(before, after argoState, name string) string {
+	old := before.pools[name]
+	now, exists := after.pools[name]
+	changed := !assert.ObjectsAreEqual(old.Machine, now.Machine)
+	switch {
+	case !exists:
+		return "deleted"
+	case after.roles[name] == skipped:
+		return "no"
+	case after.roles[name] == recreated && (changed || outOfSync(before, after, after.applications[name])):
+		return "deleted"
+	case changed:
+		return "yes"
+	case before.roles[name] == skipped:
+		return "unknown" // earlier edits are applied now
+	case strings.Contains(fmt.Sprint(now.Machine), commitStandIn):
+		return "unknown" // each commit replaces its machines
 	}
+	return "no"
+}
+
+// outOfSync reports whether an Application has an object to apply or to prune, which runs its hooks.
+func outOfSync(before, after argoState, application string) bool {
+	ordinary := func(state argoState) pools {
+		out := pools{}
+		for name, pool := range state.pools {
+			if state.applications[name] == application && state.roles[name] == applied {
+				out[name] = pool
+			}
+		}
+		return out
+	}
+	return !assert.ObjectsAreEqual(ordinary(before), ordinary(after))
 }

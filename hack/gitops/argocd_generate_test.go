@@ -68,11 +68,15 @@ var publishedChart = map[string]string{
 }
 
 func (g argoGenerator) hooks(choice string) string {
-	return g.fixed(choice+" hooked", "", "", "", g.fixed(choice+" hook",
-		"helm.sh/hook: post-install", `helm.sh/hook: "pre-install,pre-upgrade"`, "helm.sh/hook: post-upgrade",
-		"argocd.argoproj.io/hook: PreSync", `argocd.argoproj.io/hook: "PostSync, PostDelete"`, "argocd.argoproj.io/hook: PostDelete",
-		"argocd.argoproj.io/hook: Sync, helm.sh/hook: post-install",
-	))
+	own := g.pick(choice+" own hook", "", "", "", "", "PreSync", `"PostSync, PostDelete"`, "PostDelete", "Sync", "SyncFail", "Skip", "presync")
+	helm := g.pick(choice+" Helm hook", "", "", "", "post-install", `"pre-install, pre-upgrade"`, "Post-Upgrade", "test", "pre-delete", "crd-install", `"post-install,later"`)
+	if own != "" {
+		own = "argocd.argoproj.io/hook: " + own
+	}
+	if helm != "" {
+		helm = "helm.sh/hook: " + helm
+	}
+	return g.maybe(choice+" hooked", fields(own, helm))
 }
 
 func (g argoGenerator) writeFolders() {
@@ -95,6 +99,10 @@ func (g argoGenerator) writeFolders() {
 		skip := g.pick(name+" skipped", "", "", "", "", "", "# +argocd:skip-file-rendering\n")
 		write("plain/"+name, skip+pool(fmt.Sprint("plain-", i)))
 	}
+	write("plain/list.yaml", "apiVersion: v1\nkind: List\nitems:\n- "+strings.ReplaceAll(pool("in-list"), "\n", "\n  "))
+	if g.maybe("repeated", "yes") != "" {
+		write("plain/sub/again.yaml", argoPool("plain-0", "", "repeated"))
+	}
 	for _, name := range []string{"a", "z", "m/b", "m/n/c", "zz/d"} {
 		write("env/"+name+".yaml", fmt.Sprintf("{last: %s, %q: %s%s}", name, name, g.version(name), g.maybe(name+" null", ", nested: {dropped: null}")))
 	}
@@ -108,7 +116,7 @@ func (g argoGenerator) helmOptions(choice string, files []string, parameters str
 		listed = append(listed, g.fixed(fmt.Sprint(choice, " has file ", i), "", `"`+g.pick(fmt.Sprint(choice, " file ", i), files...)+`"`))
 	}
 	value := g.pick(choice+" value", "1", "true", "null", "a,b", "{a,b}", "$$x", "$UNKNOWN", "$ARGOCD_APP_NAME", "${ARGOCD_APP_NAMESPACE}", "$ARGOCD_APP_PROJECT_NAME",
-		"$ARGOCD_APP_SOURCE_PATH", "$ARGOCD_APP_SOURCE_TARGET_REVISION", "$ARGOCD_APP_SOURCE_REPO_URL")
+		"$ARGOCD_APP_SOURCE_PATH", "$ARGOCD_APP_SOURCE_TARGET_REVISION", "$ARGOCD_APP_SOURCE_REPO_URL", "007", "1e3", "", "$KUBE_VERSION")
 	revision, setFile := "", ""
 	if choice != "published" {
 		setFile = g.maybe(choice+" set file", "fileParameters: [{name: file, path: ../text.txt}]")
@@ -119,7 +127,7 @@ func (g argoGenerator) helmOptions(choice string, files []string, parameters str
 		g.fixed(choice+" release", "", "", "releaseName: release"), g.maybe(choice+" namespace", "namespace: other"),
 		g.maybe(choice+" values", `values: "{last: text, text: 1}"`), g.maybe(choice+" object", "valuesObject: {last: object, nested: {added: 1}}"),
 		"parameters: ["+fields(parameters, revision, g.pick(choice+" parameter", "", `{name: nested.set, value: "`+value+`"`+g.maybe(choice+" string", ", forceString: true")+"}"))+"]",
-		setFile,
+		setFile, g.maybe(choice+" tests", "skipTests: true"),
 	) + "}"
 }
 
@@ -166,6 +174,9 @@ func (g argoGenerator) source(kind, parameters string, several bool) string {
 		options = g.pick("both options", empty, empty, "helm: {releaseName: explicit}", "kustomize: {namePrefix: explicit-}")
 	case "overlay":
 		options = g.pick("overlay options", empty, g.kustomizeOptions(), g.kustomizeOptions(), `directory: {include: "*listed.yaml"}`)
+		if !strings.HasPrefix(options, "directory") && g.maybe("overlay override", "yes") != "" {
+			g.files[g.name()+"/overlay/.argocd-source.yaml"] = "kustomize: {nameSuffix: -overridden, patches: null}"
+		}
 	case "plain":
 		options = g.pick("plain options", empty, g.directoryOptions(), g.directoryOptions())
 	}
@@ -216,7 +227,7 @@ func (g argoGenerator) setGenerator(goTemplate bool) (generator, key, value stri
 	clusters := "{clusters: {" + fields(g.pick("clusters", "selector: {matchLabels: {env: prod}}", "selector: {matchExpressions: [{key: env, operator: Exists}]}"),
 		`values: {own: "`+syntax("name", ".name")+`"}`) + "}}"
 	folder, zone := syntax("path.basenameNormalized", ".path.basenameNormalized"), syntax("zone", ".zone")
-	switch g.fixed("generator", "list", "files", "files", "directories", "clusters", "matrix", "dependent", "merge") {
+	switch g.fixed("generator", "list", "files", "files", "directories", "clusters", "matrix", "dependent", "merge", "entries", "prefixed", "nested") {
 	case "list":
 		return list, zone, syntax("size", `.size | upper`)
 	case "files":
@@ -227,6 +238,20 @@ func (g argoGenerator) setGenerator(goTemplate bool) (generator, key, value stri
 		return clusters, syntax("nameNormalized", ".nameNormalized"), syntax("server", ".server") + syntax("metadata.labels.env", ".metadata.labels.env") + syntax("values.own", ".values.own")
 	case "matrix":
 		return "{matrix: {generators: [" + fields(directories, list) + "]}}", folder + "-" + zone, syntax("size", ".size")
+	case "entries":
+		g.files[sites+"/all.yaml"] = fmt.Sprintf("[{zone: a, sizes: [%s, 1.0]}, {zone: b, sizes: [%s, true]}]", g.version("a"), g.version("b"))
+		return git(`files: [{path: SITES/all.yaml}]`), zone, syntax("sizes.0", "index .sizes 0") + syntax("sizes.1", "index .sizes 1")
+	case "prefixed":
+		both := fields(git(`pathParamPrefix: at, directories: [{path: "SITES/e*"}]`), git(`files: [{path: SITES/east/site.json}]`))
+		return "{matrix: {generators: [" + both + "]}}", syntax("at.path.basename", ".at.path.basename"), syntax("path.basename", ".path.basename") + syntax("pool.size", ".pool.size")
+	case "nested":
+		element := "tier: web"
+		if goTemplate {
+			element += ", size: shadowed" // the flat syntax refuses a parameter of both generators
+		}
+		matrix := "{matrix: {generators: [" + fields(list, "{list: {elements: [{"+element+"}]}}") + "]}}"
+		tiers := "{list: {elements: [{zone: b, tier: " + g.version("tier") + "}]}}"
+		return "{merge: {mergeKeys: [zone], generators: [" + fields(matrix, tiers) + "]}}", zone, syntax("size", ".size") + syntax("tier", ".tier")
 	case "dependent":
 		inner := git(`files: [{path: "SITES/` + syntax("where", ".where") + `/site.json"}]`)
 		return "{matrix: {generators: [{list: {elements: [{where: east}, {where: west}]}}, " + inner + "]}}", folder, syntax("pool.size", ".pool.size")

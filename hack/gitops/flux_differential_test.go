@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	firstSeed = flag.Uint64("seed", 1, "first seed of TestFluxDifferential")
+	firstSeed = flag.Uint64("seed", 1, "first seed of the differential tests")
 	seeds     = flag.Uint64("seeds", 40, "number of Kustomizations that TestFluxDifferential generates")
 )
 
