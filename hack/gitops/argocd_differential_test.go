@@ -235,7 +235,8 @@ func TestArgoCDDifferential(t *testing.T) {
 		}
 	}
 	t.Logf("%v", counts)
-	assert.LessOrEqual(t, counts["unknown to us"], 1+counts["pools"]/20)
+	// We also allow for older versions of Argo CD, which can make a pool unknown.
+	assert.LessOrEqual(t, counts["unknown to us"], 1+counts["pools"]/100)
 	if *argoSeeds >= 200 {
 		assert.Positive(t, min(counts["no"], counts["yes"], counts["deleted"], counts["unknown"]))
 	}
@@ -329,12 +330,12 @@ func wantedVerdict(before, after argoState, name string) string {
 		return "no"
 	case after.roles[name] == recreated && (changed || outOfSync(before, after, after.applications[name])):
 		return "deleted"
+	case strings.Contains(fmt.Sprint(old.Machine, now.Machine), commitStandIn):
+		return "unknown" // its field has the id of a commit that is not made yet
 	case changed:
 		return "yes"
 	case before.roles[name] == skipped:
 		return "unknown" // earlier edits are applied now
-	case strings.Contains(fmt.Sprint(now.Machine), commitStandIn):
-		return "unknown" // each commit replaces its machines
 	}
 	return "no"
 }
