@@ -92,7 +92,7 @@ const batchSize = 50
 // batches splits a long list of resources if no resource can affect another.
 func (p *Plan) batches() []*Plan {
 	resources := p.root.value.Get("resources").Items()
-	if len(resources) <= batchSize || p.supplied != nil || slices.ContainsFunc(p.layers, func(l *layer) bool { return !l.independent(l == p.root) }) {
+	if len(resources) <= batchSize || len(p.supplied)+len(p.mounts) > 0 || slices.ContainsFunc(p.layers, func(l *layer) bool { return !l.independent(l == p.root) }) {
 		return []*Plan{p}
 	}
 	var out []*Plan
@@ -122,6 +122,11 @@ func (l *layer) independent(root bool) bool {
 var globals sync.RWMutex
 
 func (p *Plan) uses(fields ...string) bool {
+	for _, component := range p.mounts {
+		if component.uses(fields...) {
+			return true
+		}
+	}
 	return slices.ContainsFunc(p.layers, func(l *layer) bool {
 		return slices.ContainsFunc(fields, func(name string) bool { return l.field(name).Present() })
 	})

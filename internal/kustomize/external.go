@@ -89,6 +89,48 @@ func (p *Plan) Supply(o Omission, text []byte) {
 	o.in.supplied = append(o.in.supplied, p.addFile(o.in, text))
 }
 
+// Mount gives the plan of an omitted component, which the build then applies in its place.
+func (p *Plan) Mount(o Omission, component *Plan) {
+	folder := suppliedPrefix + manifest.Hash(o.Name)
+	if p.mounts == nil {
+		p.mounts = map[string]*Plan{}
+	}
+	p.mounts[path.Join(path.Dir(o.in.file), folder)] = component
+	p.encrypted = append(p.encrypted, component.encrypted...)
+	o.in.replace(o.item, path.Join(folder, path.Dir(component.root.file)))
+}
+
+// GeneratorFile is an entry of files or envs in a configMapGenerator.
+type GeneratorFile struct {
+	checks.Position
+	URL string
+
+	in             *layer
+	generator, ref checks.Value
+	// key is empty for an env file.
+	key     string
+	standIn string
+}
+
+// SupplyGeneratorFile gives the content of a file, which replaces its stand-in.
+func (p *Plan) SupplyGeneratorFile(f GeneratorFile, text []byte) {
+	ref := p.addFile(f.in, text)
+	if f.key != "" {
+		ref = f.key + "=" + ref
+	}
+	f.in.replace(f.ref, ref)
+	f.in.literals[f.generator] = slices.DeleteFunc(f.in.literals[f.generator], func(literal string) bool { return literal == f.standIn })
+}
+
+// replace makes kustomize read a local name instead of a URL.
+func (l *layer) replace(ref checks.Value, name string) {
+	if l.downloaded == nil {
+		l.downloaded = map[checks.Value]string{}
+	}
+	l.downloaded[ref] = name
+	l.dropped = slices.DeleteFunc(l.dropped, func(dropped checks.Value) bool { return dropped == ref })
+}
+
 // addFile puts a file beside a kustomization, and returns its name.
 func (p *Plan) addFile(l *layer, text []byte) string {
 	name := suppliedPrefix + manifest.Hash(string(text)) + ".yaml"
@@ -128,10 +170,7 @@ func (p *Plan) SupplyPatches(get func(url string) ([]byte, error)) {
 			p.fail(patch.Position, err.Error())
 			continue
 		}
-		if patch.in.downloaded == nil {
-			patch.in.downloaded = map[checks.Value]string{}
-		}
-		patch.in.downloaded[patch.ref] = p.addFile(patch.in, text)
+		patch.in.replace(patch.ref, p.addFile(patch.in, text))
 	}
 	p.Remote, p.awaitsPatches = p.Err != nil, false
 }

@@ -26,7 +26,10 @@ type Plan struct {
 	Omitted []Omission
 	// RemotePatches are the patches and other settings that are named by a URL.
 	RemotePatches []RemotePatch
-	Content       manifest.Content
+	// GeneratorFiles are the files of ConfigMaps that are named by a URL. They have stand-ins
+	// until they are supplied.
+	GeneratorFiles []GeneratorFile
+	Content        manifest.Content
 	// Err is set if the kustomization cannot be built at all.
 	Err *manifest.Error
 	// Cyclic is true if the cause is a cycle, Remote if it is a remote patch.
@@ -42,6 +45,8 @@ type Plan struct {
 	read      map[string]bool
 	// supplied are the manifests of omitted parts, by made-up file names.
 	supplied map[string][]byte
+	// mounts are the plans of remote components, by the made-up folders of their repositories.
+	mounts map[string]*Plan
 	// encrypted are the Secrets that the KSOPS plugin would decrypt.
 	encrypted []*checks.Object
 	// awaitsPatches is true if Err is only about RemotePatches.
@@ -65,8 +70,11 @@ type Omission struct {
 	Chart *Chart
 	Base  *RemoteBase
 	URL   string
+	// Component is true if Base is an entry of components. It cannot be built by itself: see Mount.
+	Component bool
 
-	in *layer
+	in   *layer
+	item checks.Value
 }
 
 // layer is one kustomization.
@@ -80,7 +88,7 @@ type layer struct {
 	dropped []checks.Value
 	// supplied are further resources, which stand in for dropped ones.
 	supplied []string
-	// downloaded are the names under which kustomize reads remote patches.
+	// downloaded are the names under which kustomize reads remote patches, components and generator files.
 	downloaded map[checks.Value]string
 	// literals stand in for generator files that are missing or remote.
 	literals map[checks.Value][]string

@@ -113,7 +113,7 @@ func (p *Plan) locate(l *layer, ref string) string {
 }
 
 func (p *Plan) omit(l *layer, item checks.Value, o Omission) {
-	o.Position, o.in = manifest.At(l.file, item), l
+	o.Position, o.in, o.item = manifest.At(l.file, item), l, item
 	p.Omitted, l.dropped = append(p.Omitted, o), append(l.dropped, item)
 }
 
@@ -126,12 +126,10 @@ func NotFetched(url string) string {
 func (p *Plan) resource(l *layer, item checks.Value) {
 	switch name := p.locate(l, item.Text()); {
 	case isRemote(item.Text()):
-		o := Omission{Reason: NotFetched(item.Text()), Name: item.Text()}
-		if !slices.Contains(l.field("components").Items(), item) { // a component cannot be built by itself
-			o.Base = parseRemoteBase(item.Text())
-			if isFileURL(item.Text()) {
-				o.URL = item.Text()
-			}
+		o := Omission{Reason: NotFetched(item.Text()), Name: item.Text(), Base: parseRemoteBase(item.Text())}
+		o.Component = slices.Contains(l.field("components").Items(), item)
+		if isFileURL(item.Text()) && !o.Component {
+			o.URL = item.Text()
 		}
 		p.omit(l, item, o)
 	case name == "" && p.Err != nil:
@@ -182,7 +180,16 @@ func (p *Plan) generator(l *layer, item checks.Value) {
 			if l.literals == nil {
 				l.literals = map[checks.Value][]string{}
 			}
-			l.dropped, l.literals[item] = append(l.dropped, ref), append(l.literals[item], key+"="+Unavailable+id)
+			standIn := key + "=" + Unavailable + id
+			l.dropped, l.literals[item] = append(l.dropped, ref), append(l.literals[item], standIn)
+			// The file of a Secret must not end up in the cache.
+			if isFileURL(file) && slices.Contains(l.field("configMapGenerator").Items(), item) {
+				remote := GeneratorFile{Position: manifest.At(l.file, ref), URL: file, in: l, generator: item, ref: ref, standIn: standIn}
+				if oneOf(field, "files") {
+					remote.key = key
+				}
+				p.GeneratorFiles = append(p.GeneratorFiles, remote)
+			}
 		}
 	}
 }

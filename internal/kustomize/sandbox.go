@@ -23,15 +23,34 @@ type sandbox struct {
 	filesys.FileSystem
 	plan   *Plan
 	layers map[string]*layer
+	// mounts are the sandboxes of remote components, by their folders.
+	mounts map[string]*sandbox
 	trim   bool
 }
 
 func newSandbox(p *Plan, trim bool) *sandbox {
-	s := &sandbox{FileSystem: filesys.MakeFsInMemory(), plan: p, layers: map[string]*layer{}, trim: trim}
+	s := &sandbox{FileSystem: filesys.MakeFsInMemory(), plan: p, layers: map[string]*layer{}, mounts: map[string]*sandbox{}, trim: trim}
 	for _, l := range p.layers {
 		s.layers[l.file] = l
 	}
+	for folder, component := range p.mounts {
+		s.mounts[path.Join("/", folder)] = newSandbox(component, trim)
+	}
 	return s
+}
+
+// mountOf finds the remote component that holds a path. It is nil for a path of the revision.
+func (s *sandbox) mountOf(name string) (mount *sandbox, folder, inside string) {
+	if len(s.mounts) == 0 {
+		return nil, "", ""
+	}
+	name = path.Join("/", filepath.ToSlash(name))
+	for folder, mount := range s.mounts {
+		if inside, found := strings.CutPrefix(name+"/", folder+"/"); found {
+			return mount, folder, inside
+		}
+	}
+	return nil, "", ""
 }
 
 func (s *sandbox) resolve(name string) (string, error) {
@@ -43,16 +62,26 @@ func (s *sandbox) resolve(name string) (string, error) {
 }
 
 func (s *sandbox) Exists(name string) bool {
+	if mount, _, inside := s.mountOf(name); mount != nil {
+		return mount.Exists(inside)
+	}
 	_, err := s.resolve(name)
 	return err == nil
 }
 
 func (s *sandbox) IsDir(name string) bool {
+	if mount, _, inside := s.mountOf(name); mount != nil {
+		return mount.IsDir(inside)
+	}
 	name, err := s.resolve(name)
 	return err == nil && s.plan.tree.IsDir(name)
 }
 
 func (s *sandbox) CleanedAbs(name string) (filesys.ConfirmedDir, string, error) {
+	if mount, folder, inside := s.mountOf(name); mount != nil {
+		dir, file, err := mount.CleanedAbs(inside)
+		return filesys.ConfirmedDir(path.Join(folder, string(dir))), file, err
+	}
 	name, err := s.resolve(name)
 	if err != nil || s.plan.tree.IsDir(name) {
 		return filesys.ConfirmedDir(path.Join("/", name)), "", err
@@ -61,6 +90,9 @@ func (s *sandbox) CleanedAbs(name string) (filesys.ConfirmedDir, string, error) 
 }
 
 func (s *sandbox) ReadFile(name string) ([]byte, error) {
+	if mount, _, inside := s.mountOf(name); mount != nil {
+		return mount.ReadFile(inside)
+	}
 	name, err := s.resolve(name)
 	switch l := s.layers[name]; {
 	case err != nil:

@@ -21,21 +21,24 @@ func (g *Graph) prefetch(nodes []*node) {
 	if g.Remote == nil {
 		return
 	}
-	var group errgroup.Group
-	group.SetLimit(fetch.ParallelDownloads)
+	var downloads []func()
 	for _, n := range nodes {
 		if n.remote && n.chart != nil {
-			group.Go(func() error {
-				_, err := n.chart.load()
-				return err
-			})
+			downloads = append(downloads, func() { _, _ = n.chart.load() })
 		}
-		for _, download := range n.downloads {
-			group.Go(func() error {
-				download()
-				return nil
-			})
-		}
+		downloads = append(downloads, n.downloads...)
+	}
+	inParallel(downloads)
+}
+
+func inParallel(downloads []func()) {
+	var group errgroup.Group
+	group.SetLimit(fetch.ParallelDownloads)
+	for _, download := range downloads {
+		group.Go(func() error {
+			download()
+			return nil
+		})
 	}
 	_ = group.Wait()
 }
@@ -121,12 +124,16 @@ func (g *Graph) downloadCommit(url, ref string) (*revision.Tree, error) {
 	return t, nil
 }
 
-// downloadFile gets a file for kustomize, which must not see text past the limits of our parser.
-func (g *Graph) downloadFile(url string) ([]byte, *manifest.File, error) {
+func (g *Graph) downloadText(url string) ([]byte, error) {
 	if g.Remote == nil || g.Remote.File == nil {
-		return nil, nil, fetch.ErrDisabled
+		return nil, fetch.ErrDisabled
 	}
-	text, err := g.Remote.File(g.ctx, url)
+	return g.Remote.File(g.ctx, url)
+}
+
+// downloadFile gets YAML for kustomize, which must not see text past the limits of our parser.
+func (g *Graph) downloadFile(url string) ([]byte, *manifest.File, error) {
+	text, err := g.downloadText(url)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -28,6 +28,7 @@ func (r *recipe) kustomize(s *origin, dir string, root checks.Value, patches []c
 		return r.supplierOf(s, o)
 	})
 	r.remotePatches(plan)
+	r.remoteGeneratorFiles(s, plan)
 	r.step(func(out *output) {
 		part := new(output)
 		for i, o := range plan.Omitted {
@@ -36,9 +37,8 @@ func (r *recipe) kustomize(s *origin, dir string, root checks.Value, patches []c
 				gap.How = "commit that file, remove the entry, or name it with --unrelated if it makes no machines"
 			}
 			if suppliers[i] != nil && !g.unrelated(o.Name) {
-				text, err := suppliers[i]()
+				err := suppliers[i](plan)
 				if err == nil {
-					plan.Supply(o, text)
 					continue
 				}
 				gap = unavailable(err)

@@ -19,10 +19,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
-// supplier produces the manifests of a part that kustomize may not read itself.
-type supplier func() ([]byte, error)
+// supplier gives a plan a part that kustomize may not read itself.
+type supplier func(*kustomize.Plan) error
 
-// supplierOf plans a chart in helmCharts or a remote resource. It returns nil for other parts.
+// supplierOf plans a chart in helmCharts, or a remote resource or component. It returns nil for other parts.
 func (r *recipe) supplierOf(s *origin, o kustomize.Omission) supplier {
 	g := r.graph
 	switch {
@@ -37,7 +37,7 @@ func (r *recipe) supplierOf(s *origin, o kustomize.Omission) supplier {
 	default:
 		return nil
 	}
-	return func() ([]byte, error) { return g.remoteResource(o, 0) }
+	return func(plan *kustomize.Plan) error { return g.supplyRemote(plan, o, 0) }
 }
 
 func (r *recipe) willDownload(name string, download func()) {
@@ -64,8 +64,55 @@ func (g *Graph) remotePatch(url string) ([]byte, error) {
 	return text, nil
 }
 
+// remoteGeneratorFiles plans the files of ConfigMaps that a kustomization names by their URLs.
+// One that is not available keeps its stand-in, which makes the users of its key unknown.
+func (r *recipe) remoteGeneratorFiles(s *origin, plan *kustomize.Plan) {
+	g := r.graph
+	for _, f := range plan.GeneratorFiles {
+		if g.NoteURL(f.URL); g.unrelated(f.URL) {
+			continue
+		}
+		r.willDownload(f.URL, func() { _, _ = g.downloadText(f.URL) })
+		r.step(func(out *output) {
+			if err := g.supplyGeneratorFile(plan, f); err != nil && !errors.Is(err, fetch.ErrDisabled) {
+				gap := unavailable(&remoteError{kustomize.NotFetched(f.URL), f.URL, err})
+				gap.Position, gap.Digest, gap.Latent, gap.Bounded = f.Position, manifest.Hash(f.URL), true, true
+				out.merge(&output{gaps: []Gap{gap}}, s)
+			}
+		})
+	}
+}
+
+func (g *Graph) supplyGeneratorFile(plan *kustomize.Plan, f kustomize.GeneratorFile) error {
+	text, err := g.downloadText(f.URL)
+	if err == nil {
+		plan.SupplyGeneratorFile(f, text)
+	}
+	return err
+}
+
 // maxRemoteDepth bounds remote bases that name further ones.
 const maxRemoteDepth = 4
+
+// supplyRemote gives a plan an entry of its resources or components.
+func (g *Graph) supplyRemote(plan *kustomize.Plan, o kustomize.Omission, depth int) error {
+	if !o.Component {
+		text, err := g.remoteResource(o, depth)
+		if err == nil {
+			plan.Supply(o, text)
+		}
+		return err
+	}
+	t, err := g.downloadCommit(o.Base.URL, o.Base.Ref)
+	if err != nil {
+		return remoteBaseError(o, err)
+	}
+	component, err := g.remotePlan(t, o, depth)
+	if err == nil {
+		plan.Mount(o, component)
+	}
+	return err
+}
 
 // remoteResource gets an entry of resources that is a git folder or a file. Some URLs may be either.
 func (g *Graph) remoteResource(o kustomize.Omission, depth int) ([]byte, error) {
@@ -74,14 +121,14 @@ func (g *Graph) remoteResource(o kustomize.Omission, depth int) ([]byte, error) 
 	}
 	t, err := g.downloadCommit(o.Base.URL, o.Base.Ref)
 	if err == nil {
-		return g.remoteBase(t, o.Base, depth)
+		return g.remoteBase(t, o, depth)
 	}
 	if o.URL != "" && o.Base.Ref == "" {
 		if text, notAFile := g.remoteFile(o); notAFile == nil {
 			return text, nil
 		}
 	}
-	return nil, remoteBaseError(o.Base, err)
+	return nil, remoteBaseError(o, err)
 }
 
 func (g *Graph) remoteFile(o kustomize.Omission) ([]byte, error) {
@@ -95,14 +142,33 @@ func (g *Graph) remoteFile(o kustomize.Omission) ([]byte, error) {
 	return text, nil
 }
 
-func remoteBaseError(base *kustomize.RemoteBase, cause error) error {
-	url := fetch.NormalizeURL(base.URL)
-	return &remoteError{"its base " + url + " is remote", url, cause}
+func remoteBaseError(o kustomize.Omission, cause error) error {
+	url, what := fetch.NormalizeURL(o.Base.URL), "base"
+	if o.Component {
+		what = "component"
+	}
+	return &remoteError{"its " + what + " " + url + " is remote", url, cause}
 }
 
-func (g *Graph) remoteBase(t *revision.Tree, base *kustomize.RemoteBase, depth int) ([]byte, error) {
-	plan := kustomize.Load(t, g.store, (&origin{root: "."}).path(base.Dir), checks.Value{})
+func (g *Graph) remoteBase(t *revision.Tree, base kustomize.Omission, depth int) ([]byte, error) {
+	plan, err := g.remotePlan(t, base, depth)
+	if err != nil {
+		return nil, err
+	}
+	text, fault := plan.YAML()
+	if fault != nil {
+		return nil, remoteBaseError(base, fault)
+	}
+	return text, nil
+}
+
+// remotePlan plans a folder of another repository, with all that is remote to that.
+func (g *Graph) remotePlan(t *revision.Tree, base kustomize.Omission, depth int) (*kustomize.Plan, error) {
+	plan := kustomize.Load(t, g.store, (&origin{root: "."}).path(base.Base.Dir), checks.Value{})
 	plan.SupplyPatches(g.remotePatch)
+	for _, f := range plan.GeneratorFiles {
+		_ = g.supplyGeneratorFile(plan, f) // it keeps its stand-in
+	}
 	var failed error
 	for _, o := range plan.Omitted {
 		isRemote := o.Base != nil || o.URL != ""
@@ -110,18 +176,12 @@ func (g *Graph) remoteBase(t *revision.Tree, base *kustomize.RemoteBase, depth i
 			return nil, remoteBaseError(base, errors.New(o.Reason))
 		}
 		// The others are tried too, so that one run names every refused host.
-		text, err := g.remoteResource(o, depth+1)
-		failed = cmp.Or(failed, err)
-		plan.Supply(o, text)
+		failed = cmp.Or(failed, g.supplyRemote(plan, o, depth+1))
 	}
-	if failed != nil {
-		return nil, failed
+	if failed == nil && plan.Err != nil {
+		failed = remoteBaseError(base, plan.Err)
 	}
-	text, fault := plan.YAML()
-	if fault != nil {
-		return nil, remoteBaseError(base, fault)
-	}
-	return text, nil
+	return plan, failed
 }
 
 // inflation plans a chart as `kustomize build --enable-helm` renders it.
@@ -143,22 +203,26 @@ func (r *recipe) inflation(s *origin, o kustomize.Omission) supplier {
 		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
 		APIVersions: manifest.Texts(spec.Find("apiVersions")), IncludeCRDs: manifest.True(spec.Find("includeCRDs")),
 	}
-	return func() ([]byte, error) {
+	return func(plan *kustomize.Plan) error {
 		loaded, err := c.load()
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if options.Values, err = inflationValues(s.tree, entry, loaded); err != nil {
-			return nil, err
+			return err
 		}
 		if len(options.APIVersions) == 0 {
 			options.APIVersions = r.graph.survey(loaded).apiVersions
 		}
 		rendered, err := loaded.Render(r.graph.ctx, options)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		return r.inflated(rendered, manifest.True(spec.Find("skipHooks")))
+		text, err := r.inflated(rendered, manifest.True(spec.Find("skipHooks")))
+		if err == nil {
+			plan.Supply(o, text)
+		}
+		return err
 	}
 }
 
