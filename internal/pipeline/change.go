@@ -56,11 +56,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 	if mode.Prune {
 		options.Unowned = apply.Delete
 	}
-	wanted := func(u *render.Unit) bool { return u.Selected || u.Content.Has(machineContent) }
-	if mode.ChangedOnly {
-		wanted = r.evidentlyNeeded()
-	}
-	if err := cmp.Or(r.Base.Render(wanted), r.Head.Render(wanted)); err != nil {
+	if err := r.renderFirst(mode); err != nil {
 		return nil, err
 	}
 	for {
@@ -78,6 +74,16 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 			return nil, err
 		}
 	}
+}
+
+// renderFirst renders what the mode needs whatever the comparison shows.
+func (r *Revisions) renderFirst(mode Mode) error {
+	if mode.ChangedOnly {
+		wanted := r.evidentlyNeeded()
+		return cmp.Or(r.Base.renderKnown(wanted), r.Head.renderKnown(wanted))
+	}
+	wanted := func(u *render.Unit) bool { return u.Selected || u.Content.Has(machineContent) }
+	return cmp.Or(r.Base.Render(wanted), r.Head.Render(wanted))
 }
 
 func (c *Change) fileChanged(name string) bool {

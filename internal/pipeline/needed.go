@@ -42,6 +42,9 @@ func (c *Change) needed() []*render.Unit {
 	if changed := pending(func(u *target.Unit) bool { return touched(u) && u.Content != 0 }); len(changed) > 0 {
 		return changed
 	}
+	if postponed := pending(func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
+		return postponed
+	}
 	if slices.ContainsFunc(c.outcomes, changesController) {
 		return pending(func(u *target.Unit) bool { return u.Content != 0 })
 	}

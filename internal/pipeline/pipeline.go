@@ -71,8 +71,18 @@ func (s *Side) Selected() []*render.Unit {
 	return lists.Filter(s.Units(), func(u *render.Unit) bool { return u.Selected })
 }
 
-// Render renders the pending units that are wanted, and those that they define.
+// Render finds all units, also in other repositories, and renders those that are wanted.
 func (s *Side) Render(wanted func(*render.Unit) bool) error {
+	for _, g := range s.Graphs {
+		if err := g.OpenSources(); err != nil {
+			return err
+		}
+	}
+	return s.renderKnown(wanted)
+}
+
+// renderKnown renders the pending units that are wanted, and those that they define.
+func (s *Side) renderKnown(wanted func(*render.Unit) bool) error {
 	for {
 		pending := lists.Filter(s.Units(), func(u *render.Unit) bool { return u.Pending && wanted(u) })
 		if err := s.complete(pending); err != nil || len(pending) == 0 {

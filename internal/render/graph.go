@@ -43,6 +43,8 @@ type Graph struct {
 	ownURLs     []string
 	artifacts   manifest.Memo[artifactKey, *revision.Tree]
 	local       manifest.Memo[localChart, *chart]
+	// wantsAllSources is true after OpenSources.
+	wantsAllSources bool
 }
 
 // node is a unit in a graph.
@@ -54,6 +56,8 @@ type node struct {
 	// root is the layout unit at the top, and seed the definition right below it.
 	parent, root, seed *node
 	destination        string
+	// sources is nil for a unit of the layout.
+	sources *remoteSources
 }
 
 type nodeKey struct {
@@ -102,8 +106,9 @@ func (r *Renderer) Graph(ctx context.Context, in Input) (*Graph, error) {
 // Complete renders pending units of this graph. They may define new ones.
 func (g *Graph) Complete(units []*Unit) error {
 	nodes := lists.Pick(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.graph == g })
+	replanned := g.planWithSources(nodes)
 	g.run(nodes, func(*node) bool { return true })
-	if len(g.children(nodes)) == 0 && !slices.ContainsFunc(g.delivered, (*node).looksUpValues) {
+	if !replanned && len(g.children(nodes)) == 0 && !slices.ContainsFunc(g.delivered, (*node).looksUpValues) {
 		return g.ctx.Err()
 	}
 	return g.settle()
@@ -120,7 +125,7 @@ const trialReleases = 2
 func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
 	trials := map[*chart][]*node{}
 	var first, rest []*node
-	for _, n := range lists.Filter(nodes, func(n *node) bool { return n.output == nil && wanted(n) }) {
+	for _, n := range lists.Filter(nodes, func(n *node) bool { return n.output == nil && !n.isPostponed() && wanted(n) }) {
 		if n.chart == nil || len(trials[n.chart]) < trialReleases {
 			first, trials[n.chart] = append(first, n), append(trials[n.chart], n)
 		} else {
@@ -198,7 +203,7 @@ func (g *Graph) children(parents []*node) []*node {
 				continue
 			}
 			if g.nodes[key] == nil {
-				n := &node{id: id, def: o, parent: parent, root: parent.root}
+				n := &node{id: id, def: o, parent: parent, root: parent.root, sources: new(remoteSources)}
 				n.destination = cmp.Or(destination(o.Object), manifest.WrapperDestination(o.Object), parent.destination)
 				n.seed = cmp.Or(parent.seed, n)
 				g.nodes[key] = n

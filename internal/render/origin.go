@@ -74,7 +74,7 @@ func (r *recipe) open(src gitSource, probe string) (*origin, error) {
 		src.branch = true
 	}
 	g.NoteURL(src.url)
-	s, err := g.open(src, url, probe, r.excluded())
+	s, err := r.locate(src, url, probe)
 	if s == nil || !s.own {
 		r.dependOnRemote(src, probe)
 	}
@@ -85,7 +85,8 @@ func (r *recipe) open(src gitSource, probe string) (*origin, error) {
 	return s, err
 }
 
-func (g *Graph) open(src gitSource, url, probe string, excluded bool) (*origin, error) {
+func (r *recipe) locate(src gitSource, url, probe string) (*origin, error) {
+	g := r.graph
 	remote := cmp.Or(g.Remote, new(Remote))
 	local, mapped := remote.Local[url]
 	if mapped && local != g.GitDir {
@@ -117,8 +118,11 @@ func (g *Graph) open(src gitSource, url, probe string, excluded bool) (*origin, 
 	if isOCI(src.url) && strings.HasPrefix(src.ref, "semver:") {
 		fixed = false // the next artifact of this repository is delivered without another change
 	}
-	needsDownload := fixed || !own
-	if needsDownload && !excluded {
+	switch {
+	case own && !fixed, r.excluded():
+	case !own && r.postpone(src):
+		err = errPostponed
+	default:
 		var t *revision.Tree
 		if t, err = g.downloadSource(src); err == nil {
 			return &origin{tree: t, root: ".", label: url + "@" + src.ref + ":", own: own}, nil

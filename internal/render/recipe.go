@@ -85,6 +85,7 @@ func planners() map[checks.GroupKind]func(*recipe) {
 
 func (g *Graph) plan(n *node) {
 	r := &recipe{graph: g, node: n, ignored: g.Ignored(n.def.Origin.File)}
+	n.sources.postponed = nil
 	r.depend(n.id.Key(), destination(n.def.Object))
 	r.exact = append(r.exact, n.def.Origin.File)
 	if plan := planners()[n.def.GroupKind()]; plan != nil {
@@ -99,6 +100,9 @@ func (g *Graph) plan(n *node) {
 		if !r.unwrapped {
 			r.hiddenInput("its definition has a value that "+n.def.Opaque[0].Reason, tokens)
 		}
+	}
+	if n.isPostponed() {
+		r.content = anything
 	}
 	r.seal()
 }

@@ -1,0 +1,76 @@
+package render
+
+import (
+	"errors"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+)
+
+// When two revisions are compared, the answer may not depend on another repository. A unit
+// that reads one is planned without it, and stays pending. Complete plans it again.
+
+// errPostponed makes a planner record what it does for a source that is not available.
+var errPostponed = errors.New("it is not downloaded yet")
+
+// remoteSources is the state of a unit's git sources and OCI artifacts. Its trials share it.
+type remoteSources struct {
+	// postponed are those that the current plan lacks.
+	postponed []gitSource
+	// wanted is true once the unit has been asked for.
+	wanted bool
+}
+
+// postpone reports whether the download of a source can wait, and records it if so.
+func (r *recipe) postpone(src gitSource) bool {
+	g, sources := r.graph, r.node.sources
+	switch {
+	case g.Other == nil, g.Remote == nil, g.cataloging, g.wantsAllSources:
+		return false
+	case sources == nil, sources.wanted, !strings.Contains(src.url, ":"):
+		return false
+	}
+	sources.postponed = append(sources.postponed, src)
+	return true
+}
+
+func (n *node) isPostponed() bool { return n.sources != nil && len(n.sources.postponed) > 0 }
+
+// Postponed reports whether the unit is pending because its source is not downloaded yet. Such a
+// unit may define others, or deliver their sources and values.
+func (u *Unit) Postponed() bool { return u.Pending && u.node.isPostponed() }
+
+// LacksInput reports whether the unit names a source, ConfigMap or Secret that no unit has delivered.
+func (u *Unit) LacksInput() bool {
+	return u.node != nil && slices.ContainsFunc(u.node.lookups, func(l lookup) bool { return len(l.found) == 0 })
+}
+
+// MayRead reports whether a file may change the output of a unit. Documentation does not.
+func MayRead(name string) bool { return configures(name) || path.Base(name) == ".sourceignore" }
+
+// OpenSources downloads the sources of all units, and finds the units that those define.
+func (g *Graph) OpenSources() error {
+	g.wantsAllSources = true
+	if !g.planWithSources(g.delivered) {
+		return nil
+	}
+	return g.settle()
+}
+
+// planWithSources plans the postponed ones among some units again, and reports whether there are any.
+func (g *Graph) planWithSources(nodes []*node) bool {
+	nodes = lists.Filter(nodes, (*node).isPostponed)
+	var downloads []func()
+	for _, n := range nodes {
+		n.sources.wanted = true
+		for _, src := range n.sources.postponed {
+			downloads = append(downloads, func() { _, _ = g.downloadSource(src) })
+		}
+	}
+	inParallel(downloads)
+	manifest.Each(nodes, g.plan)
+	return len(nodes) > 0
+}
