@@ -101,7 +101,7 @@ func below(prefix string, fields []string) []pattern {
 func (c *objectChange) harmless() bool {
 	switch c.role {
 	case kinds.Cluster:
-		return !hostedClusterRolls(c.old, c.new)
+		return !hostedClusterRolls(c.old, c.new, c.now)
 	case kinds.InfrastructurePool:
 		return !infrastructurePoolRolls(c.old, c.new)
 	}
@@ -144,7 +144,7 @@ func documentsVariable(f field) bool {
 }
 
 // hostedClusterRolls asks the rules about a NodePool that stands in for those not visible.
-func hostedClusterRolls(old, changed *checks.Object) bool {
+func hostedClusterRolls(old, changed *checks.Object, now time.Time) bool {
 	pool := manifest.Edited(old, func(root *yaml.Node) {
 		root.Content = nil
 		for path, text := range map[string]string{
@@ -160,7 +160,9 @@ func hostedClusterRolls(old, changed *checks.Object) bool {
 	})
 	pool.Kind = manifest.NodePool.Kind
 	empty := checks.NewBuilder().Snapshot()
-	verdicts, _ := nodepools.Evaluate(&nodepools.Input{New: empty.With(changed, pool), Base: empty.With(old, pool), Whole: true})
+	verdicts, _ := nodepools.Evaluate(&nodepools.Input{
+		New: empty.With(changed, pool), Base: empty.With(old, pool), Whole: true, Parameters: nodepool.Parameters{Now: now},
+	})
 	return len(verdicts) != 1 || verdicts[0].Rolls != nodepool.No
 }
 

@@ -292,7 +292,7 @@ func (p *pool) managementEffect(what string) effect {
 // clusterEffects are those of the HostedCluster. What proxy and image
 // configuration do is the same in every operator generation.
 func (p *pool) clusterEffects() []effect {
-	out := append([]effect(nil), p.cluster.effects...)
+	out := slices.Concat(p.cluster.effects, p.clusterPauseEffects())
 	first := nodepool.Version("4.23.0")
 	for _, e := range p.cluster.from423 {
 		v := nodepool.Version(p.version.Value)
