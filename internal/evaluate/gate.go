@@ -23,6 +23,8 @@ type Approvals struct {
 	OnlyLedger bool
 	// EnforceWindows is for hooks: an approval counts only while its window is open.
 	EnforceWindows bool
+	// CountOnly leaves GateResult.Pending empty, which is large for a fleet.
+	CountOnly bool
 	// Mask replaces the values that came from Secrets. It may be nil.
 	Mask func(string) string
 }
@@ -38,8 +40,9 @@ func (a Approvals) mask(text string) string {
 type GateResult struct {
 	// Targets are the changes that the gate saw.
 	Targets []*approval.Matcher
-	// Pending are the pools and units that lack an approval.
-	Pending []approval.Subject
+	// Pending are the pools and units that lack an approval, and Unapproved is their number.
+	Pending    []approval.Subject
+	Unapproved int
 	// ApprovedUnits name what passes without being evaluated, each with its reason.
 	ApprovedUnits []string
 	// Windows are the starts of the windows that have not opened.
@@ -174,9 +177,13 @@ func (g *gatekeeper) collect(in *gate.Input) error {
 }
 
 func (g *gatekeeper) track(s approval.Subject, answer gate.Approval, permitted bool) {
-	if !answer.Opens.IsZero() {
+	switch {
+	case !answer.Opens.IsZero():
 		g.result.Windows = append(g.result.Windows, answer.Opens)
-	} else if !permitted {
-		g.result.Pending = append(g.result.Pending, s)
+	case !permitted:
+		g.result.Unapproved++
+		if !g.Approvals.CountOnly {
+			g.result.Pending = append(g.result.Pending, s)
+		}
 	}
 }
