@@ -32,6 +32,7 @@ type excerpt struct {
 	templates []checks.Reference
 	mask      func(string) string
 	tokens    map[string]string
+	hidden    []Supplement
 	// supplement is true if earlier releases did not record the object; see Subject.Entry.
 	supplement bool
 }

@@ -37,6 +37,8 @@ type Written struct {
 	Object *checks.Object
 	// Tokens identify, by field, the ciphertext or source of variables without a value.
 	Tokens map[string]string
+	// Hidden stands for the branches of the object's template that hidden inputs may select.
+	Hidden []Supplement
 }
 
 // Pool implements gate.Approver.

@@ -69,6 +69,25 @@ type Supplement struct {
 	// Changed is true if the base revision has another one. Only then must an entry hold it,
 	// so entries of earlier releases and from hooks count wherever their digest covers the change.
 	Changed bool
+	// Shown is true if the digest covers what can be seen of the change, which is all that an
+	// entry of an earlier release can hold.
+	Shown bool
+}
+
+func (s Supplement) requiredOf(e Entry) bool {
+	if s.Shown && e.Generation == 0 {
+		return false
+	}
+	return s.Changed
+}
+
+// allSupplements adds those of a pool's manifests to those of a unit.
+func (s Subject) allSupplements() []Supplement {
+	all := slices.Clip(s.supplements)
+	for _, e := range s.excerpts() {
+		all = append(all, e.hidden...)
+	}
+	return all
 }
 
 func (s Supplement) source() Source { return Source{Object: s.Name, Digest: hash(s.Digest)} }
@@ -120,7 +139,7 @@ func (s Subject) Entry() Entry {
 	if s.upgrade != "" {
 		e.Sources, parts = append(e.Sources, s.upgradeSource()), append(parts, s.upgrade)
 	}
-	for _, supplement := range s.supplements {
+	for _, supplement := range s.allSupplements() {
 		e.Sources = append(e.Sources, supplement.source())
 	}
 	e.Digest = hash(parts...)
@@ -160,8 +179,8 @@ func (s Subject) Mismatch(e Entry, resolved bool) string {
 	case len(e.Sources) == 0 || len(s.excerpts()) == 0:
 		return "it changed after the approval"
 	}
-	for _, supplement := range s.supplements {
-		if supplement.Changed && !e.holds(supplement.source()) {
+	for _, supplement := range s.allSupplements() {
+		if supplement.requiredOf(e) && !e.holds(supplement.source()) {
 			return "the approval does not include this change of " + supplement.Name
 		}
 	}

@@ -114,7 +114,7 @@ func (g *gatekeeper) runScope(s *scope, in *gate.Input) error {
 	in.Unseen = slices.Concat(in.Unseen, s.unseen)
 	return g.run(&s.Verdicts, in, func(ref checks.Reference) approval.Written {
 		object, tokens := s.Written(ref)
-		return approval.Written{Object: cmp.Or(object, find(ref, s.opened)), Tokens: tokens}
+		return approval.Written{Object: cmp.Or(object, find(ref, s.opened)), Tokens: tokens, Hidden: s.hiddenBranches(ref)}
 	})
 }
 
