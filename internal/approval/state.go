@@ -87,7 +87,8 @@ func (s *state) include(ref checks.Reference, pick func(*excerpt)) {
 	if o == nil || slices.ContainsFunc(s.excerpts, func(e *excerpt) bool { return e.object.Reference() == ref }) {
 		return
 	}
-	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, tokens: s.asWritten(ref).Tokens}
+	written := s.asWritten(ref)
+	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, tokens: written.Tokens, hidden: written.Hidden}
 	pick(e)
 	s.excerpts = append(s.excerpts, e)
 	for _, template := range e.templates {
