@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
@@ -213,12 +214,17 @@ func (set *applicationSet) gapForMachines(gap Gap, candidates []candidate, child
 	set.exact = append(set.exact, gap.Reason)
 	set.step(func(out *output) {
 		var unbounded []string
+		planned, gap := gap, gap
 		for _, c := range candidates {
-			part := c.reach(gap)
+			part := c.reach(planned)
 			part.Digest = manifest.Hash(part.Digest, c.settings, spec)
 			switch {
 			case !part.Bounded:
 				unbounded = append(unbounded, part.Digest)
+				if missing, found := c.missingDownload(); found && gap.Err == nil {
+					// Once it is read, it may turn out to make no machines for any cluster.
+					gap.Reason, gap.How, gap.Err = gap.Reason+", and "+missing.Reason, missing.How, missing.Err
+				}
 			case len(part.Holds) > 0:
 				part.Latent = true
 				out.gaps = append(out.gaps, part)
@@ -266,6 +272,25 @@ func (c candidate) reach(gap Gap) Gap {
 		gap.Bounded, gap.Holds = true, holds
 	}
 	return gap
+}
+
+// missingDownload is the gap of a chart or source of the candidate that was not downloaded.
+func (c candidate) missingDownload() (Gap, bool) {
+	var gaps []Gap
+	if c.output != nil {
+		gaps = slices.Clip(c.output.gaps)
+	}
+	if c.chart != nil {
+		if _, err := c.chart.load(); err != nil {
+			gaps = append(gaps, unavailable(err))
+		}
+	}
+	for _, gap := range gaps {
+		if errors.Is(gap.Err, fetch.ErrDisabled) {
+			return gap, true
+		}
+	}
+	return Gap{}, false
 }
 
 // heldAs names the object that a pool would refer to.
