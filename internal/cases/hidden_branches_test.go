@@ -32,8 +32,7 @@ func poolWithBranches(hidden, shown string) string {
 // poolWithForms is a MachineDeployment unless hidden values make it a MachinePool.
 func poolWithForms(hidden, shown string) string {
 	other := strings.Replace(fmt.Sprintf(randomPool, "web", hidden), "MachineDeployment", "MachinePool", 1)
-	both := "{{ if .Values.big }}\n" + other + "{{ else }}\n" + fmt.Sprintf(randomPool, "web", shown) + "{{ end }}\n"
-	return strings.ReplaceAll(both, "metadata: {name: web}", "metadata:\n  name: web")
+	return "{{ if .Values.big }}\n" + other + "{{ else }}\n" + fmt.Sprintf(randomPool, "web", shown) + "{{ end }}\n"
 }
 
 func TestApprovalCoversNoLaterEditOfAHiddenBranch(t *testing.T) {
@@ -79,6 +78,13 @@ func TestOtherFormOfAPool(t *testing.T) {
 		return text[:i] + strings.Replace(text[i:], "replicas: 3", "replicas: 0", 1)
 	}
 	assert.Equal(t, 1, runGate(t, commitAndEdit(t, hiddenRelease(empty(before)), hiddenRelease(empty(poolWithForms("b", "x"))))).code)
+}
+
+func TestHiddenBranchOfAnotherPool(t *testing.T) {
+	jobs := fmt.Sprintf(randomPool, "jobs", "a")
+	report := runGate(t, commitAndEdit(t, hiddenRelease(poolWithBranches("a", "x")+jobs), hiddenRelease(poolWithBranches("b", "x")+jobs)))
+	require.Len(t, report.errors(), 1)
+	assert.Contains(t, report.errors()[0]["message"], "web")
 }
 
 func TestPoolThatExistsForCertain(t *testing.T) {

@@ -2,6 +2,7 @@ package partial
 
 import (
 	"encoding/hex"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -107,12 +108,18 @@ func (f *Field) add(m mark) {
 	f.Token, f.Causes, f.StandIn = hash(f.Token, m.id), f.Causes.With(m.causes), f.StandIn || m.standIn
 }
 
+// flowName matches metadata in flow style that starts with the name.
+var flowName = regexp.MustCompile(`^\{ *name: +["']?([\w.-]+)["']? *[,}]`)
+
 func (d *Document) identify(path string, l line) {
 	_, text, isEntry := strings.Cut(l.shown, ":")
 	text, _, _ = strings.Cut(text, " #")
 	value := Scalar{Text: strings.Trim(text, " \t\r\"'"), Computed: slices.ContainsFunc(l.marks, func(m mark) bool { return !m.guard })}
 	if !isEntry || value == (Scalar{}) {
 		return
+	}
+	if m := flowName.FindStringSubmatch(value.Text); m != nil && path == "metadata" {
+		path, value.Text = "metadata\x00name", m[1]
 	}
 	switch path {
 	case "apiVersion":
