@@ -234,6 +234,7 @@ components: ["HOST/platform.git//size?ref=v1.0.0"]
 	got = bump("v9.0.0")
 	assert.Equal(t, cli.ExitFindings, got.code)
 	assert.Regexp(t, `(?s)its component \S+/platform is remote: [^"]*v9\.0\.0: no such tag.*"subject": "Kustomize/pools"`, got.out)
+	assert.NotContains(t, got.out, "v1.33.1", "without the component, the pool would seem to be downgraded")
 	got = host.checkEdit(t, files, [3]string{"pools/pool.yaml", "v1.33.1", "v1.33.2"}, "")
 	assert.Equal(t, cli.ExitOK, got.code, "the component overrides the edit: %v", got)
 }

@@ -4,6 +4,7 @@ package apply
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -110,6 +111,12 @@ func lostOutput(u *target.Unit) bool {
 	})
 }
 
+// lostComponent reports whether a unit lacks a kustomize component, and its peer lacks none.
+func lostComponent(u *target.Unit) bool {
+	omitted := func(gap render.Gap) bool { return errors.Is(gap.Err, render.ErrComponentOmitted) && !gap.Excluded }
+	return u.Peer != nil && slices.ContainsFunc(u.Gaps, omitted) && !slices.ContainsFunc(u.Peer.Gaps, omitted)
+}
+
 func (options Options) remove(o *Outcome) {
 	for _, m := range o.Base {
 		if action, why := options.fate(m.Unit, o.Old[0]); action > o.Action {
@@ -128,10 +135,15 @@ func (options Options) remove(o *Outcome) {
 
 func (options Options) update(o *Outcome) {
 	now, old := o.Head[0], o.Old[0]
-	if skipped(now) != "" {
+	switch {
+	case skipped(now) != "":
 		kept := *old
 		o.Desired[0] = &kept
-	} else {
+	case lostComponent(now.Unit) && !manifest.Equal(o.Desired[0], old):
+		// The difference may be nothing but what the component does.
+		kept := *old
+		o.Desired[0], o.Doubt = &kept, "a component of "+now.Unit.String()+" is not available"
+	default:
 		o.Desired[0] = restore(o.Desired[0], old, ignoredFields(now))
 		o.compareOpaque(options.Live || len(o.Base) == 0)
 	}

@@ -78,6 +78,14 @@ func TestRemoteFilesOfAKustomization(t *testing.T) {
 		}
 	}
 	assert.Equal(t, []string{fmt.Sprintf(refusal, "pool")}, pools(t, pipelinetest.Options(), "-- kustomization.yaml --\n"+pool))
+
+	patched := "-- kustomization.yaml --\n{" + pool + ", patches: [{path: patch.yaml}]}\n-- patch.yaml --\n" + files["https://example.com/patch.yaml"]
+	gaps := pipelinetest.Units(t, pipelinetest.Options(), patched)[0].Gaps
+	require.NotEmpty(t, gaps)
+	for _, gap := range gaps {
+		assert.False(t, gap.Broken, "the patch is for the remote resource")
+		assert.Contains(t, gap.How, "--fetch")
+	}
 }
 
 func TestFluxArtifacts(t *testing.T) {

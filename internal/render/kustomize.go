@@ -2,6 +2,7 @@ package render
 
 import (
 	"cmp"
+	"errors"
 	"path"
 	"slices"
 
@@ -43,6 +44,9 @@ func (r *recipe) kustomize(s *origin, dir string, root checks.Value, patches []c
 				}
 				gap = unavailable(err)
 			}
+			if o.Component {
+				gap.Err = errors.Join(ErrComponentOmitted, gap.Err)
+			}
 			gap.Position, gap.Digest = o.Position, manifest.Hash(append(settings, o.Digest)...)
 			// Without a controller or a base revision, a missing file may be one that is kept out of git.
 			gap.Broken = o.Missing && !s.partial && g.Other != nil && (def != nil || g.Other.Exists(path.Join(path.Dir(o.File), o.Name)))
@@ -57,11 +61,18 @@ func (r *recipe) kustomize(s *origin, dir string, root checks.Value, patches []c
 			gap := broken(err)
 			// It may well build together with what was omitted, or after a templating step.
 			gap.Broken = (plan.Err != nil || len(plan.Omitted) == 0) && !plan.Remote && (def != nil || !g.store.File(s.tree, err.File).Template)
+			if plan.Err == nil && len(part.gaps) > 0 && !part.gaps[0].Broken {
+				omitted := part.gaps[0]
+				gap.Reason, gap.How, gap.Err = omitted.Reason+", and without that "+gap.Reason, omitted.How, omitted.Err
+			}
 			part.gaps = append(part.gaps, gap)
 		}
 		out.merge(part, s)
 	})
 }
+
+// ErrComponentOmitted is in the gap of a component. It may change any object of its unit.
+var ErrComponentOmitted = errors.New("a component is not applied")
 
 // merge adds what was rendered from a source.
 func (out *output) merge(part *output, s *origin) {
