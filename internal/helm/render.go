@@ -49,6 +49,8 @@ type Release struct {
 	UnknownKubeVersion bool
 	// APIVersions adds to Helm's built-in list.
 	APIVersions []string
+	// Discovered is true if APIVersions replaces that list, as it does when Helm asks a cluster.
+	Discovered bool
 	// OtherAPIs says what is known of the rest, apart from those that Serves, if set, accepts.
 	OtherAPIs Availability
 	Serves    func(apiVersion string) bool
@@ -370,6 +372,9 @@ func renderValues(ch *chart.Chart, release Release, s scenario) (common.Values, 
 		ch.Values = release.Defaults
 	}
 	capabilities := common.DefaultCapabilities.Copy()
+	if release.Discovered {
+		capabilities.APIVersions = nil
+	}
 	capabilities.APIVersions = slices.Concat(capabilities.APIVersions, release.APIVersions)
 	if release.KubeVersion != "" {
 		version, err := common.ParseKubeVersion(release.KubeVersion)

@@ -51,7 +51,8 @@ func (r *recipe) setCapabilities(options *helm.Release, s survey) {
 	switch given := cluster.Given.APIVersions; {
 	case len(options.APIVersions) > 0:
 	case len(given) == 0 && len(live.APIVersions) > 0:
-		options.APIVersions = live.APIVersions
+		// Argo CD passes them to `helm template`, which keeps its built-in list.
+		options.APIVersions, options.Discovered = live.APIVersions, r.node.def == nil || r.node.def.GroupKind() == manifest.HelmRelease
 	case slices.ContainsFunc(given, servesMachines):
 		options.APIVersions = given
 	case len(given) > 0: // its pools would vanish from both sides
