@@ -45,6 +45,9 @@ func (c *Change) needed() []*render.Unit {
 	if postponed := pending(func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
 		return postponed
 	}
+	if parents := pending(func(u *target.Unit) bool { return u.Content.Has(manifest.Definitions) }); len(parents) > 0 && c.changesInputWithoutReader(units) {
+		return parents
+	}
 	if slices.ContainsFunc(c.outcomes, changesController) {
 		return pending(func(u *target.Unit) bool { return u.Content != 0 })
 	}

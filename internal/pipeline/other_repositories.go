@@ -7,6 +7,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
@@ -34,6 +37,31 @@ func (c *Change) mayReachOtherRepositories(units []*target.Unit) bool {
 		}
 	}
 	return false
+}
+
+// changesInputWithoutReader reports whether values, a chart or a Flux source change that no known
+// Flux or Argo CD object reads. A remote chart may define the one that does.
+func (c *Change) changesInputWithoutReader(units []*target.Unit) bool {
+	delivered, inChart, sources := map[string]bool{}, map[string]bool{}, map[checks.Reference]bool{}
+	for _, u := range units {
+		for _, name := range lists.Filter(u.Inputs, c.fileChanged) {
+			delivered[name] = delivered[name] || u.Definition != nil
+			inChart[name] = inChart[name] || u.Kind == string(discover.Chart)
+		}
+		for _, ref := range u.Reads {
+			sources[ref] = true
+		}
+	}
+	for name, file := range c.Files {
+		switch {
+		case delivered[name], !render.MayRead(file.name):
+		case inChart[name], discover.IsManifest(name) && !file.Parsed():
+			return true
+		}
+	}
+	return slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool {
+		return o.Group == manifest.FluxSource && o.Changes() && !sources[o.Reference]
+	})
 }
 
 // selfContained reports whether a file is documentation, or holds only workloads and units. No

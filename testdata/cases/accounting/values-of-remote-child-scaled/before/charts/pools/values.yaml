@@ -1,0 +1,2 @@
+version: v1.33.0
+replicas: 1

@@ -1,0 +1,2 @@
+version: v1.33.2
+replicas: 3
