@@ -69,9 +69,11 @@ func (p *pool) admit(before, after engine.Made) {
 			_ = unstructured.SetNestedField(made, replicas, "spec", "replicas")
 		}
 	} else if before.Object != nil {
-		old, made, _ = engine.Aligned(before, after)
+		old, made, _ = engine.AlignedView(before, after)
 		for _, path := range [][]string{{"spec", "version"}, {"spec", "template", "spec", "version"}} {
-			if version, found, _ := unstructured.NestedString(made, path...); found {
+			was, had, _ := unstructured.NestedString(old, path...)
+			if version, found, _ := unstructured.NestedString(made, path...); found && (!had || version != was) {
+				old = runtime.DeepCopyJSON(old)
 				_ = unstructured.SetNestedField(old, version, path...)
 			}
 		}

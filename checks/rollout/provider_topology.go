@@ -21,7 +21,7 @@ type comparison struct {
 
 // replaces compares what the two sides of a topology generate for a pool.
 func (p *pool) replaces(before, after engine.Made) (comparison, error) {
-	old, changed, edited := engine.Aligned(before, after)
+	old, changed, edited := engine.AlignedView(before, after)
 	if judge, builtin := judgeOf(p.Kind); builtin {
 		if engine.Equal(old, changed) {
 			return comparison{}, nil

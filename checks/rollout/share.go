@@ -197,9 +197,15 @@ func (t *topology) repeated() bool {
 
 // identical is a quick test for two copies of one manifest. It may miss some.
 func identical(a, b *checks.Object) bool {
+	if a.Reference() != b.Reference() {
+		return false
+	}
+	if a.Value == b.Value { // the revisions share what did not change
+		return true
+	}
 	is, ok := a.Mark(nil)
 	was, known := b.Mark(nil)
-	return ok && known && a.Reference() == b.Reference() && bytes.Equal(is, was)
+	return ok && known && bytes.Equal(is, was)
 }
 
 // follow takes the verdicts of a Cluster that is the same but for its name.
@@ -235,20 +241,32 @@ func (t *topology) speaksForTwins(p *pool) bool {
 // sameSources reports whether two sides give the generator the same input.
 func (v *view) sameSources(other *view) bool {
 	a, b := v.blueprint, other.blueprint
-	if a != b && (a == nil || b == nil || a.err != nil || b.err != nil || !a.generatesLike(b)) {
+	if a != b && (a == nil || b == nil || a.err != nil || b.err != nil || !a.compare(b).whole) {
 		return false
 	}
 	return maps.Equal(v.versions, other.versions) && (identical(v.cluster, other.cluster) || reflect.DeepEqual(v.data(v.cluster), other.data(other.cluster)))
 }
 
-// generatesLike compares two classes once, however many Clusters use them.
-func (b *blueprint) generatesLike(other *blueprint) bool {
-	equal, known := b.equals.Load(other)
-	if !known {
-		equal = b.Equal(other.Blueprint)
-		b.equals.Store(other, equal)
+// sameVariables reports whether the Cluster gets the same defaults on two sides.
+func (v *view) sameVariables(other *view) bool {
+	a, b := v.blueprint, other.blueprint
+	if a == nil || b == nil || a.err != nil || b.err != nil {
+		return false
 	}
-	return equal.(bool)
+	return a.compare(b).variables && identical(v.cluster, other.cluster)
+}
+
+// sameness says what two classes have in common.
+type sameness struct{ whole, variables bool }
+
+// compare compares two classes once, however many Clusters use them.
+func (b *blueprint) compare(other *blueprint) sameness {
+	found, known := b.comparisons.Load(other)
+	if !known {
+		found = sameness{whole: b.Equal(other.Blueprint), variables: b.SameVariables(other.Blueprint)}
+		b.comparisons.Store(other, found)
+	}
+	return found.(sameness)
 }
 
 // shareVersions saves memory: with equal fingerprints, hold has found the same for both.

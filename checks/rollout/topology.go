@@ -116,15 +116,17 @@ func (t *topology) judge() {
 	}
 	t.remove()
 	t.before.desired, t.after.desired, t.tries = nil, nil, nil // large, and done with
-	t.before.twins, t.after.twins, t.unknown = nil, nil, nil
+	t.before.twins, t.after.twins, t.unknown, t.runs = nil, nil, nil, nil
 }
 
 func (t *topology) generate() {
-	t.after.generate()
+	defaulted := t.after.generate()
 	switch {
 	case t.old == nil:
 	case t.before.sameSources(&t.after):
 		t.before.desired, t.before.refused, t.before.err = t.after.desired, t.after.refused, t.after.err
+	case defaulted != nil && t.before.sameVariables(&t.after):
+		t.before.generateFrom(t.before.blueprint, defaulted)
 	default:
 		t.before.generate()
 	}
@@ -171,31 +173,43 @@ func (t *topology) leave(n checks.NotEvaluated) {
 	}
 }
 
-// generate asks what the controller makes of the side.
-func (v *view) generate() {
+// generate asks what the controller makes of the side. It returns the Cluster with its
+// defaults, if it got that far.
+func (v *view) generate() *engine.Defaulted {
 	cluster, err := v.content(v.cluster)
 	if v.err = err; cluster == nil {
-		return
+		return nil
 	}
 	b := v.blueprint
 	cluster = v.reduced(cluster)
 	if b == nil {
 		bare, class, err := engine.Bare(cluster)
 		if v.err = err; err != nil {
-			return
+			return nil
 		}
 		b = &blueprint{}
 		b.Blueprint, b.err = engine.NewBlueprint(class, engine.Nothing)
 		cluster = bare
 	}
 	if v.err = b.err; v.err != nil {
-		return
+		return nil
 	}
+	defaulted, refused, err := b.Default(cluster)
+	if defaulted == nil {
+		v.desired, v.refused, v.err = nil, refused, err
+		return nil
+	}
+	v.generateFrom(b, defaulted)
+	return defaulted
+}
+
+func (v *view) generateFrom(b *blueprint, cluster *engine.Defaulted) {
 	class := b.Blueprint
 	if v.unpatched {
 		class = class.Unpatched()
 	}
-	v.desired, v.refused, v.err = class.Desired(cluster, v.versions)
+	v.refused = nil
+	v.desired, v.err = class.Generate(cluster, v.versions)
 }
 
 // entries are the pools of a Cluster, by kind and name.

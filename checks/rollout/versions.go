@@ -20,7 +20,9 @@ func (t *topology) hold() {
 		held, before := deferred(t.new), deferred(t.old)
 		for key, e := range entries(t.old) {
 			known := cmp.Or(t.running(key), t.pin(e))
-			t.released[key] = known == "" && before[key] && !held[key]
+			if known == "" && before[key] && !held[key] {
+				t.released[key] = true
+			}
 			t.runs[key] = cmp.Or(known, topologyVersion(t.old))
 			if t.runs[key] != topologyVersion(t.old) {
 				t.before.versions[key.String()] = t.runs[key]

@@ -111,9 +111,9 @@ type blueprint struct {
 	compared sync.Once
 	// masked caches masks, by field.
 	masked sync.Map
-	// equals caches generatesLike, by the other blueprint.
-	equals sync.Map
-	err    error
+	// comparisons caches compare, by the other blueprint.
+	comparisons sync.Map
+	err         error
 }
 
 // blueprint reads a class; nil when this side does not have it.

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"maps"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -17,9 +18,15 @@ import (
 // stays, whatever its class calls it. Edited tells whether an object that is no
 // template, as those of MachinePools, gets other content under its name.
 func Aligned(old, changed Made) (before, after Object, edited bool) {
-	before, after = runtime.DeepCopyJSON(old.Object), runtime.DeepCopyJSON(changed.Object)
+	before, after, edited = AlignedView(old, changed)
+	return runtime.DeepCopyJSON(before), runtime.DeepCopyJSON(after), edited
+}
+
+// AlignedView is Aligned for a caller that only reads: the results share fields with the inputs.
+func AlignedView(old, changed Made) (before, after Object, edited bool) {
+	before, after = old.Object, changed.Object
 	name, _, _ := unstructured.NestedString(before, "metadata", "name")
-	rename(after, name, "metadata", "name")
+	after = renamed(after, name, "metadata", "name")
 	for path, is := range changed.Templates {
 		fields := append(strings.Split(path, "."), "name")
 		was, alike := old.Templates[path]
@@ -27,8 +34,8 @@ func Aligned(old, changed Made) (before, after Object, edited bool) {
 			path = moved(path)
 			was = old.Templates[path]
 		}
-		rename(before, "made", append(strings.Split(path, "."), "name")...)
-		rename(after, "made", fields...)
+		before = renamed(before, "made", append(strings.Split(path, "."), "name")...)
+		after = renamed(after, "made", fields...)
 		if Equal(was["spec"], is["spec"]) {
 			continue
 		}
@@ -39,7 +46,7 @@ func Aligned(old, changed Made) (before, after Object, edited bool) {
 			continue
 		}
 		if kind, _ := is["kind"].(string); strings.HasSuffix(kind, "Template") {
-			rename(after, "rotated", fields...)
+			after = renamed(after, "rotated", fields...)
 		} else {
 			edited = true
 		}
@@ -75,9 +82,20 @@ func asDryRun(o Object) Object {
 	return o
 }
 
-func rename(o Object, name string, path ...string) {
-	parent, _, _ := unstructured.NestedFieldNoCopy(o, path[:len(path)-1]...)
-	if fields, ok := parent.(Object); ok {
-		fields[path[len(path)-1]] = name
+// renamed sets a field if its parent exists, and copies only the maps on the way to it.
+func renamed(o Object, name string, path ...string) Object {
+	if o == nil {
+		return nil
 	}
+	var value any = name
+	if len(path) > 1 {
+		child, ok := o[path[0]].(Object)
+		if !ok {
+			return o
+		}
+		value = renamed(child, name, path[1:]...)
+	}
+	o = maps.Clone(o)
+	o[path[0]] = value
+	return o
 }

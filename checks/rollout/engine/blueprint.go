@@ -195,7 +195,11 @@ func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
 	if s.Blueprint.HasControlPlaneInfrastructureMachine() {
 		s.Blueprint.ControlPlane.InfrastructureMachineTemplate = template(spec.ControlPlane.MachineInfrastructure.TemplateRef)
 	}
+	workers := cluster.Spec.Topology.Workers
 	for _, c := range spec.Workers.MachineDeployments {
+		if !slices.ContainsFunc(workers.MachineDeployments, func(e clusterv1.MachineDeploymentTopology) bool { return e.Class == c.Class }) {
+			continue
+		}
 		s.Blueprint.MachineDeployments[c.Class] = &scope.MachineDeploymentBlueprint{
 			Metadata: c.Metadata, HealthCheck: c.HealthCheck,
 			BootstrapTemplate: template(c.Bootstrap.TemplateRef), InfrastructureMachineTemplate: template(c.Infrastructure.TemplateRef),
@@ -215,6 +219,11 @@ func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
 // Equal reports whether two blueprints generate the same objects for every Cluster.
 func (b *Blueprint) Equal(other *Blueprint) bool {
 	return reflect.DeepEqual(b.class, other.class) && reflect.DeepEqual(b.templates, other.templates)
+}
+
+// SameVariables reports whether two blueprints default and validate every Cluster alike.
+func (b *Blueprint) SameVariables(other *Blueprint) bool {
+	return reflect.DeepEqual(b.class.Status.Variables, other.class.Status.Variables)
 }
 
 // ControlPlane names the template of the control plane as Missing does.

@@ -109,7 +109,7 @@ func AdmitClassRemoval(class Object, clusters []Object) (err error) {
 
 // readable are the Clusters that are not refused themselves.
 func readable(clusters []Object) *clusterv1.ClusterList {
-	out := &clusterv1.ClusterList{}
+	out := &clusterv1.ClusterList{Items: make([]clusterv1.Cluster, 0, len(clusters))}
 	for _, c := range clusters {
 		if read, err := readCluster(c); err == nil {
 			out.Items = append(out.Items, *read)

@@ -82,7 +82,24 @@ type noWorkloads struct{ clustercache.ClusterCache }
 // now, so that nothing depends on how far a rollout is. Versions holds the
 // pools that do not follow the topology's version ("MachineDeployment/md-0"), and
 // theirs.
-func (b *Blueprint) Desired(cluster Object, versions map[string]string) (_ *Desired, _ []Refusal, err error) {
+func (b *Blueprint) Desired(cluster Object, versions map[string]string) (*Desired, []Refusal, error) {
+	defaulted, refused, err := b.Default(cluster)
+	if defaulted == nil {
+		return nil, refused, err
+	}
+	out, err := b.Generate(defaulted, versions)
+	return out, nil, err
+}
+
+// Defaulted is a Cluster whose variables are defaulted and valid. It serves every
+// Blueprint that has the same variables.
+type Defaulted struct {
+	written Object
+	read    *clusterv1.Cluster
+}
+
+// Default is the first step of Desired. The result is nil if the Cluster is refused or unreadable.
+func (b *Blueprint) Default(cluster Object) (_ *Defaulted, _ []Refusal, err error) {
 	defer guard(&err)
 	read, err := readCluster(cluster)
 	if err != nil {
@@ -96,24 +113,30 @@ func (b *Blueprint) Desired(cluster Object, versions map[string]string) (_ *Desi
 		}
 		return nil, out, nil
 	}
-	state, err := b.generate(read, versions)
-	if err != nil {
-		return nil, nil, fmt.Errorf("generate: %w", unquoted(err, cluster))
-	}
-	out, err := collect(state)
-	return out, nil, err
+	return &Defaulted{written: cluster, read: read}, nil, nil
 }
 
+// Generate is the second step of Desired.
+func (b *Blueprint) Generate(cluster *Defaulted, versions map[string]string) (_ *Desired, err error) {
+	defer guard(&err)
+	state, err := b.generate(cluster.read, versions)
+	if err != nil {
+		return nil, fmt.Errorf("generate: %w", unquoted(err, cluster.written))
+	}
+	return collect(state)
+}
+
+// generate hands on copies of the Cluster, because the generator writes into it.
 func (b *Blueprint) generate(cluster *clusterv1.Cluster, versions map[string]string) (*scope.ClusterState, error) {
 	if b.unpatched == nil {
-		return generate(b.scope(cluster), versions)
+		return generate(b.scope(cluster.DeepCopy()), versions)
 	}
 	if b.patches != nil {
 		if state, err := b.generatePatched(cluster.DeepCopy(), versions, b.patchSpecs); err == nil {
 			return state, nil
 		}
 	}
-	return b.generatePatched(cluster, versions, b.patchFully)
+	return b.generatePatched(cluster.DeepCopy(), versions, b.patchFully)
 }
 
 // patcher applies the patches of a class to a state that was generated without them.

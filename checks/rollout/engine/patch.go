@@ -161,5 +161,8 @@ func (t *patchTarget) apply(operations jsonpatch.Patch) error {
 	if err := json.Unmarshal(after, &patched); err != nil {
 		return err
 	}
-	return unstructured.SetNestedField(t.object.Object, patched, t.spec...)
+	last := len(t.spec) - 1
+	parent, _, _ := unstructured.NestedFieldNoCopy(t.object.Object, t.spec[:last]...)
+	parent.(Object)[t.spec[last]] = patched // it holds the spec that was read
+	return nil
 }

@@ -112,3 +112,31 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 	}
 	require.Greater(t, compared, 40)
 }
+
+func TestEqualAgreesWithDeepEqual(t *testing.T) {
+	values := []any{
+		nil, "1", int64(1), 1.0, true, Object(nil), Object{}, []any(nil), []any{}, []string{"1"}, []any{"1"},
+		Object{"a": nil}, Object{"b": nil}, Object{"a": []any{int64(1)}}, Object{"a": []any{1.0}},
+	}
+	for i, a := range values {
+		for j, b := range values {
+			require.Equal(t, i == j, Equal(a, b), "%#v and %#v", a, b)
+		}
+	}
+}
+
+func TestAlignedViewLeavesItsInputsAlone(t *testing.T) {
+	pool := func(name, image string) Made {
+		ref := Object{"template": Object{"spec": Object{"infrastructureRef": Object{"name": name}}}}
+		return Made{
+			Object:    Object{"metadata": Object{"name": name}, "spec": ref},
+			Templates: map[string]Object{infrastructureRef: {"kind": "MachineTemplate", "spec": Object{"image": image}}},
+		}
+	}
+	old, same, edited := pool("a", "1"), pool("b", "1"), pool("c", "2")
+	before, after, _ := AlignedView(old, same)
+	require.Equal(t, before, after)
+	before, after, _ = AlignedView(old, edited)
+	require.NotEqual(t, before, after)
+	require.Equal(t, []Made{pool("a", "1"), pool("b", "1"), pool("c", "2")}, []Made{old, same, edited})
+}
