@@ -20,16 +20,18 @@ const (
 	// rendering do. Each collection raises the minimum heap by heapStep, up to busyHeap.
 	heapStep = 5 << 20
 	busyHeap = 140 << 20
-	// renderingRoom is how much garbage ExpectGarbage allows, at least.
+	// After ExpectGarbage, renderingRoom of garbage may collect while the heap stays below
+	// fleetHeap. A larger fleet trades time for memory, and gets fleetPercent.
 	renderingRoom = 120 << 20
+	fleetHeap     = 325 << 20
+	fleetPercent  = 30
 )
 
-// room is the garbage that may collect whatever the size of the heap.
-var room atomic.Uint64
+var rendering atomic.Bool
 
 // ExpectGarbage makes collections rare at once, for work that is known to discard most of
 // what it allocates.
-func ExpectGarbage() { room.Store(renderingRoom) }
+func ExpectGarbage() { rendering.Store(true) }
 
 // Start takes over the collector's target for the rest of the process.
 func Start() {
@@ -52,7 +54,10 @@ func afterCollection(f func()) {
 func adjust(cycle, previous int) {
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
-	next := percent(cycle, live[0].Value.Uint64(), room.Load())
+	next := percent(cycle, live[0].Value.Uint64())
+	if rendering.Load() {
+		next = renderingPercent(live[0].Value.Uint64())
+	}
 	if current := debug.SetGCPercent(next); current != previous {
 		debug.SetGCPercent(current)
 		return
@@ -61,8 +66,16 @@ func adjust(cycle, previous int) {
 }
 
 // percent is the GOGC value after a collection that left some bytes alive.
-func percent(cycle int, live, room uint64) int {
-	heap := max(live+room, min(uint64(cycle)*heapStep, busyHeap))
+func percent(cycle int, live uint64) int {
+	return max(leanPercent, percentFor(min(uint64(cycle)*heapStep, busyHeap), live))
+}
+
+func renderingPercent(live uint64) int {
+	return max(fleetPercent, percentFor(min(live+renderingRoom, fleetHeap), live))
+}
+
+// percentFor is the GOGC value with which the heap grows to a size.
+func percentFor(heap, live uint64) int {
 	// The runtime scales its minimum heap of 4 MB and the roots by GOGC, too.
-	return max(leanPercent, int(100*heap/(live+4<<20))-100)
+	return int(100*heap/(live+4<<20)) - 100
 }
