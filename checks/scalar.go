@@ -32,9 +32,12 @@ func (v Value) Ambiguous() bool {
 	return likeNumber(text)
 }
 
-// likeNumber looks at the first byte first: most texts are words.
+// likeNumber looks at the first and the last byte first: most texts are words, or have a unit.
 func likeNumber(text string) bool {
-	return text != "" && text[0] <= '9' && plainNumber.MatchString(text)
+	if text == "" || text[0] > '9' {
+		return false
+	}
+	return strings.IndexByte("0123456789abcdefABCDEF_.nN", text[len(text)-1]) >= 0 && plainNumber.MatchString(text)
 }
 
 // Number reports whether the value is an unquoted scalar that YAML reads as a

@@ -18,6 +18,9 @@ const Submodule = fs.ModeIrregular
 // MaxFileBytes is the size of the largest file that a revision reads.
 const MaxFileBytes = 1 << 30
 
+// smallFolder is the number of entries up to which a folder needs no index.
+const smallFolder = 16
+
 var errTooLarge = fmt.Errorf("more than %d bytes", MaxFileBytes)
 
 // entry is a file, link or folder. It implements fs.DirEntry and fs.FileInfo.
@@ -32,6 +35,8 @@ type entry struct {
 	once     sync.Once
 	id       string
 	children []*entry
+	// byName is set for a folder that is too large to search.
+	byName map[string]*entry
 	err      error
 
 	// submodules is set in the root, and needed in each of them.
@@ -63,6 +68,12 @@ func (e *entry) list() []*entry {
 				e.children, e.err = e.load(e)
 			}
 			slices.SortFunc(e.children, func(a, b *entry) int { return strings.Compare(a.name, b.name) })
+			if len(e.children) > smallFolder {
+				e.byName = make(map[string]*entry, len(e.children))
+				for _, c := range slices.Backward(e.children) { // the first of a name wins
+					e.byName[c.name] = c
+				}
+			}
 		})
 	}
 	return e.children
@@ -70,8 +81,13 @@ func (e *entry) list() []*entry {
 
 func (e *entry) child(name string) *entry {
 	children := e.list()
-	if i, ok := slices.BinarySearchFunc(children, name, func(c *entry, name string) int { return strings.Compare(c.name, name) }); ok {
-		return children[i]
+	if e.byName != nil {
+		return e.byName[name]
+	}
+	for _, c := range children {
+		if c.name == name {
+			return c
+		}
 	}
 	return nil
 }
