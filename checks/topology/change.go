@@ -47,9 +47,6 @@ type Change struct {
 	crd          *checks.Object
 	inPlace      bool // an extension that updates Machines in place is registered
 	inventory    *inventory
-	// bases are the versions that the control plane has or will have; ceilings are
-	// those that a worker must not exceed.
-	bases, ceilings []version.Version
 
 	// first is a change that is the same but for names, and twins are its manifests with
 	// those of this one; nil for a change that is judged itself.
@@ -180,12 +177,15 @@ func (c *Change) wanted(p *Pool) version.Version {
 	return c.From()
 }
 
-// limit finds the versions that pins are held to: the topology version on both sides
-// and what the control plane asks for and runs.
-func (c *Change) limit() {
-	zero := func(v version.Version) bool { return v.IsZero() }
-	c.bases = slices.DeleteFunc([]version.Version{c.From(), c.To(), c.controlPlane.spec}, zero)
-	c.ceilings = slices.DeleteFunc(append(c.reported("controlPlane"), c.To(), c.From(), c.controlPlane.spec, c.controlPlane.lowest), zero)
+// bases are the versions that the control plane has or will have.
+func (c *Change) bases() []version.Version {
+	return slices.DeleteFunc([]version.Version{c.From(), c.To(), c.controlPlane.spec}, version.Version.IsZero)
+}
+
+// ceilings are the versions that a worker must not exceed: the topology version on both
+// sides and what the control plane asks for and runs.
+func (c *Change) ceilings() []version.Version {
+	return slices.DeleteFunc(append(c.reported("controlPlane"), c.To(), c.From(), c.controlPlane.spec, c.controlPlane.lowest), version.Version.IsZero)
 }
 
 // reported are the versions that the status of the Cluster counts for a part.

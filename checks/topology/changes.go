@@ -77,7 +77,6 @@ func (m *matcher) newChange(o, old *checks.Object) *Change {
 		return nil
 	}
 	c.observe(m)
-	c.limit()
 	c.join()
 	c.stability = c.settle()
 	c.refused = c.refusals()

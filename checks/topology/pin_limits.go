@@ -64,7 +64,7 @@ func (c *Change) ceilingMode() version.Mode {
 
 // exceeded finds the lowest version that the pin is above.
 func (c *Change) exceeded(p *Pool) (limit version.Version, ok bool) {
-	for _, v := range c.ceilings {
+	for _, v := range c.ceilings() {
 		if version.Newer(p.pin, v, c.ceilingMode()) {
 			limit, ok = version.Lowest(limit, v), true
 		}

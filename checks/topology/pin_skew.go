@@ -72,7 +72,7 @@ func (c *Change) widest(p *Pool) (worst pair) {
 func (c *Change) pairs(p *Pool) []pair {
 	var out []pair
 	running, assumed := c.running(p)
-	for _, plane := range c.bases {
+	for _, plane := range c.bases() {
 		if !running.IsZero() && !assumed {
 			out = append(out, pair{plane, running, "the running version"}, pair{plane, p.worker.oldest(), "the lowest version that a kubelet reports"})
 		}

@@ -99,10 +99,29 @@ type section struct {
 func (m impact) sections() []section {
 	var out []section
 	for _, o := range outcomes {
-		groups := lists.Concat(lists.Groups(m[o.answer], heading), byCause)
+		groups := lists.Concat(groupPools(m[o.answer], heading), byCause)
 		slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return len(b) - len(a) })
 		for _, pools := range groups {
 			out = append(out, section{heading(pools[0]), pools})
+		}
+	}
+	return out
+}
+
+// groupPools is lists.Groups, except that a group whose pools stand together shares the memory
+// of the list. That is the usual case, and a fleet's verdicts are large.
+func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]rollout.Rollout {
+	indexes := make([]int, len(list))
+	for i := range indexes {
+		indexes[i] = i
+	}
+	var out [][]rollout.Rollout
+	for _, group := range lists.Groups(indexes, func(i int) string { return key(list[i]) }) {
+		from, to := group[0], group[len(group)-1]+1
+		if to-from == len(group) {
+			out = append(out, list[from:to:to])
+		} else {
+			out = append(out, lists.Map(group, func(i int) rollout.Rollout { return list[i] }))
 		}
 	}
 	return out
@@ -124,7 +143,7 @@ func byCause(list []rollout.Rollout) [][]rollout.Rollout {
 			shared[at] = shared[at] || first[at] != ownerName(r)
 		}
 	}
-	return lists.Groups(list, func(r rollout.Rollout) string {
+	return groupPools(list, func(r rollout.Rollout) string {
 		if len(r.Because) == 0 {
 			return fieldPath.FindString(r.Why)
 		}
@@ -214,7 +233,7 @@ func effectTexts(effects []effect) []string {
 
 // permissions are the reasons given, with their share where they do not cover all pools.
 func (s section) permissions() []string {
-	return lists.Pick(lists.Groups(s.pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
+	return lists.Pick(groupPools(s.pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
 		text := same[0].Allowed
 		if len(same) < len(s.pools) {
 			text += " (" + thousands(len(same)) + " of " + count(len(s.pools), "pool") + ")"
@@ -225,7 +244,7 @@ func (s section) permissions() []string {
 
 // where names the pools while they are few, else their Clusters.
 func (s section) where(limit int) string {
-	return strings.Join(firstFew(lists.Map(lists.Groups(s.pools, ownerName), func(pools []rollout.Rollout) string {
+	return strings.Join(firstFew(lists.Map(groupPools(s.pools, ownerName), func(pools []rollout.Rollout) string {
 		switch r := pools[0]; {
 		case len(pools) == 1 && (r.Cluster == "" || r.Kind == "Cluster"):
 			return r.Kind + " " + joined(" in ", r.Namespace+"/"+sized(r), r.Folder)

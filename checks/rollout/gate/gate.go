@@ -145,8 +145,11 @@ func (in *Input) classReason(c *checks.Object, r rollout.Rollout) string {
 // object is the one that the input holds: what a controller generated repeats the
 // annotations of changes long past.
 func (in *Input) object(r rollout.Rollout) *checks.Object {
+	if r.Name == "" {
+		return nil
+	}
 	for _, gk := range in.New.Kinds() {
-		if gk.Kind != r.Kind || r.Name == "" {
+		if gk.Kind != r.Kind {
 			continue
 		}
 		if o, ok := in.New.Get(gk, r.Namespace, r.Name); ok {

@@ -37,8 +37,10 @@ type ApprovalOptions struct {
 	Ledger *approval.Ledger
 	// Targets are the changes that the gate saw.
 	Targets []*approval.Matcher
-	// pending are the pools and units that lack an approval.
-	pending []approval.Subject
+	// unapproved counts the pools and units that lack an approval. Pending lists them if
+	// their digests are printed.
+	unapproved int
+	pending    []approval.Subject
 	// approvedUnits name the units that pass unrendered, each with its reason.
 	approvedUnits []string
 	// windows are the starts of the windows that have not opened.
@@ -75,6 +77,7 @@ func (o *Options) gateApprovals() (evaluate.Approvals, error) {
 		a.Ledger = approval.NewLedger()
 	}
 	out := evaluate.Approvals{Ledger: a.Ledger, OnlyLedger: a.OnlyDir != "", EnforceWindows: a.EnforceWindows, Mask: o.MaskSecrets}
+	out.CountOnly = o.canNameInput()
 	if !o.Limits.Active() {
 		return out, nil
 	}
@@ -87,6 +90,7 @@ func (o *Options) gateApprovals() (evaluate.Approvals, error) {
 
 func (a *ApprovalOptions) record(r evaluate.GateResult) {
 	a.Targets, a.pending, a.approvedUnits, a.windows = r.Targets, r.Pending, r.ApprovedUnits, r.Windows
+	a.unapproved = r.Unapproved
 }
 
 // MaskSecrets hides the values of placeholders that come from Secrets.
@@ -123,7 +127,7 @@ func (o *Options) suppressGated(doc *report.Check, j cli.Judged) error {
 		last := slices.MaxFunc(a.windows, time.Time.Compare).UTC().Format(time.RFC3339)
 		doc.Notes = append(doc.Notes, "An approval window has not opened yet: the preflight hooks block this change until "+last+".")
 	}
-	if len(a.pending) > 0 && slices.ContainsFunc(doc.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil && gate.Approvable(f.Rule) }) {
+	if a.unapproved > 0 && slices.ContainsFunc(doc.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil && gate.Approvable(f.Rule) }) {
 		doc.Approve = o.approveCommands()
 	}
 	return nil

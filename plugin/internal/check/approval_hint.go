@@ -25,11 +25,16 @@ func (o *Options) approveCommands() []string {
 		}
 		return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason 'WHY'"
 	}
-	if o.BaseOptions.Flags != nil && !a.EnforceWindows {
+	if o.canNameInput() {
 		return []string{command(o.comparisonArgs()...)}
 	}
 	digests := lists.Map(a.pending, func(s approval.Subject) string { return cli.ShellWord(s.ID + "@" + s.Entry().Digest) })
 	return []string{command("-f", ".", "--base-ref", "HEAD~1"), command(digests...)}
+}
+
+// canNameInput is false for a hook or a function.
+func (o *Options) canNameInput() bool {
+	return o.BaseOptions.Flags != nil && !o.Approvals.EnforceWindows
 }
 
 // OwnFlags say how check reports and judges. Its other flags decide what is compared,
