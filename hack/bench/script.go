@@ -23,20 +23,21 @@ done`
 )
 
 func (s suite) scriptWorks() []work {
+	clusters := max(1, s.clusters/5) // the loops would take minutes for the whole fleet
 	row := func(l layout, program, loop, name string) work {
 		return work{
-			id: "script/" + string(l), name: fmt.Sprintf("`%s/class`; `%s` for every unit at both revisions", l, name),
-			ours: s.gate(l, s.clusters, "class"), peer: s.script(l, program, loop), once: true, ratio: 0.1,
+			id: "script/" + string(l), name: fmt.Sprintf("`%s/class` with a fifth of the Clusters; `%s` for every unit at both revisions", l, name),
+			ours: s.gate(l, clusters, "class"), peer: s.script(l, clusters, program, loop), once: true, ratio: 0.1,
 		}
 	}
 	return []work{row(flux, s.kustomize, buildEach, "kustomize build"), row(helm, s.helm, templateEach, "helm template")}
 }
 
 // script runs a loop over main and the branch with the ClusterClass edit.
-func (s suite) script(l layout, program, loop string) command {
-	dir := filepath.Join(s.dir, fmt.Sprint("checkouts-", l, "-", s.clusters))
+func (s suite) script(l layout, clusters int, program, loop string) command {
+	dir := filepath.Join(s.dir, fmt.Sprint("checkouts-", l, "-", clusters))
 	prepare := func() error {
-		return ensure(dir, func(dir string) error { return writeCheckouts(dir, l, s.clusters) })
+		return ensure(dir, func(dir string) error { return writeCheckouts(dir, l, clusters) })
 	}
 	return command{dir: dir, args: []string{"sh", "-c", loop, program, "main", "class"}, exits: []int{0}, prepare: prepare}
 }
