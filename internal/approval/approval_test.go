@@ -128,7 +128,9 @@ func TestDigestIsOfWhatIsWritten(t *testing.T) {
 	cluster.Placeholders = []checks.Placeholder{{Name: "A", Text: "${A}", Field: field, Use: checks.Open}}
 	digest := func(stored []*checks.Object, ciphertext string) string {
 		m := matcher(stored[:1], nil)
-		m.Written = func(checks.Reference) Written { return Written{Object: cluster, Tokens: map[string]string{field: ciphertext}} }
+		m.Written = func(checks.Reference) Written {
+			return Written{Object: cluster, Tokens: map[string]string{field: ciphertext}}
+		}
 		return m.PoolSubject(workers).Entry().Digest
 	}
 	assert.Equal(t, digest(manifests(t), "one"), digest(live(t), "one"))

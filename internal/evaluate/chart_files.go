@@ -1,8 +1,9 @@
 package evaluate
 
 import (
-	"bytes"
 	"slices"
+
+	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
@@ -33,10 +34,7 @@ func notInOutput(change *pipeline.Change, name string, options Options) string {
 	oldOutput, newOutput := outputOfReaders(change.Units.Base, name), outputOfReaders(change.Units.Head, name)
 	if templated {
 		_, text := file.Texts()
-		if after.Content.Has(manifest.Clusters|manifest.Machines) && !namesKindOf(text, newOutput) {
-			return "text that names Cluster API or HyperShift"
-		}
-		return ""
+		return kindNotInOutput(text, newOutput)
 	}
 	shown := changesBetween(oldOutput, newOutput)
 	for _, edit := range edits {
@@ -113,15 +111,18 @@ func sameKindAndName(objects []*checks.Object, o *checks.Object) bool {
 	})
 }
 
-// namesKindOf reports whether text that is no YAML may be the source of a machine-related object.
-func namesKindOf(text []byte, objects []*checks.Object) bool {
-	for _, o := range objects {
-		if kinds.Embeds(o) {
-			return true
-		}
-		if kinds.MachineRelated(o) && bytes.Contains(text, []byte(o.Kind)) {
-			return true
+// kindNotInOutput names a machine-related kind of which text that is no YAML has a manifest,
+// and the output has none.
+func kindNotInOutput(text []byte, output []*checks.Object) string {
+	if slices.ContainsFunc(output, kinds.Embeds) {
+		return ""
+	}
+	holder := &yaml.Node{Kind: yaml.MappingNode}
+	manifest.Set(holder, []string{"text"}, manifest.String(string(text)))
+	for _, held := range kinds.Embedded(checks.NewObject(holder, checks.Origin{})) {
+		if !slices.ContainsFunc(output, func(o *checks.Object) bool { return held.HasKind(o.GroupKind()) }) {
+			return "a templated " + held.Kind
 		}
 	}
-	return false
+	return ""
 }

@@ -20,17 +20,24 @@ func (p *pool) clusterPauseEffects() []effect {
 	return []effect{{rolls: nodepool.No, reason: ends + ", and no change is pending"}}
 }
 
-// clusterResumes reports whether the change ends the pause of the HostedCluster, or gives it a new end.
 func (p *pool) clusterResumes() bool {
-	before, now := p.cluster.sides()
-	if same(before.Find("spec", "pausedUntil"), now.Find("spec", "pausedUntil")) {
+	if p.cluster.old == nil || p.cluster.object == nil {
 		return false
 	}
 	// The field means the same in both kinds.
-	was := nodepool.Pool{Object: p.cluster.old, Params: p.parameters}
-	is := nodepool.Pool{Object: p.cluster.object, Params: p.parameters}
-	if !was.Paused() {
+	was := &nodepool.Pool{Object: p.cluster.old, Params: p.parameters}
+	return pauseEndsSooner(was, &nodepool.Pool{Object: p.cluster.object, Params: p.parameters})
+}
+
+// pauseEndsSooner reports whether a change ends a pause, or gives it an earlier end than it had.
+func pauseEndsSooner(was, is *nodepool.Pool) bool {
+	switch {
+	case !was.Paused():
+		return false
+	case !is.Paused():
+		return true
+	case is.Resumes().IsZero():
 		return false
 	}
-	return !is.Paused() || !is.Resumes().IsZero()
+	return was.Resumes().IsZero() || is.Resumes().Before(was.Resumes())
 }

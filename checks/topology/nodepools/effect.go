@@ -124,7 +124,7 @@ func (p *pool) pauseEffect() effect {
 	if at := now.Resumes(); !at.IsZero() {
 		ends += " at " + at.UTC().Format(time.RFC3339)
 	}
-	if p.observed != nil && p.observed.Paused() && (!now.Paused() || !now.Resumes().IsZero()) {
+	if p.observed != nil && pauseEndsSooner(p.observed, &now) {
 		if p.running().WillWrite() == nodepool.Yes {
 			return effect{rolls: nodepool.Yes, resume: true, reason: ends + ", and the pending change reaches the nodes"}
 		}
