@@ -160,16 +160,18 @@ func (c *collector) readPatch(op checks.Value) {
 }
 
 func (c *collector) topology(topology checks.Value) {
-	lists := []checks.Value{topology.Find("variables"), topology.Find("controlPlane", "variables", "overrides")}
+	c.variables(topology.Find("variables"))
+	c.variables(topology.Find("controlPlane", "variables", "overrides"))
 	for _, pools := range topology.Find("workers").Fields() {
 		for _, pool := range pools.Items() {
-			lists = append(lists, pool.Find("variables", "overrides"))
+			c.variables(pool.Find("variables", "overrides"))
 		}
 	}
-	for _, list := range lists {
-		for _, variable := range list.Items() {
-			c.variable(variable.Find("name").Text(), variable.Find("value"), variableUse{})
-		}
+}
+
+func (c *collector) variables(list checks.Value) {
+	for _, variable := range list.Items() {
+		c.variable(variable.Find("name").Text(), variable.Find("value"), variableUse{})
 	}
 }
 

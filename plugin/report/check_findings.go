@@ -120,6 +120,9 @@ func (d *Check) unreported(style Style) []checks.NotEvaluated {
 			stated[f.Message], stated[Place(f.Position)+": "+f.Message] = true, true
 		}
 	}
+	if len(stated) == 0 {
+		return d.Result.NotEvaluated
+	}
 	return lists.Filter(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return !stated[n.Because] })
 }
 
