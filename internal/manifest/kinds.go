@@ -107,6 +107,7 @@ var kindField = regexp.MustCompile(`kind["']?:\s*["']?(\w*)`)
 // Mentioned classifies text that is not YAML, such as a template, by the names in it.
 func Mentioned(text string) Content {
 	var c Content
+	text = withoutOtherArgoKinds(text)
 	if strings.Contains(text, FluxSource) || strings.Contains(text, ArtifactGenerator.Group) || slices.ContainsFunc(unitKinds, func(gk checks.GroupKind) bool { return strings.Contains(text, gk.Group+"/v") }) {
 		c |= Definitions
 	}

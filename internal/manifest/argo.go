@@ -1,0 +1,26 @@
+package manifest
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// argoHeader matches a literal apiVersion of the Argo projects with the literal kind below it.
+var argoHeader = regexp.MustCompile(`(?m)^apiVersion: +argoproj\.io/v\w+[ \r]*\nkind: +(\w+)[ \r]*$`)
+
+// withoutOtherArgoKinds drops the apiVersion of each Rollout, Workflow, AppProject and the like.
+// They share their group with Application, and define no unit.
+func withoutOtherArgoKinds(text string) string {
+	if !strings.Contains(text, Application.Group) {
+		return text
+	}
+	return argoHeader.ReplaceAllStringFunc(text, func(header string) string {
+		kind := argoHeader.FindStringSubmatch(header)[1]
+		if DefinesUnit(checks.GroupKind{Group: Application.Group, Kind: kind}) || strings.HasSuffix(kind, "List") {
+			return header
+		}
+		return "kind: " + kind
+	})
+}

@@ -1,0 +1,6 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Rollout
+metadata:
+  name: shop
+spec:
+  replicas: {{ .Values.replicas }}
