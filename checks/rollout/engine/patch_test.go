@@ -115,8 +115,16 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 
 func TestEqualAgreesWithDeepEqual(t *testing.T) {
 	values := []any{
-		nil, "1", int64(1), 1.0, true, Object(nil), Object{}, []any(nil), []any{}, []string{"1"}, []any{"1"},
-		Object{"a": nil}, Object{"b": nil}, Object{"a": []any{int64(1)}}, Object{"a": []any{1.0}},
+		nil, "1", int64(1), 1.0, true, Object(nil),
+		Object{},
+		[]any(nil),
+		[]any{},
+		[]string{"1"},
+		[]any{"1"},
+		Object{"a": nil},
+		Object{"b": nil},
+		Object{"a": []any{int64(1)}},
+		Object{"a": []any{1.0}},
 	}
 	for i, a := range values {
 		for j, b := range values {
