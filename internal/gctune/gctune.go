@@ -23,7 +23,7 @@ const (
 	// After ExpectGarbage, renderingRoom of garbage may collect while the heap stays below
 	// fleetHeap. A larger fleet trades time for memory, and gets fleetPercent.
 	renderingRoom = 120 << 20
-	fleetHeap     = 325 << 20
+	fleetHeap     = 310 << 20
 	fleetPercent  = 30
 )
 

@@ -14,6 +14,6 @@ func TestOnlyLongRunsWithSmallHeapsGetMoreRoom(t *testing.T) {
 
 func TestRenderingGetsRoomUntilTheHeapIsLarge(t *testing.T) {
 	assert.Equal(t, 400, renderingPercent(25<<20))
-	assert.Equal(t, 56, renderingPercent(200<<20))
+	assert.Equal(t, 51, renderingPercent(200<<20))
 	assert.Equal(t, fleetPercent, renderingPercent(1<<30))
 }
