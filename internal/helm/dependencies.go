@@ -45,9 +45,9 @@ func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir s
 			return fmt.Errorf("dependency %s of chart %s: %w", strings.TrimSpace(d.Name+" "+d.Version), c.Name(), err)
 		}
 		if sub.Name() != d.Name || d.Version != "" && !chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version) {
-			return &Error{File: path.Join(dir, "Chart.yaml"), Message: fmt.Sprintf(
+			return NewFault(path.Join(dir, "Chart.yaml"), fmt.Sprintf(
 				"the chart requires %s %s, but its repository has %s %s; correct the dependency or run `helm dependency update`",
-				d.Name, d.Version, sub.Name(), sub.Metadata.Version)}
+				d.Name, d.Version, sub.Name(), sub.Metadata.Version))
 		}
 		c.AddDependency(sub)
 		for _, f := range sub.Raw {
@@ -61,7 +61,7 @@ func (l *chartLoader) loadDependency(ctx context.Context, d Dependency, dir stri
 	if relative, ok := strings.CutPrefix(d.Repository, "file://"); ok {
 		target := path.Join(dir, relative)
 		if path.IsAbs(relative) || !fs.ValidPath(target) {
-			return nil, &Error{File: path.Join(dir, "Chart.yaml"), Message: d.Repository + " is outside the repository"}
+			return nil, NewFault(path.Join(dir, "Chart.yaml"), d.Repository+" is outside the repository")
 		}
 		return l.loadPath(ctx, target)
 	}

@@ -9,61 +9,66 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
 
-// Error says why a chart cannot be loaded or rendered.
-type Error struct {
-	File    string
-	Line    int
-	Message string
-	// MissingValues is set when other values may render: after `required`, `fail`,
+// The causes of the errors that say why a chart cannot be loaded or rendered.
+var (
+	// ErrChart is in the chain of all of them.
+	ErrChart = errors.New("the chart is faulty")
+	// ErrMissingValues says that other values may render: after `required`, `fail`,
 	// a schema violation or the use of a nil value.
-	MissingValues bool
-	// Limit is set when the chart exceeds a limit on time, size or nesting.
-	Limit bool
+	ErrMissingValues = fmt.Errorf("%w: it needs other values", ErrChart)
+	// ErrLimit says that the chart exceeds a limit on time, size or nesting.
+	ErrLimit = fmt.Errorf("%w: it exceeds a limit", ErrChart)
+)
 
-	cause error
+// NewFault reports a problem of a file of a chart.
+func NewFault(file, problem string) *manifest.Error {
+	return &manifest.Error{Position: checks.Position{File: file}, Problem: problem, Err: ErrChart}
 }
 
-func (e *Error) Error() string {
-	switch {
-	case e.File == "":
-		return e.Message
-	case e.Line == 0:
-		return e.File + ": " + e.Message
+// AsFault finds the fault of a chart in the chain of an error.
+func AsFault(err error) (*manifest.Error, bool) {
+	e, ok := errors.AsType[*manifest.Error](err)
+	if !ok || !errors.Is(e, ErrChart) {
+		return nil, false
 	}
-	return fmt.Sprintf("%s:%d: %s", e.File, e.Line, e.Message)
+	return e, true
 }
 
-// Unwrap returns the file system's error, if there was one.
-func (e *Error) Unwrap() error { return e.cause }
-
-func limitError(file, format string, args ...any) *Error {
-	return &Error{File: file, Message: fmt.Sprintf(format, args...), Limit: true}
+func limitError(file, format string, args ...any) *manifest.Error {
+	e := NewFault(file, fmt.Sprintf(format, args...))
+	e.Err = ErrLimit
+	return e
 }
 
 func sandboxError(err error) error {
-	if e, ok := errors.AsType[*sandbox.Error](err); ok {
-		return &Error{File: e.File, Line: e.Line, Message: e.Message, Limit: true}
+	if e, ok := errors.AsType[*manifest.Error](err); ok && errors.Is(e, sandbox.ErrRefused) {
+		return &manifest.Error{Position: e.Position, Problem: e.Problem, Err: ErrLimit}
 	}
 	return err
 }
 
-func fileError(file string, err error) *Error {
-	if e, ok := errors.AsType[*Error](err); ok {
+// fileError keeps the file system's error in the chain.
+func fileError(file string, err error) *manifest.Error {
+	if e, ok := AsFault(err); ok {
 		return e
 	}
-	if e, ok := errors.AsType[*fs.PathError](err); ok {
-		return &Error{File: file, Message: e.Err.Error(), cause: err}
+	e := NewFault(file, err.Error())
+	if path, ok := errors.AsType[*fs.PathError](err); ok {
+		e.Problem = path.Err.Error()
 	}
-	return &Error{File: file, Message: err.Error(), cause: err}
+	e.Err = errors.Join(ErrChart, err)
+	return e
 }
 
 // inFile gives a file to an error that has none.
 func inFile(file string, err error) error {
-	if e, ok := errors.AsType[*Error](err); ok && e.File == "" {
+	if e, ok := AsFault(err); ok && e.File == "" {
 		e.File = file
 	}
 	return err
@@ -86,13 +91,13 @@ const (
 	maxMessageLength = 1000
 )
 
-func loadError(dir string, err error) *Error {
+func loadError(dir string, err error) *manifest.Error {
 	m := loadFailure.FindStringSubmatch(err.Error())
 	if m == nil {
-		return &Error{File: path.Join(dir, "Chart.yaml"), Message: err.Error()}
+		return NewFault(path.Join(dir, "Chart.yaml"), err.Error())
 	}
 	line, _ := strconv.Atoi(m[2])
-	return &Error{File: path.Join(dir, m[1]), Line: line, Message: yamlProblem(m[3])}
+	return &manifest.Error{Position: checks.Position{File: path.Join(dir, m[1]), Line: line}, Problem: yamlProblem(m[3]), Err: ErrChart}
 }
 
 // yamlProblem strips the converter's prefixes, and the values that it quotes.
@@ -107,8 +112,8 @@ func yamlProblem(message string) string {
 }
 
 // engineError reduces an error of Helm's engine to its position and cause.
-func engineError(err error, templates map[string]*sourceFile, sensitive []string) *Error {
-	e := &Error{}
+func engineError(err error, templates map[string]*sourceFile, sensitive []string) *manifest.Error {
+	e := NewFault("", "")
 	locate := func(name, line string) bool {
 		file, ok := templates[name]
 		if ok {
@@ -120,11 +125,14 @@ func engineError(err error, templates map[string]*sourceFile, sensitive []string
 	text := tplText.ReplaceAllString(err.Error(), "$1")
 	if m := simpleFailure.FindStringSubmatch(text); m != nil {
 		locate(m[2], m[3])
-		e.Message, e.MissingValues = m[4], m[1] == "execution"
-		if e.MissingValues && len(sensitive) > 0 {
-			e.Message = keepLiteralWords(redact(e.Message, sensitive), templates)
+		e.Problem = m[4]
+		if m[1] == "execution" {
+			e.Err = ErrMissingValues
+			if len(sensitive) > 0 {
+				e.Problem = keepLiteralWords(redact(e.Problem, sensitive), templates)
+			}
 		}
-		e.Message = oneLine(e.Message)
+		e.Problem = oneLine(e.Problem)
 		return e
 	}
 	cause, expression := text, ""
@@ -135,14 +143,16 @@ func engineError(err error, templates map[string]*sourceFile, sensitive []string
 			expression = text[m[6]:m[7]]
 		}
 	}
-	e.MissingValues = nilValue.MatchString(cause)
+	if nilValue.MatchString(cause) {
+		e.Err = ErrMissingValues
+	}
 	if len(sensitive) > 0 {
 		cause = quotedText.ReplaceAllStringFunc(redact(cause, sensitive), func(s string) string { return keepLiteralWords(s, templates) })
 	}
 	if expression != "" && !sandbox.HasProbe(expression) {
 		cause = expression + ": " + cause
 	}
-	e.Message = oneLine(cause)
+	e.Problem = oneLine(cause)
 	return e
 }
 

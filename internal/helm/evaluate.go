@@ -14,6 +14,7 @@ import (
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 	"helm.sh/helm/v4/pkg/engine"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
@@ -51,7 +52,7 @@ func (c *Chart) evaluateEnabled(ctx context.Context, release Release, s scenario
 		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
 		top, err := renderValues(r.chart, release, s)
 		if err != nil {
-			return &Error{File: b.File(), Message: oneLine(redact(err.Error(), release.Sensitive))}
+			return NewFault(b.File(), oneLine(redact(err.Error(), release.Sensitive)))
 		}
 		values := release.unknownValues(top["Values"].(common.Values))
 		e := r.evaluator(ctx, b, release, s, top)
@@ -75,10 +76,10 @@ func (c *Chart) evaluateEnabled(ctx context.Context, release Release, s scenario
 			return err
 		}
 		_, err = engine.Engine{CustomTemplateFuncs: template.FuncMap{evaluateFunction: run}}.RenderWithContext(ctx, r.chart, top)
-		if failed, ok := errors.AsType[*partial.Error](failure); ok {
+		if failed, ok := errors.AsType[*manifest.Error](failure); ok {
 			return evaluationError(failed, r.templates, release.Sensitive)
 		} else if err != nil {
-			return &Error{File: b.File(), Message: "the templates cannot be evaluated"}
+			return NewFault(b.File(), "the templates cannot be evaluated")
 		}
 		r.unanswered, r.skippedSubcharts = e.Unanswered, skipsSubcharts(r.chart, switches)
 		r.joinDocuments(b)
@@ -173,23 +174,27 @@ func (c *Chart) replaceTemplates(r *rendering, e *partial.Evaluator) error {
 	for _, name := range names {
 		file := r.templates[name]
 		if file.program == nil {
-			return &Error{File: file.path, Message: "the template does not parse"}
+			return NewFault(file.path, "the template does not parse")
 		}
 		parsed, err := file.parsed()
 		if err != nil {
-			return &Error{File: file.path, Message: "the template does not parse"}
+			return NewFault(file.path, "the template does not parse")
 		}
 		e.Add(name, parsed)
 	}
 	return nil
 }
 
-func evaluationError(failed *partial.Error, templates map[string]*sourceFile, sensitive []string) *Error {
-	message := failed.Message
+func evaluationError(failed *manifest.Error, templates map[string]*sourceFile, sensitive []string) *manifest.Error {
+	message := failed.Problem
 	if len(sensitive) > 0 {
 		message = keepLiteralWords(redact(message, sensitive), templates)
 	}
-	return &Error{File: failed.File, Line: failed.Line, Message: oneLine(message), MissingValues: failed.Requested || nilValue.MatchString(failed.Message)}
+	e := &manifest.Error{Position: failed.Position, Problem: oneLine(message), Err: ErrChart}
+	if errors.Is(failed, partial.ErrRequested) || nilValue.MatchString(failed.Problem) {
+		e.Err = ErrMissingValues
+	}
+	return e
 }
 
 // withRandomMarked notes the fields whose token differs in a run with other random values.

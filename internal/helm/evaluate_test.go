@@ -106,7 +106,7 @@ func TestStandInsPassTheSchema(t *testing.T) {
 		assert.Contains(t, uncertainFields(out.Manifests[0]), "key")
 	}
 	wrong := Release{Values: map[string]any{"key": encryptedText, "size": "m"}, Decrypted: true}
-	assert.Contains(t, renderError(t, f, wrong).Message, "size")
+	assert.Contains(t, renderError(t, f, wrong).Problem, "size")
 }
 
 func TestHiddenValuesMayEnableASubchart(t *testing.T) {

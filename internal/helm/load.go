@@ -71,7 +71,7 @@ func LoadArchive(data []byte) (*Chart, error) {
 		return nil, err
 	}
 	if missing := missingDependencies(root, false); len(missing) > 0 {
-		return nil, &Error{File: root.Name() + "/Chart.yaml", Message: fmt.Sprintf("the archive lacks the dependency %s; package the chart again", missing[0].Name)}
+		return nil, NewFault(root.Name()+"/Chart.yaml", fmt.Sprintf("the archive lacks the dependency %s; package the chart again", missing[0].Name))
 	}
 	return l.finish(root)
 }
@@ -153,7 +153,7 @@ func (l *chartLoader) ignoreRules(name string) (*ignore.Rules, error) {
 
 func (l *chartLoader) readFile(name string, info fs.FileInfo) ([]byte, error) {
 	if !info.Mode().IsRegular() {
-		return nil, &Error{File: name, Message: "not a regular file"}
+		return nil, NewFault(name, "not a regular file")
 	}
 	if err := l.count(name, info.Size()); err != nil {
 		return nil, err
@@ -218,7 +218,7 @@ func (e entryType) IsDir() bool { return e.dir }
 func (l *chartLoader) loadArchive(data []byte, parent string) (*chart.Chart, error) {
 	files, err := archive.LoadArchiveFiles(bytes.NewReader(data))
 	if err != nil {
-		return nil, &Error{Message: "cannot read the chart archive: " + err.Error()}
+		return nil, NewFault("", "cannot read the chart archive: "+err.Error())
 	}
 	for _, f := range files {
 		if err := l.count("", int64(len(f.Data))); err != nil {
@@ -303,7 +303,7 @@ func (l *chartLoader) prepareFiles(c *chart.Chart, dir string) error {
 	for _, f := range c.Templates {
 		file := l.files[f]
 		p, err := sandbox.Instrument(file.path, string(f.Data))
-		if _, refused := errors.AsType[*sandbox.Error](err); refused {
+		if errors.Is(err, sandbox.ErrRefused) {
 			return sandboxError(err)
 		}
 		// A syntax error is left to Helm, which ignores those of disabled subcharts.

@@ -21,6 +21,7 @@ import (
 	"helm.sh/helm/v4/pkg/engine"
 	releaseutil "helm.sh/helm/v4/pkg/release/v1/util"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
@@ -132,7 +133,7 @@ func (c *Chart) newRendering() *rendering {
 	return &rendering{chart: cloneChart(c.root), templates: map[string]*sourceFile{}, randomCalls: map[string]int{}}
 }
 
-// Render renders a release. Its error is an *Error or that of ctx.
+// Render renders a release. Its error is a fault (see AsFault) or that of ctx.
 //
 // Helm's engine gives the result unless an input is unknown. Package partial then evaluates
 // the templates again, to find what depends on it.
@@ -141,19 +142,19 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 	first, err := run(ctx, release, scenario{})
 	if first.needsEvaluation(release, err) {
 		evaluated, failure := c.evaluate(ctx, release, scenario{})
-		failed, _ := errors.AsType[*Error](failure)
+		failed, isFault := AsFault(failure)
 		switch {
 		case failure == nil:
 			first, err, run = evaluated, nil, c.evaluate
-		case failed == nil:
+		case !isFault:
 			err = failure
 		case err == nil:
 			out.Undetermined = c.withoutSecrets(failed, release).Error()
-		case !failed.Limit && !samePlace(failed, err):
+		case !errors.Is(failed, ErrLimit) && !samePlace(failed, err):
 			err = failed // the engine's error is one of a stand-in
 		}
 	}
-	if failed, ok := errors.AsType[*Error](err); ok {
+	if failed, ok := AsFault(err); ok {
 		return nil, c.withoutSecrets(failed, release)
 	} else if err != nil {
 		return nil, err
@@ -186,15 +187,15 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 	return out, nil
 }
 
-func (c *Chart) withoutSecrets(e *Error, release Release) *Error {
-	if !e.Limit {
-		e.Message = redact(e.Message, mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values}))
+func (c *Chart) withoutSecrets(e *manifest.Error, release Release) *manifest.Error {
+	if !errors.Is(e, ErrLimit) {
+		e.Problem = redact(e.Problem, mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values}))
 	}
 	return e
 }
 
-func samePlace(a *Error, other error) bool {
-	b, ok := errors.AsType[*Error](other)
+func samePlace(a *manifest.Error, other error) bool {
+	b, ok := AsFault(other)
 	return ok && a.File == b.File && a.Line == b.Line
 }
 
@@ -299,7 +300,7 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
 		values, err := renderValues(r.chart, release, s)
 		if err != nil {
-			return &Error{File: b.File(), Message: oneLine(redact(err.Error(), release.Sensitive))}
+			return NewFault(b.File(), oneLine(redact(err.Error(), release.Sensitive)))
 		}
 		given := values["Values"].(common.Values)
 		hidden := func([]string) bool { return false }
@@ -309,7 +310,7 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 		}
 		if !release.SkipSchema {
 			if err := c.validateValues(r.chart, values["Values"].(common.Values), b, hidden); err != nil {
-				err.Message = oneLine(redact(err.Message, release.Sensitive))
+				err.Problem = oneLine(redact(err.Problem, release.Sensitive))
 				return err
 			}
 		}

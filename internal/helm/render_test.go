@@ -13,6 +13,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
 type files map[string]string
@@ -45,10 +48,10 @@ func renderOne(t *testing.T, template string, release Release) Manifest {
 	return out.Manifests[0]
 }
 
-func renderError(t *testing.T, f files, release Release) *Error {
+func renderError(t *testing.T, f files, release Release) *manifest.Error {
 	t.Helper()
 	_, err := load(t, f).Render(t.Context(), release)
-	var e *Error
+	var e *manifest.Error
 	require.ErrorAs(t, err, &e)
 	return e
 }
@@ -118,13 +121,13 @@ func TestRandomFunctionsAreFixedAndHaveAVariant(t *testing.T) {
 
 func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 	const helpers = "{{/*\n\n*/}}\n{{- define \"h\" -}}\n{{ .Values.a.b }}\n{{- end }}"
-	for action, want := range map[string]Error{
-		`required "set a" .Values.a`: {File: "c/templates/a.yaml", Line: 3, Message: "set a", MissingValues: true},
-		`include "h" .`:              {File: "c/templates/_h.tpl", Line: 5, Message: ".Values.a.b: nil pointer evaluating interface {}.b", MissingValues: true},
-		`tpl "{{ .Values.a.b }}" .`:  {File: "c/templates/a.yaml", Line: 3, Message: "nil pointer evaluating interface {}.b", MissingValues: true},
-		`env "HOME"`:                 {File: "c/templates/a.yaml", Line: 3, Message: `function "env" not defined`},
-		`end`:                        {File: "c/templates/a.yaml", Line: 3, Message: "unexpected {{end}}"},
-		`div 1 0`:                    {File: "c/templates/a.yaml", Line: 3, Message: "div 1 0: error calling div: runtime error: integer divide by zero"},
+	for action, want := range map[string]manifest.Error{
+		`required "set a" .Values.a`: {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "set a", Err: ErrMissingValues},
+		`include "h" .`:              {Position: checks.Position{File: "c/templates/_h.tpl", Line: 5}, Problem: ".Values.a.b: nil pointer evaluating interface {}.b", Err: ErrMissingValues},
+		`tpl "{{ .Values.a.b }}" .`:  {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "nil pointer evaluating interface {}.b", Err: ErrMissingValues},
+		`env "HOME"`:                 {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: `function "env" not defined`, Err: ErrChart},
+		`end`:                        {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "unexpected {{end}}", Err: ErrChart},
+		`div 1 0`:                    {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "div 1 0: error calling div: runtime error: integer divide by zero", Err: ErrChart},
 	} {
 		assert.Equal(t, want, *renderError(t, files{"templates/_h.tpl": helpers, "templates/a.yaml": "a: {{ 1 -}}\n\n{{ " + action + " }}"}, Release{}))
 	}
@@ -149,9 +152,9 @@ func TestSchemaIsCheckedWithoutRemoteReferences(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("the schema was downloaded") }))
 	defer server.Close()
 	f := files{"values.schema.json": fmt.Sprintf(`{"required": ["a"], "properties": {"a": {"$ref": "%s/s.json#/x"}}}`, server.URL)}
-	assert.Equal(t, &Error{
-		File: "c/values.schema.json", MissingValues: true,
-		Message: "the values do not match the schema: top level: missing property 'a'",
+	assert.Equal(t, &manifest.Error{
+		Position: checks.Position{File: "c/values.schema.json"}, Err: ErrMissingValues,
+		Problem: "the values do not match the schema: top level: missing property 'a'",
 	}, renderError(t, f, Release{}))
 	_, err := load(t, f).Render(t.Context(), Release{SkipSchema: true})
 	require.NoError(t, err)
@@ -198,7 +201,7 @@ func TestRunawayTemplatesAreRefused(t *testing.T) {
 			runtime.ReadMemStats(&before)
 			e := renderError(t, files{"templates/a.yaml": template}, Release{})
 			runtime.ReadMemStats(&after)
-			assert.True(t, e.Limit, e.Message)
+			assert.ErrorIs(t, e, ErrLimit, e.Problem)
 			assert.Equal(t, "c/templates/a.yaml", e.File)
 			assert.Less(t, after.Sys-before.Sys, uint64(400<<20))
 		})
@@ -210,7 +213,7 @@ func TestExpensiveFunctionsAreRefusedByCPUTime(t *testing.T) {
 		t.Skip("uses up the CPU limit")
 	}
 	e := renderError(t, files{"templates/a.yaml": `{{ $s := repeat 9999999 "x" }}{{ range 999999 }}{{ $_ := sha256sum $s }}{{ end }}`}, Release{})
-	assert.Contains(t, e.Message, "CPU time")
+	assert.Contains(t, e.Problem, "CPU time")
 }
 
 func TestExponentialSchemaIsRefused(t *testing.T) {
@@ -219,7 +222,7 @@ func TestExponentialSchemaIsRefused(t *testing.T) {
 		schema += fmt.Sprintf(`"%d": {"allOf": [{"$ref": "#/$defs/%d"}, {"$ref": "#/$defs/%[2]d"}]},`, i, i+1)
 	}
 	e := renderError(t, files{"values.schema.json": schema + `"50": {}}}`}, Release{})
-	assert.True(t, e.Limit)
+	assert.ErrorIs(t, e, ErrLimit)
 	assert.Equal(t, "c/values.schema.json", e.File)
 }
 

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/text/message"
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
 
@@ -119,17 +120,19 @@ func findReferences(node any, pointer string, local *[]string) bool {
 
 // validateValues checks the values of a chart and of its enabled subcharts. Hidden reports
 // whether the value at a path is a stand-in or holds one, so that it cannot be judged.
-func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, hidden func(path []string) bool) *Error {
+func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, hidden func(path []string) bool) *manifest.Error {
 	if file := c.files[rawFile(ch, schemaFile)]; file != nil {
 		b.SetFile(file.path)
 		err := file.schema.validate(values, b)
 		if invalid, ok := errors.AsType[*jsonschema.ValidationError](err); ok {
 			if found := violations(invalid, hidden); len(found) > 0 {
 				slices.Sort(found)
-				return &Error{File: file.path, MissingValues: true, Message: "the values do not match the schema: " + strings.Join(slices.Compact(found), "; ")}
+				e := NewFault(file.path, "the values do not match the schema: "+strings.Join(slices.Compact(found), "; "))
+				e.Err = ErrMissingValues
+				return e
 			}
 		} else if err != nil {
-			return &Error{File: file.path, Message: "invalid schema: " + err.Error()}
+			return NewFault(file.path, "invalid schema: "+err.Error())
 		}
 	}
 	for _, sub := range ch.Dependencies() {

@@ -62,7 +62,8 @@ func (f *File) Document() checks.Value {
 	return LastKeyWins(f.Other[0])
 }
 
-// Error is a fault at a place in the input. Its text never quotes a value.
+// Error is a fault at a place in the input, in a manifest, a kustomization or a chart. Its text
+// never quotes a value.
 type Error struct {
 	checks.Position
 	Problem string

@@ -2,12 +2,13 @@ package partial
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"strings"
 	"text/template"
 	"text/template/parse"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
 )
 
@@ -37,16 +38,8 @@ type definition struct {
 	tree *parse.Tree
 }
 
-// Error is a failure that no unknown value can avert.
-type Error struct {
-	File    string
-	Line    int
-	Message string
-	// Requested is true after `fail` and `required`, whose message is the chart's.
-	Requested bool
-}
-
-func (e *Error) Error() string { return e.Message }
+// ErrRequested is the cause of a failure by `fail` or `required`, whose message is the chart's.
+var ErrRequested = errors.New("the chart asks to fail")
 
 // Evaluator runs the templates of one release.
 type Evaluator struct {
@@ -114,7 +107,7 @@ func (e *Evaluator) addDefinitions(f *File) {
 }
 
 // Execute evaluates a file that was added. If enabled is unknown, so is whether the output
-// exists. The error is an *Error.
+// exists. The error is a *manifest.Error, and no unknown value can avert it.
 func (e *Evaluator) Execute(name string, dot, enabled any) ([]Document, error) {
 	e.output = nil
 	_, err := e.fork(e.branchOn(enabled), func() (any, error) { return nil, e.run(e.templates[name], dot) }, nil)
@@ -160,7 +153,7 @@ func (e *Evaluator) run(d definition, dot any) error {
 	e.declare("$", dot)
 	err := e.list(dot, d.tree.Root)
 	// The text of `tpl` is a value, so the position is that of the call.
-	if failed, ok := errors.AsType[*Error](err); ok && failed.File == "" && file != nil {
+	if failed, ok := errors.AsType[*manifest.Error](err); ok && failed.File == "" && file != nil {
 		failed.File, failed.Line = file.path, file.line(node)
 	}
 	e.file, e.node, e.variables, e.loop = file, node, variables, loop
@@ -175,8 +168,8 @@ func (f *File) line(n parse.Node) int {
 	return 1 + strings.Count(f.source[:min(int(n.Position()), len(f.source))], "\n")
 }
 
-func (e *Evaluator) errorf(format string, args ...any) *Error {
-	return &Error{File: e.file.path, Line: e.file.line(e.node), Message: fmt.Sprintf(format, args...)}
+func (e *Evaluator) errorf(format string, args ...any) *manifest.Error {
+	return manifest.Errorf(checks.Position{File: e.file.path, Line: e.file.line(e.node)}, format, args...)
 }
 
 func (e *Evaluator) list(dot any, list *parse.ListNode) error { return e.nodes(dot, list.Nodes) }

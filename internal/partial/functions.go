@@ -155,7 +155,7 @@ func (e *Evaluator) logicFunction(name string, args []any) (result any, handled 
 
 func (e *Evaluator) failure(message any) error {
 	failed := e.errorf("%s", fmt.Sprint(e.summarize(message).standIn))
-	failed.Requested = true
+	failed.Err = ErrRequested
 	return failed
 }
 

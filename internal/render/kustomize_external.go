@@ -266,10 +266,10 @@ func (r *recipe) inflated(rendered *helm.Output, skipHooks bool) ([]byte, error)
 	for _, m := range rendered.Manifests {
 		f := r.graph.Parse(m.Template, m.Text, 0)
 		if f.Err != nil {
-			return nil, &helm.Error{File: m.Template, Message: "its output is " + f.Err.Problem}
+			return nil, helm.NewFault(m.Template, "its output is "+f.Err.Problem)
 		}
 		if m.RandomVariant != nil && f.Content&^manifest.Values != 0 {
-			return nil, &helm.Error{File: m.Template, Message: "its output depends on a random value or the clock"}
+			return nil, helm.NewFault(m.Template, "its output depends on a random value or the clock")
 		}
 		documents, err := (&kio.ByteReader{Reader: bytes.NewReader(m.Text), OmitReaderAnnotations: true}).Read()
 		for _, d := range documents {
@@ -278,7 +278,7 @@ func (r *recipe) inflated(rendered *helm.Output, skipHooks bool) ([]byte, error)
 			}
 		}
 		if err != nil {
-			return nil, &helm.Error{File: m.Template, Message: "its output is not a list of Kubernetes objects"}
+			return nil, helm.NewFault(m.Template, "its output is not a list of Kubernetes objects")
 		}
 	}
 	return out.Bytes(), nil

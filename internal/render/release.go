@@ -104,10 +104,11 @@ func (r *recipe) releaseGap(rel *release, err error) Gap {
 		return unavailable(err)
 	}
 	gap := unavailable(err)
-	if failed, ok := errors.AsType[*helm.Error](err); ok {
-		gap = Gap{Position: checks.Position{File: failed.File, Line: failed.Line}, Reason: failed.Message, How: "repair the chart or its values"}
-		gap.Broken = failed.Limit || !failed.MissingValues || !rel.incomplete
-		if gap.Values = failed.MissingValues; failed.Limit {
+	if failed, ok := helm.AsFault(err); ok {
+		gap = Gap{Position: failed.Position, Reason: failed.Problem, How: "repair the chart or its values"}
+		gap.Values = errors.Is(failed, helm.ErrMissingValues)
+		gap.Broken = !gap.Values || !rel.incomplete
+		if errors.Is(failed, helm.ErrLimit) {
 			gap.Err = tree.ErrLimit
 		}
 		if rel.origin == nil {
@@ -245,7 +246,11 @@ func (r *recipe) parseRelease(rel *release, rendered *helm.Output, text func(hel
 	for _, m := range rendered.Manifests {
 		f := r.graph.Parse(m.Template, text(m), 0)
 		if f.Err != nil {
-			return nil, &helm.Error{File: m.Template, Message: "its output is " + f.Err.Problem, MissingValues: rel.incomplete && !f.Unsafe}
+			fault := helm.NewFault(m.Template, "its output is "+f.Err.Problem)
+			if rel.incomplete && !f.Unsafe {
+				fault.Err = helm.ErrMissingValues
+			}
+			return nil, fault
 		}
 		for _, o := range f.Objects {
 			if !rel.keeps(o) {

@@ -13,6 +13,9 @@ import (
 	"strings"
 	"text/template"
 	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
 // Limits on one render. All but the last are counts, and that one is CPU time, so the
@@ -32,17 +35,11 @@ const (
 // elementBytes is the size of an interface value in a list or a map.
 const elementBytes = 16
 
-// Error says why a template was refused or stopped.
-type Error struct {
-	File    string
-	Line    int
-	Message string
-}
+// ErrRefused is the cause of every error that says why a template was refused or stopped.
+var ErrRefused = errors.New("the template is refused")
 
-func (e *Error) Error() string { return e.Message }
-
-func limitError(file, format string, args ...any) *Error {
-	return &Error{File: file, Message: fmt.Sprintf(format, args...)}
+func limitError(file, format string, args ...any) *manifest.Error {
+	return &manifest.Error{Position: checks.Position{File: file}, Problem: fmt.Sprintf(format, args...), Err: ErrRefused}
 }
 
 type position struct {
@@ -69,8 +66,8 @@ type Budget struct {
 	nextCPUCheck                                   time.Time
 }
 
-// Run runs f on a goroutine of its own, which the budget ends with an *Error or with that
-// of ctx. The budget may be used only on that goroutine.
+// Run runs f on a goroutine of its own, which the budget ends with ErrRefused or with the
+// error of ctx. The budget may be used only on that goroutine.
 func Run(ctx context.Context, f func(*Budget) error) error {
 	b := &Budget{ctx: ctx}
 	done := make(chan struct{})
@@ -79,7 +76,7 @@ func Run(ctx context.Context, f func(*Budget) error) error {
 		defer func() {
 			// The text of a panic may quote a value.
 			if recover() != nil {
-				b.err = &Error{File: b.at.file, Message: "the template engine crashed on this input"}
+				b.err = limitError(b.at.file, "the template engine crashed on this input")
 			}
 		}()
 		runtime.LockOSThread()
@@ -113,7 +110,7 @@ func (b *Budget) Exceed(format string, args ...any) {
 	err := limitError(b.at.file, format, args...)
 	err.Line = b.at.line
 	if b.outermost != "" && b.outermost != b.at.file {
-		err.Message += " (called from " + b.outermost + ")"
+		err.Problem += " (called from " + b.outermost + ")"
 	}
 	b.abort(err)
 }
@@ -297,8 +294,8 @@ func (b *Budget) tpl(text string) string {
 	// Every enclosing call keeps its parsed text, and quotes it if this one fails.
 	b.Allocate(len(text)*len(b.stack) + 1024*strings.Count(text, "{{"))
 	p, err := Instrument("", text)
-	if refused, ok := errors.AsType[*Error](err); ok {
-		b.Exceed("tpl: %s", refused.Message)
+	if refused, ok := errors.AsType[*manifest.Error](err); ok {
+		b.Exceed("tpl: %s", refused.Problem)
 	}
 	if err != nil {
 		return text // Helm reports the syntax error

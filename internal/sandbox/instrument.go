@@ -59,13 +59,13 @@ func (p *Program) SourceLine(line int) int {
 }
 
 // Instrument adds probes to a template. file is empty for the text given to `tpl`.
-// The error is an *Error if the template is refused, and the parser's otherwise.
+// The error is ErrRefused if the template is refused, and the parser's otherwise.
 func Instrument(file, source string) (*Program, error) {
 	if strings.Count(source, "{{") > MaxActions {
 		return nil, limitError(file, "the template has more than %d actions", MaxActions)
 	}
 	if strings.Contains(source, probePrefix) {
-		return nil, &Error{File: file, Message: "names that start with " + probePrefix + " are reserved"}
+		return nil, limitError(file, "names that start with %s are reserved", probePrefix)
 	}
 	trees := map[string]*parse.Tree{}
 	parser := parse.New(mainTree)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
 // stdin is how standard input is named on the command line.
@@ -43,20 +44,7 @@ type Error struct {
 // Error is "file:line:column: problem", without the parts that are unknown, and with
 // the template that the text came from.
 func (e *Error) Error() string {
-	at := e.File
-	if at == stdin {
-		at = "standard input"
-	}
-	for _, n := range []int{e.Line, e.Column} {
-		if n == 0 {
-			break
-		}
-		at += ":" + strconv.Itoa(n)
-	}
-	if e.Template != "" {
-		at += " (" + e.Template + ")"
-	}
-	return at + ": " + e.Problem
+	return manifest.Errorf(e.Position, "%s", e.Problem).Error()
 }
 
 // Unwrap returns the reason.

@@ -51,8 +51,7 @@ func (o *renderCheckOptions) readBaseRevision(ctx context.Context) (base *render
 	if err == nil && pin.Spec.Chart == nil {
 		err = checkCommitted(base, pin.Pinned)
 	}
-	_, brokenChart := errors.AsType[*helm.Error](err)
-	if !brokenChart && !errors.Is(err, errNotCommitted) && !errors.Is(err, source.ErrAbsent) && !errors.Is(err, helm.ErrNotVendored) {
+	if !errors.Is(err, helm.ErrChart) && !errors.Is(err, errNotCommitted) && !errors.Is(err, source.ErrAbsent) && !errors.Is(err, helm.ErrNotVendored) {
 		return base, "", err
 	}
 	gap = fmt.Sprintf("the output at %s is unavailable (%v)", o.baseRef, err)

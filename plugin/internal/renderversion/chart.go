@@ -2,7 +2,6 @@ package renderversion
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -119,7 +118,7 @@ func (t chartTree) displayPath(name string) string {
 
 // relocate makes the file of an error relative to the working directory.
 func (t chartTree) relocate(err error) error {
-	if e, ok := errors.AsType[*helm.Error](err); ok && e.File != "" {
+	if e, ok := helm.AsFault(err); ok && e.File != "" {
 		e.File = t.displayPath(e.File)
 	}
 	return err

@@ -102,7 +102,7 @@ func (o *renderInitOptions) Run(ctx context.Context) error {
 		fmt.Fprintf(o.ErrOut, "note: no case renders %s; add a case with values that do\n", report.Clean(lists.Few(names, 3)))
 	}}
 	head, err := reader.pinnedSide(ctx, o.pinFile, pin)
-	if e, ok := errors.AsType[*helm.Error](err); ok && e.MissingValues {
+	if errors.Is(err, helm.ErrMissingValues) {
 		return fmt.Errorf("%w; give the values that the chart needs with --values FILE[,FILE...]", err)
 	}
 	if err != nil {
