@@ -1,14 +1,12 @@
 package rollout
 
 import (
-	"runtime"
 	"slices"
 	"strings"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 )
 
 // model is a change with its verdicts.
@@ -202,15 +200,7 @@ func (m *model) judgeTopologies() {
 }
 
 func judgeAll(topologies []*topology) {
-	var g errgroup.Group
-	g.SetLimit(runtime.GOMAXPROCS(0))
-	for _, t := range topologies {
-		g.Go(func() error {
-			t.judge()
-			return nil
-		})
-	}
-	_ = g.Wait()
+	parallel.Each(parallel.Processors, topologies, func(_ int, t *topology) { t.judge() })
 }
 
 // addPlain judges the objects that no topology makes. An edit of one that a

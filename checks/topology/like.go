@@ -2,12 +2,10 @@ package topology
 
 import (
 	"encoding/binary"
-	"runtime"
 	"strconv"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 )
 
 // Fleets are often one manifest under many names. One Cluster of each kind is judged, and
@@ -87,19 +85,16 @@ func (c *Change) says(first checks.Result, to *checks.Result) {
 func EvaluateAll(changes []*Change) ([]Outcome, checks.Result) {
 	e := NewEvaluator()
 	out, at := make([]Outcome, len(changes)), map[*Change]int{}
-	var g errgroup.Group
-	g.SetLimit(runtime.GOMAXPROCS(0))
 	for i, c := range changes {
-		if _, seen := at[c.Judged()]; seen {
-			continue
+		if _, seen := at[c.Judged()]; !seen {
+			at[c.Judged()] = i
 		}
-		at[c.Judged()] = i
-		g.Go(func() error {
-			out[i] = e.Evaluate(c.Judged())
-			return nil
-		})
 	}
-	_ = g.Wait()
+	parallel.Each(parallel.Processors, changes, func(i int, c *Change) {
+		if at[c.Judged()] == i {
+			out[i] = e.Evaluate(c.Judged())
+		}
+	})
 	findings, missing := 0, 0
 	for _, c := range changes {
 		first := &out[at[c.Judged()]]

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -17,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 )
 
 const parallelRequests = 8
@@ -35,16 +35,11 @@ type answer struct {
 func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error {
 	changed := lists.Filter(change.manifests(), out.changes)
 	answers, errs := make([]answer, len(changed)), make([]error, len(changed))
-	var g errgroup.Group
-	g.SetLimit(parallelRequests)
-	for i, o := range changed {
-		g.Go(func() error {
-			answers[i], errs[i] = c.ask(ctx, o, counterpart(change.Base, o))
-			return errs[i]
-		})
-	}
-	if g.Wait() != nil { // the first in input order, whichever request was quickest
-		i := slices.IndexFunc(errs, func(err error) bool { return err != nil })
+	parallel.Each(parallelRequests, changed, func(i int, o *checks.Object) {
+		answers[i], errs[i] = c.ask(ctx, o, counterpart(change.Base, o))
+	})
+	// The first in input order, whichever request was quickest.
+	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil }); i >= 0 {
 		return fmt.Errorf("%s %s/%s: %w", changed[i].Kind, changed[i].Namespace, changed[i].Name, errs[i])
 	}
 	var mutated []*checks.Object

@@ -10,11 +10,12 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync"
 
 	"helm.sh/helm/v4/pkg/chart/common"
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 )
 
 // Dependency is a chart that another chart requires. Version comes from Chart.lock
@@ -32,14 +33,13 @@ var ErrNotVendored = errors.New("it is not in the charts folder; run `helm depen
 // not build the dependencies of dependencies.
 func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir string, remote Resolver) error {
 	// Asking for all at once lets the resolver download them in parallel, and learn of every failure.
-	var downloads sync.WaitGroup
-	for _, d := range missingDependencies(c, l.alwaysLocked) {
+	missing := missingDependencies(c, l.alwaysLocked)
+	parallel.Each(len(missing), missing, func(_ int, d Dependency) {
 		if remote != nil && d.Repository != "" && !strings.HasPrefix(d.Repository, "file://") {
-			downloads.Go(func() { _, _ = remote(ctx, d) })
+			_, _ = remote(ctx, d)
 		}
-	}
-	downloads.Wait()
-	for _, d := range missingDependencies(c, l.alwaysLocked) {
+	})
+	for _, d := range missing {
 		sub, err := l.loadDependency(ctx, d, dir, remote)
 		if err != nil {
 			return fmt.Errorf("dependency %s of chart %s: %w", strings.TrimSpace(d.Name+" "+d.Version), c.Name(), err)

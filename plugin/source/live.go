@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/client-go/discovery"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 )
 
 // Getter gives access to a cluster; the flags of cli-runtime do.
@@ -93,11 +93,10 @@ func (r *Reading) Absent() []Resource { return r.absent }
 // becomes a problem of the reading, unless it is primary.
 func (c *Cluster) List(ctx context.Context, wanted []Listing) (*Reading, error) {
 	parts := make([]Reading, len(wanted))
-	g, ctx := errgroup.WithContext(ctx)
-	for i, l := range wanted {
-		g.Go(func() error { return c.list(ctx, l, &parts[i]) })
-	}
-	if err := g.Wait(); err != nil {
+	err := parallel.UntilError(ctx, len(wanted), wanted, func(ctx context.Context, i int, l Listing) error {
+		return c.list(ctx, l, &parts[i])
+	})
+	if err != nil {
 		return nil, err
 	}
 	out := &Reading{}

@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 )
 
 // followers is how many objects are read side by side.
@@ -28,18 +28,14 @@ func (c *Cluster) Follow(ctx context.Context, ref checks.Reference) (o *checks.O
 // what is refused becomes a problem of the reading, one for each kind.
 func (c *Cluster) FollowAll(ctx context.Context, refs []checks.Reference, evidence string) (*Reading, error) {
 	found, refused := make([]*checks.Object, len(refs)), make([]error, len(refs))
-	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(followers)
-	for i, ref := range refs {
-		g.Go(func() error {
-			o, err := c.follow(ctx, ref)
-			if found[i] = o; apierrors.IsForbidden(err) {
-				refused[i], err = err, nil
-			}
-			return err
-		})
-	}
-	if err := g.Wait(); err != nil {
+	err := parallel.UntilError(ctx, followers, refs, func(ctx context.Context, i int, ref checks.Reference) error {
+		o, err := c.follow(ctx, ref)
+		if found[i] = o; apierrors.IsForbidden(err) {
+			refused[i], err = err, nil
+		}
+		return err
+	})
+	if err != nil {
 		return nil, err
 	}
 	out, told := &Reading{}, map[checks.GroupKind]bool{}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/sync/errgroup"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -415,18 +414,14 @@ func addObjects[T any](ctx context.Context, v *view, wanted []T, get func(contex
 		return nil
 	}
 	found := make([]*checks.Object, len(wanted))
-	g, ctx := errgroup.WithContext(ctx)
-	g.SetLimit(payloadReaders)
-	for i, w := range wanted {
-		g.Go(func() error {
-			o, ok, err := get(ctx, w)
-			if ok {
-				found[i] = o
-			}
-			return err
-		})
-	}
-	if err := g.Wait(); err != nil {
+	err := parallel.UntilError(ctx, payloadReaders, wanted, func(ctx context.Context, i int, w T) error {
+		o, ok, err := get(ctx, w)
+		if ok {
+			found[i] = o
+		}
+		return err
+	})
+	if err != nil {
 		return err
 	}
 	found = slices.DeleteFunc(found, func(o *checks.Object) bool { return o == nil })
