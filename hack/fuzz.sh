@@ -10,6 +10,7 @@ while IFS=: read -r file line; do
   target=${line#func } target=${target%%(*}
   [[ "$(dirname "$file")/$target" =~ $pattern ]] || continue
   echo "== $target in $(dirname "$file")"
-  go test -vet=off "./$(dirname "$file")" -run '^$' -fuzz "^$target\$" -fuzztime "$time" -fuzzminimizetime 10s || status=1
+  # Go also minimizes each new interesting input, which could take the whole time.
+  go test -vet=off "./$(dirname "$file")" -run '^$' -fuzz "^$target\$" -fuzztime "$time" -fuzzminimizetime 20x || status=1
 done < <(git grep -o '^func Fuzz[A-Za-z]*(' -- '*_test.go')
 exit $status
