@@ -23,8 +23,7 @@ func (r *recipe) versionMark(rel *release, c *helm.Chart) (mark Opaque, changes 
 	case ref.Find("kind").Text() == "OCIRepository":
 		return Opaque{Token: manifest.Hash("digest", c.Digest()), Reason: "depends on the chart version, to which Flux adds the digest of the OCIRepository"}, true
 	case len(rel.defaults) > 0 && (r.graph.Live == nil || rel.origin != nil): // a hook gets a published chart from Flux
-		spec := manifest.Canonical(def.Find("spec", "chart", "spec")) + strings.Join(rel.defaults, ",")
-		return Opaque{Token: manifest.Hash("generation", spec, c.Version()), Reason: "depends on the chart version, to which valuesFiles adds the generation of the HelmChart"}, true
+		return Opaque{Token: manifest.Hash("generation", rel.helmChartSpec, c.Version()), Reason: "depends on the chart version, to which valuesFiles adds the generation of the HelmChart"}, true
 	}
 	return Opaque{}, false
 }

@@ -82,6 +82,12 @@ func (r *recipe) fluxChart(rel *release, spec checks.Value) error {
 		rel.defaults = append([]string{file}, rel.defaults...)
 	}
 	r.depend(rel.defaults...)
+	if len(rel.defaults) > 0 {
+		// A HelmChart that a release makes inherits its interval.
+		interval := cmp.Or(chartSpec.Find("interval").Text(), spec.Find("interval").Text())
+		rel.helmChartSpec = manifest.Hash(manifest.Canonical(chartSpec, "interval"), interval)
+		r.dependSecretly(rel.helmChartSpec)
+	}
 	r.names = append(r.names, path.Base(cmp.Or(name, ref.Name)))
 	if ref.Kind == "GitRepository" || ref.Kind == "Bucket" {
 		rel.perRevision = chartSpec.Find("reconcileStrategy").Text() == "Revision"

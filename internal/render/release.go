@@ -41,6 +41,9 @@ type release struct {
 	// templateOnly is true under Argo CD, which takes the output of helm template and runs
 	// hooks in its own way. skipTests is the option of that command.
 	templateOnly, skipTests bool
+	// helmChartSpec is a digest of the spec of a HelmChart with valuesFiles. Any edit of that
+	// raises its generation, which is a part of the chart's version.
+	helmChartSpec string
 	// perRevision is true if every commit gives the chart another version.
 	perRevision bool
 	// incomplete is true if some values are not known, so that a failure proves nothing.
