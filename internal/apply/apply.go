@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
@@ -66,7 +67,7 @@ type Options struct {
 // All decides about every entry.
 func All(c *target.Comparison, options Options) []*Outcome {
 	outcomes := lists.Map(c.Entries, func(e *target.Entry) *Outcome { return &Outcome{Entry: e} })
-	manifest.Each(outcomes, options.decide)
+	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) { options.decide(o) })
 	remediate(outcomes)
 	cascade(outcomes, c.Base)
 	options.findStaying(outcomes, c.Base)

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
@@ -70,7 +71,7 @@ func Find(t *revision.Tree, store *manifest.Store, o Options) ([]Candidate, chec
 			w.link(w.links[0])
 		}
 	}
-	manifest.Each(w.found, func(c Candidate) {
+	parallel.Each(parallel.Processors, w.found, func(_ int, c Candidate) {
 		if c.Kind == Manifests {
 			store.File(t, c.File)
 		}

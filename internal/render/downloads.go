@@ -6,12 +6,11 @@ import (
 	"strings"
 	"sync"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
@@ -32,15 +31,7 @@ func (g *Graph) prefetch(nodes []*node) {
 }
 
 func inParallel(downloads []func()) {
-	var group errgroup.Group
-	group.SetLimit(fetch.ParallelDownloads)
-	for _, download := range downloads {
-		group.Go(func() error {
-			download()
-			return nil
-		})
-	}
-	_ = group.Wait()
+	parallel.Each(fetch.ParallelDownloads, downloads, func(_ int, download func()) { download() })
 }
 
 // excluded reports whether the user has declared that the unit need not be downloaded.

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
@@ -138,8 +139,8 @@ func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
 		}
 	}
 	g.prefetch(first)
-	manifest.Each(first, build)
-	manifest.Each(rest, func(n *node) {
+	parallel.Each(parallel.Processors, first, func(_ int, n *node) { build(n) })
+	parallel.Each(parallel.Processors, rest, func(_ int, n *node) {
 		if gaps := lists.Pick(trials[n.chart], (*node).exceededLimit); len(gaps) == trialReleases {
 			gaps[0].Digest = n.digest
 			n.output = &output{gaps: gaps[:1]}
@@ -184,7 +185,7 @@ func (g *Graph) expand() error {
 			at.File = g.position(at.File)
 			return manifest.Errorf(at, "units are nested more than %d deep, or there are more than %d: check that %s does not generate itself", maxDepth, maxUnits, level[0].id)
 		}
-		manifest.Each(lists.Filter(level, g.stale), g.plan)
+		g.planAll(lists.Filter(level, g.stale))
 		g.run(level, (*node).defines)
 	}
 	return g.ctx.Err()

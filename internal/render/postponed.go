@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 )
 
 // When two revisions are compared, the answer may not depend on another repository. A unit
@@ -71,6 +70,6 @@ func (g *Graph) planWithSources(nodes []*node) bool {
 		}
 	}
 	inParallel(downloads)
-	manifest.Each(nodes, g.plan)
+	g.planAll(nodes)
 	return len(nodes) > 0
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
 )
 
@@ -81,6 +82,10 @@ func planners() map[checks.GroupKind]func(*recipe) {
 		manifest.ApplicationSet: (*recipe).applicationSet,
 		manifest.FluxInstance:   (*recipe).fluxInstance,
 	}
+}
+
+func (g *Graph) planAll(nodes []*node) {
+	parallel.Each(parallel.Processors, nodes, func(_ int, n *node) { g.plan(n) })
 }
 
 func (g *Graph) plan(n *node) {

@@ -1,10 +1,6 @@
 package manifest
 
-import (
-	"runtime"
-	"sync"
-	"sync/atomic"
-)
+import "sync"
 
 // Memo computes the value of each key once. The zero value is ready for concurrent use.
 type Memo[K comparable, V any] struct {
@@ -31,18 +27,4 @@ func (m *Memo[K, V]) Get(key K, compute func() V) V {
 	m.mu.Unlock()
 	c.once.Do(func() { c.value = compute() })
 	return c.value
-}
-
-// Each calls do for every item, on all processors.
-func Each[T any](items []T, do func(T)) {
-	var next atomic.Int64
-	var workers sync.WaitGroup
-	for range min(runtime.GOMAXPROCS(0), len(items)) {
-		workers.Go(func() {
-			for i := next.Add(1); i <= int64(len(items)); i = next.Add(1) {
-				do(items[i-1])
-			}
-		})
-	}
-	workers.Wait()
 }
