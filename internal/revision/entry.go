@@ -37,7 +37,7 @@ type entry struct {
 	children []*entry
 	// byName is set for a folder that is too large to search.
 	byName map[string]*entry
-	err      error
+	err    error
 
 	// submodules is set in the root, and needed in each of them.
 	submodules []*entry
