@@ -18,13 +18,13 @@ import (
 type baseKind int
 
 const (
-	// BaseNone: nothing exists yet, said explicitly with --base none.
+	// BaseNone means that nothing exists yet, said explicitly with --base none.
 	BaseNone baseKind = iota
-	// BaseFiles: what --base names, declared to be the persisted state.
+	// BaseFiles is what --base names, declared to be the persisted state.
 	BaseFiles
-	// BaseRef: the input's own paths at a git revision.
+	// BaseRef is the input's own paths at a git revision.
 	BaseRef
-	// BaseLive: the cluster of the current context.
+	// BaseLive is the cluster of the current context.
 	BaseLive
 )
 
