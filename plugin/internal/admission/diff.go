@@ -60,7 +60,7 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 		fmt.Fprintln(o.Out, "No policy is installed: kubectl rollout-pin admission print | kubectl apply -f -")
 	}
 	if differ || !found {
-		return cli.ExitError{cli.ExitFindings}
+		return cli.ExitError{Code: cli.ExitFindings}
 	}
 	return nil
 }

@@ -130,7 +130,7 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 		return err
 	}
 	if slices.ContainsFunc(tried, func(t triedObject) bool { return t.Refused }) {
-		return cli.ExitError{cli.ExitFindings}
+		return cli.ExitError{Code: cli.ExitFindings}
 	}
 	return nil
 }

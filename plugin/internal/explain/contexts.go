@@ -84,7 +84,7 @@ func (o *Options) explainContexts(ctx context.Context) error {
 	err = o.Conclude(all)
 	// The report of a shard is handed on, and whoever merges the shards fails.
 	if o.shard == nil && slices.ContainsFunc(failures, func(err error) bool { return err != nil }) {
-		return cli.ExitError{cli.ExitFailed}
+		return cli.ExitError{Code: cli.ExitFailed}
 	}
 	return err
 }

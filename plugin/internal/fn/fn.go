@@ -92,7 +92,7 @@ func (o *fnOptions) Run(ctx context.Context) error {
 		return err
 	}
 	if code != cli.ExitOK {
-		return cli.ExitError{code}
+		return cli.ExitError{Code: code}
 	}
 	return nil
 }

@@ -108,7 +108,7 @@ func (o *reportMergeOptions) join(shards *report.Joined) error {
 	if err := o.Conclude(shards); whole || err != nil && !errors.As(err, new(cli.ExitError)) {
 		return err
 	}
-	return cli.ExitError{cli.ExitFailed}
+	return cli.ExitError{Code: cli.ExitFailed}
 }
 
 // reports are those that the arguments or the selector name.

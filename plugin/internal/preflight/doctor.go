@@ -107,9 +107,9 @@ func (o *preflightDoctorOptions) Run(ctx context.Context) error {
 	case err != nil:
 		return err
 	case found.Count(doctor.Problem) > 0:
-		return cli.ExitError{cli.ExitFindings}
+		return cli.ExitError{Code: cli.ExitFindings}
 	case found.Count(doctor.NotChecked) > 0:
-		return cli.ExitError{cli.ExitIncomplete}
+		return cli.ExitError{Code: cli.ExitIncomplete}
 	}
 	return nil
 }

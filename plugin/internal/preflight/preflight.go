@@ -130,7 +130,7 @@ func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
 	if err == nil {
 		err = o.check.Conclude(doc)
 	} else {
-		err = cli.ExitError{cli.ExitFailed}
+		err = cli.ExitError{Code: cli.ExitFailed}
 	}
 	if _, reported := errors.AsType[cli.ExitError](err); reported && o.reportOnly {
 		return nil

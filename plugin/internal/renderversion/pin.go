@@ -91,5 +91,5 @@ func (o *renderPinOptions) refuse(c *render.Comparison) error {
 	if err := o.reportComparison(c, ""); err != nil {
 		return err
 	}
-	return cli.ExitError{cli.ExitFindings}
+	return cli.ExitError{Code: cli.ExitFindings}
 }
