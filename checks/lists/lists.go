@@ -82,7 +82,9 @@ func Groups[S ~[]E, E any, K comparable](list S, key func(E) K) []S {
 
 // Set is a new list, sorted and without repetitions.
 func Set[S ~[]E, E cmp.Ordered](list S) []E {
-	return slices.Compact(slices.Sorted(slices.Values(list)))
+	sorted := append([]E(nil), list...)
+	slices.Sort(sorted)
+	return slices.Compact(sorted)
 }
 
 // Few names the first ones in a sentence and counts the rest.
