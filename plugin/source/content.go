@@ -3,11 +3,11 @@ package source
 import (
 	"bufio"
 	"bytes"
-	"compress/gzip"
 	"context"
 	"errors"
 	"io"
 
+	"github.com/klauspost/compress/gzip" // about twice as fast as the standard library
 	"golang.org/x/text/encoding/unicode"
 )
 

@@ -134,19 +134,26 @@ func (s *splitter) advance() {
 		return
 	}
 	data, _ := s.r.Peek(s.r.Buffered())
+	data = data[:bytes.LastIndexByte(data, '\n')+1]
 	n := 0
-	for n < len(data) {
-		line := data[n:]
-		end := bytes.IndexByte(line, '\n')
-		if end < 0 || line[0] == '{' || line[0] == byteOrderMark[0] || (line[0] == '-' || line[0] == '.') && line[1] == line[0] {
-			break
-		}
-		n += end + 1
-		s.line++
+	for n < len(data) && !mayEndDocument(data[n:]) {
+		n += nextUnindented(data[n:])
 	}
+	s.line += bytes.Count(data[:n], []byte{'\n'})
 	s.collect(data[:n])
 	s.bytes += int64(n)
 	_, _ = s.r.Discard(n) // as much is there
+}
+
+// mayEndDocument looks at the beginning of a line that has its line break.
+func mayEndDocument(line []byte) bool {
+	switch line[0] {
+	case '{', byteOrderMark[0]:
+		return true
+	case '-', '.':
+		return line[1] == line[0]
+	}
+	return false
 }
 
 // read returns the beginning of the next line: all of it, unless it is longer
