@@ -118,7 +118,7 @@ func (r *relations) classify(c *objectChange) {
 		c.relation, c.selectable = "it is an input of "+link.unit+", which is not rendered", link.Name == ""
 	} else if link, found := findLink(r.rendered(), ref); found {
 		c.renderedBy = link.unit
-	} else if embeds(c.old) || embeds(c.new) {
+	} else if c.isWrapper() {
 		c.relation = embedsManifests
 	}
 }
@@ -130,6 +130,13 @@ func findLink(links []unitLink, ref checks.Reference) (unitLink, bool) {
 		}
 	}
 	return unitLink{}, false
+}
+
+func (c *objectChange) isWrapper() bool {
+	if c.base == clusterBase && c.object().GroupKind() == manifest.Secret {
+		return false // a cluster is never asked for the values, so each Secret would look changed
+	}
+	return embeds(c.old) || embeds(c.new)
 }
 
 func embeds(o *checks.Object) bool { return o != nil && kinds.Embeds(o) }

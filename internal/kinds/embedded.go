@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"bytes"
+	"encoding/base64"
 	"regexp"
 	"strings"
 
@@ -34,7 +35,7 @@ func Mentioned(text string) bool {
 	return false
 }
 
-// MayEmbed is a quick test of a manifest's text: without it, Embeds is false.
+// MayEmbed is a quick test of a manifest's text: without it, Embeds is false for any kind but Secret.
 func MayEmbed(text []byte) bool {
 	return bytes.Count(text, []byte("apiVersion")) > 1 && Mentioned(string(text))
 }
@@ -45,14 +46,26 @@ func Embeds(o *checks.Object) bool { return len(Embedded(o)) > 0 }
 
 // Embedded lists those manifests. A name that is filled in later is left empty.
 func Embedded(o *checks.Object) []Link {
-	// A Secret is not searched: an approval would have to store a digest of its values.
-	if o.Kind == "CustomResourceDefinition" || o.Kind == "Secret" {
+	if o.Kind == "CustomResourceDefinition" {
 		return nil
 	}
 	var out []Link
+	if o.Kind == "Secret" {
+		out = manifestsInBase64(o.Find("data"))
+	}
 	for key, field := range o.Fields() {
 		if key != "metadata" && key != "status" {
 			out = appendManifests(out, field)
+		}
+	}
+	return out
+}
+
+func manifestsInBase64(data checks.Value) []Link {
+	var out []Link
+	for _, value := range data.Fields() {
+		if text, err := base64.StdEncoding.DecodeString(value.Text()); err == nil {
+			out = append(out, ManifestsInText(string(text))...)
 		}
 	}
 	return out

@@ -149,6 +149,7 @@ func (o *InputOptions) comparedByName(desired *checks.Snapshot) []checks.Referen
 	for _, object := range desired.All() {
 		switch gk := object.GroupKind(); {
 		case kinds.InAPI(gk.Group), manifest.IsUnit(object):
+		case gk == manifest.Secret: // its values are never read
 		case gk == InputProviderKind, o.HasMachineKind(gk), kinds.MachineRelated(object):
 			out = append(out, object.Reference())
 		}
