@@ -10,5 +10,5 @@ spec:
     namespace: argocd
   source:
     repoURL: https://charts.example.com
-    chart: root
+    chart: apps
     targetRevision: 1.0.0
