@@ -72,10 +72,11 @@ func (p *page) finding(e entry) {
 		head += "  " + at
 	}
 	p.line(head)
-	if about := About(f.Object, f.Subject); about != "" {
+	about, message := About(f.Object, f.Subject), Clean(f.Message)
+	if about != "" && !strings.HasPrefix(message, about+": ") {
 		p.line(p.Wrap(about, "  ", "  "))
 	}
-	p.line(p.Wrap(Clean(f.Message), "  ", "  "))
+	p.line(p.Wrap(message, "  ", "  "))
 	if p.Wide {
 		p.labelled("field", f.Field)
 	}
