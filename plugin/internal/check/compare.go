@@ -61,14 +61,25 @@ func (o *Options) FindMachineKinds(ctx context.Context) error {
 	return nil
 }
 
-// compareLinked compares again if an unrendered unit defines or refers to a kind that the
-// first reading dropped. A pipe cannot be read twice, which is then missing evidence.
-func (o *Options) compareLinked(ctx context.Context, files source.Options) (*pipeline.Change, []checks.Problem, error) {
-	change, err := o.compare(ctx, files)
-	if err != nil || !change.HasBase() {
-		return change, nil, err
+// LinkKinds adds the kinds that an unrendered unit of a change defines or refers to, and that
+// its reading dropped. If it returns any, the input must be read and compared again.
+func (o *Options) LinkKinds(change *pipeline.Change) []kinds.Link {
+	if !change.HasBase() {
+		return nil
 	}
 	unread := evaluate.UnreadKinds(change, o.Reads)
+	o.LinkedKinds = slices.Concat(o.LinkedKinds, unread)
+	return unread
+}
+
+// compareLinked compares again for the kinds of LinkKinds. A pipe cannot be read twice, which
+// is then missing evidence.
+func (o *Options) compareLinked(ctx context.Context, files source.Options) (*pipeline.Change, []checks.Problem, error) {
+	change, err := o.compare(ctx, files)
+	if err != nil {
+		return nil, nil, err
+	}
+	unread := o.LinkKinds(change)
 	if len(unread) == 0 {
 		return change, nil, nil
 	}
@@ -79,7 +90,6 @@ func (o *Options) compareLinked(ctx context.Context, files source.Options) (*pip
 			How: "name these kinds in the setting machineKinds, or pass files",
 		}}, nil
 	}
-	o.LinkedKinds = unread
 	change, err = o.compare(ctx, o.CheckFiles())
 	return change, nil, err
 }

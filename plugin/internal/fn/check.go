@@ -9,7 +9,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
@@ -66,10 +65,7 @@ func (o *fnOptions) judgeChange(ctx context.Context, checker *check.Options, cal
 		return nil, err
 	}
 	// Unlike a pipe, the items can be read again for the kinds that an unrendered unit needs.
-	if change.HasBase() {
-		checker.LinkedKinds = evaluate.UnreadKinds(change, checker.Reads)
-	}
-	if len(checker.LinkedKinds) > 0 {
+	if len(checker.LinkKinds(change)) > 0 {
 		if change, empty, err = call.compare(ctx, checker); err != nil {
 			return nil, err
 		}

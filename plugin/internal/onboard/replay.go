@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -71,8 +70,7 @@ func (r *replayer) judge(ctx context.Context, commit Commit) Answer {
 	if err != nil {
 		return Answer{Err: err}
 	}
-	if unread := evaluate.UnreadKinds(change, c.Reads); len(unread) > 0 {
-		c.LinkedKinds = append(c.LinkedKinds, unread...)
+	if len(c.LinkKinds(change)) > 0 {
 		if err = r.open(ctx); err == nil {
 			change, _, err = r.compare(ctx, commit)
 		}
