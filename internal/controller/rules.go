@@ -141,18 +141,11 @@ func describe(pools []*pool) string {
 		}
 		names = append(names, p.verdict.Label()+" of "+p.verdict.Owner())
 	}
-	size := " with " + atLeast + counted(machines, "machine")
+	size := " with " + atLeast + lists.Count(machines, "machine")
 	if machines == 0 {
 		size = ""
 	}
-	return counted(len(pools), "pool") + size + " (" + lists.Few(names, namedPools) + ")"
-}
-
-func counted(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
+	return lists.Count(len(pools), "pool") + size + " (" + lists.Few(names, namedPools) + ")"
 }
 
 // example upgrades the kubeadm control plane provider.

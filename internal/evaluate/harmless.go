@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
@@ -21,7 +22,7 @@ import (
 
 const (
 	ownedLabel       = "topology.cluster.x-k8s.io/owned"
-	pausedAnnotation = "cluster.x-k8s.io/paused"
+	pausedAnnotation = health.PausedAnnotation
 )
 
 // mayAct reports whether a controller may act on a field. Of the metadata, those are the

@@ -39,7 +39,7 @@ var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		budgets = append(budgets, budgetNames(b.Message)...)
 	}
 	if len(names) > 0 {
-		f.Message = several(len(names), "machine") + " still draining: " + strings.Join(names, ", ") + blamed(budgets)
+		f.Message = lists.Count(len(names), "machine") + " still draining: " + strings.Join(names, ", ") + blamed(budgets)
 		f.Related = append(f.Related, p.Health().Symptoms()...)
 		out.Report(f)
 		return

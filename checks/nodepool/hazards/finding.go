@@ -2,7 +2,6 @@ package hazards
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"time"
 
@@ -57,14 +56,6 @@ func expiryOf(s *nodepool.Secret) checks.Value {
 // effective reports whether a secret is one of the effective payload.
 func effective(p *nodepool.Pool, s *nodepool.Secret) bool {
 	return p.EffectiveHash != "" && s.Hash == p.EffectiveHash
-}
-
-// several writes a count with its noun.
-func several(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 // span writes a duration to the minute, without empty units.

@@ -8,6 +8,8 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 	"golang.org/x/term"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 // logInterval is how often a log, which cannot be rewritten, gets another line.
@@ -27,7 +29,7 @@ func NewProgress(out io.Writer, total int) *Progress {
 	if total == 0 {
 		return p
 	}
-	text := "Replaying " + count(total, "commit")
+	text := "Replaying " + lists.Count(total, "commit")
 	if file, ok := out.(*os.File); ok && term.IsTerminal(int(file.Fd())) {
 		p.bar = progressbar.NewOptions(total, progressbar.OptionSetWriter(out), progressbar.OptionSetDescription(text),
 			progressbar.OptionShowCount(), progressbar.OptionSetRenderBlankState(true), progressbar.OptionClearOnFinish())

@@ -58,13 +58,6 @@ func (p *printer) list(indent string, items []string, few int) {
 	}
 }
 
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return strconv.Itoa(n) + " " + noun
-}
-
 func (p *printer) pools(s Survey) {
 	switch {
 	case s.Pools() == 0 && len(s.Unreadable) > 0:
@@ -74,7 +67,7 @@ func (p *printer) pools(s Survey) {
 		p.line("Found no pools of Cluster API or HyperShift, so the gate has nothing to protect here.")
 		return
 	}
-	p.line("Found " + count(s.Pools(), "pool") + " for " + count(len(s.ManagementClusters), "management cluster") + ":")
+	p.line("Found " + lists.Count(s.Pools(), "pool") + " for " + lists.Count(len(s.ManagementClusters), "management cluster") + ":")
 	table := tabwriter.NewWriter(&p.out, 0, 0, 3, ' ', 0)
 	fmt.Fprintln(table, "  MANAGEMENT CLUSTER\tCLUSTERS\tPOOLS\tNAMES")
 	for _, m := range s.ManagementClusters {
@@ -101,7 +94,7 @@ func (p *printer) unreadable(all []Unreadable) {
 	}
 	units := lists.Distinct(lists.Map(all, func(u Unreadable) [2]string { return [2]string{u.ManagementCluster, u.Unit} }))
 	p.line("")
-	p.line("Could not read " + count(len(units), "unit") + ". A change of one may fail the gate.")
+	p.line("Could not read " + lists.Count(len(units), "unit") + ". A change of one may fail the gate.")
 	for _, same := range lists.Groups(all, func(u Unreadable) string { return u.Remedy }) {
 		p.line("")
 		p.list("  ", lists.Distinct(lists.Map(same, Unreadable.describe)), fewUnits)
@@ -137,14 +130,14 @@ func (p *printer) history(commits []Commit) {
 	}
 	blocked := lists.Filter(commits, func(c Commit) bool { return c.Result != Passes })
 	p.line("")
-	p.line(fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d.", count(len(commits), "commit"), len(blocked), len(commits)-len(blocked)))
+	p.line(fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d.", lists.Count(len(commits), "commit"), len(blocked), len(commits)-len(blocked)))
 	for _, group := range blockedResults {
 		same := lists.Filter(blocked, func(c Commit) bool { return c.Result == group.result })
 		if len(same) == 0 {
 			continue
 		}
 		p.line("")
-		p.line(group.heading + " (" + count(len(same), "commit") + "):")
+		p.line(group.heading + " (" + lists.Count(len(same), "commit") + "):")
 		for _, c := range same {
 			p.line("  " + Short(c.ID) + " " + c.Time.Format("2006-01-02") + " " + c.Subject)
 			p.list("    ", c.Reasons, fewReasons)
@@ -155,7 +148,7 @@ func (p *printer) history(commits []Commit) {
 		hosts := lists.Concat(introducing, func(c Commit) []string { return c.NewHosts })
 		slices.Sort(hosts)
 		p.line("")
-		p.line(count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), fewUnits) +
+		p.line(lists.Count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), fewUnits) +
 			"). CI downloads from a new host only if the setting fetchAllow of the base names it.")
 	}
 }
