@@ -44,6 +44,7 @@ func TestFileDispositions(t *testing.T) {
 		"of a blocking unit": {fileChange{reader: &Change{}}, Unaccounted},
 		"ignored":            {fileChange{ignored: true}, Excluded},
 		"stray pool":         {fileChange{stray: "MachineDeployment a", parsed: true}, Unaccounted},
+		"undelivered pool":   {fileChange{undelivered: true, parsed: true}, NoEffect},
 		"other objects":      {fileChange{parsed: true}, Outside},
 		"input of a script":  {fileChange{}, Outside},
 	} {

@@ -25,6 +25,8 @@ type fileChange struct {
 	// stray names a pool or unit that the file changes, although no unit reads it, or the
 	// chart that does has no such change in its output.
 	stray string
+	// undelivered is true if the file holds pools, and the units around it leave it out.
+	undelivered bool
 	// parsed is true if the file holds Kubernetes objects.
 	parsed bool
 }
@@ -42,6 +44,8 @@ func (c fileChange) disposition() (Disposition, string) {
 		return Excluded, "it matches --ignore"
 	case c.stray != "":
 		return Unaccounted, "it changes " + c.stray + ", but no unit reads it"
+	case c.undelivered:
+		return NoEffect, "no unit delivers it"
 	case c.parsed:
 		return Outside, "none of its objects is machine-related"
 	}
@@ -61,7 +65,9 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 		}
 		c := fileChange{reader: readers[name], ignored: file.Ignored(), parsed: file.Parsed()}
 		switch {
-		case c.ignored, idle[name]:
+		case c.ignored:
+		case idle[name]:
+			c.undelivered = file.Content().Has(manifest.Clusters | manifest.Machines)
 		case c.reader == nil:
 			c.stray = strayObject(change, file, options)
 		case c.reader.Disposition == Evaluated && file.IsChartData():
@@ -147,6 +153,9 @@ func stricterReader(known *Change, other Change) *Change {
 // strayObject names something machine-related that a file adds, edits or removes. Nothing
 // says whether a pool in such a file exists, unless it only moved there.
 func strayObject(change *pipeline.Change, file pipeline.ChangedFile, options Options) string {
+	if file.OverlaysMachines() {
+		return "a ytt overlay for pools"
+	}
 	before, after := file.Manifests()
 	for _, o := range objectsOf(after) {
 		if options.describesMachines(o) && sameName(before, o) == nil && !inBase(change, o) {

@@ -21,7 +21,7 @@ func (a *accountant) entry(s *scope, c *objectChange) Change {
 		return out
 	}
 	how := reviewIt
-	if c.action == updated && c.rollsUsers() {
+	if c.action == updated && c.rollsUsers() && !c.versioned {
 		how = "use --base live, or add the folder with its users with --filename; or " + reviewIt
 	}
 	out.Reason += s.classElsewhere(o)

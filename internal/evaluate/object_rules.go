@@ -87,6 +87,8 @@ type objectChange struct {
 	selectable bool
 	// ofClass is true for a template that a ClusterClass refers to.
 	ofClass bool
+	// versioned is true for an edited template that kapp gives a new name.
+	versioned bool
 
 	// now is the time of the controllers.
 	now time.Time
@@ -113,6 +115,8 @@ func (c *objectChange) disposition() (Disposition, string) {
 		return NoEffect, "it is no longer delivered, and stays in the cluster"
 	case c.role == kinds.Auxiliary:
 		return NoEffect, "it is " + kinds.Purpose(c.object().GroupKind()) + ", which replaces no machines"
+	case c.versioned:
+		return Unaccounted, "kapp creates a new version of it under another name, which may roll the pools that use it"
 	case c.coverage == ownVerdict:
 		return c.withVerdict()
 	case c.action == updated && c.doubt == "" && !slices.ContainsFunc(c.fields, c.mayAct):

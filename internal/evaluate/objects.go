@@ -3,6 +3,7 @@ package evaluate
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -38,6 +39,8 @@ type accountant struct {
 	// approvedWithUnits are the edits of classes that are a part of the approval of
 	// units which may hold their Clusters.
 	approvedWithUnits map[objectKey]bool
+	// kindsVersionedByOverlay get kapp's annotation from a ytt overlay.
+	kindsVersionedByOverlay func() []string
 }
 
 func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, options Options) []Change {
@@ -49,6 +52,7 @@ func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, opt
 		changed: map[string]bool{}, coverage: map[objectKey]coverage{}, approvedWithUnits: map[objectKey]bool{},
 		relations: newRelations(change, scopes, options.MachineKinds),
 	}
+	a.kindsVersionedByOverlay = sync.OnceValue(func() []string { return change.KindsOverlaidWith(kappVersioned) })
 	for _, g := range lists.Filter(gaps, Gap.Blocks) {
 		for _, edit := range g.classes {
 			a.approvedWithUnits[objectKey{edit.Object.Reference(), edit.Target}] = true
@@ -218,6 +222,7 @@ func (a *accountant) addFacts(s *scope, c *objectChange) {
 			other.addUsers(c)
 		}
 	}
+	c.versioned = a.versionedByKapp(c)
 }
 
 func (s *scope) baseKind(c *objectChange) baseKind {

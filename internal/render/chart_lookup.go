@@ -158,7 +158,7 @@ func (g *Graph) catalog(kind checks.GroupKind) *Graph {
 	}
 	return g.catalogs.Get(catalogKey{g, kind}, func() *Graph {
 		mentions := map[string]bool{}
-		for _, name := range g.manifestFiles() {
+		for _, name := range g.ManifestFiles() {
 			if text, _ := g.Tree.ReadFile(name); bytes.Contains(text, []byte(kind.Kind)) && bytes.Contains(text, []byte(kind.Group)) {
 				mentions[name] = true
 			}
@@ -186,9 +186,9 @@ func (g *Graph) wantsChart(c *chart) bool {
 	return !g.cataloging || c.files != nil && !c.remote && !c.usesLookup
 }
 
-// manifestFiles lists the manifests of the input. Outside a git repository the tree is the
+// ManifestFiles lists the manifests of the input. Outside a git repository the tree is the
 // whole disk, so its root must not be searched.
-func (g *Graph) manifestFiles() []string {
+func (g *Graph) ManifestFiles() []string {
 	files := lists.Concat(lists.Set(slices.Concat(g.Roots, g.Paths)), g.Tree.Files)
 	return lists.Set(lists.Filter(files, discover.IsManifest))
 }
@@ -196,7 +196,7 @@ func (g *Graph) manifestFiles() []string {
 // everyManifest changes with any manifest of the revision, and with the dumps.
 func (g *Graph) everyManifest() string {
 	return g.manifestIDs.Get(g, func() string {
-		ids := lists.Map(g.manifestFiles(), g.Tree.ID)
+		ids := lists.Map(g.ManifestFiles(), g.Tree.ID)
 		return manifest.Hash(append(ids, lists.Map(g.Lookup, func(f File) string { return string(f.Text) })...)...)
 	})
 }

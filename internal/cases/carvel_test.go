@@ -1,0 +1,50 @@
+package cases
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestCarvel(t *testing.T) {
+	edit := func(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
+	second := func(text string) string { return edit(text, "first", "second") }
+	versioned := edit(wrappedTemplate, "  name: join\n", "  name: join\n  annotations: {kapp.k14s.io/versioned: ''}\n")
+	const versioning = `#@overlay/match by=overlay.subset({"kind":"KubeadmConfigTemplate"})
+---
+metadata: {annotations: {kapp.k14s.io/versioned: ""}}
+`
+	const overlay = `#@ load("@ytt:overlay", "overlay")
+#@overlay/match by=overlay.subset({"kind": "MachineDeployment"}), expects="0+"
+---
+spec: {template: {spec: {version: first}}}
+`
+	otherOverlay := edit(overlay, "MachineDeployment", "Deployment")
+
+	for name, c := range map[string]struct {
+		before, after, other string
+		passes               bool
+	}{
+		"a template is edited":            {wrappedTemplate, second(wrappedTemplate), "", true},
+		"a versioned template is edited":  {versioned, second(versioned), "", false},
+		"a template becomes versioned":    {wrappedTemplate, versioned, "", false},
+		"an overlay versions the kind":    {wrappedTemplate, second(wrappedTemplate), versioning, false},
+		"it versions another kind":        {wrappedTemplate, second(wrappedTemplate), edit(versioning, "KubeadmConfig", "AWSMachine"), true},
+		"an overlay for pools is edited":  {overlay, second(overlay), "", false},
+		"an overlay for pools is added":   {"", overlay, "", false},
+		"an overlay for pools is removed": {overlay, "", "", false},
+		"another overlay is edited":       {otherOverlay, second(otherOverlay), "", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := commitAndEdit(t,
+				map[string]string{"fleet/changed.yaml": c.before, "fleet/pool.yaml": wrappedPool, "overlays/kapp.yaml": c.other},
+				map[string]string{"fleet/changed.yaml": c.after, "fleet/pool.yaml": wrappedPool, "overlays/kapp.yaml": c.other})
+			for _, flags := range [][]string{nil, {"--changed-only"}} {
+				report := runGate(t, dir, flags...)
+				assert.Equal(t, c.passes, report.code == 0, "%v: %v", flags, report.errors())
+			}
+		})
+	}
+}
