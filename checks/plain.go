@@ -51,6 +51,10 @@ func (v Value) plainScalar() (any, error) {
 		}
 		return plainAs[int64](v)
 	case "!!float":
+		// YAML takes a leading zero before an 8 or 9 for a float, which JSON writes as an integer.
+		if n, err := strconv.ParseInt(v.Written(), 10, 64); err == nil {
+			return n, nil
+		}
 		if text := v.Written(); strings.Trim(text, "+-0123456789") == "" {
 			return nil, fmt.Errorf("line %d: %s is too large for a number", v.Line(), text)
 		}

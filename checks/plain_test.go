@@ -10,7 +10,7 @@ import (
 )
 
 func TestPlainKeepsWhatKubernetesReads(t *testing.T) {
-	const text = "a: {on: true, n: 3, f: 1.5, s: \"1.30\", none: null, at: 2026-09-20T10:30:00Z}\nlist: [x, 0x10]\n"
+	const text = "a: {on: true, n: 3, f: 1.5, s: \"1.30\", none: null, at: 2026-09-20T10:30:00Z}\nlist: [x, 0x10, 010, 080]\n"
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &node))
 	got, err := checks.NewValue(&node).Plain()
@@ -19,7 +19,7 @@ func TestPlainKeepsWhatKubernetesReads(t *testing.T) {
 		"a": map[string]any{
 			"on": true, "n": int64(3), "f": 1.5, "s": "1.30", "none": nil, "at": "2026-09-20T10:30:00Z",
 		},
-		"list": []any{"x", int64(16)},
+		"list": []any{"x", int64(16), int64(8), int64(80)},
 	}, got)
 	absent, err := checks.Value{}.Plain()
 	require.NoError(t, err)
