@@ -213,6 +213,9 @@ func (o *Options) Run(ctx context.Context) error {
 	if doc.Count() == 0 {
 		fmt.Fprintln(o.InputOptions.ErrOut, v.nothing())
 	}
+	if o.FromFiles() && onlyManifests(v.snapshot) {
+		fmt.Fprintln(o.InputOptions.ErrOut, manifestsHint)
+	}
 	if len(doc.Rows) > largeFleet {
 		debug.FreeOSMemory() // what was read is not needed any more, and the table is large
 	}

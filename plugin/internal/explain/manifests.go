@@ -1,0 +1,40 @@
+package explain
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
+)
+
+const manifestsHint = "The input has manifests, which do not show the state of a pool. " +
+	"Give explain a cluster or a dump of one, or use check to see what a change of these files replaces."
+
+// onlyManifests reports whether an input has pools or clusters, and none was read from a cluster.
+func onlyManifests(s *checks.Snapshot) bool {
+	found := false
+	for _, gk := range s.Kinds() {
+		if !kinds.OwnsMachines(gk) {
+			continue
+		}
+		for _, o := range s.List(gk, "") {
+			if ownership.Stored(o) || hasStatus(o) {
+				return false
+			}
+			found = true
+		}
+	}
+	return found
+}
+
+// hasStatus is false for the empty values that a generator such as `hypershift create --render` writes.
+func hasStatus(o *checks.Object) bool {
+	for _, field := range o.Find("status").Fields() {
+		switch {
+		case len(field.Items()) > 0:
+			return true
+		case field.IsScalar() && field.Text() != "" && field.Text() != "0":
+			return true
+		}
+	}
+	return false
+}
