@@ -7,28 +7,31 @@ import (
 
 // nextUnindented returns where the first line after a line break begins that does not begin
 // with a space, or the length of the text. Most lines of a dump are short and indented, so
-// testing eight bytes at once is much faster than searching for each line break.
+// testing eight bytes at once is faster than searching for each line break.
 func nextUnindented(text []byte) int {
-	i := 0
-	for ; i+8 < len(text); i += 8 {
-		found := equalBytes(text[i:], '\n') &^ equalBytes(text[i+1:], ' ')
-		if found != 0 {
-			return i + bits.TrailingZeros64(found)/8 + 1
+	rest := text
+	for ; len(rest) > 8; rest = rest[8:] {
+		here, next := binary.LittleEndian.Uint64(rest), binary.LittleEndian.Uint64(rest[1:9])
+		if found := otherBytes(next, ' ') &^ otherBytes(here, '\n') & topBits; found != 0 {
+			return len(text) - len(rest) + bits.TrailingZeros64(found)/8 + 1
 		}
 	}
-	for ; i+1 < len(text); i++ {
-		if text[i] == '\n' && text[i+1] != ' ' {
-			return i + 1
+	for ; len(rest) > 1; rest = rest[1:] {
+		if rest[0] == '\n' && rest[1] != ' ' {
+			return len(text) - len(rest) + 1
 		}
 	}
 	return len(text)
 }
 
-// equalBytes compares the first eight bytes of a text with c. The top bit of each byte of the
-// result is set if that byte is c.
-func equalBytes(text []byte, c byte) uint64 {
-	const ones, lowBits = 0x0101010101010101, 0x7f7f7f7f7f7f7f7f
-	difference := binary.LittleEndian.Uint64(text) ^ ones*uint64(c)
-	carried := difference&lowBits + lowBits
-	return ^(carried | difference | lowBits)
+const (
+	eachByte = 0x0101010101010101
+	topBits  = 0x80 * eachByte
+	lowBits  = 0x7f * eachByte
+)
+
+// otherBytes sets the top bit of each of eight bytes that is not c. The other bits mean nothing.
+func otherBytes(word uint64, c byte) uint64 {
+	difference := word ^ eachByte*uint64(c)
+	return (difference&lowBits + lowBits) | difference
 }
