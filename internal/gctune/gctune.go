@@ -3,6 +3,7 @@
 package gctune
 
 import (
+	"math"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -20,11 +21,13 @@ const (
 	// rendering do. Each collection raises the minimum heap by heapStep, up to busyHeap.
 	heapStep = 5 << 20
 	busyHeap = 140 << 20
-	// After ExpectGarbage, renderingRoom of garbage may collect while the heap stays below
-	// fleetHeap. A larger fleet trades time for memory, and gets fleetPercent.
+	// After ExpectGarbage, at least renderingRoom of garbage may collect while the process
+	// stays below fleetMemory. A larger fleet trades time for memory, and gets fleetPercent
+	// of its live heap, and room for what the runtime needs beside the heap.
 	renderingRoom = 120 << 20
-	fleetHeap     = 310 << 20
+	fleetMemory   = 410 << 20
 	fleetPercent  = 30
+	runtimeRoom   = 50 << 20
 )
 
 var rendering atomic.Bool
@@ -41,8 +44,8 @@ func Start() {
 	debug.SetGCPercent(-1)
 	limit := debug.SetMemoryLimit(firstCollection)
 	afterCollection(func() {
-		adjust(1, -1)
 		debug.SetMemoryLimit(limit)
+		adjust(1, -1)
 	})
 }
 
@@ -60,7 +63,11 @@ func adjust(cycle, previous int) {
 	}
 	if current := debug.SetGCPercent(next); current != previous {
 		debug.SetGCPercent(current)
+		debug.SetMemoryLimit(math.MaxInt64) // nothing would raise it any more
 		return
+	}
+	if rendering.Load() {
+		debug.SetMemoryLimit(renderingLimit(live[0].Value.Uint64()))
 	}
 	afterCollection(func() { adjust(cycle+1, next) })
 }
@@ -71,7 +78,13 @@ func percent(cycle int, live uint64) int {
 }
 
 func renderingPercent(live uint64) int {
-	return max(fleetPercent, percentFor(min(live+renderingRoom, fleetHeap), live))
+	return max(100, percentFor(live+renderingRoom, live))
+}
+
+// renderingLimit is a soft memory limit. Unlike GOGC, it allows for what is allocated during a
+// collection, so the heap can use all of its room without passing it.
+func renderingLimit(live uint64) int64 {
+	return int64(max(fleetMemory, live+live*fleetPercent/100+runtimeRoom))
 }
 
 // percentFor is the GOGC value with which the heap grows to a size.

@@ -14,6 +14,7 @@ func TestOnlyLongRunsWithSmallHeapsGetMoreRoom(t *testing.T) {
 
 func TestRenderingGetsRoomUntilTheHeapIsLarge(t *testing.T) {
 	assert.Equal(t, 400, renderingPercent(25<<20))
-	assert.Equal(t, 51, renderingPercent(200<<20))
-	assert.Equal(t, fleetPercent, renderingPercent(1<<30))
+	assert.Equal(t, 100, renderingPercent(200<<20))
+	assert.EqualValues(t, fleetMemory, renderingLimit(200<<20))
+	assert.EqualValues(t, 1350<<20, renderingLimit(1000<<20))
 }
