@@ -71,7 +71,7 @@ func (s suite) repositoryWorks() []work {
 	}
 	return append(out, work{
 		id: "scale", name: "`plain/class` with ten times the Clusters; `plain/class`",
-		ours: s.gate(plain, 10*s.clusters, "class"), peer: s.gate(plain, s.clusters, "class"), once: true, ratio: 12, resident: 400,
+		ours: s.gate(plain, 10*s.clusters, "class"), peer: s.gate(plain, s.clusters, "class"), ratio: 12, resident: 400,
 	})
 }
 
