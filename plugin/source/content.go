@@ -7,7 +7,7 @@ import (
 	"errors"
 	"io"
 
-	"github.com/klauspost/compress/gzip" // about twice as fast as the standard library
+	"github.com/klauspost/compress/gzip" // inflates faster than the standard library
 	"golang.org/x/text/encoding/unicode"
 )
 
