@@ -5,7 +5,9 @@ SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 # Keep these equal to hack/env.sh, so that shared packages compile once.
 export CGO_ENABLED := 0
-export GOFLAGS := -buildvcs=false -trimpath -vet=off -ldflags=-s
+export GOFLAGS := -buildvcs=false -trimpath -vet=off -ldflags=-s -gcflags=all=-dwarf=false
+# For the compiler. Targets that measure the plugin must not set it.
+build test-unit test-race: export GOGC ?= 400
 
 BIN := bin/kubectl-rollout_pin
 GOBIN ?= $(shell go env GOPATH)/bin
@@ -35,7 +37,7 @@ test:
 # concurrent reader and its data. Unoptimised, the generated Kubernetes code compiles faster.
 RACE ?= ./plugin/source/... ./checks
 test-race:
-	CGO_ENABLED=1 go test -race -short -gcflags=all=-dwarf=false -gcflags='k8s.io/...=-N -l -dwarf=false' $(RACE)
+	CGO_ENABLED=1 go test -race -short -gcflags='k8s.io/...=-N -l -dwarf=false' $(RACE)
 
 # The PreSync hook against a real Argo CD.
 test-argocd:

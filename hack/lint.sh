@@ -6,9 +6,9 @@ cd "$(dirname "$0")/.."
 . hack/env.sh
 golangci=$(hack/tool.sh lint)/golangci-lint
 actionlint=$(hack/tool.sh actionlint)/actionlint
-config=$PWD/.golangci.yml
-since=$(awk '$1 == "new-from-rev:" { print $2 }' "$config")
+since=$(awk '$1 == "new-from-rev:" { print $2 }' .golangci.yml)
 git cat-file -e "$since" || { echo "lint needs the git history: run git fetch --unshallow" >&2; exit 2; }
+export GOMEMLIMIT=${GOMEMLIMIT:-6GiB} # bounds what GOGC allows
 status=0
 
 echo "==> Linting format and workflows"
@@ -21,10 +21,16 @@ strict=errcheck,gocritic,revive
 "$golangci" run --disable "$strict" --new-from-rev= ./... || status=$?
 "$golangci" run --enable-only "$strict" ./... || status=$?
 
+# golangci-lint keys its cache by the go.mod of the working folder. Linted from here through
+# a workspace, a module reuses the analysis of Kubernetes, which takes minutes.
+workspaces=$(mktemp -d)
+trap 'rm -rf "$workspaces"' EXIT
 for module in hack/*/go.mod; do
   module=${module%/go.mod}
   [ -n "$(git diff --name-only --diff-filter=d "$since" -- "$module/*.go"; git ls-files --others --exclude-standard "$module/*.go")" ] || continue
   echo "==> Linting new code in $module"
-  (cd "$module" && "$golangci" run --config "$config" ./...) || status=$?
+  export GOWORK=$workspaces/${module#hack/}.work
+  go work init "$PWD/$module"
+  "$golangci" run "./$module/..." || status=$?
 done
 exit $status

@@ -16,6 +16,7 @@
 # KUBEBUILDER_ASSETS, when set, is taken for kube as it is.
 set -euo pipefail
 cd "$(dirname "$0")"
+. ./env.sh
 tool=${1:?usage: tool.sh MODULE}
 if [ "$tool" = kube ] && [ -n "${KUBEBUILDER_ASSETS:-}" ]; then
   echo "$KUBEBUILDER_ASSETS"
@@ -29,7 +30,7 @@ command -v flock >/dev/null && flock 9 # two callers build once
 build() { # build NAME [FLAG...] PACKAGE
   [ -x "$dir/$1" ] && return
   echo "Building $1 (once; cached in $dir)" >&2
-  (cd "$tool" && CGO_ENABLED=0 GOFLAGS="-buildvcs=false -trimpath" go build -ldflags='-s -w' -o "$dir/$1.tmp" "${@:2}") >&2
+  (cd "$tool" && go build -ldflags='-s -w' -o "$dir/$1.tmp" "${@:2}") >&2
   mv "$dir/$1.tmp" "$dir/$1"
 }
 # Argo CD is built with our Kubernetes libraries, to share their build cache. Those no

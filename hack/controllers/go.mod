@@ -6,7 +6,7 @@ replace github.com/rollout-pin/kubectl-rollout-pin => ../..
 
 require (
 	github.com/go-logr/logr v1.4.4
-	github.com/rollout-pin/kubectl-rollout-pin v0.0.0-00010101000000-000000000000
+	github.com/rollout-pin/kubectl-rollout-pin v0.0.0
 	github.com/stretchr/testify v1.12.1
 	k8s.io/api v0.37.2
 	k8s.io/apiextensions-apiserver v0.37.2

@@ -6,7 +6,8 @@ set -euo pipefail
 cd "$(dirname "$0")"
 : "${OUT:?set OUT to the folder for the programs}"
 mkdir -p "$OUT"
-export CGO_ENABLED=0 GOFLAGS="-p=2 -buildvcs=false -trimpath"
+. ../env.sh
+GOFLAGS+=" -p=2"
 version=$(go list -m -f '{{.Version}}' k8s.io/kubernetes)
 IFS=. read -r major minor _ <<<"${version#v}"
 pkg=k8s.io/component-base/version

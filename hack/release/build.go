@@ -129,7 +129,8 @@ const pluginPackage = "github.com/rollout-pin/kubectl-rollout-pin/plugin"
 func (r *release) build(ctx context.Context, p platform, out string) error {
 	flags := fmt.Sprintf("-s -w -buildid= -X %[1]s.buildVersion=%[2]s -X %[1]s.buildCommit=%[3]s -X %[1]s.buildDate=%[4]s",
 		pluginPackage, r.version, r.commit, r.date.Format(time.RFC3339))
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", flags, "-o", out, "./cmd/kubectl-rollout_pin")
+	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false",
+		"-gcflags=all=-dwarf=false", "-ldflags", flags, "-o", out, "./cmd/kubectl-rollout_pin")
 	cmd.Dir = r.root
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+p.os, "GOARCH="+p.arch, "GOFLAGS=")
 	cmd.Stdout, cmd.Stderr = r.log, r.log

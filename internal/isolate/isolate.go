@@ -23,12 +23,13 @@ import (
 const homeVariable = "ROLLOUT_PIN_TEST_HOME"
 
 // userPrefixes begin the names of variables that lead to the user's clusters, settings or
-// caches, or that change what the program prints.
+// caches, or that change what the program prints or how much memory it takes.
 var userPrefixes = []string{
 	"KUBECONFIG", "KUBECACHEDIR", "KUBERC", "KUBERNETES_", "KUBECTL_", "KUSTOMIZE_", "KREW_", "ARGOCD_",
 	"GIT_", "HELM_", "DOCKER_", "REGISTRY_AUTH_FILE", "SSH_AUTH_SOCK",
 	"XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME",
 	"ROLLOUT_PIN_CACHE", "JOB_NAME", "JOB_UID", "JOB_COMPLETION_INDEX", "NO_COLOR",
+	"GOGC", "GOMEMLIMIT",
 }
 
 // gitConfig lets tests commit, and read a clone that belongs to another user, as in a container.

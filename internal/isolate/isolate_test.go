@@ -24,7 +24,7 @@ func TestEnvironment(t *testing.T) {
 	for _, name := range []string{clientcmd.RecommendedHomeFile, os.Getenv("KUBECONFIG"), cache} {
 		assert.True(t, strings.HasPrefix(name, home), "%s is outside of %s", name, home)
 	}
-	for _, name := range []string{"HELM_REGISTRY_CONFIG", "DOCKER_CONFIG", "KUBECACHEDIR", "KUBERNETES_SERVICE_HOST", "ROLLOUT_PIN_CACHE"} {
+	for _, name := range []string{"HELM_REGISTRY_CONFIG", "DOCKER_CONFIG", "KUBECACHEDIR", "KUBERNETES_SERVICE_HOST", "ROLLOUT_PIN_CACHE", "GOGC"} {
 		assert.Empty(t, os.Getenv(name), name)
 	}
 	git := exec.Command("git", "config", "--list")
@@ -43,7 +43,7 @@ func TestSettingsOfTheUserAreGone(t *testing.T) {
 	gitConfig := filepath.Join(user, ".gitconfig")
 	require.NoError(t, os.WriteFile(gitConfig, []byte("[core]\nautocrlf = true\n"), 0o600))
 	cmd := exec.Command(os.Args[0], "-test.run=^TestEnvironment$", "-test.v")
-	cmd.Env = append(os.Environ(), isolate.HomeVariable+"=", "GIT_CONFIG_GLOBAL="+gitConfig, "KUBERNETES_SERVICE_HOST=127.0.0.1")
+	cmd.Env = append(os.Environ(), isolate.HomeVariable+"=", "GIT_CONFIG_GLOBAL="+gitConfig, "KUBERNETES_SERVICE_HOST=127.0.0.1", "GOGC=400")
 	for _, name := range []string{"HOME", "KUBECONFIG", "KUBECACHEDIR", "XDG_CACHE_HOME", "HELM_REGISTRY_CONFIG", "DOCKER_CONFIG", "ROLLOUT_PIN_CACHE"} {
 		cmd.Env = append(cmd.Env, name+"="+user)
 	}
