@@ -194,3 +194,12 @@ require (
 	sigs.k8s.io/randfill v1.0.0 // indirect
 	sigs.k8s.io/structured-merge-diff/v6 v6.4.2 // indirect
 )
+
+// go4.org asks for these. They need a genproto that still holds googleapis/api, which makes
+// imports ambiguous in the workspace of hack/lint.sh.
+exclude (
+	cloud.google.com/go v0.53.0
+	cloud.google.com/go/storage v1.5.0
+	golang.org/x/oauth2 v0.0.0-20200107190931-bf48bf16ab8d
+	google.golang.org/api v0.17.0
+)
