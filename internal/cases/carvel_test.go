@@ -1,15 +1,12 @@
 package cases
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 )
 
 func TestCarvel(t *testing.T) {
-	edit := func(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
-	second := func(text string) string { return edit(text, "first", "second") }
 	versioned := edit(wrappedTemplate, "  name: join\n", "  name: join\n  annotations: {kapp.k14s.io/versioned: ''}\n")
 	const versioning = `#@overlay/match by=overlay.subset({"kind":"KubeadmConfigTemplate"})
 ---

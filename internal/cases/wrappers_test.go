@@ -62,6 +62,10 @@ spec:
 `
 )
 
+func edit(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
+
+func second(text string) string { return edit(text, "first", "second") }
+
 func indented(text string, by int) string {
 	return strings.ReplaceAll("\n"+strings.TrimSpace(text), "\n", "\n"+strings.Repeat(" ", by)) + "\n"
 }
@@ -83,15 +87,14 @@ func TestWrappers(t *testing.T) {
 	script := func(manifests ...string) string {
 		return "kubectl apply -f - <<EOF\n" + strings.Join(manifests, "EOF\nkubectl apply -f - <<EOF\n") + "EOF\n"
 	}
-	edit := func(text string, pairs ...string) string { return strings.NewReplacer(pairs...).Replace(text) }
 	grown := func(text string) string { return edit(text, "replicas: 3", "replicas: 5") }
-	second := func(text string) string { return edit(text, "first", "second") }
 	work, nodePoolWork, poolText := inWork(wrappedPool), inWork(wrappedNodePool), inConfigMap("a", wrappedPool)
 	plainSecret := edit(poolText, "kind: ConfigMap", "kind: Secret", "\ndata:", "\nstringData:")
 	template := inConfigMap("a", wrappedTemplate)
 	computed := inConfigMap("a", script(edit(wrappedTemplate, "name: join", "name: ${NAME}")))
 	withPool := inConfigMap("a", script(wrappedPool, wrappedTemplate))
-	withVariable := inWork(edit(wrappedPool, "name: join", "name: '{{ .name }}'"))
+	variablePool := edit(wrappedPool, "name: join", "name: '{{ .name }}'")
+	withVariable := inWork(variablePool)
 	otherName := inConfigMap("a", edit(wrappedTemplate, "name: join", "name: other"))
 	const topology = "apiVersion: cluster.x-k8s.io/v1beta1\nkind: Cluster\nmetadata: {name: b, namespace: fleet}\nspec: {topology: {class: far, version: v1.33.2}}\n"
 
@@ -118,6 +121,10 @@ func TestWrappers(t *testing.T) {
 		"a pool in a Secret is upgraded":   {inSecret(wrappedPool), inSecret(edit(wrappedPool, "v1.33.2", "v1.33.3")), nil, false},
 		"a pool in stringData is upgraded": {plainSecret, edit(plainSecret, "v1.33.2", "v1.33.3"), nil, false},
 		"a pool in stringData grows":       {plainSecret, grown(plainSecret), nil, true},
+		"a pool in a Secret grows":         {inSecret(wrappedPool), inSecret(grown(wrappedPool)), nil, true},
+		"a pool in a Secret shrinks":       {inSecret(grown(wrappedPool)), inSecret(wrappedPool), nil, false},
+		"the Secret changes too":           {inSecret(wrappedPool) + "  b: YQ==\n", inSecret(grown(wrappedPool)) + "  b: Yg==\n", nil, false},
+		"a Secret hides a variable":        {inSecret(variablePool), inSecret(grown(variablePool)), nil, false},
 		"a Secret with a pool goes":        {inSecret(wrappedPool), "", nil, false},
 		"a Secret without a pool changes":  {inSecret("first"), inSecret("second"), []string{wrappedPool}, true},
 		"a template in a Secret changes":   {inSecret(wrappedTemplate), inSecret(second(wrappedTemplate)), []string{wrappedPool}, true},

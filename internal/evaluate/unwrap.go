@@ -30,7 +30,15 @@ func unwrap(wrapper *checks.Object) (u unwrapped, ok bool) {
 		return u, false
 	}
 	for key, field := range wrapper.Fields() {
-		if key != "metadata" && key != "status" && !u.add(field, wrapper.Origin) {
+		plain := true
+		switch {
+		case key == "metadata", key == "status":
+		case key == "data" && wrapper.GroupKind() == manifest.Secret:
+			plain = u.addSecretData(wrapper, field)
+		default:
+			plain = u.add(field, wrapper.Origin)
+		}
+		if !plain {
 			return u, false
 		}
 	}
@@ -63,6 +71,25 @@ func (u *unwrapped) add(v checks.Value, origin checks.Origin) bool {
 			if !u.add(item, origin) {
 				return false
 			}
+		}
+	}
+	return true
+}
+
+func (u *unwrapped) addSecretData(secret *checks.Object, data checks.Value) bool {
+	for _, value := range data.Fields() {
+		text, ok := kinds.DecodeData(secret, value)
+		if !ok || !value.IsScalar() {
+			return false
+		}
+		u.shell = manifest.Hash(u.shell, value.Path())
+		if len(kinds.ManifestsInText(text)) == 0 {
+			u.shell = manifest.Hash(u.shell, text)
+			continue
+		}
+		isIn := func(substitution string) bool { return strings.Contains(text, substitution) }
+		if slices.ContainsFunc(substitutions, isIn) || !u.addText(text, secret.Origin) {
+			return false
 		}
 	}
 	return true

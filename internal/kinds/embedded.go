@@ -50,8 +50,10 @@ func Embedded(o *checks.Object) []Link {
 		return nil
 	}
 	var out []Link
-	if o.Kind == "Secret" {
-		out = manifestsInBase64(o.Find("data"))
+	for _, value := range o.Find("data").Fields() {
+		if text, ok := DecodeData(o, value); ok {
+			out = append(out, ManifestsInText(text)...)
+		}
 	}
 	for key, field := range o.Fields() {
 		if key != "metadata" && key != "status" {
@@ -61,14 +63,14 @@ func Embedded(o *checks.Object) []Link {
 	return out
 }
 
-func manifestsInBase64(data checks.Value) []Link {
-	var out []Link
-	for _, value := range data.Fields() {
-		if text, err := base64.StdEncoding.DecodeString(value.Text()); err == nil {
-			out = append(out, ManifestsInText(string(text))...)
-		}
+// DecodeData decodes a value in the field data. It is not ok unless the object is a Secret
+// and the value is base64, which an encrypted one is not.
+func DecodeData(o *checks.Object, value checks.Value) (text string, ok bool) {
+	if o.Kind != "Secret" {
+		return "", false
 	}
-	return out
+	decoded, err := base64.StdEncoding.DecodeString(value.Text())
+	return string(decoded), err == nil
 }
 
 func appendManifests(out []Link, v checks.Value) []Link {

@@ -2,7 +2,6 @@ package manifest
 
 import (
 	"crypto/sha256"
-	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
 	"regexp"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 )
 
 // Canonical writes a value so that style and key order do not count, without the named
@@ -177,8 +177,8 @@ func Data(o *checks.Object) map[string]string {
 	out := map[string]string{}
 	for key, v := range o.Find("data").Fields() {
 		out[key] = v.Written()
-		if decoded, err := base64.StdEncoding.DecodeString(v.Text()); o.Kind == Secret.Kind && err == nil {
-			out[key] = string(decoded)
+		if decoded, ok := kinds.DecodeData(o, v); ok {
+			out[key] = decoded
 		}
 	}
 	for key, v := range o.Find("stringData").Fields() {
