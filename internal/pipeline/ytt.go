@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"bytes"
 	"regexp"
 	"slices"
 
@@ -40,9 +39,8 @@ func (f ChangedFile) OverlaysMachines() bool {
 func (c *Change) KindsOverlaidWith(text string) []string {
 	var out []string
 	for _, g := range c.head.Graphs {
-		for _, name := range g.ManifestFiles() {
-			content, _ := g.Tree.ReadFile(name) // a file that cannot be read overlays nothing
-			if bytes.Contains(content, []byte(text)) && !g.Ignored(name) {
+		for _, name := range g.ManifestsWith(text) {
+			if content, err := g.Tree.ReadFile(name); err == nil && !g.Ignored(name) {
 				out = append(out, overlaidKinds(content)...)
 			}
 		}

@@ -158,10 +158,8 @@ func (g *Graph) catalog(kind checks.GroupKind) *Graph {
 	}
 	return g.catalogs.Get(catalogKey{g, kind}, func() *Graph {
 		mentions := map[string]bool{}
-		for _, name := range g.ManifestFiles() {
-			if text, _ := g.Tree.ReadFile(name); bytes.Contains(text, []byte(kind.Kind)) && bytes.Contains(text, []byte(kind.Group)) {
-				mentions[name] = true
-			}
+		for _, name := range g.ManifestsWith(kind.Kind, kind.Group) {
+			mentions[name] = true
 		}
 		// Kustomize generates ConfigMaps without naming the kind.
 		generated := kind == manifest.ConfigMap
@@ -186,9 +184,23 @@ func (g *Graph) wantsChart(c *chart) bool {
 	return !g.cataloging || c.files != nil && !c.remote && !c.usesLookup
 }
 
-// ManifestFiles lists the manifests of the input. Outside a git repository the tree is the
+// ManifestsWith lists the manifests that contain all of the words. It reads every manifest,
+// since the graph keeps no text, so it is for questions that few changes raise.
+func (g *Graph) ManifestsWith(words ...string) []string {
+	var out []string
+	for _, name := range g.manifestFiles() {
+		text, _ := g.Tree.ReadFile(name) // a file that cannot be read contains nothing
+		isMissing := func(word string) bool { return !bytes.Contains(text, []byte(word)) }
+		if !slices.ContainsFunc(words, isMissing) {
+			out = append(out, name)
+		}
+	}
+	return out
+}
+
+// manifestFiles lists the manifests of the input. Outside a git repository the tree is the
 // whole disk, so its root must not be searched.
-func (g *Graph) ManifestFiles() []string {
+func (g *Graph) manifestFiles() []string {
 	files := lists.Concat(lists.Set(slices.Concat(g.Roots, g.Paths)), g.Tree.Files)
 	return lists.Set(lists.Filter(files, discover.IsManifest))
 }
@@ -196,7 +208,7 @@ func (g *Graph) ManifestFiles() []string {
 // everyManifest changes with any manifest of the revision, and with the dumps.
 func (g *Graph) everyManifest() string {
 	return g.manifestIDs.Get(g, func() string {
-		ids := lists.Map(g.ManifestFiles(), g.Tree.ID)
+		ids := lists.Map(g.manifestFiles(), g.Tree.ID)
 		return manifest.Hash(append(ids, lists.Map(g.Lookup, func(f File) string { return string(f.Text) })...)...)
 	})
 }
