@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -86,14 +85,6 @@ func Set[S ~[]E, E cmp.Ordered](list S) []E {
 	sorted := append([]E(nil), list...)
 	slices.Sort(sorted)
 	return slices.Compact(sorted)
-}
-
-// Count is "1 pool" or "2 pools".
-func Count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return strconv.Itoa(n) + " " + noun + "s"
 }
 
 // Few names the first ones in a sentence and counts the rest.

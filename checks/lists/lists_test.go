@@ -14,7 +14,6 @@ func TestLists(t *testing.T) {
 	require.Equal(t, []int{3, 1, 3}, Filter(list, odd))
 	require.Equal(t, [][]int{{3, 1, 3}, {2}}, Groups(list, odd))
 	require.Equal(t, []int{1, 2, 3}, Set(list))
-	require.Equal(t, []string{"0 pools", "1 pool", "2 pools"}, []string{Count(0, "pool"), Count(1, "pool"), Count(2, "pool")})
 	require.Equal(t, []int{3, 1, 2}, Distinct(list))
 	require.Equal(t, []int{0, 1, 2, 0, 0, 1, 0, 1, 2}, Concat(list, func(n int) []int { return []int{0, 1, 2}[:n] }))
 	require.Equal(t, []int{3, 1, 2, 3}, list, "the list stays as it is")

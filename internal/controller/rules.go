@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
 )
 
@@ -141,11 +142,11 @@ func describe(pools []*pool) string {
 		}
 		names = append(names, p.verdict.Label()+" of "+p.verdict.Owner())
 	}
-	size := " with " + atLeast + lists.Count(machines, "machine")
+	size := " with " + atLeast + plural.Count(machines, "machine")
 	if machines == 0 {
 		size = ""
 	}
-	return lists.Count(len(pools), "pool") + size + " (" + lists.Few(names, namedPools) + ")"
+	return plural.Count(len(pools), "pool") + size + " (" + lists.Few(names, namedPools) + ")"
 }
 
 // example upgrades the kubeadm control plane provider.

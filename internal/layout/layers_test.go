@@ -31,7 +31,7 @@ var layers = []struct {
 		"internal/provider", "internal/crd", "internal/ownership", "internal/mask", "internal/health", "internal/snapshot/format",
 		"internal/controller/install", "internal/gctune/...", "gitops/ci",
 	}},
-	{"model", []string{"checks", "checks/tree", "checks/lists", "checks/version", "internal/kinds", "internal/parallel"}},
+	{"model", []string{"checks", "checks/tree", "checks/lists", "checks/version", "internal/kinds", "internal/parallel", "internal/plural"}},
 }
 
 // testSupport may import anything, and only tests import it.

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 )
 
 const deletionLine = "  deletionTimestamp: 2026-09-20T09:00:00Z\n"
@@ -50,11 +51,11 @@ var deletionBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		reasons = append(reasons, f.Message)
 		if n := len(p.Machines); n > 0 {
 			names := lists.Map(p.Machines, func(m *nodepool.Machine) string { return m.Object.Name })
-			reasons = append(reasons, lists.Count(n, "machine")+" left ("+lists.Few(names, 10)+")")
+			reasons = append(reasons, plural.Count(n, "machine")+" left ("+lists.Few(names, 10)+")")
 		}
 	}
 	if name, gone := pullSecretGone(p); gone && len(p.Secrets) > 0 {
-		reasons = append(reasons, "pull secret "+name+" is missing while "+lists.Count(len(p.Secrets), "secret")+" of the pool remain (whether that blocks depends on the operator's release)")
+		reasons = append(reasons, "pull secret "+name+" is missing while "+plural.Count(len(p.Secrets), "secret")+" of the pool remain (whether that blocks depends on the operator's release)")
 	}
 	if len(reasons) > 0 {
 		f.Message = "the deletion is waiting: " + strings.Join(reasons, "; ")

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 )
 
 var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -39,7 +40,7 @@ var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		budgets = append(budgets, budgetNames(b.Message)...)
 	}
 	if len(names) > 0 {
-		f.Message = lists.Count(len(names), "machine") + " still draining: " + strings.Join(names, ", ") + blamed(budgets)
+		f.Message = plural.Count(len(names), "machine") + " still draining: " + strings.Join(names, ", ") + blamed(budgets)
 		f.Related = append(f.Related, p.Health().Symptoms()...)
 		out.Report(f)
 		return

@@ -2,8 +2,8 @@ package hazards
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 )
 
 var leftoverSecrets = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -29,7 +29,7 @@ var leftoverSecrets = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		list = append(list, related(s.Object, s.Object.Get("metadata", "name"), s.Name, "nothing references it"))
 	}
 	if first != nil {
-		f := finding(p, first.Object, first.Object.Get("metadata", "name"), lists.Count(len(list), "secret")+
+		f := finding(p, first.Object, first.Object.Get("metadata", "name"), plural.Count(len(list), "secret")+
 			" of old payloads left over; on platform "+p.ClusterPlatform+" the operator keeps such secrets forever")
 		f.Related = list
 		out.Report(f)

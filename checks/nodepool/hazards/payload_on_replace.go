@@ -2,8 +2,8 @@ package hazards
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 )
 
 var payloadOnReplace = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -30,7 +30,7 @@ var payloadOnReplace = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		f.Related = append(f.Related, related(s.Object, v, s.Name, "holds the payload key"))
 	}
 	if n := len(f.Related); n > 0 {
-		f.Message = lists.Count(n, "token secret") + " of this Replace pool with the whole payload (key payload), which only in-place upgrades need"
+		f.Message = plural.Count(n, "token secret") + " of this Replace pool with the whole payload (key payload), which only in-place upgrades need"
 		out.Report(f)
 	} else if !p.Has.Secrets {
 		out.Skip(lackSecrets(p))

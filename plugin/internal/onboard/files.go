@@ -11,10 +11,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
@@ -205,7 +205,7 @@ func writeList(b *strings.Builder, name string, items []string) {
 func (p Proposal) remark() string {
 	var parts []string
 	if p.Blocked > 0 {
-		parts = append(parts, "blocked "+lists.Count(p.Blocked, "commit"))
+		parts = append(parts, "blocked "+plural.Count(p.Blocked, "commit"))
 	}
 	if p.NeedsDownload {
 		parts = append(parts, "needed only if it cannot be downloaded")

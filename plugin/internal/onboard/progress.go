@@ -9,7 +9,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 	"golang.org/x/term"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 )
 
 // logInterval is how often a log, which cannot be rewritten, gets another line.
@@ -29,7 +29,7 @@ func NewProgress(out io.Writer, total int) *Progress {
 	if total == 0 {
 		return p
 	}
-	text := "Replaying " + lists.Count(total, "commit")
+	text := "Replaying " + plural.Count(total, "commit")
 	if file, ok := out.(*os.File); ok && term.IsTerminal(int(file.Fd())) {
 		p.bar = progressbar.NewOptions(total, progressbar.OptionSetWriter(out), progressbar.OptionSetDescription(text),
 			progressbar.OptionShowCount(), progressbar.OptionSetRenderBlankState(true), progressbar.OptionClearOnFinish())

@@ -11,6 +11,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -67,7 +68,7 @@ func (p *printer) pools(s Survey) {
 		p.line("Found no pools of Cluster API or HyperShift, so the gate has nothing to protect here.")
 		return
 	}
-	p.line("Found " + lists.Count(s.Pools(), "pool") + " for " + lists.Count(len(s.ManagementClusters), "management cluster") + ":")
+	p.line("Found " + plural.Count(s.Pools(), "pool") + " for " + plural.Count(len(s.ManagementClusters), "management cluster") + ":")
 	table := tabwriter.NewWriter(&p.out, 0, 0, 3, ' ', 0)
 	fmt.Fprintln(table, "  MANAGEMENT CLUSTER\tCLUSTERS\tPOOLS\tNAMES")
 	for _, m := range s.ManagementClusters {
@@ -94,7 +95,7 @@ func (p *printer) unreadable(all []Unreadable) {
 	}
 	units := lists.Distinct(lists.Map(all, func(u Unreadable) [2]string { return [2]string{u.ManagementCluster, u.Unit} }))
 	p.line("")
-	p.line("Could not read " + lists.Count(len(units), "unit") + ". A change of one may fail the gate.")
+	p.line("Could not read " + plural.Count(len(units), "unit") + ". A change of one may fail the gate.")
 	for _, same := range lists.Groups(all, func(u Unreadable) string { return u.Remedy }) {
 		p.line("")
 		p.list("  ", lists.Distinct(lists.Map(same, Unreadable.describe)), fewUnits)
@@ -130,14 +131,14 @@ func (p *printer) history(commits []Commit) {
 	}
 	blocked := lists.Filter(commits, func(c Commit) bool { return c.Result != Passes })
 	p.line("")
-	p.line(fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d.", lists.Count(len(commits), "commit"), len(blocked), len(commits)-len(blocked)))
+	p.line(fmt.Sprintf("Replayed %s: the gate would have blocked %d and passed %d.", plural.Count(len(commits), "commit"), len(blocked), len(commits)-len(blocked)))
 	for _, group := range blockedResults {
 		same := lists.Filter(blocked, func(c Commit) bool { return c.Result == group.result })
 		if len(same) == 0 {
 			continue
 		}
 		p.line("")
-		p.line(group.heading + " (" + lists.Count(len(same), "commit") + "):")
+		p.line(group.heading + " (" + plural.Count(len(same), "commit") + "):")
 		for _, c := range same {
 			p.line("  " + Short(c.ID) + " " + c.Time.Format("2006-01-02") + " " + c.Subject)
 			p.list("    ", c.Reasons, fewReasons)
@@ -148,7 +149,7 @@ func (p *printer) history(commits []Commit) {
 		hosts := lists.Concat(introducing, func(c Commit) []string { return c.NewHosts })
 		slices.Sort(hosts)
 		p.line("")
-		p.line(lists.Count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), fewUnits) +
+		p.line(plural.Count(len(introducing), "commit") + " began to use a host (" + lists.Few(slices.Compact(hosts), fewUnits) +
 			"). CI downloads from a new host only if the setting fetchAllow of the base names it.")
 	}
 }

@@ -1,0 +1,12 @@
+// Package plural writes numbers with their nouns.
+package plural
+
+import "strconv"
+
+// Count is "1 pool" or "2 pools".
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return strconv.Itoa(n) + " " + noun + "s"
+}
