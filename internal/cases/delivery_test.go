@@ -366,3 +366,20 @@ spec: {chart: {spec: {chart: notes, version: 1.0.0, sourceRef: {kind: HelmReposi
 	testEdits(t, fluxSource+release+fluxUnit("flux/apps.yaml", "apps", "path: apps, prune: true, "+source),
 		deliveryEdit{"with pruning", "apps/release.yaml", "", "", "HelmRelease flux-system/notes"})
 }
+
+func TestFileThatNoUnitDelivers(t *testing.T) {
+	unit := fluxUnit("flux/pools.yaml", "pools", "path: pools, prune: true, sourceRef: {kind: GitRepository, name: flux-system}")
+	before := map[string]string{}
+	for _, f := range txtar.Parse([]byte(fluxSource + unit)).Files {
+		before[f.Name] = string(f.Data)
+	}
+	before["pools/kustomization.yaml"], before["pools/a.yaml"] = "resources: [a.yaml]\n", deliveredPool("a", "old")
+	after := maps.Clone(before)
+	before["pools/unlisted.yaml"] = deliveredPool("b", "old")
+
+	dir := commitAndEdit(t, before, after)
+	a, err := pool.run(request{dir, []string{"check", "-f", ".", "--base-ref", "HEAD", "--no-rollout", "-o", "json"}, nil})
+	require.NoError(t, err)
+	assert.Zero(t, a.Code, "%s%s", a.Stdout, a.Stderr)
+	assert.Contains(t, string(a.Stdout), "no unit delivers it")
+}

@@ -21,13 +21,14 @@ const (
 	// rendering do. Each collection raises the minimum heap by heapStep, up to busyHeap.
 	heapStep = 5 << 20
 	busyHeap = 140 << 20
-	// After ExpectGarbage, at least renderingRoom of garbage may collect while the process
-	// stays below fleetMemory. A larger fleet trades time for memory, and gets fleetPercent
-	// of its live heap, and room for what the runtime needs beside the heap.
+	// After ExpectGarbage, at least renderingRoom of garbage may build up between collections.
 	renderingRoom = 120 << 20
-	fleetMemory   = 410 << 20
-	fleetPercent  = 30
-	runtimeRoom   = 50 << 20
+	// fleetMemory is a soft limit of the process. Near it, collections come sooner.
+	fleetMemory = 410 << 20
+	// For a larger heap the limit rises, so that the collector does not run without pause:
+	// fleetPercent of the live heap stays for garbage, and runtimeRoom for the runtime itself.
+	fleetPercent = 30
+	runtimeRoom  = 50 << 20
 )
 
 var rendering atomic.Bool

@@ -1,7 +1,11 @@
 package gctune
 
 import (
+	"math"
+	"runtime"
+	"runtime/debug"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 )
@@ -17,4 +21,22 @@ func TestRenderingGetsRoomUntilTheHeapIsLarge(t *testing.T) {
 	assert.Equal(t, 100, renderingPercent(200<<20))
 	assert.EqualValues(t, fleetMemory, renderingLimit(200<<20))
 	assert.EqualValues(t, 1350<<20, renderingLimit(1000<<20))
+}
+
+func TestTheLimitEndsWhenACommandSetsItsOwnTarget(t *testing.T) {
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	defer rendering.Store(false)
+	limit := func() int64 { return debug.SetMemoryLimit(-1) }
+
+	ExpectGarbage()
+	adjust(1, 100)
+	assert.EqualValues(t, fleetMemory, limit())
+
+	debug.SetGCPercent(40)
+	lifted := func() bool {
+		runtime.GC()
+		return limit() == math.MaxInt64
+	}
+	assert.Eventually(t, lifted, time.Minute, 10*time.Millisecond)
+	assert.Equal(t, 40, debug.SetGCPercent(40))
 }

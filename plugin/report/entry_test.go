@@ -52,6 +52,15 @@ func TestGroupedFormats(t *testing.T) {
 	assert.Equal(t, "1 error, 12 warnings of 1 kind, 0 infos, 12 not evaluated of 1 kind", fleetReport(12).SummaryLine())
 }
 
+func TestFindingNamesItsObjectOnce(t *testing.T) {
+	for _, message := range []string{"it is refused", "Cluster a/c1: it is refused"} {
+		d := &testReport{Base{Name: "check"}}
+		d.Add(checks.Finding{Rule: "pin/ceiling", Severity: checks.Error, Object: object("Cluster", "a", "c1"), Message: message})
+		d.Seal()
+		assert.Equal(t, 1, strings.Count(string(render(t, "table", d, limited(0))), "Cluster a/c1"), message)
+	}
+}
+
 // TestOnlyTheObjectDiffers: what says something else stays an entry of its own.
 func TestOnlyTheObjectDiffers(t *testing.T) {
 	base := checks.Finding{Rule: "a/b", Severity: checks.Info, Object: object("Cluster", "a", "c1"), Message: "c1 has 3 machines"}
