@@ -72,11 +72,10 @@ type Pool struct {
 	oldPin, pin version.Version
 	worker      *Worker // nil when not observed
 	order       int
-	subject     string
 }
 
 // String is the subject of findings, "MachineDeployment/md-0".
-func (p *Pool) String() string { return p.subject }
+func (p *Pool) String() string { return p.Lane.String() + "/" + p.Name }
 
 // kept reports whether both sides have the pool.
 func (p *Pool) kept() bool { return p.Old != nil && p.New != nil }

@@ -184,7 +184,7 @@ func (c *Change) join() {
 }
 
 func (c *Change) addPool(e *Entry) *Pool {
-	p := &Pool{Lane: e.lane, Name: e.name, subject: e.lane.String() + "/" + e.name}
+	p := &Pool{Lane: e.lane, Name: e.name}
 	c.Pools = append(c.Pools, p)
 	return p
 }

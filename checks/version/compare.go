@@ -36,18 +36,19 @@ func Compare(a, b Version, mode Mode) Order {
 	if a.IsZero() || b.IsZero() {
 		return Order(cmp.Compare(present(a), present(b)))
 	}
-	for i := range a.core {
-		if c := cmp.Compare(a.core[i], b.core[i]); c != 0 {
+	x, y := a.parts(), b.parts()
+	for i := range x.core {
+		if c := cmp.Compare(x.core[i], y.core[i]); c != 0 {
 			return Order(c)
 		}
 	}
 	if mode == CoreOnly {
 		return Equal
 	}
-	if c := comparePre(a.pre, b.pre); c != Equal || mode == Plain {
+	if c := comparePre(x.pre, y.pre); c != Equal || mode == Plain {
 		return c
 	}
-	return compareIdentifiers(a.build, b.build, func(_, _ string) Order { return Unordered })
+	return compareIdentifiers(x.build, y.build, func(_, _ string) Order { return Unordered })
 }
 
 func present(v Version) int {

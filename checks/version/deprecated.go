@@ -16,4 +16,4 @@ func Highest(versions ...Version) Version {
 // Build is the build metadata without its plus sign.
 //
 // Deprecated: Use [Version.Printed].
-func (v Version) Build() string { return v.build }
+func (v Version) Build() string { return v.parts().build }

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unique"
 
 	goversion "github.com/hashicorp/go-version"
 )
@@ -36,17 +37,17 @@ func ParseStrict(s string) (Version, error) {
 // Source: version comparison of Cluster API.
 func ParseTolerant(s string) (Version, error) {
 	rest := strings.TrimPrefix(strings.TrimSpace(s), "v")
-	parts := strings.SplitN(rest, ".", 3)
-	for i, p := range parts {
-		parts[i] = trimZeros(p)
+	numbers := strings.SplitN(rest, ".", 3)
+	for i, p := range numbers {
+		numbers[i] = trimZeros(p)
 	}
-	if len(parts) < 3 && strings.ContainsAny(parts[len(parts)-1], "+-") {
+	if len(numbers) < 3 && strings.ContainsAny(numbers[len(numbers)-1], "+-") {
 		return Version{}, errors.New("a shortened version cannot have a pre-release or build part")
 	}
-	for len(parts) < 3 {
-		parts = append(parts, "0")
+	for len(numbers) < 3 {
+		numbers = append(numbers, "0")
 	}
-	return parse(s, strings.Join(parts, "."))
+	return parse(s, strings.Join(numbers, "."))
 }
 
 // Read is ParseTolerant for texts that may be none: those give the zero Version.
@@ -65,7 +66,7 @@ func trimZeros(s string) string {
 
 func parse(raw, text string) (Version, error) {
 	if core, ok := plain(text); ok {
-		return Version{raw: raw, core: core, known: true}, nil
+		return Version{unique.Make(parts{raw: raw, core: core})}, nil
 	}
 	if !grammar.MatchString(text) {
 		return Version{}, errors.New(explain(text))
@@ -74,7 +75,7 @@ func parse(raw, text string) (Version, error) {
 	if err != nil {
 		return Version{}, errors.New("one of its numbers is too large")
 	}
-	v := Version{raw: raw, pre: parsed.Prerelease(), build: parsed.Metadata(), known: true}
+	v := parts{raw: raw, pre: parsed.Prerelease(), build: parsed.Metadata()}
 	for i, n := range parsed.Segments64() {
 		if n > math.MaxInt32 {
 			return Version{}, fmt.Errorf("the number %d is too large", n)
@@ -84,7 +85,7 @@ func parse(raw, text string) (Version, error) {
 	if id := tooLarge(v.pre); id != "" {
 		return Version{}, fmt.Errorf("the number %s in the pre-release is too large", id)
 	}
-	return v, nil
+	return Version{unique.Make(v)}, nil
 }
 
 // plain reads three short numbers, which nearly every version is, without the two

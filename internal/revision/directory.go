@@ -20,11 +20,14 @@ func Directory(root string, confine ...string) *Tree {
 	load = func(dir *entry) ([]*entry, error) {
 		found, err := os.ReadDir(filepath.Join(root, filepath.FromSlash(dir.path)))
 		return lists.Pick(found, func(d fs.DirEntry) (*entry, bool) {
-			e := &entry{path: path.Join(dir.path, d.Name()), name: d.Name(), mode: d.Type(), read: read, load: load}
+			e := &entry{path: path.Join(dir.path, d.Name()), name: d.Name(), mode: d.Type(), read: read}
+			if d.IsDir() {
+				e.folder = &folder{load: load}
+			}
 			return e, d.Name() != ".git" && d.Type()&^(fs.ModeDir|fs.ModeSymlink) == 0
 		}), err
 	}
-	return &Tree{root: &entry{path: ".", name: ".", mode: fs.ModeDir, load: load}, confine: confine}
+	return &Tree{root: &entry{path: ".", name: ".", mode: fs.ModeDir, folder: &folder{load: load}}, confine: confine}
 }
 
 func diskReader(root string) func(*entry) ([]byte, error) {

@@ -26,22 +26,25 @@ var errTooLarge = fmt.Errorf("more than %d bytes", MaxFileBytes)
 // entry is a file, link or folder. It implements fs.DirEntry and fs.FileInfo.
 type entry struct {
 	path, name string
-	mode       fs.FileMode
 	read       func(*entry) ([]byte, error)
-	// load, if set, lists a folder when it is first needed.
-	load func(*entry) ([]*entry, error)
-
+	id         string
+	// folder is nil for a file or link.
+	folder *folder
+	mode   fs.FileMode
 	// once guards the id of a file and the children of a folder.
-	once     sync.Once
-	id       string
+	once sync.Once
+	// needed is set in a submodule that somebody looked into.
+	needed atomic.Bool
+}
+
+// folder is the content of a folder.
+type folder struct {
+	// load, if set, lists it when it is first needed.
+	load     func(*entry) ([]*entry, error)
 	children []*entry
-	// byName is set for a folder that is too large to search.
+	// byName is set if it is too large to search.
 	byName map[string]*entry
 	err    error
-
-	// submodules is set in the root, and needed in each of them.
-	submodules []*entry
-	needed     atomic.Bool
 }
 
 func (e *entry) Name() string               { return e.name }
@@ -62,27 +65,29 @@ func (e *entry) Size() int64 {
 }
 
 func (e *entry) list() []*entry {
-	if e.IsDir() {
-		e.once.Do(func() {
-			if e.load != nil {
-				e.children, e.err = e.load(e)
-			}
-			slices.SortFunc(e.children, func(a, b *entry) int { return strings.Compare(a.name, b.name) })
-			if len(e.children) > smallFolder {
-				e.byName = make(map[string]*entry, len(e.children))
-				for _, c := range slices.Backward(e.children) { // the first of a name wins
-					e.byName[c.name] = c
-				}
-			}
-		})
+	f := e.folder
+	if f == nil {
+		return nil
 	}
-	return e.children
+	e.once.Do(func() {
+		if f.load != nil {
+			f.children, f.err = f.load(e)
+		}
+		slices.SortFunc(f.children, func(a, b *entry) int { return strings.Compare(a.name, b.name) })
+		if len(f.children) > smallFolder {
+			f.byName = make(map[string]*entry, len(f.children))
+			for _, c := range slices.Backward(f.children) { // the first of a name wins
+				f.byName[c.name] = c
+			}
+		}
+	})
+	return f.children
 }
 
 func (e *entry) child(name string) *entry {
 	children := e.list()
-	if e.byName != nil {
-		return e.byName[name]
+	if len(children) > smallFolder {
+		return e.folder.byName[name]
 	}
 	for _, c := range children {
 		if c.name == name {
@@ -122,12 +127,15 @@ type index map[string]*entry
 
 func (x index) add(name string, mode fs.FileMode, id string, read func(*entry) ([]byte, error)) {
 	x[name] = &entry{path: name, name: path.Base(name), mode: mode, id: id, read: read}
+	if mode.IsDir() {
+		x[name].folder = new(folder)
+	}
 }
 
 func (x index) tree() *Tree {
 	dirs := index{}
 	dirs.add(".", fs.ModeDir, "", nil)
-	root := dirs["."]
+	t := &Tree{root: dirs["."]}
 	var attach func(*entry)
 	attach = func(e *entry) {
 		dir := path.Dir(e.path)
@@ -135,16 +143,17 @@ func (x index) tree() *Tree {
 			dirs.add(dir, fs.ModeDir, "", nil)
 			attach(dirs[dir])
 		}
-		dirs[dir].children = append(dirs[dir].children, e)
+		parent := dirs[dir].folder
+		parent.children = append(parent.children, e)
 	}
 	for _, e := range x {
 		attach(e)
 		if e.mode == Submodule {
-			root.submodules = append(root.submodules, e)
+			t.submodules = append(t.submodules, e)
 		}
 	}
-	slices.SortFunc(root.submodules, func(a, b *entry) int { return strings.Compare(a.path, b.path) })
-	return &Tree{root: root}
+	slices.SortFunc(t.submodules, func(a, b *entry) int { return strings.Compare(a.path, b.path) })
+	return t
 }
 
 type openFile struct {

@@ -6,8 +6,8 @@ package revision
 
 // Submodules lists the submodules whose content is not available.
 func (t *Tree) Submodules() []string {
-	names := make([]string, len(t.root.submodules))
-	for i, e := range t.root.submodules {
+	names := make([]string, len(t.submodules))
+	for i, e := range t.submodules {
 		names[i] = e.path
 	}
 	return names
@@ -24,7 +24,7 @@ func (t *Tree) Needed(name string) bool {
 
 // NeedAll notes that everything below dir is asked for.
 func (t *Tree) NeedAll(dir string) {
-	for _, e := range t.root.submodules {
+	for _, e := range t.submodules {
 		if Within(e.path, dir) {
 			e.lookInto()
 		}
@@ -32,7 +32,7 @@ func (t *Tree) NeedAll(dir string) {
 }
 
 func (t *Tree) submodule(name string) *entry {
-	for _, e := range t.root.submodules {
+	for _, e := range t.submodules {
 		if e.path == name {
 			return e
 		}

@@ -20,6 +20,8 @@ import (
 // are followed while they stay inside. A Tree is safe for concurrent use.
 type Tree struct {
 	root *entry
+	// submodules are those whose content is not available.
+	submodules []*entry
 	// hide, if set, removes files from this view.
 	hide func(name string, mode fs.FileMode) bool
 	// confine, if set, lists the folders that links may lead to.
@@ -33,12 +35,16 @@ const maxLinks = 40
 
 // Hide returns a view without the files and links for which hide returns true.
 func (t *Tree) Hide(hide func(name string, mode fs.FileMode) bool) *Tree {
-	return &Tree{root: t.root, hide: hide, confine: t.confine}
+	view := *t
+	view.hide = hide
+	return &view
 }
 
 // Confine returns a view in which links are followed only within dir.
 func (t *Tree) Confine(dir string) *Tree {
-	return &Tree{root: t.root, hide: t.hide, confine: []string{dir}}
+	view := *t
+	view.confine = []string{dir}
+	return &view
 }
 
 // Confines reports whether name is in the part of the tree that belongs to the input.
@@ -161,7 +167,7 @@ func (t *Tree) ReadDir(name string) ([]fs.DirEntry, error) {
 		return nil, &fs.PathError{Op: "readdir", Path: name, Err: err}
 	}
 	list := lists.Pick(e.list(), func(c *entry) (fs.DirEntry, bool) { return c, !t.hidden(c) })
-	return list, e.err
+	return list, e.folder.err
 }
 
 // Open implements fs.FS.

@@ -34,24 +34,29 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 			path = moved(path)
 			was = old.Templates[path]
 		}
-		before = renamed(before, "made", append(strings.Split(path, "."), "name")...)
-		after = renamed(after, "made", fields...)
-		if Equal(was["spec"], is["spec"]) {
-			continue
-		}
-		if equality.Semantic.DeepEqual(was["spec"], is["spec"]) || equality.Semantic.DeepEqual(asDryRun(was)["spec"], asDryRun(is)["spec"]) {
-			continue
-		}
-		if provider.SameTemplate(was, is) {
-			continue
-		}
-		if kind, _ := is["kind"].(string); strings.HasSuffix(kind, "Template") {
-			after = renamed(after, "rotated", fields...)
-		} else {
+		name := "made"
+		switch kind, _ := is["kind"].(string); {
+		case sameContent(was, is):
+		case strings.HasSuffix(kind, "Template"):
+			name = "rotated"
+		default:
 			edited = true
 		}
+		before = renamed(before, "made", append(strings.Split(path, "."), "name")...)
+		after = renamed(after, name, fields...)
 	}
 	return before, after, edited
+}
+
+// sameContent reports whether the controller keeps a template. The cheapest test comes first.
+func sameContent(was, is Object) bool {
+	switch {
+	case Equal(was["spec"], is["spec"]), equality.Semantic.DeepEqual(was["spec"], is["spec"]):
+		return true
+	case equality.Semantic.DeepEqual(asDryRun(was)["spec"], asDryRun(is)["spec"]):
+		return true
+	}
+	return provider.SameTemplate(was, is)
 }
 
 // moved is where control planes of the other API version name the template of their machines.

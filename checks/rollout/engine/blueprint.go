@@ -177,23 +177,19 @@ func (b *Blueprint) add(ref clusterv1.ClusterClassTemplateReference, find Find) 
 	return nil
 }
 
-// scope is what the generator works on; it writes into templates, so they are
-// copies.
+// scope is what the generator works on. All scopes of a class share its templates.
 func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
-	template := func(ref clusterv1.ClusterClassTemplateReference) *unstructured.Unstructured {
-		return b.templates[ref].DeepCopy()
-	}
 	spec := b.class.Spec
 	s := scope.New(cluster)
 	s.Blueprint = &scope.ClusterBlueprint{
 		Topology: cluster.Spec.Topology, ClusterClass: b.class,
-		InfrastructureClusterTemplate: template(spec.Infrastructure.TemplateRef),
-		ControlPlane:                  &scope.ControlPlaneBlueprint{Template: template(spec.ControlPlane.TemplateRef), HealthCheck: spec.ControlPlane.HealthCheck},
+		InfrastructureClusterTemplate: b.templates[spec.Infrastructure.TemplateRef],
+		ControlPlane:                  &scope.ControlPlaneBlueprint{Template: b.templates[spec.ControlPlane.TemplateRef], HealthCheck: spec.ControlPlane.HealthCheck},
 		MachineDeployments:            map[string]*scope.MachineDeploymentBlueprint{},
 		MachinePools:                  map[string]*scope.MachinePoolBlueprint{},
 	}
 	if s.Blueprint.HasControlPlaneInfrastructureMachine() {
-		s.Blueprint.ControlPlane.InfrastructureMachineTemplate = template(spec.ControlPlane.MachineInfrastructure.TemplateRef)
+		s.Blueprint.ControlPlane.InfrastructureMachineTemplate = b.templates[spec.ControlPlane.MachineInfrastructure.TemplateRef]
 	}
 	workers := cluster.Spec.Topology.Workers
 	for _, c := range spec.Workers.MachineDeployments {
@@ -202,12 +198,12 @@ func (b *Blueprint) scope(cluster *clusterv1.Cluster) *scope.Scope {
 		}
 		s.Blueprint.MachineDeployments[c.Class] = &scope.MachineDeploymentBlueprint{
 			Metadata: c.Metadata, HealthCheck: c.HealthCheck,
-			BootstrapTemplate: template(c.Bootstrap.TemplateRef), InfrastructureMachineTemplate: template(c.Infrastructure.TemplateRef),
+			BootstrapTemplate: b.templates[c.Bootstrap.TemplateRef], InfrastructureMachineTemplate: b.templates[c.Infrastructure.TemplateRef],
 		}
 	}
 	for _, c := range spec.Workers.MachinePools {
 		s.Blueprint.MachinePools[c.Class] = &scope.MachinePoolBlueprint{
-			Metadata: c.Metadata, BootstrapTemplate: template(c.Bootstrap.TemplateRef), InfrastructureMachinePoolTemplate: template(c.Infrastructure.TemplateRef),
+			Metadata: c.Metadata, BootstrapTemplate: b.templates[c.Bootstrap.TemplateRef], InfrastructureMachinePoolTemplate: b.templates[c.Infrastructure.TemplateRef],
 		}
 	}
 	s.Current.ControlPlane = &scope.ControlPlaneState{}

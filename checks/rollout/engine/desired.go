@@ -157,10 +157,27 @@ func (b *Blueprint) generatePatched(cluster *clusterv1.Cluster, versions map[str
 // patchFully runs Cluster API's patch engine.
 func (b *Blueprint) patchFully(blueprint *scope.ClusterBlueprint, state *scope.ClusterState) error {
 	blueprint.ClusterClass = b.class
+	copyTemplates(blueprint)
 	if err := patches.NewEngine(standIns{}, nil).Apply(quiet(), blueprint, state); err != nil {
 		return fmt.Errorf("failed to apply patches: %w", err)
 	}
 	return nil
+}
+
+// copyTemplates is for the patch engine, which writes into the templates that all Clusters
+// of the class share. The generator only reads them.
+func copyTemplates(b *scope.ClusterBlueprint) {
+	b.InfrastructureClusterTemplate = b.InfrastructureClusterTemplate.DeepCopy()
+	b.ControlPlane.Template = b.ControlPlane.Template.DeepCopy()
+	b.ControlPlane.InfrastructureMachineTemplate = b.ControlPlane.InfrastructureMachineTemplate.DeepCopy()
+	for _, class := range b.MachineDeployments {
+		class.BootstrapTemplate = class.BootstrapTemplate.DeepCopy()
+		class.InfrastructureMachineTemplate = class.InfrastructureMachineTemplate.DeepCopy()
+	}
+	for _, class := range b.MachinePools {
+		class.BootstrapTemplate = class.BootstrapTemplate.DeepCopy()
+		class.InfrastructureMachinePoolTemplate = class.InfrastructureMachinePoolTemplate.DeepCopy()
+	}
 }
 
 // fixTemplateNames replaces the random suffix of generated templates. The controller keeps

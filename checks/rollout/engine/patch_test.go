@@ -90,9 +90,13 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 		for range 4 {
 			patches.WriteString(randomPatch(random, apiVersion))
 		}
-		b, err := NewBlueprint(parse(fmt.Sprintf(patchedClass, apiVersion, &patches)), func(schema.GroupKind, string) Object {
+		class := parse(fmt.Sprintf(patchedClass, apiVersion, &patches))
+		template := func(schema.GroupKind, string) Object {
 			return parse("apiVersion: " + apiVersion + "\n" + patchedTemplate)
-		})
+		}
+		b, err := NewBlueprint(class, template)
+		require.NoError(t, err)
+		unused, err := NewBlueprint(class, template)
 		require.NoError(t, err)
 		if b.patches == nil {
 			continue
@@ -102,6 +106,7 @@ func TestPatchSpecsEqualsTheFullEngine(t *testing.T) {
 		want, refused := b.generatePatched(cluster.DeepCopy(), held, b.patchFully)
 		kuberand.Seed(1)
 		got, err := b.generatePatched(cluster.DeepCopy(), held, b.patchSpecs)
+		require.Equal(t, unused.templates, b.templates, "Clusters share the templates, so nothing may write into them")
 		if refused != nil {
 			require.Error(t, err, patches.String())
 			continue

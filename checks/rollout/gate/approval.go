@@ -88,7 +88,7 @@ var staleApproval = Rule{Meta: checks.Meta{
 		return
 	}
 	base := &Input{New: in.Base}
-	for _, r := range in.Rollouts {
+	for r := range in.caused {
 		if in.Approval(r).Reason != "" || !in.repeatsReason(r) {
 			continue
 		}

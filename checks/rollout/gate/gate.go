@@ -58,15 +58,22 @@ type Rule = checks.Rule[*Input]
 // Rules lists the rules in the order of the documentation.
 func Rules() []Rule { return []Rule{notAllowed, notKnown, tooMany, staleApproval} }
 
-// Evaluate holds the verdicts to the limits. What was under way before the change is
-// not for it to answer for, and a pool without machines replaces none.
+// Evaluate holds the verdicts to the limits.
 func Evaluate(in *Input) checks.Result {
 	if !in.Active() {
 		return checks.Result{}
 	}
-	caused := *in
-	caused.Rollouts = slices.DeleteFunc(slices.Clone(in.Rollouts), func(r rollout.Rollout) bool { return !NeedsApproval(r) })
-	return checks.Run(Rules(), &caused)
+	return checks.Run(Rules(), in)
+}
+
+// caused yields the rollouts that a change answers for: not those that were under way
+// before it, nor pools without machines.
+func (in *Input) caused(yield func(rollout.Rollout) bool) {
+	for _, r := range in.Rollouts {
+		if NeedsApproval(r) && !yield(r) {
+			return
+		}
+	}
 }
 
 // Allowed is the reason for which a rollout passes where none is allowed, empty where

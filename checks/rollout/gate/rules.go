@@ -22,7 +22,7 @@ var notAllowed = Rule{Meta: checks.Meta{
 	Fails:  example("--no-rollout", "v1.32.4", ""),
 	Passes: example("--no-rollout", "v1.32.4", AllowAnnotation+": security release"),
 }, Check: func(in *Input, out *checks.Sink) {
-	for _, r := range in.Rollouts {
+	for r := range in.caused {
 		if !in.closed() || !r.Replaces() || in.Permits(r) {
 			continue
 		}
@@ -48,7 +48,7 @@ var notKnown = Rule{Meta: checks.Meta{
 }, Check: func(in *Input, out *checks.Sink) {
 	most, open := in.machines(true)
 	exceeds := in.MaxMachines != nil && (open || most > *in.MaxMachines)
-	for _, r := range in.Rollouts {
+	for r := range in.caused {
 		switch {
 		case in.Permits(r):
 		case r.Rolls == rollout.Unknown && (in.closed() || exceeds):
@@ -87,7 +87,7 @@ var tooMany = Rule{Meta: checks.Meta{
 	if in.MaxMachines == nil || n <= *in.MaxMachines {
 		return
 	}
-	for _, r := range in.Rollouts {
+	for r := range in.caused {
 		if !r.Replaces() {
 			continue
 		}
@@ -106,7 +106,7 @@ var tooMany = Rule{Meta: checks.Meta{
 // machines counts what rolls, with all that may roll when maybe is true; open tells
 // that the size of a pool among them is not known.
 func (in *Input) machines(maybe bool) (n int, open bool) {
-	for _, r := range in.Rollouts {
+	for r := range in.caused {
 		if !r.Replaces() && (!maybe || r.Rolls != rollout.Unknown) {
 			continue
 		}
