@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestCarvel(t *testing.T) {
@@ -43,5 +44,23 @@ spec: {template: {spec: {version: first}}}
 				assert.Equal(t, c.passes, report.code == 0, "%v: %v", flags, report.errors())
 			}
 		})
+	}
+}
+
+func TestKappDoesNotEditAnImmutableTemplate(t *testing.T) {
+	const template = `apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: AWSMachineTemplate
+metadata: {name: web, namespace: fleet, annotations: {ANNOTATION: ""}}
+spec: {template: {spec: {instanceType: first}}}
+`
+	pool := edit(wrappedPool, "v1beta1, kind: DockerMachineTemplate", "v1beta2, kind: AWSMachineTemplate")
+	for annotation, rule := range map[string]string{"kapp.k14s.io/versioned": "rollout/not-known", "other": "admission/refused"} {
+		text := edit(template, "ANNOTATION", annotation)
+		dir := commitAndEdit(t,
+			map[string]string{"template.yaml": text, "pool.yaml": pool},
+			map[string]string{"template.yaml": second(text), "pool.yaml": pool})
+		report := runGate(t, dir)
+		require.Len(t, report.errors(), 1, annotation)
+		assert.Equal(t, rule, report.errors()[0]["rule"])
 	}
 }

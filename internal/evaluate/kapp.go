@@ -3,6 +3,7 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 )
 
@@ -25,4 +26,12 @@ func (a *accountant) versionedByKapp(c *objectChange) bool {
 		return false // its edit is evaluated as a rollout anyway, so the files need not be searched
 	}
 	return slices.Contains(a.kindsVersionedByOverlay(), c.new.Kind)
+}
+
+// dropRefusals is for a versioned object: admission never sees the edit that it would refuse.
+// The object fails the gate all the same, but an approval can resolve that.
+func (s *scope) dropRefusals(versioned checks.Reference) {
+	s.Findings = slices.DeleteFunc(s.Findings, func(f checks.Finding) bool {
+		return slices.Contains(refusalRules, f.Rule) && f.Object != nil && f.Object.Reference() == versioned
+	})
 }

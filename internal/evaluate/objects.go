@@ -71,6 +71,9 @@ func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, opt
 		for _, c := range changed[i] {
 			c.refused = refused[c.object().Reference()]
 			a.addFacts(s, c)
+			if c.versioned && c.refused {
+				s.dropRefusals(c.new.Reference())
+			}
 			if entry := a.entry(s, c); entry.Disposition != Outside || c.base != clusterBase {
 				out = append(out, entry) // a cluster is not asked for unrelated objects, so all look new
 			}
