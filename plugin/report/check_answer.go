@@ -19,12 +19,12 @@ func explained(n nodepools.Change) []string {
 }
 
 // fate says whether a NodePool rolls, and how.
-func fate(n nodepools.Change) string {
+func fate(n nodepools.Change, proviso string) string {
 	switch {
 	case answerOf(asRollout(n)) == deleted:
 		return "is deleted with " + machines([]rollout.Rollout{asRollout(n)})
 	case n.How == gate.NewNodesOnly:
-		return "does not roll: only new nodes get the new template"
+		return "does not roll" + proviso + ": only new nodes get the new template"
 	case n.Change == nodepools.Removed && n.Rolls != nodepool.No:
 		return "its machines may be deleted"
 	case n.Rolls == nodepool.Yes:
@@ -34,7 +34,7 @@ func fate(n nodepools.Change) string {
 		}
 		return "rolls " + size + " (" + n.How + ")"
 	case n.Rolls == nodepool.No:
-		return "does not roll"
+		return "does not roll" + proviso
 	}
 	return "may roll (" + n.How + ")"
 }

@@ -67,11 +67,7 @@ func fixes(list []*checks.Finding) []string {
 
 // withSubject puts what a finding is about before its message, unless that begins with it.
 func withSubject(f *checks.Finding) string {
-	about, message := About(f.Object, f.Subject), Clean(f.Message)
-	if strings.HasPrefix(message, about+" ") || strings.HasPrefix(message, strings.Replace(about, "/", " ", 1)+" ") {
-		return message
-	}
-	return joined(": ", about, message)
+	return joined(": ", unnamedSubject(f), Clean(f.Message))
 }
 
 // ruleGroup writes many findings as one paragraph.
@@ -123,7 +119,9 @@ func (d *Check) unreported(style Style) []checks.NotEvaluated {
 	if len(stated) == 0 {
 		return d.Result.NotEvaluated
 	}
-	return lists.Filter(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return !stated[n.Because] })
+	return lists.Filter(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool {
+		return !stated[n.Because] && !stated[About(n.Object, "")+": "+n.Because]
+	})
 }
 
 // briefNotes keeps one example where the same evidence is missing in many ways.

@@ -66,7 +66,7 @@ func (g group) answer() string {
 	case len(planes) > 0:
 		text += ", no pool rolls"
 	case len(timed)+len(unknown)+len(refused) == 0:
-		text += ", nothing rolls"
+		text += ", nothing rolls" + g.outlooks[0].proviso
 	}
 	if len(planes) > 0 {
 		text += ", " + count(len(planes), "control plane")

@@ -20,6 +20,8 @@ import (
 // checkPage is what the page shows of a check.
 type checkPage struct {
 	*Check
+	// proviso is that of the check, found once.
+	proviso string
 	Version string
 	Style   template.CSS
 	// Rolled is the summary line.
@@ -69,7 +71,8 @@ func newCheckPage(d *Check, c Context) *checkPage {
 	m := d.impact()
 	sections, rest := m.limited(c.Style.Limit)
 	p := &checkPage{
-		Check: d, Version: c.Version, Style: htmlStyle + checkStyle, Rolled: cmp.Or(d.Verdict(), "the input has no pools"),
+		proviso: d.proviso(),
+		Check:   d, Version: c.Version, Style: htmlStyle + checkStyle, Rolled: cmp.Or(d.Verdict(), "the input has no pools"),
 		Causes:   lists.Map(sections, func(s section) checkCause { return checkCause{s.title(), s.facts(c)} }),
 		Affected: m.rows(), Remarks: append(rest, d.coverage(c.Style)...), Missing: d.briefNotes(c.Style),
 	}
@@ -104,7 +107,7 @@ func newCheckPage(d *Check, c Context) *checkPage {
 }
 
 // Fate says what happens to a NodePool.
-func (*checkPage) Fate(n nodepools.Change) string { return fate(n) }
+func (p *checkPage) Fate(n nodepools.Change) string { return fate(n, p.proviso) }
 
 // placed is the place of something in brackets.
 func placed(at checks.Position) string {
@@ -123,7 +126,7 @@ var tones = []struct {
 }
 
 func newCheckCard(i int, s outlook) checkCard {
-	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.title(), About: s.about(), Answer: "nothing rolls", Tone: "rest"}
+	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.title(), About: s.about(), Answer: "nothing rolls" + s.proviso, Tone: "rest"}
 	for _, t := range tones {
 		list := s.which(t.answer)
 		for _, r := range list {

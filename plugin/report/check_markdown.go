@@ -103,7 +103,7 @@ func (d *Check) clusterRows() []string {
 	}
 	for _, n := range d.NodePools {
 		if answerOf(asRollout(n)) != rollout.No {
-			rows = append(rows, tableRow(clipped("NodePool "+n.Namespace+"/"+n.Name), clipped(fate(n)+": "+strings.Join(n.Reasons, "; "))))
+			rows = append(rows, tableRow(clipped("NodePool "+n.Namespace+"/"+n.Name), clipped(fate(n, "")+": "+strings.Join(n.Reasons, "; "))))
 		}
 	}
 	return rows

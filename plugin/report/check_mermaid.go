@@ -54,7 +54,7 @@ func (g *planGraph) cluster(s outlook) {
 		g.node("not known whether it rolls: "+(&page{}).list(unknown), nil, ":::held")
 	}
 	if g.nodes == nodes {
-		g.node("nothing rolls", nil, "")
+		g.node("nothing rolls"+s.proviso, nil, "")
 	}
 	if s.change != nil {
 		for _, stay := range s.change.Stays {

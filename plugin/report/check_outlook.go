@@ -20,16 +20,19 @@ type outlook struct {
 	// change is nil for a Cluster without a topology.
 	change   *CheckedCluster
 	rollouts []rollout.Rollout
+	// proviso is that of the check.
+	proviso string
 }
 
 // outlooks joins changes and verdicts by Cluster, in the order of their names.
 func (d *Check) outlooks() []outlook {
 	type key struct{ namespace, name, folder string }
 	at, out := map[key]int{}, []outlook(nil)
+	proviso := d.proviso()
 	add := func(namespace, name, folder string) *outlook {
 		k := key{namespace, name, folder}
 		if _, seen := at[k]; !seen {
-			at[k], out = len(out), append(out, outlook{namespace: namespace, name: name, folder: folder})
+			at[k], out = len(out), append(out, outlook{namespace: namespace, name: name, folder: folder, proviso: proviso})
 		}
 		return &out[at[k]]
 	}

@@ -34,7 +34,7 @@ func (d *Check) Text(style Style) string {
 		return len(blocks) < screenLines && strings.Count(d.page(unwrapped, byCluster, findings), "\n") <= screenLines
 	}
 	if !style.Wide && untouched > 0 && (untouched > few || !fits(inFull)) {
-		blocks, idle = touched, "Not affected: "+d.owners(untouched)+" (-o wide lists them)."
+		blocks, idle = touched, "Not affected"+d.proviso()+": "+d.owners(untouched)+" (-o wide lists them)."
 	}
 	switch {
 	case style.Wide || !d.repeatsCause(style.Limit) && fits(inFull):
@@ -143,9 +143,10 @@ func (d *Check) blocks() []block {
 		r := rank(s.rollouts...)
 		blocks = append(blocks, block{r, r == len(outcomes) && (s.change == nil || !s.changed()), func(p *page) { p.outlook(s) }})
 	}
+	proviso := d.proviso()
 	for _, n := range d.NodePools {
 		r := rank(asRollout(n))
-		blocks = append(blocks, block{r, r == len(outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0, func(p *page) { p.nodePool(n) }})
+		blocks = append(blocks, block{r, r == len(outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0, func(p *page) { p.nodePool(n, proviso) }})
 	}
 	slices.SortStableFunc(blocks, func(a, b block) int { return a.rank - b.rank })
 	return blocks

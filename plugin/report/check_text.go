@@ -63,7 +63,7 @@ func (p *page) verdicts(s outlook) {
 	}
 	yes, timed, unknown := s.which(rollout.Yes), s.which(later), s.which(rollout.Unknown)
 	if rank(s.rollouts...) == len(outcomes) {
-		p.line("  nothing rolls")
+		p.line("  nothing rolls" + s.proviso)
 		return
 	}
 	p.replaced("deletes ", s.which(deleted))
@@ -72,7 +72,7 @@ func (p *page) verdicts(s outlook) {
 	p.replaced("rolls later ", timed)
 	p.rest("refused", s.which(rollout.Refused))
 	p.rest("not known whether it rolls", slices.DeleteFunc(unknown, mayBeDeleted))
-	p.rest("does not roll", s.which(rollout.No))
+	p.rest("does not roll"+s.proviso, s.which(rollout.No))
 }
 
 // replaced counts what rolls, and says why.
@@ -142,10 +142,10 @@ func (p *page) list(verdicts []rollout.Rollout) string {
 }
 
 // nodePool says whether a HyperShift pool rolls.
-func (p *page) nodePool(n nodepools.Change) {
+func (p *page) nodePool(n nodepools.Change, proviso string) {
 	p.gap()
 	p.line(p.Bold(Clean("NodePool "+n.Namespace+"/"+n.Name)) + "  " + n.Change)
-	p.line("  " + fate(n))
+	p.line("  " + fate(n, proviso))
 	for _, reason := range explained(n) {
 		p.line(p.Wrap(Clean(reason), "  - ", "    "))
 	}

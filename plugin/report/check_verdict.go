@@ -121,6 +121,17 @@ func (d *Check) unknowns(m impact) string {
 	return strings.Join(parts, ", ")
 }
 
+const asFarAsKnown = " as far as is known"
+
+// proviso follows each statement that a Cluster or NodePool keeps its machines. The rules
+// cannot tell which pools a change reaches that they did not evaluate.
+func (d *Check) proviso() string {
+	if len(d.unaccounted())+len(d.unrendered(true)) > 0 {
+		return asFarAsKnown
+	}
+	return ""
+}
+
 // allClear says that nothing rolls, with the limits of that claim.
 func (d *Check) allClear() string {
 	switch unread := d.noted("unreadable-file", "repository", "patched"); {
@@ -131,7 +142,7 @@ func (d *Check) allClear() string {
 	case d.noted("input") > 0 && d.Empty():
 		return ""
 	case len(controller.Changed(d.Result.Findings)) > 0:
-		return "nothing rolls as far as is known"
+		return "nothing rolls" + asFarAsKnown
 	case d.New:
 		return "nothing rolls, since --base none says that nothing exists yet"
 	}

@@ -52,12 +52,22 @@ func TestGroupedFormats(t *testing.T) {
 	assert.Equal(t, "1 error, 12 warnings of 1 kind, 0 infos, 12 not evaluated of 1 kind", fleetReport(12).SummaryLine())
 }
 
-func TestFindingNamesItsObjectOnce(t *testing.T) {
-	for _, message := range []string{"it is refused", "Cluster a/c1: it is refused"} {
+func TestFindingNamesItsSubjectOnce(t *testing.T) {
+	cluster := object("Cluster", "a", "shop")
+	for _, f := range []checks.Finding{
+		{Object: cluster, Message: "it is refused"},
+		{Object: cluster, Message: "Cluster a/shop: it is refused"},
+		{Object: cluster, Message: "Cluster a/shop is refused"},
+		{Subject: "Chart/shop", Message: "it was not rendered"},
+		{Subject: "Chart/shop", Message: "Chart shop was not rendered"},
+		{Subject: "File/a/shop.yaml", Message: "a/shop.yaml: no unit reads it"},
+	} {
+		f.Rule, f.Severity = "pin/ceiling", checks.Error
 		d := &testReport{Base{Name: "check"}}
-		d.Add(checks.Finding{Rule: "pin/ceiling", Severity: checks.Error, Object: object("Cluster", "a", "c1"), Message: message})
+		d.Add(f)
 		d.Seal()
-		assert.Equal(t, 1, strings.Count(string(render(t, "table", d, limited(0))), "Cluster a/c1"), message)
+		assert.Equal(t, 1, strings.Count(string(render(t, "table", d, limited(0))), "shop"), "alone: %s", f.Message)
+		assert.Equal(t, 1, strings.Count(withSubject(&f), "shop"), "in a list: %s", f.Message)
 	}
 }
 

@@ -72,11 +72,10 @@ func (p *page) finding(e entry) {
 		head += "  " + at
 	}
 	p.line(head)
-	about, message := About(f.Object, f.Subject), Clean(f.Message)
-	if about != "" && !strings.HasPrefix(message, about+": ") {
+	if about := unnamedSubject(f); about != "" {
 		p.line(p.Wrap(about, "  ", "  "))
 	}
-	p.line(p.Wrap(message, "  ", "  "))
+	p.line(p.Wrap(Clean(f.Message), "  ", "  "))
 	if p.Wide {
 		p.labelled("field", f.Field)
 	}
@@ -173,6 +172,21 @@ func About(o *checks.ObjectRef, subject string) string {
 		return Clean(subject)
 	}
 	return joined(", ", Clean(o.Kind+" "+qualified(o)), Clean(subject))
+}
+
+// unnamedSubject is what a finding is about, or "" if its message begins with that.
+func unnamedSubject(f *checks.Finding) string {
+	about, message := About(f.Object, f.Subject), Clean(f.Message)
+	spellings := []string{about}
+	if f.Object == nil { // the subject is KIND/NAME
+		spellings = append(spellings, strings.Replace(about, "/", " ", 1), strings.TrimPrefix(about, "File/"))
+	}
+	for _, name := range spellings {
+		if strings.HasPrefix(message, name+" ") || strings.HasPrefix(message, name+": ") {
+			return ""
+		}
+	}
+	return about
 }
 
 // joined puts what is not empty together.
