@@ -90,6 +90,16 @@ func TestOnlyTheObjectDiffers(t *testing.T) {
 	}
 }
 
+func TestObjectNamedLikeItsNamespace(t *testing.T) {
+	var list []checks.NotEvaluated
+	for _, o := range []*checks.ObjectRef{object("Cluster", "vault", "vault"), object("Cluster", "a", "b")} {
+		list = append(list, checks.NotEvaluated{ID: "class", Because: qualified(o) + " has no class", Object: o})
+	}
+	joined := notes(list, Style{})
+	require.Len(t, joined, 1)
+	assert.Equal(t, "NAMESPACE/NAME has no class", joined[0].Because)
+}
+
 func TestReplaceName(t *testing.T) {
 	for _, c := range [][3]string{
 		{"md-0 and md-01, md-0", "md-0", "X and md-01, X"},

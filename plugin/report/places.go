@@ -21,6 +21,9 @@ func (p place) general(text string) string {
 	if p.hosted() {
 		text = replaceHosted(text, p.Object.Namespace)
 	}
+	if object.Name == object.Namespace && object.Name != "" { // only its place tells which is meant
+		text = replaceName(text, qualified(&object), "NAMESPACE/NAME")
+	}
 	names := slices.DeleteFunc([]name{{cmp.Or(part, p.Subject), "PART"}, {object.Name, "NAME"}, {object.Namespace, "NAMESPACE"}}, func(n name) bool {
 		return !strings.Contains(text, n.name)
 	})
