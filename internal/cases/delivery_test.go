@@ -383,3 +383,17 @@ func TestFileThatNoUnitDelivers(t *testing.T) {
 	assert.Zero(t, a.Code, "%s%s", a.Stdout, a.Stderr)
 	assert.Contains(t, string(a.Stdout), "no unit delivers it")
 }
+
+func TestCauseIsNoFixtureOfAChart(t *testing.T) {
+	chart := func(image string) map[string]string {
+		return map[string]string{
+			"pools/Chart.yaml":          "{apiVersion: v2, name: pools, version: 1.0.0}\n",
+			"pools/files/image":         image,
+			"pools/templates/pool.yaml": deliveredPool("a", `{{ .Files.Get "files/image" }}`),
+			"pools/tests/expected.txt":  "name: " + image + "\n",
+		}
+	}
+	errors := runGate(t, commitAndEdit(t, chart("small"), chart("large"))).errors()
+	require.Len(t, errors, 1)
+	assert.Equal(t, "pools/files/image", errors[0]["file"])
+}

@@ -99,12 +99,20 @@ var chartFolders = []string{"templates", "charts", "crds", "files", "ci", "tests
 // IsChartData reports whether discovery leaves a file to a chart, whose templates may or may not
 // output it. That is neither a template nor a fixture of the chart's tests.
 func IsChartData(t *revision.Tree, name string) bool {
+	return !slices.Contains([]string{"", "templates", "ci", "tests"}, chartFolder(t, name))
+}
+
+// IsChartTest reports whether a file belongs to the tests of a chart.
+func IsChartTest(t *revision.Tree, name string) bool { return chartFolder(t, name) == "tests" }
+
+// chartFolder is the one of chartFolders that holds a file, or "".
+func chartFolder(t *revision.Tree, name string) string {
 	for dir := range revision.Ancestors(name) {
 		if slices.Contains(chartFolders, path.Base(dir)) && t.IsFile(path.Join(path.Dir(dir), ChartFile)) {
-			return !slices.Contains([]string{"templates", "ci", "tests"}, path.Base(dir))
+			return path.Base(dir)
 		}
 	}
-	return false
+	return ""
 }
 
 var markers = map[string]Kind{

@@ -156,6 +156,9 @@ func (t *tracer) editsOf(name string) []edit {
 	if edits, done := t.edits[name]; done || !changed || revision.IsArchive(name) {
 		return edits
 	}
+	if f.IsChartTest() {
+		return nil // expected output has the new values, but did not cause them
+	}
 	lines := func(text []byte) []string {
 		return strings.SplitN(strings.ReplaceAll(string(text), "\r\n", "\n"), "\n", maxTracedLines)
 	}

@@ -38,6 +38,9 @@ func (f ChangedFile) IsChartData() bool {
 	return discover.IsChartData(f.head.Tree, f.name) || discover.IsChartData(f.base.Tree, f.name)
 }
 
+// IsChartTest reports whether the file belongs to the tests of a chart.
+func (f ChangedFile) IsChartTest() bool { return discover.IsChartTest(f.head.Tree, f.name) }
+
 // Texts returns the content on both sides. It is empty where the file does not exist.
 func (f ChangedFile) Texts() (before, after []byte) {
 	before, _ = f.base.Tree.ReadFile(f.name)
