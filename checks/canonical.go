@@ -1,7 +1,6 @@
 package checks
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,35 +10,52 @@ import (
 // the order of keys do not count, nor do the fields that are skipped. Some keys can be left
 // out of the outermost mapping alone.
 func (v Value) Canonical(skip func(key string, field Value) bool, except ...string) string {
-	var b strings.Builder
-	v.write(&b, skip, except)
-	return b.String()
+	return string(v.appendCanonical(make([]byte, 0, 512), skip, except))
 }
 
-func (v Value) write(b *strings.Builder, skip func(string, Value) bool, except []string) {
+func (v Value) appendCanonical(b []byte, skip func(string, Value) bool, except []string) []byte {
 	switch {
 	case v.IsMap():
-		fields := map[string]Value{}
-		for key, field := range v.Fields() {
-			if !skip(key, field) && !slices.Contains(except, key) {
-				fields[key] = field
-			}
-		}
-		b.WriteByte('{')
-		for _, key := range slices.Sorted(maps.Keys(fields)) {
-			b.WriteString(strconv.Quote(key) + ":")
-			fields[key].write(b, skip, nil)
-			b.WriteByte(',')
-		}
-		b.WriteByte('}')
+		return v.appendFields(b, skip, except)
 	case v.IsList():
-		b.WriteByte('[')
+		b = append(b, '[')
 		for _, item := range v.Items() {
-			item.write(b, skip, nil)
-			b.WriteByte(',')
+			b = append(item.appendCanonical(b, skip, nil), ',')
 		}
-		b.WriteByte(']')
-	default:
-		b.WriteString(v.Tag() + strconv.Quote(v.Text()))
+		return append(b, ']')
 	}
+	return appendQuoted(append(b, v.Tag()...), v.Text())
+}
+
+func (v Value) appendFields(b []byte, skip func(string, Value) bool, except []string) []byte {
+	type field struct {
+		key   string
+		value Value
+	}
+	fields := make([]field, 0, 8)
+	for key, value := range v.Fields() {
+		if !skip(key, value) && !slices.Contains(except, key) {
+			fields = append(fields, field{key, value})
+		}
+	}
+	slices.SortStableFunc(fields, func(a, b field) int { return strings.Compare(a.key, b.key) })
+	b = append(b, '{')
+	for i, f := range fields {
+		if i+1 < len(fields) && fields[i+1].key == f.key {
+			continue // the last of repeated keys counts
+		}
+		b = append(appendQuoted(b, f.key), ':')
+		b = append(f.value.appendCanonical(b, skip, nil), ',')
+	}
+	return append(b, '}')
+}
+
+// appendQuoted is strconv.AppendQuote, and faster for text that needs no escapes.
+func appendQuoted(b []byte, text string) []byte {
+	for _, c := range []byte(text) {
+		if c < ' ' || c > '~' || c == '"' || c == '\\' {
+			return strconv.AppendQuote(b, text)
+		}
+	}
+	return append(append(append(b, '"'), text...), '"')
 }
