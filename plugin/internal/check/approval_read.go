@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -25,7 +26,11 @@ func (o *Options) readApprovals(ctx context.Context) error {
 	a := &o.Approvals
 	a.Ledger = approval.NewLedger()
 	a.Ledger.History = o.ApprovalHistory(ctx, a.Dir())
-	for _, name := range o.ApprovalFiles(append(slices.Clone(o.Filenames), o.Kustomize)...) {
+	inputs := append(slices.Clone(o.Filenames), o.Kustomize)
+	if o.Kind() == cli.BaseRef {
+		inputs = nil // git lists their files anyway: see checkApprovalFiles
+	}
+	for _, name := range o.ApprovalFiles(inputs...) {
 		text, err := cli.ReadNow(name)
 		if err != nil {
 			return err
@@ -54,6 +59,28 @@ func (o *Options) readApprovals(ctx context.Context) error {
 		a.Ledger.AddBase(before.Every(approval.Kind))
 	}
 	return a.Ledger.Add(current.Every(approval.Kind))
+}
+
+// checkApprovalFiles is for the files of a work tree that approve wrote.
+func (o *Options) checkApprovalFiles(head *pipeline.Side) error {
+	if !o.Limits.Active() || o.Approvals.OnlyDir != "" {
+		return nil
+	}
+	for _, g := range head.Graphs {
+		for _, name := range lists.Concat(g.Paths, g.Tree.Files) {
+			if !approval.IsFileName(name) || g.Ignored(name) {
+				continue
+			}
+			text, err := g.Tree.ReadFile(name)
+			if err != nil {
+				continue // the reader of the input reports that
+			}
+			if err := approval.CheckFile(g.Display(name), text, approvalParser()); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 func approvalParser() manifest.Parser {

@@ -118,6 +118,9 @@ func (o *Options) compare(ctx context.Context, files source.Options) (*pipeline.
 		if err != nil {
 			return nil, err
 		}
+		if err := o.checkApprovalFiles(revisions.Head); err != nil {
+			return nil, err
+		}
 		o.Approvals.Desired, o.Approvals.Base = revisions.Head.Approvals(), revisions.Base.Approvals()
 		return revisions.Compare(mode)
 	}

@@ -18,7 +18,18 @@ func (sh *Shared) SettingsAt(ctx context.Context, ref string) (*config.Loaded, e
 	if ref == "" || sh.settingsFile != "" || !inRepository {
 		return sh.Settings()
 	}
-	// The change may have added, moved or deleted the file, so the search starts over.
+	if settings := sh.atRevision[ref]; settings != nil {
+		return settings, nil
+	}
+	settings, err := sh.findSettings(ctx, ref, root)
+	if err == nil {
+		sh.atRevision = map[string]*config.Loaded{ref: settings} // a run has one base at a time
+	}
+	return settings, err
+}
+
+// findSettings starts the search over: the change may have added, moved or deleted the file.
+func (sh *Shared) findSettings(ctx context.Context, ref, root string) (*config.Loaded, error) {
 	for dir := "."; ; dir = filepath.Join(dir, "..") {
 		for _, base := range settingsNames {
 			name := filepath.Join(dir, base)

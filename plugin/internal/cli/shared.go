@@ -22,6 +22,8 @@ type Shared struct {
 
 	settingsFile string
 	Loaded       *config.Loaded
+	// atRevision caches SettingsAt, which runs git.
+	atRevision map[string]*config.Loaded
 
 	// Variables are the values of placeholders, nil for commands that fill none in.
 	Variables *source.Variables
