@@ -14,6 +14,8 @@ import (
 const (
 	// firstCollection is late enough that most runs end without one.
 	firstCollection = 72 << 20
+	// leastHeap is what the heap has reached by then. Collecting below it would save no memory.
+	leastHeap = 56 << 20
 	// leanPercent keeps little garbage. Parsed manifests hold few pointers, so scanning
 	// them often is cheap.
 	leanPercent = 50
@@ -39,6 +41,7 @@ func ExpectGarbage() { rendering.Store(true) }
 
 // Start takes over the collector's target for the rest of the process.
 func Start() {
+	runtime.MemProfileRate = 0 // a dependency links the profiler in, which then samples for nobody
 	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
 		return
 	}
@@ -75,7 +78,8 @@ func adjust(cycle, previous int) {
 
 // percent is the GOGC value after a collection that left some bytes alive.
 func percent(cycle int, live uint64) int {
-	return max(leanPercent, percentFor(min(uint64(cycle)*heapStep, busyHeap), live))
+	heap := max(leastHeap, min(uint64(cycle)*heapStep, busyHeap))
+	return max(leanPercent, percentFor(heap, live))
 }
 
 func renderingPercent(live uint64) int {
