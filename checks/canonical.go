@@ -10,7 +10,7 @@ import (
 // the order of keys do not count, nor do the fields that are skipped. Some keys can be left
 // out of the outermost mapping alone.
 func (v Value) Canonical(skip func(key string, field Value) bool, except ...string) string {
-	return string(v.appendCanonical(make([]byte, 0, 512), skip, except))
+	return string(v.appendCanonical(make([]byte, 0, 256), skip, except))
 }
 
 func (v Value) appendCanonical(b []byte, skip func(string, Value) bool, except []string) []byte {

@@ -155,8 +155,9 @@ func (w *walker) first(name string) bool {
 	if resolved, err := w.tree.Resolve(name); err == nil {
 		name = resolved
 	}
-	defer func() { w.seen[name] = true }()
-	return !w.seen[name]
+	before := len(w.seen)
+	w.seen[name] = true
+	return len(w.seen) > before
 }
 
 func (w *walker) add(c Candidate) {

@@ -55,9 +55,11 @@ func hostOf(u *url.URL) string {
 // NormalizeURL returns a key under which the spellings of one repository are equal:
 // host and path in lower case, without scheme, credentials and ".git".
 func NormalizeURL(rawURL string) string {
-	key := withoutCredentials(strings.TrimSpace(rawURL))
+	var key string
 	if u, ok := parse(rawURL); ok {
 		key = strings.ToLower(hostOf(u) + u.Path)
+	} else {
+		key = withoutCredentials(strings.TrimSpace(rawURL))
 	}
 	return strings.TrimSuffix(strings.TrimRight(key, "/"), ".git")
 }

@@ -14,8 +14,8 @@ import (
 const (
 	// firstCollection is late enough that most runs end without one.
 	firstCollection = 72 << 20
-	// leastHeap is what the heap has reached by then. Collecting below it would save no memory.
-	leastHeap = 56 << 20
+	// leastHeap is about what the heap has reached by then. Collecting far below it saves no memory.
+	leastHeap = 64 << 20
 	// leanPercent keeps little garbage. Parsed manifests hold few pointers, so scanning
 	// them often is cheap.
 	leanPercent = 50

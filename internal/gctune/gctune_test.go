@@ -11,7 +11,7 @@ import (
 )
 
 func TestOnlyLongRunsWithSmallHeapsGetMoreRoom(t *testing.T) {
-	assert.Equal(t, 300, percent(1, 10<<20))
+	assert.Equal(t, 300, percent(1, 12<<20))
 	assert.Equal(t, leanPercent, percent(1, 60<<20))
 	assert.Equal(t, leanPercent, percent(100, 1<<30))
 	assert.Equal(t, 400, percent(100, 24<<20))

@@ -2,6 +2,7 @@
 package git
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -60,7 +61,7 @@ func command(ctx context.Context, unset, args []string) *exec.Cmd {
 }
 
 func output(ctx context.Context, cmd *exec.Cmd) (string, error) {
-	var out, stderr strings.Builder
+	var out, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &stderr
 	if err := cmd.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) {
 		return "", cmp.Or(ctx.Err(), describe(err, stderr.String()))

@@ -12,7 +12,7 @@ import (
 type claims struct{ readers, namers map[string][]*node }
 
 func newClaims(delivered []*node) claims {
-	c := claims{map[string][]*node{}, map[string][]*node{}}
+	c := claims{make(map[string][]*node, 2*len(delivered)), make(map[string][]*node, len(delivered))}
 	add := func(into map[string][]*node, names []string, seed *node) {
 		for _, name := range names {
 			if list := into[name]; len(list) == 0 || list[len(list)-1] != seed {

@@ -34,7 +34,7 @@ func briefly(list []checks.NotEvaluated) []checks.NotEvaluated {
 			open[*n.Object] = append(open[*n.Object], n.ID)
 		}
 	}
-	var out []checks.NotEvaluated
+	out := make([]checks.NotEvaluated, 0, len(list))
 	for _, n := range list {
 		if !known(n) || len(open[*n.Object]) < 2 || !slices.Contains(open[*n.Object], assumedBase) {
 			out = append(out, n)

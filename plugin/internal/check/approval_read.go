@@ -67,8 +67,8 @@ func (o *Options) checkApprovalFiles(head *pipeline.Side) error {
 		return nil
 	}
 	for _, g := range head.Graphs {
-		for _, name := range lists.Concat(g.Paths, g.Tree.Files) {
-			if !approval.IsFileName(name) || g.Ignored(name) {
+		for _, name := range lists.Concat(lists.Set(g.Paths), g.Tree.Files) {
+			if !approval.IsFileName(name) || !g.Selected(name) || g.Ignored(name) {
 				continue
 			}
 			text, err := g.Tree.ReadFile(name)
