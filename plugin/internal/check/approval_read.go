@@ -67,7 +67,7 @@ func (o *Options) checkApprovalFiles(head *pipeline.Side) error {
 		return nil
 	}
 	for _, g := range head.Graphs {
-		for _, name := range lists.Concat(lists.Set(g.Paths), g.Tree.Files) {
+		for _, name := range g.Tree.Files(".") {
 			if !approval.IsFileName(name) || !g.Selected(name) || g.Ignored(name) {
 				continue
 			}
