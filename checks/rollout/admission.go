@@ -114,7 +114,7 @@ func (m *model) admitOthers() {
 			if _, blank := checks.Incomparable(old, o); blank || legacy(old, o) || len(o.Duplicates) > 0 || !m.Selects(o) || old != nil && same(old, o) {
 				continue
 			}
-			refused, err := news(hook, m.before.data(old), m.after.data(o))
+			refused, err := news(hook, m.before.data(m.updated(old, o)), m.after.data(o))
 			if err != nil {
 				refused = []engine.Refusal{{Message: err.Error()}}
 			}
@@ -123,6 +123,14 @@ func (m *model) admitOthers() {
 			}
 		}
 	}
+}
+
+// updated is the stored object that o replaces in place, or nil if admission sees a creation.
+func (m *model) updated(old, o *checks.Object) *checks.Object {
+	if m.Renamed != nil && m.Renamed(o) {
+		return nil
+	}
+	return old
 }
 
 // withheld reports whether admission refuses a template that a pool is made from,

@@ -38,6 +38,9 @@ type Input struct {
 	Pins bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field and reason.
 	Rejected []checks.Finding
+	// Renamed reports whether the deploy tool creates a changed object under a new name
+	// instead of updating it. It may be nil.
+	Renamed func(*checks.Object) bool
 }
 
 // Kinds that the verdicts speak about or rest on.

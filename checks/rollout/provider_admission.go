@@ -20,7 +20,7 @@ func (m *model) admitProviderObjects() {
 			if _, blank := checks.Incomparable(withOpaqueVersions(old, o)); blank || len(o.Duplicates) > 0 || !m.Selects(o) || old == o {
 				continue
 			}
-			admission := k.Admit(m.before.data(old), m.after.data(o))
+			admission := k.Admit(m.before.data(m.updated(old, o)), m.after.data(o))
 			for _, r := range admission.Refusals {
 				m.refusals = append(m.refusals, refusal{o, engine.Refusal(r)})
 			}

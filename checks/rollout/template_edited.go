@@ -127,7 +127,7 @@ func sameMetadata(old, template *checks.Object) bool {
 // newContent is a finding at the first change of an object that exists.
 func (m *model) newContent(o *checks.Object) (checks.Finding, bool) {
 	old, inBase := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
-	if !inBase || old == o || m.refuses(o) {
+	if !inBase || old == o || m.refuses(o) || m.updated(old, o) == nil {
 		return checks.Finding{}, false
 	}
 	if k, ok := provider.Lookup(o.Group(), o.Kind); ok && k.Equivalent(m.before.data(old), m.after.data(o)) && sameMetadata(old, o) {

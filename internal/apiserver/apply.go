@@ -20,7 +20,12 @@ type Change struct {
 	Base *checks.Snapshot
 	// Selects limits the objects that are validated; nil means all.
 	Selects func(*checks.Object) bool
+	// Renamed reports whether a changed object is created under a new name instead of
+	// being updated. It may be nil.
+	Renamed func(*checks.Object) bool
 }
+
+func (c Change) renames(o *checks.Object) bool { return c.Renamed != nil && c.Renamed(o) }
 
 // Outcome holds both sides as the API server would store them.
 type Outcome struct {
@@ -65,7 +70,7 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 		return schemas.For(o).Default(o)
 	})
 	for _, manifest := range c.manifests() {
-		out.validate(manifest, schemas.For(manifest))
+		out.validate(c, manifest, schemas.For(manifest))
 	}
 	for _, d := range schemas.Invalid {
 		out.Result.NotEvaluated = append(out.Result.NotEvaluated, checks.NotEvaluated{
@@ -75,10 +80,13 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 	return out
 }
 
-func (out *Outcome) validate(manifest *checks.Object, schema *crd.Schema) {
+func (out *Outcome) validate(c Change, manifest *checks.Object, schema *crd.Schema) {
 	o, old := counterpart(out.Desired, manifest), counterpart(out.Base, manifest)
 	if o == old {
 		return
+	}
+	if c.renames(manifest) {
+		old = nil
 	}
 	violations := schema.Validate(o, old)
 	if len(violations) > 0 && mergeable(o, old) && !ownership.Of(old, nil).Certain {

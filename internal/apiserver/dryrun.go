@@ -34,6 +34,7 @@ type answer struct {
 // predicted for them.
 func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error {
 	changed := lists.Filter(change.manifests(), out.changes)
+	changed = slices.DeleteFunc(changed, change.renames) // the server would judge an update
 	answers, errs := make([]answer, len(changed)), make([]error, len(changed))
 	parallel.Each(parallelRequests, changed, func(i int, o *checks.Object) {
 		answers[i], errs[i] = c.ask(ctx, o, counterpart(change.Base, o))

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func TestCarvel(t *testing.T) {
@@ -47,20 +46,37 @@ spec: {template: {spec: {version: first}}}
 	}
 }
 
-func TestKappDoesNotEditAnImmutableTemplate(t *testing.T) {
-	const template = `apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+func TestKappCreatesAVersionedTemplate(t *testing.T) {
+	const immutable = `apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSMachineTemplate
-metadata: {name: web, namespace: fleet, annotations: {ANNOTATION: ""}}
+metadata:
+  name: web
+  namespace: fleet
 spec: {template: {spec: {instanceType: first}}}
 `
 	pool := edit(wrappedPool, "v1beta1, kind: DockerMachineTemplate", "v1beta2, kind: AWSMachineTemplate")
-	for annotation, rule := range map[string]string{"kapp.k14s.io/versioned": "rollout/not-known", "other": "admission/refused"} {
-		text := edit(template, "ANNOTATION", annotation)
-		dir := commitAndEdit(t,
-			map[string]string{"template.yaml": text, "pool.yaml": pool},
-			map[string]string{"template.yaml": second(text), "pool.yaml": pool})
-		report := runGate(t, dir)
-		require.Len(t, report.errors(), 1, annotation)
-		assert.Equal(t, rule, report.errors()[0]["rule"])
+	versioned := func(template string) string {
+		return edit(template, "  namespace: fleet\n", "  namespace: fleet\n  annotations: {kapp.k14s.io/versioned: ''}\n")
+	}
+	invalid := edit(wrappedTemplate, "preKubeadmCommands: [first]", "files: [{path: /a, content: a}, {path: /a, content: b}]")
+	for name, c := range map[string]struct {
+		before, after string
+		rules         []string
+	}{
+		"an update is refused":           {immutable, second(immutable), []string{"admission/refused"}},
+		"a creation is accepted":         {versioned(immutable), versioned(second(immutable)), []string{"rollout/not-known"}},
+		"an invalid creation is refused": {versioned(wrappedTemplate), versioned(invalid), []string{"admission/refused", "rollout/not-known"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := commitAndEdit(t,
+				map[string]string{"template.yaml": c.before, "pool.yaml": pool},
+				map[string]string{"template.yaml": c.after, "pool.yaml": pool})
+			var rules []any
+			for _, finding := range runGate(t, dir).errors() {
+				rules = append(rules, finding["rule"])
+			}
+			assert.ElementsMatch(t, c.rules, rules)
+		})
 	}
 }

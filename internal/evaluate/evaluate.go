@@ -71,9 +71,10 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result := &Result{Gaps: gaps}
 	digests := &unitDigests{change: change}
+	kapp := newKapp(change)
 	var scopes []*scope
 	for _, s := range change.Scopes {
-		judged, err := judgeScope(change, s, gaps, digests, options)
+		judged, err := judgeScope(change, s, gaps, digests, kapp, options)
 		if err != nil {
 			return nil, err
 		}

@@ -2,36 +2,43 @@ package evaluate
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 // Carvel's kapp does not edit an object with this annotation. It creates a copy under a new name,
 // and puts that name into the objects that refer to it. So an edit of a template, which
-// otherwise replaces nothing, rolls its pools.
+// otherwise replaces nothing, rolls its pools, and admission sees a creation.
 const kappVersioned = "kapp.k14s.io/versioned"
 
-// versionedByKapp is for a changed object whose users are known.
-func (a *accountant) versionedByKapp(c *objectChange) bool {
-	if c.role != kinds.Template || c.action != updated {
-		return false
-	}
-	_, before := c.old.Annotation(kappVersioned)
-	_, after := c.new.Annotation(kappVersioned)
-	switch {
-	case before, after:
-		return true
-	case c.ofClass:
-		return false // its edit is evaluated as a rollout anyway, so the files need not be searched
-	}
-	return slices.Contains(a.kindsVersionedByOverlay(), c.new.Kind)
+// kapp knows which templates of a change are versioned.
+type kapp struct {
+	// overlaidKinds get the annotation from a ytt overlay. Finding them reads every manifest.
+	overlaidKinds func() []string
 }
 
-// dropRefusals is for a versioned object: admission never sees the edit that it would refuse.
-// The object fails the gate all the same, but an approval can resolve that.
-func (s *scope) dropRefusals(versioned checks.Reference) {
-	s.Findings = slices.DeleteFunc(s.Findings, func(f checks.Finding) bool {
-		return slices.Contains(refusalRules, f.Rule) && f.Object != nil && f.Object.Reference() == versioned
-	})
+func newKapp(change *pipeline.Change) *kapp {
+	return &kapp{sync.OnceValue(func() []string { return change.KindsOverlaidWith(kappVersioned) })}
+}
+
+// versions is for both sides of an edited template.
+func (k *kapp) versions(old, changed *checks.Object) bool {
+	_, before := old.Annotation(kappVersioned)
+	_, after := changed.Annotation(kappVersioned)
+	return before || after || slices.Contains(k.overlaidKinds(), changed.Kind)
+}
+
+// renamed reports whether kapp creates an object of the desired state under a new name.
+func (s *scope) renamed(o *checks.Object) bool {
+	if s.kapp == nil || kinds.RoleOf(o.GroupKind()) != kinds.Template {
+		return false
+	}
+	old := find(o.Reference(), s.base)
+	if old == nil || len(changedFields(old, o)) == 0 {
+		return false
+	}
+	return s.kapp.versions(old, o)
 }

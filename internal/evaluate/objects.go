@@ -3,7 +3,6 @@ package evaluate
 import (
 	"cmp"
 	"slices"
-	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -39,8 +38,6 @@ type accountant struct {
 	// approvedWithUnits are the edits of classes that are a part of the approval of
 	// units which may hold their Clusters.
 	approvedWithUnits map[objectKey]bool
-	// kindsVersionedByOverlay get kapp's annotation from a ytt overlay.
-	kindsVersionedByOverlay func() []string
 }
 
 func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, options Options) []Change {
@@ -52,7 +49,6 @@ func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, opt
 		changed: map[string]bool{}, coverage: map[objectKey]coverage{}, approvedWithUnits: map[objectKey]bool{},
 		relations: newRelations(change, scopes, options.MachineKinds),
 	}
-	a.kindsVersionedByOverlay = sync.OnceValue(func() []string { return change.KindsOverlaidWith(kappVersioned) })
 	for _, g := range lists.Filter(gaps, Gap.Blocks) {
 		for _, edit := range g.classes {
 			a.approvedWithUnits[objectKey{edit.Object.Reference(), edit.Target}] = true
@@ -71,9 +67,6 @@ func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, opt
 		for _, c := range changed[i] {
 			c.refused = refused[c.object().Reference()]
 			a.addFacts(s, c)
-			if c.versioned && c.refused {
-				s.dropRefusals(c.new.Reference())
-			}
 			if entry := a.entry(s, c); entry.Disposition != Outside || c.base != clusterBase {
 				out = append(out, entry) // a cluster is not asked for unrelated objects, so all look new
 			}
@@ -225,7 +218,7 @@ func (a *accountant) addFacts(s *scope, c *objectChange) {
 			other.addUsers(c)
 		}
 	}
-	c.versioned = a.versionedByKapp(c)
+	c.versioned = c.role == kinds.Template && c.action == updated && s.kapp.versions(c.old, c.new)
 }
 
 func (s *scope) baseKind(c *objectChange) baseKind {

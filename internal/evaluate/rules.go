@@ -65,7 +65,7 @@ func (s *scope) judgeRollouts() {
 		New: s.desired, Base: s.base, Whole: s.whole, Rejected: s.rejected,
 		Removed: lists.Filter(s.Removed, s.reports), Gone: s.goneForGood(),
 		Now: s.Now, Gates: s.Settings.Gates, Pins: s.Settings.Profile != topology.Released,
-		Selects: s.judges,
+		Selects: s.judges, Renamed: s.renamed,
 		Refused: func(c *checks.Object) bool { return refused[c] },
 	})
 	s.Rollouts = verdicts

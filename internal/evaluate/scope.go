@@ -22,6 +22,8 @@ type scope struct {
 	gaps   []Gap
 	// digests are shared by all scopes.
 	digests *unitDigests
+	// kapp is nil if no tool delivers the objects.
+	kapp *kapp
 	// desired and base are the sides as the API server stores them. Base is nil if
 	// nothing exists yet.
 	desired, base *checks.Snapshot
@@ -44,13 +46,13 @@ type scope struct {
 }
 
 // judgeScope gives every pool of one management cluster its final verdict.
-func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests *unitDigests, options Options) (*scope, error) {
+func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests *unitDigests, kapp *kapp, options Options) (*scope, error) {
 	opened, err := snapshot.Open(of.Desired, of.Base)
 	if err != nil {
 		return nil, err
 	}
 	s := &scope{
-		Options: options, Scope: of, change: change, gaps: gaps, digests: digests,
+		Options: options, Scope: of, change: change, gaps: gaps, digests: digests, kapp: kapp,
 		desired: opened.Objects, base: of.Base, unseen: opened.Unproven,
 		live: change.Live, whole: change.Whole() && len(refusedReads(of.Desired, of.Base)) == 0,
 	}
@@ -61,7 +63,7 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests
 	}
 	s.opened = s.desired
 
-	stored, err := options.Store(apiserver.Change{Desired: s.desired, Base: s.base, Selects: s.reports})
+	stored, err := options.Store(apiserver.Change{Desired: s.desired, Base: s.base, Selects: s.reports, Renamed: s.renamed})
 	if err != nil {
 		return nil, err
 	}
