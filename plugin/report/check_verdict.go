@@ -115,10 +115,24 @@ func (d *Check) unknowns(m impact) string {
 		parts = append(parts, someOf(list, 1, evaluate.Change.Title)+" could not be evaluated")
 	}
 	gateLacksEvidence := func(f checks.Finding) bool { return f.Rule == "rollout/not-known" }
-	if len(parts) == 0 && (d.noted("live-read", "empty-input", "snapshot-fields", "snapshot-checksums") > 0 || slices.ContainsFunc(d.Result.Findings, gateLacksEvidence)) {
+	if len(parts) == 0 && (d.readInPart() || slices.ContainsFunc(d.Result.Findings, gateLacksEvidence)) {
 		return "evidence is missing"
 	}
 	return strings.Join(parts, ", ")
+}
+
+// readInPart reports whether a side lacks objects or fields that any verdict may rest on.
+func (d *Check) readInPart() bool {
+	if d.noted("live-read", "empty-input", "snapshot-fields", "snapshot-checksums") > 0 {
+		return true
+	}
+	return slices.ContainsFunc(d.Result.Findings, isUnreadChange)
+}
+
+// isUnreadChange tells the gate's finding about a change that could not be read from those
+// about a pool or unit.
+func isUnreadChange(f checks.Finding) bool {
+	return f.Rule == "rollout/not-known" && f.Object == nil && f.Subject == ""
 }
 
 const asFarAsKnown = " as far as is known"
@@ -126,7 +140,7 @@ const asFarAsKnown = " as far as is known"
 // proviso follows each statement that a Cluster or NodePool keeps its machines. The rules
 // cannot tell which pools a change reaches that they did not evaluate.
 func (d *Check) proviso() string {
-	if len(d.unaccounted())+len(d.unrendered(true)) > 0 {
+	if len(d.unaccounted())+len(d.unrendered(true)) > 0 || d.readInPart() {
 		return asFarAsKnown
 	}
 	return ""
