@@ -14,7 +14,7 @@ const legacyMinor = 25
 func Skew(controlPlane, worker Version) int { return controlPlane.Minor() - worker.Minor() }
 
 // SameMajor reports whether a skew can be computed at all.
-func SameMajor(a, b Version) bool { return a.parts().core[0] == b.parts().core[0] }
+func SameMajor(a, b Version) bool { return a.Major() == b.Major() }
 
 // PolicySkew is how many minors the Kubernetes policy allows this kubelet, which
 // for kubelets before 1.25 is one less than Cluster API allows.

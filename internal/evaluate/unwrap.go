@@ -57,10 +57,8 @@ func (u *unwrapped) add(v checks.Value, origin checks.Origin) bool {
 	switch {
 	case isManifest(v):
 		u.addManifest(v, origin)
-	case v.IsScalar() && len(kinds.ManifestsInText(v.Text())) > 0:
-		return u.addText(v.Text(), origin)
 	case v.IsScalar():
-		u.shell = manifest.Hash(u.shell, v.Tag(), v.Text())
+		return u.addScalar(v.Tag(), v.Text(), origin)
 	default:
 		for _, field := range v.Fields() {
 			if !u.add(field, origin) {
@@ -83,16 +81,24 @@ func (u *unwrapped) addSecretData(secret *checks.Object, data checks.Value) bool
 			return false
 		}
 		u.shell = manifest.Hash(u.shell, value.Path())
-		if len(kinds.ManifestsInText(text)) == 0 {
-			u.shell = manifest.Hash(u.shell, text)
-			continue
-		}
-		isIn := func(substitution string) bool { return strings.Contains(text, substitution) }
-		if slices.ContainsFunc(substitutions, isIn) || !u.addText(text, secret.Origin) {
+		if !u.addScalar(value.Tag(), text, secret.Origin) {
 			return false
 		}
 	}
 	return true
+}
+
+func (u *unwrapped) addScalar(tag, text string, origin checks.Origin) bool {
+	if len(kinds.ManifestsInText(text)) == 0 {
+		u.shell = manifest.Hash(u.shell, tag, text)
+		return true
+	}
+	for _, substitution := range substitutions {
+		if strings.Contains(text, substitution) { // base64 hides it from the test of the whole wrapper
+			return false
+		}
+	}
+	return u.addText(text, origin)
 }
 
 func isManifest(v checks.Value) bool {

@@ -18,12 +18,12 @@ func (sh *Shared) SettingsAt(ctx context.Context, ref string) (*config.Loaded, e
 	if ref == "" || sh.settingsFile != "" || !inRepository {
 		return sh.Settings()
 	}
-	if settings := sh.atRevision[ref]; settings != nil {
-		return settings, nil
+	if ref == sh.baseRef {
+		return sh.baseSettings, nil
 	}
 	settings, err := sh.findSettings(ctx, ref, root)
 	if err == nil {
-		sh.atRevision = map[string]*config.Loaded{ref: settings} // a run has one base at a time
+		sh.baseRef, sh.baseSettings = ref, settings
 	}
 	return settings, err
 }

@@ -22,8 +22,9 @@ type Shared struct {
 
 	settingsFile string
 	Loaded       *config.Loaded
-	// atRevision caches SettingsAt, which runs git.
-	atRevision map[string]*config.Loaded
+	// baseSettings are those of baseRef. They cache SettingsAt, which runs git.
+	baseRef      string
+	baseSettings *config.Loaded
 
 	// Variables are the values of placeholders, nil for commands that fill none in.
 	Variables *source.Variables
