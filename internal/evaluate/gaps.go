@@ -47,13 +47,15 @@ type gapFinder struct {
 	machineKinds []kinds.Link
 	// inUse are the ConfigMaps, Secrets and Namespaces that pools depend on.
 	inUse func() []checks.Reference
+	// moved are the files of the base whose content a new file has.
+	moved func() map[string]bool
 	found []Gap
 }
 
 // findGaps lists the gaps of both sides. A unit that the change breaks is an error.
 func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error) {
 	f := &gapFinder{Change: change, classes: change.ClassEdits(), machineKinds: machineKinds}
-	f.inUse = sync.OnceValue(f.findInUse)
+	f.inUse, f.moved = sync.OnceValue(f.findInUse), sync.OnceValue(change.MovedFiles)
 	for _, u := range change.Units.Head {
 		if !u.InScope() {
 			continue
@@ -130,12 +132,11 @@ func (f *gapFinder) changed(u *target.Unit, gap render.Gap) bool {
 
 // addBase adds the gaps that only the base has: what they hid may be deleted or changed.
 func (f *gapFinder) addBase(u *target.Unit) {
-	remains := u.Peer != nil && u.Definition != nil
 	for _, gap := range u.Gaps {
 		if hasGap(u.Peer, gap) {
 			continue
 		}
-		if gap.Latent && !remains && !f.holdsInUse(gap.Holds) {
+		if gap.Latent && !f.hidMachineChange(u, gap) {
 			continue
 		}
 		message := pipeline.Describe(u.Unit, gap) + " (in the base)"

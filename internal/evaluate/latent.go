@@ -20,11 +20,42 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	case u.Peer == nil: // its machines exist only if the base is a cluster that has them
 		return u.Definition != nil && f.BaseIsPlain()
 	case gap.Reason == render.UnusedValues:
-		return f.fileEdited(gap.File) && !f.readByAnother(u, gap.File)
+		return f.fileEdited(gap.File) && !readByAnother(f.Units.Head, u, gap.File)
 	case gap.Reason == render.Unexercised:
-		return f.fileDiffers(gap.File) && !f.exercisedByAnother(u, gap) && !f.reported(gap.File)
+		return f.fileDiffers(gap.File) && !exercisedByAnother(f.Units.Head, u, gap) && !f.reported(gap.File)
 	}
 	return true
+}
+
+// hidMachineChange is for a latent gap that only the base has. Removing what was not
+// evaluated, or moving and editing it, can do as much as an edit in place.
+func (f *gapFinder) hidMachineChange(u *target.Unit, gap render.Gap) bool {
+	file := f.NameInHead(gap.File)
+	switch {
+	case f.holdsInUse(gap.Holds):
+		return true
+	case u.Definition != nil && u.Peer == nil: // its visible pools get verdicts
+		return gap.HidesObjects && !gap.Bounded
+	case u.Definition != nil:
+		return true
+	case u.Idle, f.inNewUnit(gap):
+		return false
+	case gap.Reason == render.UnusedValues:
+		return f.contentLost(file) && !readByAnother(slices.Concat(f.Units.Base, f.Units.Head), u, file)
+	case gap.Reason == render.Unexercised:
+		return f.contentLost(file) && !exercisedByAnother(f.Units.Base, u, gap) && !f.reported(file) && !f.reported(gap.File)
+	}
+	return u.Peer == nil && slices.ContainsFunc(u.Inputs, f.contentLost)
+}
+
+// inNewUnit reports whether a gap moved along with its unit, which changed in another place.
+func (f *gapFinder) inNewUnit(gap render.Gap) bool {
+	return slices.ContainsFunc(f.Units.Head, func(u *target.Unit) bool { return u.Peer == nil && hasGap(u, gap) })
+}
+
+// contentLost is fileDiffers for a file of the base that did not just move.
+func (f *gapFinder) contentLost(name string) bool {
+	return f.fileDiffers(name) && !f.moved()[name]
 }
 
 // fileDiffers is true for any file unless two revisions are compared.
@@ -41,8 +72,8 @@ func (f *gapFinder) fileEdited(name string) bool {
 	return !f.ComparesRevisions()
 }
 
-func (f *gapFinder) readByAnother(u *target.Unit, file string) bool {
-	for _, other := range f.Units.Head {
+func readByAnother(side []*target.Unit, u *target.Unit, file string) bool {
+	for _, other := range side {
 		if other.File != u.File && slices.Contains(other.Inputs, file) {
 			return true
 		}
@@ -51,8 +82,8 @@ func (f *gapFinder) readByAnother(u *target.Unit, file string) bool {
 }
 
 // exercisedByAnother reports whether another values file of the same chart renders the template.
-func (f *gapFinder) exercisedByAnother(u *target.Unit, gap render.Gap) bool {
-	for _, other := range f.Units.Head {
+func exercisedByAnother(side []*target.Unit, u *target.Unit, gap render.Gap) bool {
+	for _, other := range side {
 		if other.File == u.File && other.Rendered() && !hasGap(other, gap) {
 			return true
 		}

@@ -3,6 +3,7 @@ package pipeline
 import (
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -28,6 +29,29 @@ func (f ChangedFile) Ignored() bool { return f.head.Ignored(f.name) }
 
 // InBase is false for a new file.
 func (f ChangedFile) InBase() bool { return f.base.Tree.IsFile(f.name) }
+
+// MovedFiles names the removed files whose content a new file has.
+func (c *Change) MovedFiles() map[string]bool {
+	added := map[string]bool{}
+	for _, f := range c.Files {
+		if !f.InBase() {
+			added[f.head.Tree.ID(f.name)] = true
+		}
+	}
+	moved := map[string]bool{}
+	for name, f := range c.Files {
+		moved[name] = f.InBase() && !f.head.Tree.IsFile(f.name) && added[f.base.Tree.ID(f.name)]
+	}
+	return moved
+}
+
+// NameInHead is the file of a position in the base, without the name of the revision.
+func (c *Change) NameInHead(file string) string {
+	for _, g := range c.base.Graphs {
+		file = strings.TrimPrefix(file, g.Prefix)
+	}
+	return file
+}
 
 // IsChartData reports whether the file reaches a cluster only if a chart's templates output it.
 // An archive among a chart's files is a dependency.

@@ -204,7 +204,7 @@ func allFields(d partial.Document) partial.Field {
 
 // missing records a document that other values may give, or give as another kind.
 func (u *unknownMarker) missing(template string, d partial.Document, content partial.Field) {
-	gap := Gap{Digest: content.Token, How: u.advice(content.Causes), Latent: true}
+	gap := Gap{Digest: content.Token, How: u.advice(content.Causes), Latent: true, HidesObjects: true}
 	if u.rel.origin != nil {
 		gap.Position = checks.Position{File: template, Line: 1}
 	}

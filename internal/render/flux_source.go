@@ -83,7 +83,7 @@ func (r *recipe) artifact(ref checks.Reference, probe string) (*origin, error) {
 	for _, include := range spec.Find("include").Items() {
 		token := r.lookUp(sourceRef(found.object, include.Find("repository"))).token + manifest.Canonical(include)
 		r.dependSecretly(token)
-		r.gap(Gap{Reason: "its source includes another repository", How: reviewIt, Digest: manifest.Hash(token), Latent: true})
+		r.gap(Gap{Reason: "its source includes another repository", How: reviewIt, Digest: manifest.Hash(token), Latent: true, HidesObjects: true})
 		s.partial = true
 	}
 	key := artifactKey{s.tree, s.root, spec.Find("ignore").Text(), strings.Join(manifest.Texts(spec.Find("sparseCheckout")), "\n")}

@@ -196,7 +196,7 @@ func (r *recipe) renderRelease(rel *release, out *output) error {
 	}
 	r.markUnknown(rel, options.Values, rendered, out)
 	if rendered.Undetermined != "" {
-		gap := Gap{Reason: "it is not known what depends on its hidden inputs: " + rendered.Undetermined, How: reviewIt, Latent: true}
+		gap := Gap{Reason: "it is not known what depends on its hidden inputs: " + rendered.Undetermined, How: reviewIt, Latent: true, HidesObjects: true}
 		gap = r.bound(gap, c, true, fmt.Sprint(options.Values))
 		out.gaps, out.unbounded = append(out.gaps, gap), out.unbounded || !gap.Bounded
 	}

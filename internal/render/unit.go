@@ -140,6 +140,8 @@ type Gap struct {
 	Nameless bool
 	// Latent is true if nothing is missing unless the digest changes.
 	Latent bool
+	// HidesObjects is true if a latent gap may hide whole objects, which go with their unit.
+	HidesObjects bool
 	// Harmless is true if the part is known to reach no cluster.
 	Harmless bool
 	// Excluded is true if --ignore or --unrelated names the part.

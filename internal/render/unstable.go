@@ -51,7 +51,7 @@ func (out *output) markDifferences(others []*checks.Object, mark Opaque) {
 		others = slices.Delete(others, i, i+1)
 	}
 	if i := slices.IndexFunc(others, func(o *checks.Object) bool { return kinds.Describes(o.GroupKind()) }); i >= 0 {
-		out.gaps = append(out.gaps, Gap{Reason: "whether it makes a " + others[i].Kind + " " + mark.Reason, How: reviewIt, Latent: true})
+		out.gaps = append(out.gaps, Gap{Reason: "whether it makes a " + others[i].Kind + " " + mark.Reason, How: reviewIt, Latent: true, HidesObjects: true})
 	}
 }
 
