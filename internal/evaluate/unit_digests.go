@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
 )
 
@@ -45,7 +46,35 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(now)), maps.Keys(before))) {
 		out = append(out, approval.Supplement{Name: name, Digest: now[name], Changed: d.change.ComparesRevisions() && now[name] != before[name]})
 	}
+	return append(out, d.changedValuesFiles(u)...)
+}
+
+// changedValuesFiles are the edited and removed files with which a script may install a chart.
+// The digest of an approval covers only the first.
+func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
+	if u.Peer == nil || !d.change.ComparesRevisions() {
+		return nil
+	}
+	var out []approval.Supplement
+	for _, gap := range u.Peer.Gaps {
+		if gap.Reason != render.UnusedValues || hasGap(u, gap) {
+			continue
+		}
+		name := d.change.NameInHead(gap.File)
+		if _, changed := d.change.Files[name]; changed {
+			out = append(out, approval.Supplement{Name: "the values file " + name, Digest: valuesDigest(u, name), Changed: true, Shown: true})
+		}
+	}
 	return out
+}
+
+func valuesDigest(u *target.Unit, file string) string {
+	for _, gap := range u.Gaps {
+		if gap.Reason == render.UnusedValues && gap.File == file {
+			return gap.Digest
+		}
+	}
+	return "removed"
 }
 
 func findApprovable(change *pipeline.Change, folder string) map[string]approvable {
