@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -36,6 +37,8 @@ func (c fileChange) disposition() (Disposition, string) {
 	switch {
 	case c.reader != nil && c.stray != "":
 		return Unaccounted, "it changes " + c.stray + ", but the output of its chart does not show that"
+	case c.reader != nil && c.reader.Disposition == Evaluated && c.reader.Kind == string(discover.Template):
+		return NoEffect, "it is a template of another tool, and is new or only moved"
 	case c.reader != nil && c.reader.Disposition == Evaluated:
 		return Evaluated, "its objects are compared"
 	case c.reader != nil:
@@ -133,7 +136,7 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*Chang
 			case incomplete:
 				readers[name] = stricterReader(readers[name], unitChange(g))
 			case !u.Idle:
-				readers[name] = stricterReader(readers[name], Change{Disposition: Evaluated})
+				readers[name] = stricterReader(readers[name], Change{Kind: u.Kind, Disposition: Evaluated})
 			}
 		}
 	}
