@@ -82,7 +82,7 @@ func (g *Graph) unexercised(c *helm.Chart, rendered *helm.Output) (gaps []Gap) {
 	missing := func(text string) bool { return !strings.Contains(output, strings.TrimSpace(text)) }
 	templates, machines := c.Templates(), g.survey(c).machines
 	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
-		if slices.Contains(rendered.Empty, name) {
+		if slices.Contains(rendered.Empty, name) && !unrelatedTemplate(string(templates[name])) {
 			gaps = append(gaps, valuesGap(name, 1, Unexercised, g.Tree.ID(name)))
 		}
 		if !machines[name] && (!isPartial(name) || len(machines) == 0) || len(g.Values) > 0 || g.Other == nil || g.Other.ID(name) == g.Tree.ID(name) {

@@ -109,6 +109,30 @@ func (b *bounds) widen(text string) {
 	}
 }
 
+// unrelatedTemplate reports whether a template gives, with any values, only kinds of
+// Kubernetes itself that no pool refers to.
+func unrelatedTemplate(text string) bool {
+	var b bounds
+	b.widen(text)
+	switch {
+	case b.unbounded, len(b.holds) == 0:
+		return false
+	case passesDocuments(text), strings.Contains(text, "indent 0"):
+		return false
+	case strings.Contains(text, kinds.ClusterAPI), strings.Contains(text, "hypershift"): // it may run a controller
+		return false
+	}
+	for _, link := range b.holds {
+		switch {
+		case link.Kind == manifest.ConfigMap.Kind, link.Kind == manifest.Secret.Kind, link.Kind == manifest.Namespace.Kind:
+			return false
+		case !builtInKind(link.Kind), strings.HasSuffix(link.Kind, "List"), link.Kind == manifest.CRD.Kind:
+			return false
+		}
+	}
+	return true
+}
+
 // mayMatter leaves out computed names that would otherwise match every Namespace with a pool,
 // and every Secret although the only one that reaches nodes is an SSH key.
 func (b *bounds) mayMatter(link kinds.Link) bool {
