@@ -103,6 +103,40 @@ func TestUnevaluatedInputChanges(t *testing.T) {
 	}
 }
 
+func TestDisabledTemplateOfAnotherKind(t *testing.T) {
+	const file = "chart/templates/optional.yaml"
+	const ingress = "apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: first}\n"
+	for text, passes := range map[string]bool{
+		ingress: true,
+		ingress + "---\n{{ toYaml .Values.extra }}\n":                               false,
+		"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: first}\n":                false,
+		"apiVersion: example.com/v1\nkind: Pool\nmetadata: {name: first}\n":         false,
+		edit(ingress, "{name:", "{labels: {cluster.x-k8s.io/provider: aws}, name:"): false,
+		ingress + "---\n{{ include \"pool\" . | nindent 0 }}\n":                     false,
+	} {
+		before := unevaluatedInputs().with(file, "{{ if .Values.gpu }}\n"+text+"{{ end }}\n")
+		assertGate(t, before, before.with(file, second(before[file])), passes)
+		assertGate(t, before, before.without(file), passes)
+	}
+}
+
+func TestUnevaluatedInputAgainstAFolder(t *testing.T) {
+	before := unevaluatedInputs()
+	const web = "chart/templates/web.yaml"
+	check := func(after fileSet) int {
+		both := fileSet{}
+		for name := range before {
+			both["old/"+name], both["new/"+name] = before[name], after[name]
+		}
+		code, _ := gateOf(t, commitAndEdit(t, both, both), "-f", "new", "--base", "old")
+		return code
+	}
+	assert.Zero(t, check(before.with(web, edit(before[web], "replicas: 3", "replicas: 4"))))
+	for _, file := range []string{"generator/pool.yaml.j2", "chart/values-prod.yaml", "chart/templates/gpu.yaml", "bundle/fleet.yaml"} {
+		assert.Equal(t, 1, check(before.with(file, second(before[file]))), file)
+	}
+}
+
 func TestReleaseWithHiddenPoolsIsRemoved(t *testing.T) {
 	const release = `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease

@@ -1,6 +1,8 @@
 package evaluate
 
 import (
+	"cmp"
+	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -17,6 +19,8 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 		return f.ComparesRevisions()
 	case u.Peer == nil && f.holdsInUse(gap.Holds):
 		return true
+	case u.Peer == nil && f.editsNamesake(u, gap):
+		return true
 	case u.Peer == nil: // its machines exist only if the base is a cluster that has them
 		return u.Definition != nil && f.BaseIsPlain()
 	case gap.Reason == render.UnusedValues:
@@ -25,6 +29,26 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 		return f.fileDiffers(gap.File) && !exercisedByAnother(f.Units.Head, u, gap) && !f.reported(gap.File)
 	}
 	return true
+}
+
+// editsNamesake reports whether a gap is new in a chart or template that a folder of base
+// files has too. Their paths differ, so the two are not paired once one is edited.
+func (f *gapFinder) editsNamesake(u *target.Unit, gap render.Gap) bool {
+	if f.ComparesRevisions() || u.Definition != nil {
+		return false
+	}
+	edited := false
+	for _, old := range f.Units.Base {
+		switch {
+		case old.Peer != nil, old.Kind != u.Kind:
+		case cmp.Or(old.Chart, path.Base(old.Name)) != cmp.Or(u.Chart, path.Base(u.Name)):
+		case hasGap(old, gap):
+			return false
+		default:
+			edited = true
+		}
+	}
+	return edited
 }
 
 // hidMachineChange is for a latent gap that only the base has. Removing what was not
