@@ -28,11 +28,12 @@ const (
 	root          = "../.."
 	firstRelease  = "12d69e932cfc6ce421ddc3620bc5674510f3e428"
 	secondRelease = "7a12dc353243e3cc01139685633c9c512dc3bab4"
-	latestRelease = "da6a74ea92577673ceb656b40b30e2914a57c1de"
+	thirdRelease  = "da6a74ea92577673ceb656b40b30e2914a57c1de"
+	latestRelease = "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"
 )
 
 func TestGoAPI(t *testing.T) {
-	for _, release := range []string{secondRelease, latestRelease} {
+	for _, release := range []string{secondRelease, thirdRelease, latestRelease} {
 		require.Empty(t, incompatibleChanges(t, release), release)
 	}
 }
