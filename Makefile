@@ -47,7 +47,7 @@ test-argocd:
 #   make twins SEED=4711 FLEETS=5000
 FLEETS ?= 1000
 twins:
-	go test ./internal/cases -run TestTwins -timeout 60m -args -seed $(SEED) -fleets $(FLEETS)
+	go test ./internal/e2e/cases -run TestTwins -timeout 60m -args -seed $(SEED) -fleets $(FLEETS)
 
 # Topology rules and plans against Cluster API's own code, from any seed:
 #   make oracle SEED=4711 CHANGES=20000

@@ -9,8 +9,8 @@ cd "$(dirname "$0")/.."
 . hack/env.sh
 
 packages=$(go list -f '{{.ImportPath}} {{.TestImports}} {{.XTestImports}}' ./...)
-unit=$(awk '!/internal\/realtest/ { print $1 }' <<<"$packages")
-integration=$(awk '/internal\/realtest/ { print $1 }' <<<"$packages")
+unit=$(awk '!/internal\/e2e\/realtest/ { print $1 }' <<<"$packages")
+integration=$(awk '/internal\/e2e\/realtest/ { print $1 }' <<<"$packages")
 
 echo "==> Tests that need only Go (the first run compiles for several minutes)"
 go test -timeout 30m "$@" $unit

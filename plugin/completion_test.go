@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/completion"
 )

@@ -20,8 +20,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 

@@ -18,7 +18,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/sarifschema"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sarifschema"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )

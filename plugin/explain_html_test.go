@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/net/html"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )

@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 

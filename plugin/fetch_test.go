@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 

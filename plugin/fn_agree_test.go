@@ -23,7 +23,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"

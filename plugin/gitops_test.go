@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
 func manifests(t *testing.T, parts ...string) []map[string]any {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 )
 
 func TestLiveControllerUpgradeReachesOtherNamespaces(t *testing.T) {

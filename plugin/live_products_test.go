@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 )
 
 func TestProductIsComparedWithTheCluster(t *testing.T) {

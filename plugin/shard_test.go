@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"

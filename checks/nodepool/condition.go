@@ -5,7 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Types of NodePool conditions that the explanation reads.

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 )
 
 // contradiction says how an answer contradicts itself, "" when it does not. It

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 )
 
 func manifestSnapshot(t testing.TB, text string) *checks.Snapshot {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Pool is one NodePool with everything of the input that belongs to it and,

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var clusterKind = checks.GroupKind{Group: capiGroup, Kind: "Cluster"}

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Explain reads the evidence of a linked pool and decides. It fills the pool and

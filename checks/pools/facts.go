@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // facts are what a state is decided from.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Pool is a control plane, MachineDeployment or MachinePool with what belongs to

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // next says in plain sentences what happens next, and who has to do it.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 )
 
 // pastText is what the table compares: one line a rollout, then the gaps.

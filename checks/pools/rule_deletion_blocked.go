@@ -2,7 +2,7 @@ package pools
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var deletionBlocked = checks.Rule[*Pool]{Meta: checks.Meta{

@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var endless = checks.Rule[*Pool]{Meta: checks.Meta{

@@ -5,11 +5,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	masking "github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	masking "github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // mask marks entries whose values must not be shown: those of Secret objects, at the
-// configured paths, and those that internal/mask hides.
+// configured paths, and those that internal/model/mask hides.
 func mask(entries []Entry, apiVersion, kind string, paths Globs) {
 	names := pairNames(entries)
 	for i := range entries {

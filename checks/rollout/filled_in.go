@@ -5,7 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
 // asApplied is the base without the fields that API servers and the webhooks of

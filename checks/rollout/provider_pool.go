@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // The references of a MachinePool or MachineDeployment.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // comparison is the result for two objects that a topology generates.

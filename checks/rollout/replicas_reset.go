@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
 // replicasReset warns about machines that go because nobody says how many there are.

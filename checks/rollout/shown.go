@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // changed stands for content that is not shown.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // templateEdited warns about new content behind an old name.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
 // Fleets are often one manifest under many names. One Cluster of each kind is judged, and

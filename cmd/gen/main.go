@@ -11,7 +11,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 func main() {

@@ -18,7 +18,7 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 

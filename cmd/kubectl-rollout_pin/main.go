@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/gctune/auto"
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune/auto"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 

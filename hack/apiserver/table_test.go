@@ -14,14 +14,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 )
 
 var update = flag.Bool("update", false, "rewrite the built-in table")
 
 // TestTable holds the built-in table equal to the CRDs in the Go modules.
 func TestTable(t *testing.T) {
-	const file = "../../internal/crd/table.txt"
+	const file = "../../internal/model/crd/table.txt"
 	var table strings.Builder
 	table.WriteString("# Generated in hack/apiserver by `go test -run TestTable -update`. Do not edit.\n")
 	for _, d := range upstreamCRDs(t) {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
 // The ports are fixed, because the test has a network namespace to itself.

@@ -21,7 +21,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
 )
 
 // built makes a release of one platform.

@@ -6,11 +6,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Mode says how two sides are compared.

@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
 func side(t *testing.T, text string) *pipeline.Side {

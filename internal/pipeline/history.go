@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // History loads many revisions of one folder in a git repository. They share a renderer, so

@@ -8,11 +8,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // mayReachOtherRepositories reports whether the answer may depend on a source that is not

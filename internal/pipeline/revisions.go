@@ -7,10 +7,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gctune"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
 )
 
 // Revisions are the work tree and a git revision of the same paths.

@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
 // Overlays of Carvel's ytt are not applied. They are searched for the kinds that they select.

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestFolderOfAnOCISource(t *testing.T) {

@@ -11,12 +11,12 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/appset"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // maxCandidates limits the sources that are tried for one ApplicationSet.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Stand-ins for a commit. They differ in every digit, so that any part of one shows.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/hashicorp/go-version"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // packagedChart returns the chart in a committed archive, or nil if the file is none.

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 func TestWhatATemplateHolds(t *testing.T) {

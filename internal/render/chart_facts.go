@@ -1,6 +1,6 @@
 package render
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/partial"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 
 // answers are the results of the calls of `lookup` that a unit makes.
 type answers struct {

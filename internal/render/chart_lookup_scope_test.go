@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // versionMark says how Flux changes the build metadata of a chart's version, if it does.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // claims say which seeds read a file or name a folder, themselves or through units below them.

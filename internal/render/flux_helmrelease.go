@@ -19,11 +19,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/sandbox"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // ReleaseName returns the name and namespace of the Helm release that a HelmRelease makes.

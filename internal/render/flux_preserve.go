@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // preserveValues marks the output of a release that keeps the values and chart defaults of

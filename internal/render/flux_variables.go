@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/variables"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // postBuild is what a Kustomization substitutes.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kustomize"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // kustomize plans the build of a folder. If root is present, it replaces the folder's

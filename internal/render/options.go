@@ -9,10 +9,10 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // Renderer renders revisions of one repository. A unit with the same inputs in two

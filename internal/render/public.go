@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // PublicContent is all of the object but its metadata and status, without the values of

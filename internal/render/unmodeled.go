@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // The fields of units and sources that rendering models, or that cannot change what is

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // markUnstable finds the fields that depend on random functions or the clock. Their token is

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 )
 
 // Check is the document of `check`.

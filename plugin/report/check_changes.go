@@ -2,8 +2,8 @@ package report
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 )
 
 // unaccounted lists the changed objects and files that no rule evaluated.
@@ -24,7 +24,7 @@ func (d *Check) caveats() []string {
 	if scaled > 0 {
 		parts = append(parts, "scales down by "+count(scaled, "machine"))
 	}
-	if names := controller.Changed(d.Result.Findings); len(names) == 1 {
+	if names := advisory.Changed(d.Result.Findings); len(names) == 1 {
 		parts = append(parts, "the controller "+names[0]+" changes")
 	} else if len(names) > 1 {
 		parts = append(parts, "the controllers "+lists.Few(names, 2)+" change")

@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 )
 
 // Verdict says in one line what the change does to machines, and whether the gate refuses
@@ -155,7 +155,7 @@ func (d *Check) allClear() string {
 		return "nothing rolls in what could be read; " + count(unread, "part") + " of the input could not"
 	case d.noted("input") > 0 && d.Empty():
 		return ""
-	case len(controller.Changed(d.Result.Findings)) > 0:
+	case len(advisory.Changed(d.Result.Findings)) > 0:
 		return "nothing rolls" + asFarAsKnown
 	case d.New:
 		return "nothing rolls, since --base none says that nothing exists yet"

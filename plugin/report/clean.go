@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // Clean makes text of the input harmless in one line of text: control

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
 // tar reads the members of an archive as they come.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 )
 
 // Closest is the object whose file shares most folders with a path, nil when that does

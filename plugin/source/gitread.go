@@ -13,7 +13,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 	"k8s.io/klog/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // revision reads everything that the options name at a revision. A path that

@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
-	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 // identity collects the apiVersion and kind of an object in block style from

@@ -15,7 +15,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
 // Getter gives access to a cluster; the flags of cli-runtime do.

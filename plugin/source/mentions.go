@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 var (

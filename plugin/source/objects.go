@@ -6,10 +6,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
-	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // harvest is what one piece of input yields.

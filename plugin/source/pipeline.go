@@ -12,9 +12,9 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Pipeline translates the options for the repository pipeline. It is for the commands of

@@ -10,8 +10,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Options say what to read and how.

@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Variables are the values of placeholders. They are not safe for concurrent use.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
 // folder reads a directory, whose files are named after the prefix. The file

@@ -1,3 +1,3 @@
 package manifest
 
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"
+import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"

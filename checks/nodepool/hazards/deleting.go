@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 const deletionLine = "  deletionTimestamp: 2026-09-20T09:00:00Z\n"

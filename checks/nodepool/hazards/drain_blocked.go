@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{

@@ -13,7 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 )
 
 // hazardCase is one input of a rule and what the rule says about it.

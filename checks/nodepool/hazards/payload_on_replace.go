@@ -3,7 +3,7 @@ package hazards
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 var payloadOnReplace = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	bootstrapadmission "sigs.k8s.io/cluster-api/bootstrap/kubeadm/webhooks/admission"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Aligned gives two objects that were made for one place in a form in which they

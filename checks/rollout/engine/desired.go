@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/cluster-api/exp/topology/desiredstate"
 	"sigs.k8s.io/cluster-api/exp/topology/scope"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // The references from pools and control planes to their templates.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // shortest is the length from which on a text says something about a secret.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
 const prefix = "hypershift.openshift.io/"

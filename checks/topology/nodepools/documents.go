@@ -13,7 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 )
 
 // configList is a list of ConfigMaps in a NodePool's spec.

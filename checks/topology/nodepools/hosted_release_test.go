@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 )
 
 func TestHostedClusterRelease(t *testing.T) {

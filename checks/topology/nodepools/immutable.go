@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 )
 
 var immutable = checks.Rule[*Input]{Meta: checks.Meta{

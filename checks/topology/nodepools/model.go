@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 // pool is a NodePool with both sides of the change.

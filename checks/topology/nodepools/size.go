@@ -7,7 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
 // deleteUnsized makes a deletion of a dropped size: with neither replicas nor autoScaling,

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )

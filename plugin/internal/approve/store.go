@@ -14,7 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"

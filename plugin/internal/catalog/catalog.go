@@ -17,8 +17,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/delivery"
 )
 
 // section is a group of rules with the commands that run them.
@@ -38,7 +38,7 @@ func sections() []section {
 		{checks.Metas(topology.Rules()), check},
 		{checks.Metas(rollout.Rules()), check},
 		{append(checks.Metas(gate.Rules()), gate.Weakened()), check},
-		{checks.Metas(controller.Rules()), []string{"check", "explain", "fn"}},
+		{checks.Metas(advisory.Rules()), []string{"check", "explain", "fn"}},
 		{delivery.Rules(), check},
 		{checks.Metas(pools.Rules()), []string{"explain", "fn"}},
 		{checks.Metas(nodepools.Rules()), check},

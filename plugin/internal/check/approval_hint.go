@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )

@@ -21,9 +21,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )

@@ -7,8 +7,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/apiserver"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/apiserver"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"

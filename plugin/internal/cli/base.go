@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

@@ -18,10 +18,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -119,7 +119,7 @@ func (o *InputOptions) LiveBase(ctx context.Context, desired *checks.Snapshot) (
 	if err != nil {
 		return nil, err
 	}
-	n.addFleet(controller.Changes(running, installed))
+	n.addFleet(advisory.Changes(running, installed))
 	r, err := c.List(ctx, n.listings())
 	if err != nil {
 		return nil, err

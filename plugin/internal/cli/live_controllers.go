@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -26,7 +26,7 @@ func (o *InputOptions) liveControllers(ctx context.Context, c *source.Cluster, i
 }
 
 // addFleet asks for all pools that changed controllers manage, in whichever namespace.
-func (n *baseNeeds) addFleet(changes []controller.Change) {
+func (n *baseNeeds) addFleet(changes []advisory.Change) {
 	for _, c := range changes {
 		n.fleet = true
 		if c.Controller.ManagesAny([]string{nodepool.NodePoolKind.Kind}) {

@@ -2,7 +2,7 @@ package cli
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // SecretsOf finds the secret values of the input: those that its objects hold, and those

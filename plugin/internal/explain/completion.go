@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/completion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )

@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"

@@ -2,8 +2,8 @@ package explain
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
 const manifestsHint = "The input has manifests, which do not show the state of a pool. " +

@@ -12,9 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/controller/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -82,13 +82,13 @@ func (o *upgradeOptions) upgradeResult(v *view) checks.Result {
 	if len(o.upgrades) == 0 {
 		return checks.Result{}
 	}
-	result := controller.Assess(controller.Input{
+	result := advisory.Assess(advisory.Input{
 		Changes: lists.Map(o.upgrades, v.plan), Existing: v.snapshot, Complete: true, Parameters: v.params,
 		Selects: func(o *checks.Object) bool { return !v.left[o] && v.part.owns(o) && !isCluster(o) },
 	}).Result()
 	for i, f := range result.Findings {
 		// There is no gate here that would refuse the rollout.
-		if f.Rule == controller.AdvisoryRule && f.Severity == checks.Warning {
+		if f.Rule == advisory.AdvisoryRule && f.Severity == checks.Warning {
 			result.Findings[i].Severity = checks.Error
 		}
 	}
@@ -98,14 +98,14 @@ func (o *upgradeOptions) upgradeResult(v *view) checks.Result {
 // isCluster is true for the source of pools that a topology has not created, which explain does not list.
 func isCluster(o *checks.Object) bool { return o.Kind == "Cluster" }
 
-func (v *view) plan(u plannedUpgrade) controller.Change {
+func (v *view) plan(u plannedUpgrade) advisory.Change {
 	var from version.Version
-	running := controller.Running(u.controller, v.snapshot.All())
+	running := advisory.Running(u.controller, v.snapshot.All())
 	if running != nil {
 		from = running.Version
 	}
 	if v.controllers != "" && slices.Contains(provider.ControllersCalled("cluster-api"), u.controller) {
 		from = version.Read(v.controllers)
 	}
-	return controller.Planned(u.controller, running, from, u.to)
+	return advisory.Planned(u.controller, running, from, u.to)
 }

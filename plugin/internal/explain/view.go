@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 

@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 

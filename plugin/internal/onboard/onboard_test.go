@@ -10,13 +10,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
-	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/pipelinetest"
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestResult(t *testing.T) {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Proposal is a candidate for the setting unrelated. Nobody has read the unit, so only a person

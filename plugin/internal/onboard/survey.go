@@ -8,11 +8,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 

@@ -11,7 +11,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 

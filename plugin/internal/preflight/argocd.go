@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 )
 
 // preflightArgoCDOptions are the flags of `preflight argocd`.
@@ -55,14 +55,14 @@ func (o *preflightArgoCDOptions) Validate() (err error) {
 		return err
 	}
 	o.subject = "Application " + o.application
-	if o.server, err = preflight.ParseServer(cmp.Or(o.address, os.Getenv("ARGOCD_SERVER"))); err != nil {
+	if o.server, err = hooks.ParseServer(cmp.Or(o.address, os.Getenv("ARGOCD_SERVER"))); err != nil {
 		return fmt.Errorf("--argocd-server: %w", err)
 	}
 	return nil
 }
 
 // Plan gets the manifests of the running sync.
-func (o *preflightArgoCDOptions) Plan(ctx context.Context, read preflight.Reader, options pipeline.Options) (*preflight.Plan, error) {
+func (o *preflightArgoCDOptions) Plan(ctx context.Context, read hooks.Reader, options pipeline.Options) (*hooks.Plan, error) {
 	client, err := o.client()
 	if err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func (o *preflightArgoCDOptions) Plan(ctx context.Context, read preflight.Reader
 	return running.Plan(ctx, read, options.Parse)
 }
 
-func (o *preflightArgoCDOptions) client() (client *preflight.ArgoCD, err error) {
+func (o *preflightArgoCDOptions) client() (client *hooks.ArgoCD, err error) {
 	token, ca := []byte(os.Getenv("ARGOCD_AUTH_TOKEN")), []byte(nil)
 	if o.tokenFile != "" {
 		// The path is left out of the error, in case it is the token itself.
@@ -88,5 +88,5 @@ func (o *preflightArgoCDOptions) client() (client *preflight.ArgoCD, err error) 
 			return nil, fmt.Errorf("--argocd-ca-file: %w; add the key ca.crt to the Job's Secret", err)
 		}
 	}
-	return preflight.NewArgoCD(o.server, o.serverName, string(token), ca)
+	return hooks.NewArgoCD(o.server, o.serverName, string(token), ca)
 }

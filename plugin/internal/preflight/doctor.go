@@ -13,12 +13,12 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/doctor"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/doctor"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -64,7 +64,7 @@ func (o *preflightDoctorOptions) Validate() error {
 	case o.application != "":
 		flag, o.target.GroupKind = "--application", manifest.Application
 	default:
-		o.target = preflight.KustomizationRef("", "")
+		o.target = hooks.KustomizationRef("", "")
 	}
 	if value := cmp.Or(o.kustomization, o.application); value != "" {
 		name, err := parseName(flag, value, "")

@@ -8,12 +8,12 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 )
 
 // preflightFluxOptions are the flags of `preflight flux`.
@@ -51,21 +51,21 @@ func (o *preflightFluxOptions) Validate() (err error) {
 		return err
 	}
 	o.subject = "Kustomization " + o.gated.String()
-	o.runner, err = parseName("--preflight", cmp.Or(o.preflight, preflight.RunnerName(o.gated.Name)), o.gated.Namespace)
+	o.runner, err = parseName("--preflight", cmp.Or(o.preflight, hooks.RunnerName(o.gated.Name)), o.gated.Namespace)
 	return err
 }
 
 // Plan renders the source's current artifact.
-func (o *preflightFluxOptions) Plan(ctx context.Context, read preflight.Reader, options pipeline.Options) (*preflight.Plan, error) {
+func (o *preflightFluxOptions) Plan(ctx context.Context, read hooks.Reader, options pipeline.Options) (*hooks.Plan, error) {
 	getRunner := read
 	if o.preflight != "" {
 		getRunner = read.Require
 	}
-	runner, err := getRunner(ctx, preflight.KustomizationRef(o.runner.Namespace, o.runner.Name))
+	runner, err := getRunner(ctx, hooks.KustomizationRef(o.runner.Namespace, o.runner.Name))
 	if err != nil {
 		return nil, err
 	}
-	next, err := preflight.NextReconciliation(ctx, read, preflight.KustomizationRef(o.gated.Namespace, o.gated.Name), runner)
+	next, err := hooks.NextReconciliation(ctx, read, hooks.KustomizationRef(o.gated.Namespace, o.gated.Name), runner)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (o *preflightFluxOptions) Plan(ctx context.Context, read preflight.Reader, 
 
 // readApprovals takes the approvals from the artifact, delivered or not. Of the artifact's
 // settings only approvalsDir counts: the others would let a revision weaken its own gate.
-func (o *preflightFluxOptions) readApprovals(next *preflight.Reconciliation, parse manifest.Parser) error {
+func (o *preflightFluxOptions) readApprovals(next *hooks.Reconciliation, parse manifest.Parser) error {
 	a := &o.check.Approvals
 	a.OnlyDir = o.Loaded.ApprovalsDir
 	if text, err := next.Files.ReadFile(config.FileName); err == nil && a.OnlyDir == "" {

@@ -18,9 +18,9 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/inspect"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
 // preflightInitOptions are the flags of `preflight init`.

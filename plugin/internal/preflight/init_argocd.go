@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
 // initArgoCDOptions are the flags of `preflight init argocd`.
@@ -58,7 +58,7 @@ func (o *initArgoCDOptions) parse(*pflag.FlagSet) (err error) {
 		argo.CA = install.ServiceCA
 	}
 	if o.server != "" {
-		if argo.Server, err = preflight.ParseServer(o.server); err != nil {
+		if argo.Server, err = hooks.ParseServer(o.server); err != nil {
 			return fmt.Errorf("--argocd-server: %w", err)
 		}
 	}

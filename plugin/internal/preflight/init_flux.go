@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/inspect"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
 // initFluxOptions are the flags of `preflight init flux`.

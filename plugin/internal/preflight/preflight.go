@@ -17,9 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -51,7 +51,7 @@ type preflightOptions struct {
 // syncPlanner asks a controller what it is about to apply.
 type syncPlanner interface {
 	Validate() error
-	Plan(context.Context, preflight.Reader, pipeline.Options) (*preflight.Plan, error)
+	Plan(context.Context, hooks.Reader, pipeline.Options) (*hooks.Plan, error)
 }
 
 // NewCommand builds `preflight`.
@@ -161,7 +161,7 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (d
 	if err != nil {
 		return nil, err
 	}
-	plan, err := planner.Plan(ctx, preflight.NewReader(cluster), options)
+	plan, err := planner.Plan(ctx, hooks.NewReader(cluster), options)
 	if err != nil {
 		return nil, err
 	}

@@ -7,15 +7,15 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/preflight"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // summary explains a hook's result, or the error that kept it from having one.
-func (o *preflightOptions) summary(doc *report.Check, err error) preflight.Summary {
+func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.check.MaskSecrets(text))) }
-	s := preflight.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), Idle: o.idle}
+	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), Idle: o.idle}
 	if o.reportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
 	}

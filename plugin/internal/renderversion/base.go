@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

@@ -9,9 +9,9 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
-	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )

@@ -15,8 +15,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"

@@ -1,3 +1,0 @@
-package apply_test
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

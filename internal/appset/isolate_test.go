@@ -1,3 +1,0 @@
-package appset
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

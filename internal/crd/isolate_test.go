@@ -1,3 +1,0 @@
-package crd
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

@@ -1,3 +1,0 @@
-package discover_test
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

@@ -1,0 +1,120 @@
+package citest
+
+import (
+	"archive/tar"
+	"bytes"
+	"compress/gzip"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
+)
+
+const archiveName = "rollout-pin_" + runtime.GOOS + "_" + runtime.GOARCH + ".tar.gz"
+
+// The archive holds a launcher for this test binary, which saves linking and packing the plugin.
+func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && os.Args[1] == "kubectl-rollout_pin" {
+		os.Exit(plugin.Main(context.Background(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+	}
+	os.Exit(m.Run())
+}
+
+func release(t *testing.T) fstest.MapFS {
+	t.Helper()
+	self, err := os.Executable()
+	require.NoError(t, err)
+	launcher := fmt.Appendf(nil, "#!/bin/sh\nexec '%s' kubectl-rollout_pin \"$@\"\n", self)
+	var archive bytes.Buffer
+	zipped := gzip.NewWriter(&archive)
+	files := tar.NewWriter(zipped)
+	require.NoError(t, files.AddFS(fstest.MapFS{"kubectl-rollout_pin": {Data: launcher, Mode: 0o755}}))
+	require.NoError(t, files.Close())
+	require.NoError(t, zipped.Close())
+	return fstest.MapFS{
+		archiveName:     {Data: archive.Bytes()},
+		"checksums.txt": {Data: fmt.Appendf(nil, "%x  %s\n", sha256.Sum256(archive.Bytes()), archiveName)},
+	}
+}
+
+func serve(t *testing.T, handler http.Handler) string {
+	t.Helper()
+	server := httptest.NewServer(handler)
+	t.Cleanup(server.Close)
+	return server.URL
+}
+
+// job is the checkout of a pull request on a runner.
+type job struct {
+	t          *testing.T
+	dir, temp  string
+	releaseURL string
+	env        []string
+	// queueBase is set for the event merge_group.
+	queueBase string
+}
+
+// newJob checks out a branch without changes. Its target has since gained a rollout,
+// which only a comparison with the merge base ignores.
+func newJob(t *testing.T, files fstest.MapFS) *job {
+	t.Helper()
+	realtest.Program(t, "curl")
+	root, err := filepath.Abs("../../..")
+	require.NoError(t, err)
+	j := &job{t: t, dir: t.TempDir(), temp: t.TempDir(), releaseURL: serve(t, http.FileServerFS(files))}
+	j.env = []string{
+		"PATH=" + os.Getenv("PATH"), "HOME=" + j.temp, "TMPDIR=" + j.temp, "ROOT=" + root, "GIT_CONFIG_NOSYSTEM=1",
+		"RUNNER_TEMP=" + j.temp, "GITHUB_ACTION_PATH=" + root + "/gitops/ci", "GITHUB_BASE_REF=main", "GITHUB_REPOSITORY=org/fleet",
+		"GITHUB_PATH=" + j.temp + "/path", "GITHUB_STEP_SUMMARY=" + j.temp + "/summary",
+	}
+	j.must(`git init -q -b main; git config user.name test; git config user.email test@example.com
+		mkdir clusters; cp "$ROOT/testdata/cases/gate/empty-input/base.yaml" clusters/shop.yaml
+		git add .; git commit -qm base`)
+	j.edit("failureDomain: a", "failureDomain: c")
+	j.must("git commit -qam later; git update-ref refs/remotes/origin/main HEAD; git checkout -qb change HEAD^")
+	return j
+}
+
+func (j *job) run(script string, env ...string) (string, error) {
+	cmd := exec.Command("bash", "-eo", "pipefail", "-c", script)
+	cmd.Dir, cmd.Env = j.dir, slices.Concat(env, j.env)
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+func (j *job) must(script string) string {
+	j.t.Helper()
+	out, err := j.run(script)
+	require.NoError(j.t, err, out)
+	return out
+}
+
+func (j *job) edit(from, to string) {
+	j.t.Helper()
+	text := j.must("cat clusters/shop.yaml")
+	require.Contains(j.t, text, from)
+	require.NoError(j.t, os.WriteFile(filepath.Join(j.dir, "clusters", "shop.yaml"), []byte(strings.Replace(text, from, to, 1)), 0o600))
+}
+
+func load[T any](t *testing.T, file string) (out T) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", "..", "..", file))
+	require.NoError(t, err)
+	require.NoError(t, yaml.Unmarshal(text, &out))
+	return out
+}

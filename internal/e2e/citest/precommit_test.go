@@ -1,0 +1,57 @@
+package citest
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+)
+
+func TestPreCommit(t *testing.T) {
+	realtest.Program(t, "pre-commit")
+	j := newJob(t, release(t))
+	j.must(`pre-commit validate-manifest "$ROOT/.pre-commit-hooks.yaml"; RELEASE_URL=` + j.releaseURL + ` "$ROOT/gitops/ci/install.sh" "$HOME/bin"`)
+	hook := load[[]map[string]any](t, ".pre-commit-hooks.yaml")[0]
+	hook["language"] = "system" // golang would compile the plugin again
+	expect := func(args, want string) {
+		t.Helper()
+		hook["args"] = strings.Fields(args)
+		text, err := json.Marshal(hook)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(j.dir, ".pre-commit-config.yaml"), fmt.Appendf(nil, "repos: [{repo: local, hooks: [%s]}]", text), 0o600))
+		out, err := j.run(`echo .pre-commit-config.yaml >.git/info/exclude; git add -u; PATH=$HOME/bin:$PATH pre-commit run`)
+		require.Equal(t, want == "Passed", err == nil, out)
+		require.Contains(t, out, want)
+	}
+
+	j.edit("failureDomain: a", "failureDomain: b")
+	expect("", "Passed")
+	for _, args := range []string{"--no-rollout", "clusters --no-rollout", "--no-rollout -f clusters"} {
+		expect(args, "rollout/not-allowed")
+	}
+
+	// Only what is committed counts.
+	j.must(`"$HOME/bin/kubectl-rollout_pin" approve -f clusters --base-ref HEAD --reason test`)
+	expect("--require-approval", "rollout/not-allowed")
+	j.must(`git add rollout-approvals; echo 'kind: [' >clusters/scratch.yaml`)
+	expect("--require-approval", "Passed")
+	j.must("git rm -rqf rollout-approvals; git rm -qf --cached clusters/shop.yaml")
+	expect("--no-rollout", "rollout/not-")
+	j.must("rm clusters/scratch.yaml; git reset -q --hard")
+
+	// Paths in args are relative to the repository.
+	j.must(`echo local.env >.gitignore; git add .gitignore; echo A=b | tee local.env >../outside.env`)
+	expect("--set-from local.env --set-from=../outside.env --report junit=a.xml --report=markdown=a.md", "Passed")
+	j.must("rm a.xml a.md")
+
+	j.must("git rm -qf clusters/shop.yaml")
+	expect("--no-rollout", "rollout/not-")
+	j.must("git reset -q --hard; git checkout -q --orphan first")
+	expect("--no-rollout", "Passed")
+}

@@ -1,0 +1,168 @@
+package compat
+
+import (
+	"cmp"
+	"fmt"
+	"go/ast"
+	"go/build"
+	"go/importer"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/exp/apidiff"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+)
+
+const (
+	module        = "github.com/rollout-pin/kubectl-rollout-pin"
+	root          = "../../.."
+	firstRelease  = "12d69e932cfc6ce421ddc3620bc5674510f3e428"
+	secondRelease = "7a12dc353243e3cc01139685633c9c512dc3bab4"
+	thirdRelease  = "da6a74ea92577673ceb656b40b30e2914a57c1de"
+	latestRelease = "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"
+)
+
+// moved has the present paths of internal packages whose types a release exposes. No
+// program can import them, so a move breaks none.
+var moved = map[string]string{
+	"internal/evaluate": module + "/internal/gate/evaluate",
+	"internal/health":   module + "/internal/model/health",
+	"internal/mask":     module + "/internal/model/mask",
+}
+
+func TestGoAPI(t *testing.T) {
+	for _, release := range []string{secondRelease, thirdRelease, latestRelease} {
+		require.Empty(t, incompatibleChanges(t, release), release)
+	}
+}
+
+// The second release broke part of the first one's API. The list must not grow.
+func TestGoAPIOfFirstRelease(t *testing.T) {
+	known := lines(t, "testdata/12d69e9/api-changes.txt")
+	for _, change := range incompatibleChanges(t, firstRelease) {
+		if name, _, _ := strings.Cut(change, ":"); !slices.Contains(known, name) {
+			t.Error(change)
+		}
+	}
+}
+
+func incompatibleChanges(t *testing.T, release string) []string {
+	t.Helper()
+	if exec.Command("git", "cat-file", "-e", release).Run() != nil {
+		realtest.Skip(t, "history", "the clone lacks release "+release+": run git fetch --unshallow")
+	}
+	dir := t.TempDir()
+	archive := filepath.Join(dir, "source.tar")
+	output(t, "git", "archive", "-o", archive, release, "*.go")
+	output(t, "tar", "-xf", archive, "-C", dir)
+
+	fset := token.NewFileSet()
+	deps := compiledPackages(t, fset)
+	load := func(dir string) *apidiff.Module {
+		source := &sourceImporter{dir: dir, fset: fset, deps: deps, loaded: map[string]*types.Package{}}
+		m := &apidiff.Module{Path: module}
+		for _, name := range publicPackages(t, release) {
+			pkg, err := source.Import(module + "/" + name)
+			require.NoError(t, err)
+			m.Packages = append(m.Packages, pkg)
+		}
+		return m
+	}
+	var changes []string
+	for _, c := range apidiff.ModuleChanges(load(dir), load(root)).Changes {
+		if !c.Compatible {
+			changes = append(changes, strings.ReplaceAll(c.Message, module+"/", ""))
+		}
+	}
+	slices.Sort(changes)
+	return changes
+}
+
+func publicPackages(t *testing.T, release string) []string {
+	t.Helper()
+	var dirs []string
+	for file := range strings.FieldsSeq(output(t, "git", "ls-tree", "-r", "--name-only", release, "checks", "plugin")) {
+		if strings.HasSuffix(file, ".go") && !strings.HasSuffix(file, "_test.go") && !strings.Contains(file, "/testdata/") && !strings.Contains(file, "/internal/") {
+			dirs = append(dirs, path.Dir(file))
+		}
+	}
+	require.NotEmpty(t, dirs)
+	slices.Sort(dirs)
+	return slices.Compact(dirs)
+}
+
+// compiledPackages imports dependencies from the build cache.
+func compiledPackages(t *testing.T, fset *token.FileSet) types.Importer {
+	t.Helper()
+	files := map[string]string{}
+	return importer.ForCompiler(fset, "gc", func(name string) (io.ReadCloser, error) {
+		if files[name] == "" {
+			for line := range strings.Lines(output(t, "go", "list", "-export", "-deps", "-f", "{{.ImportPath}} {{.Export}}", name, "./plugin")) {
+				pkg, file, _ := strings.Cut(strings.TrimSpace(line), " ")
+				files[pkg] = file
+			}
+		}
+		return os.Open(files[name])
+	})
+}
+
+// sourceImporter type-checks only the declarations of this module. The apidiff command
+// would compile each release with its own versions of Kubernetes, which takes minutes.
+type sourceImporter struct {
+	dir    string
+	fset   *token.FileSet
+	deps   types.Importer
+	loaded map[string]*types.Package
+}
+
+func (s *sourceImporter) Import(name string) (*types.Package, error) {
+	relative, ours := strings.CutPrefix(name, module+"/")
+	if !ours {
+		return s.deps.Import(name)
+	}
+	if pkg := s.loaded[name]; pkg != nil {
+		return pkg, nil
+	}
+	listed, err := build.ImportDir(filepath.Join(s.dir, relative), 0)
+	if err != nil {
+		return nil, fmt.Errorf("package %s: %w", name, err)
+	}
+	files := make([]*ast.File, len(listed.GoFiles))
+	for i, file := range listed.GoFiles {
+		if files[i], err = parser.ParseFile(s.fset, filepath.Join(listed.Dir, file), nil, parser.SkipObjectResolution); err != nil {
+			return nil, err
+		}
+	}
+	config := types.Config{Importer: s, IgnoreFuncBodies: true}
+	s.loaded[name], err = config.Check(cmp.Or(moved[relative], name), s.fset, files, nil)
+	return s.loaded[name], err
+}
+
+// output runs a program in the root of the repository.
+func output(t *testing.T, program string, args ...string) string {
+	t.Helper()
+	var stderr strings.Builder
+	cmd := exec.Command(program, args...)
+	cmd.Dir, cmd.Stderr = root, &stderr
+	out, err := cmd.Output()
+	require.NoError(t, err, stderr.String())
+	return string(out)
+}
+
+func lines(t *testing.T, file string) []string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	return strings.Split(strings.TrimSpace(string(text)), "\n")
+}

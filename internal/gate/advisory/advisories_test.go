@@ -1,0 +1,193 @@
+package advisory
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+func snapshot(t *testing.T, text string) *checks.Snapshot {
+	t.Helper()
+	b := checks.NewBuilder()
+	for i, doc := range strings.Split(strings.TrimPrefix(text, "---\n"), "---\n") {
+		var node yaml.Node
+		require.NoError(t, yaml.Unmarshal([]byte(doc), &node), doc)
+		b.Add(checks.NewObject(&node, checks.Origin{File: "f.yaml", Document: i}))
+	}
+	return b.Snapshot()
+}
+
+// object is a document; a group without a dot is one of Cluster API's.
+func object(group, kind, name, rest string) string {
+	if !strings.Contains(group, ".") && group != "apps/v1" {
+		group = strings.Replace(group, "/", ".cluster.x-k8s.io/", 1)
+	}
+	metadata, rest, found := strings.Cut(rest, "|")
+	if !found {
+		metadata, rest = "", metadata
+	}
+	return fmt.Sprintf("---\n{apiVersion: %s, kind: %s, metadata: {name: %s, namespace: default, %s}, %s}\n", group, kind, name, metadata, rest)
+}
+
+func operator(kind, name, version string) string {
+	return object("operator/v1alpha2", kind+"Provider", name, "spec: {version: "+version+"}")
+}
+
+func hypershift(tag, container string) string {
+	return object("apps/v1", "Deployment", "operator", "spec: {template: {spec: {containers: [{name: operator, image: 'example.com/hypershift-operator"+tag+"', "+container+"}]}}}")
+}
+
+func plane(kind, spec string) string {
+	return object("controlplane/v1beta1", kind+"ControlPlane", "plane", "labels: {cluster.x-k8s.io/cluster-name: shop}| spec: {replicas: 3, version: v1.30.1, "+spec+"}")
+}
+
+// machine belongs to a control plane, and comes with its bootstrap configuration.
+func machine(kind, config string) string {
+	return object("cluster.x-k8s.io/v1beta2", "Machine", "m", "ownerReferences: [{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: "+kind+"ControlPlane, name: plane}]|"+
+		"spec: {clusterName: shop, version: v1.30.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: "+kind+"Config, name: m}}}") +
+		object("bootstrap/v1beta2", kind+"Config", "m", "spec: {"+config+"}")
+}
+
+// observedPlane is up to date for its controller, although its Machine has these commands.
+func observedPlane(commands string) string {
+	return object("controlplane/v1beta2", "KubeadmControlPlane", "plane", "uid: u, resourceVersion: '1', generation: 1, labels: {cluster.x-k8s.io/cluster-name: shop}|"+
+		"spec: {replicas: 1, version: v1.30.1, kubeadmConfigSpec: {preKubeadmCommands: [a]},"+
+		"machineTemplate: {spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: a}}}},"+
+		"status: {observedGeneration: 1, replicas: 1, readyReplicas: 1, availableReplicas: 1, upToDateReplicas: 1, version: v1.30.1}") +
+		machine("Kubeadm", "preKubeadmCommands: ["+commands+"], joinConfiguration: {controlPlane: {}}")
+}
+
+func machinePool(kind, version, infrastructure string) string {
+	return object("cluster.x-k8s.io/v1beta2", "MachinePool", "pool", "spec: {clusterName: shop, replicas: 2, template: {spec: {version: "+version+
+		", infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: "+kind+", name: pool}}}}") +
+		object("infrastructure/v1beta1", kind, "pool", infrastructure)
+}
+
+const (
+	sharedIngress = "type: Azure, azure: {azureAuthenticationConfig: {azureAuthenticationConfigType: ManagedIdentities}}"
+	withTimeout   = "kubeadmConfigSpec: {clusterConfiguration: {apiServer: {timeoutForControlPlane: 20m}}}"
+)
+
+func hosted(platform, annotations string) string {
+	return object("hypershift.openshift.io/v1beta1", "HostedCluster", "shop", "spec: {platform: {"+platform+"}}") +
+		object("hypershift.openshift.io/v1beta1", "NodePool", "pool", "annotations: {"+annotations+"}| spec: {clusterName: shop, replicas: 2}")
+}
+
+func assess(t *testing.T, from, to, pools string, generation nodepool.Generation) Assessment {
+	t.Helper()
+	changes := Changes(snapshot(t, from).All(), snapshot(t, to).All())
+	require.Len(t, changes, 1)
+	return Assess(Input{Changes: changes, Existing: snapshot(t, pools), Parameters: nodepool.Parameters{Generation: generation}})
+}
+
+// trial is an upgrade with the verdict that the advisory gives; No means that it does not match.
+type trial struct {
+	from, to, pools string
+	want            rollout.Answer
+}
+
+func upgrading(kind, name string) func(from, to, pools string, want rollout.Answer) trial {
+	return func(from, to, pools string, want rollout.Answer) trial {
+		return trial{operator(kind, name, from), operator(kind, name, to), pools, want}
+	}
+}
+
+func trials() map[string][]trial {
+	const yes, no, unknown = rollout.Yes, rollout.No, rollout.Unknown
+	const joined, windows = "joinConfiguration: {discovery: {bootstrapToken: {}}", "spec: {template: {osDisk: {osType: Windows}}}"
+	kubeadm, k0s, rke2, talos := upgrading("ControlPlane", "kubeadm"), upgrading("ControlPlane", "k0sproject-k0smotron"), upgrading("ControlPlane", "rke2"), upgrading("ControlPlane", "talos")
+	aws, azure := upgrading("Infrastructure", "aws"), upgrading("Infrastructure", "azure")
+	image := func(name string) string { return "env: [{name: IMAGE_SHARED_INGRESS_HAPROXY, value: " + name + "}]" }
+	talosPlane := plane("Talos", "controlPlaneConfig: {controlplane: {talosVersion: v1.3}}")
+	return map[string][]trial{
+		"kubeadm-format": {kubeadm("v1.0.4", "v1.1.0", plane("Kubeadm", ""), yes), kubeadm("v1.0.4", "v1.1.1", plane("Kubeadm", ""), no)},
+		"kubeadm-timeout": {
+			kubeadm("v1.10.8", "v1.11.3", plane("Kubeadm", withTimeout), yes),
+			kubeadm("v1.10.8", "v1.11.0-rc.0", plane("Kubeadm", withTimeout), yes),
+			kubeadm("v1.10.8", "v1.11.4", plane("Kubeadm", withTimeout), no),
+			kubeadm("v1.11.1", "v1.11.3", plane("Kubeadm", withTimeout), no),
+			kubeadm("v1.10.8", "v1.11.3", plane("Kubeadm", ""), no),
+			upgrading("Bootstrap", "kubeadm")("v1.10.8", "v1.11.3", plane("Kubeadm", withTimeout), no),
+		},
+		"kubeadm-join": {
+			kubeadm("v1.11.4", "v1.13.5", plane("Kubeadm", "")+machine("Kubeadm", joined+"}"), yes),
+			kubeadm("v1.11.4", "v1.12.0", plane("Kubeadm", ""), unknown),
+			kubeadm("v1.11.4", "v1.13.5", plane("Kubeadm", "")+machine("Kubeadm", joined+", controlPlane: {}}"), no),
+			kubeadm("v1.11.4", "v1.13.6", plane("Kubeadm", ""), no),
+		},
+		"kubeadm-comparison":       {kubeadm("v1.10.8", "v1.14.2", observedPlane("b"), yes), kubeadm("v1.10.8", "v1.14.2", observedPlane("a"), no)},
+		"kubeadm-comparison-early": {kubeadm("v1.10.8", "v1.12.0", observedPlane("b"), unknown), kubeadm("v1.10.8", "v1.11.4", observedPlane("b"), no)},
+		"k0smotron-defaults":       {k0s("v1.10.6", "v2.0.0", plane("K0s", ""), yes), k0s("v1.10.6", "v2.0.1", plane("K0s", ""), no), k0s("v1.10.6", "v2.0.0", plane("K0smotron", ""), no)},
+		"rke2-machine-template": {
+			rke2("v0.7.1", "v0.12.0", plane("RKE2", "infrastructureRef: {name: a}"), unknown),
+			rke2("v0.7.1", "v0.12.0", plane("RKE2", "machineTemplate: {infrastructureRef: {name: a}}"), no),
+		},
+		"talos-configuration": {
+			talos("v0.4.11", "v0.5.0", talosPlane+machine("Talos", "talosVersion: v1.2"), unknown),
+			talos("v0.4.11", "v0.5.0", talosPlane+machine("Talos", "talosVersion: v1.3"), no),
+		},
+		"aws-empty-ssh-key": {
+			aws("v2.8.4", "v2.10.3", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {sshKeyName: ''}}"), yes),
+			aws("v2.8.4", "v2.10.3", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {}}"), no),
+			aws("v2.8.4", "v2.10.3", plane("Kubeadm", "machineTemplate: {infrastructureRef: {kind: AWSMachineTemplate, name: a}}"), no),
+		},
+		"azure-default-image": {
+			azure("v1.17.2", "v1.18.0", machinePool("AzureMachinePool", "v1.30.4", "spec: {template: {}}"), unknown),
+			azure("v1.17.2", "v1.18.0", machinePool("AzureMachinePool", "v1.30.3", "spec: {template: {}}"), no),
+			azure("v1.17.2", "v1.18.0", machinePool("AzureMachinePool", "v1.30.4", "spec: {template: {image: {id: a}}}"), no),
+		},
+		"azure-windows-image": {
+			azure("v1.24.2", "v1.25.0", machinePool("AzureMachinePool", "v1.32.1", windows), yes),
+			azure("v1.24.2", "v1.25.0", machinePool("AzureMachinePool", "v1.32.1", "annotations: {windowsServerVersion: windows-2019}|"+windows), no),
+		},
+		"hypershift-haproxy": {
+			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hosted(sharedIngress, ""), yes},
+			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hosted("type: AWS", ""), no},
+			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hosted(sharedIngress, nodepool.AnnotationProxyImage+": a"), no},
+		},
+		"hypershift-haproxy-build": {
+			{hypershift("@sha256:a", ""), hypershift("@sha256:b", ""), hosted(sharedIngress, ""), unknown},
+			{hypershift("@sha256:a", image("a")), hypershift("@sha256:b", image("a")), hosted(sharedIngress, ""), no},
+		},
+		"hypershift-haproxy-variable": {
+			{hypershift("", image("a")), hypershift("", image("b")), hosted(sharedIngress, ""), unknown},
+			{hypershift("", image("a")), hypershift("", image("b")), hosted("type: AWS", ""), no},
+		},
+		"hypershift-registry-overrides": {
+			{hypershift("", "args: [run]"), hypershift("", "args: [run, --registry-overrides, a=b]"), hosted("type: AWS", ""), unknown},
+			{hypershift("", "args: [run]"), hypershift("", "args: [run, --namespace=a]"), hosted("type: AWS", ""), no},
+		},
+	}
+}
+
+func TestEveryAdvisoryMatchesAndDoesNot(t *testing.T) {
+	all := trials()
+	for _, c := range provider.Controllers() {
+		for _, a := range c.Advisories {
+			t.Run(a.ID, func(t *testing.T) {
+				matched := map[bool]int{}
+				for i, v := range all[a.ID] {
+					verdicts := assess(t, v.from, v.to, v.pools, nodepool.GenerationA).Verdicts()
+					matched[v.want != rollout.No]++
+					if v.want == rollout.No {
+						assert.Empty(t, verdicts, i)
+					} else if assert.Len(t, verdicts, 1, i) {
+						assert.Equal(t, v.want, verdicts[0].Rolls, i)
+						assert.Equal(t, []string{"advisory " + a.ID}, verdicts[0].Because[0].Via, i)
+					}
+				}
+				assert.Len(t, matched, 2, "add a trial that matches and one that does not")
+			})
+		}
+	}
+}

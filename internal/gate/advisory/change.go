@@ -1,0 +1,214 @@
+// Package advisory tells what a change of a controller does to the machines that it
+// manages, by the advisories in internal/model/provider. It does no I/O and reads no clock.
+package advisory
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// Change is a new version, image or setting of one controller.
+type Change struct {
+	Controller *provider.Controller
+	// From and To are zero where the version is not known.
+	From, To version.Version
+	// Object asks for the change at Field. It is nil for a planned upgrade.
+	Object *checks.Object
+	Field  checks.Value
+	// build identifies the new code, and is empty if that stays.
+	build string
+	// settings are those of the new controller, edited the names of those that change.
+	settings map[string]install.Setting
+	edited   []string
+}
+
+// Changes compares the controllers that two sets of objects install. A first installation
+// is no change.
+func Changes(base, desired []*checks.Object) []Change {
+	before, after := installations(base), installations(desired)
+	var out []Change
+	for _, in := range after {
+		old := predecessor(in, before, after)
+		if old == nil {
+			continue
+		}
+		if c, changed := compare(old, in); changed {
+			out = append(out, c)
+		}
+	}
+	slices.SortStableFunc(out, func(a, b Change) int { return cmp.Compare(a.Controller.Name, b.Controller.Name) })
+	return out
+}
+
+func installations(objects []*checks.Object) []*install.Installation {
+	return lists.Pick(objects, func(o *checks.Object) (*install.Installation, bool) {
+		in := install.Of(o)
+		return in, in != nil
+	})
+}
+
+// predecessor is the same object in the base, or else one that installed the same
+// controller and is not in the input, as when a provider moves to the operator.
+func predecessor(in *install.Installation, before, after []*install.Installation) *install.Installation {
+	if old := withReference(before, in.Object.Reference()); old != nil {
+		return old
+	}
+	for _, old := range before {
+		if old.Controller.Name == in.Controller.Name && withReference(after, old.Object.Reference()) == nil {
+			return old
+		}
+	}
+	return nil
+}
+
+func withReference(list []*install.Installation, ref checks.Reference) *install.Installation {
+	for _, in := range list {
+		if in.Object.Reference() == ref {
+			return in
+		}
+	}
+	return nil
+}
+
+func compare(old, in *install.Installation) (c Change, changed bool) {
+	c = Change{Controller: in.Controller, From: old.Version, To: in.Version, Object: in.Object, settings: in.Settings}
+	if old.Object.Kind != in.Object.Kind { // only their versions can be compared
+		c.Field, c.build = in.Build[0], buildOf(in)
+		return c, in.Version.IsZero() || !version.SameRelease(old.Version, in.Version)
+	}
+	// Operators fill in the version and defaults, and a manifest without them leaves them alone.
+	filledIn := !old.Object.Rendered() && old.Object.GroupKind() != install.DeploymentKind
+	for i, field := range in.Build {
+		if field.Text() != old.Build[i].Text() && (field.Exists() || !filledIn) {
+			c.Field, c.build = field, buildOf(in)
+			break
+		}
+	}
+	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(old.Settings)), maps.Keys(in.Settings))) {
+		was, had := old.Settings[name]
+		is, has := in.Settings[name]
+		if had == has && was.Text == is.Text || !has && filledIn {
+			continue
+		}
+		if c.edited = append(c.edited, name); !c.Field.Exists() {
+			c.Field = is.At
+		}
+	}
+	if !c.Field.Exists() {
+		c.Field = in.Object.Get("spec")
+	}
+	return c, c.build != "" || len(c.edited) > 0
+}
+
+func buildOf(in *install.Installation) string {
+	return in.Object.Kind + " " + strings.Join(lists.Map(in.Build, checks.Value.Text), " ")
+}
+
+// Planned is an upgrade that no manifest holds. From is zero if it is not known.
+func Planned(c *provider.Controller, running *install.Installation, from, to version.Version) Change {
+	change := Change{Controller: c, From: from, To: to}
+	if running != nil {
+		change.settings = running.Settings
+	}
+	if from.IsZero() || !version.SameRelease(from, to) {
+		change.build = to.String()
+	}
+	return change
+}
+
+// Running finds the installation of a controller among observed objects; one with a version wins.
+func Running(c *provider.Controller, objects []*checks.Object) *install.Installation {
+	var found *install.Installation
+	for _, in := range installations(objects) {
+		if in.Controller != c {
+			continue
+		}
+		isWorkload := in.Object.GroupKind() == install.DeploymentKind
+		if found == nil || !in.Version.IsZero() && (found.Version.IsZero() || isWorkload) {
+			found = in
+		}
+	}
+	return found
+}
+
+// String is the change as a clause. It quotes no image and no setting, which may be secret.
+func (c Change) String() string {
+	name := c.Controller.Name
+	switch {
+	case c.build == "" && len(c.edited) == 0:
+		return name + " already runs " + c.To.String()
+	case c.build == "":
+		return name + " gets other arguments"
+	case c.To.IsZero(), version.SameString(c.From, c.To):
+		return name + " gets another image"
+	case c.From.IsZero():
+		return name + " goes to " + c.To.String()
+	}
+	return name + " goes from " + c.From.String() + " to " + c.To.String()
+}
+
+// identity differs for every other target of an upgrade. Of the settings, only those that
+// an advisory names count.
+func (c Change) identity() string {
+	parts := []string{c.build}
+	for _, a := range c.Controller.Advisories {
+		if slices.Contains(c.edited, a.Setting) && a.Setting != "" {
+			parts = append(parts, a.Setting, c.settings[a.Setting].Text)
+		}
+	}
+	return fmt.Sprintf("%s %s %.8x", c.Controller.Name, c.To, sha256.Sum256([]byte(strings.Join(parts, "\x00"))))
+}
+
+// relevance says whether an advisory is about a change, whatever the pools are.
+type relevance int
+
+const (
+	irrelevant relevance = iota
+	// ifRunningIsOld holds if the running version, which is not known, is in the advisory's range.
+	ifRunningIsOld
+	relevant
+)
+
+func (c Change) relevance(a *provider.Advisory) relevance {
+	switch {
+	case a.Setting != "":
+		if slices.Contains(c.edited, a.Setting) {
+			return relevant
+		}
+	case c.build == "":
+	case len(a.To) == 0:
+		return relevant
+	case !a.Affects(c.To):
+	case c.From.IsZero():
+		return ifRunningIsOld
+	case a.From.Contains(c.From):
+		return relevant
+	}
+	return irrelevant
+}
+
+// unchecked says why the advisories cannot speak about the new build. It is empty if they can.
+func (c Change) unchecked() string {
+	reviewed := version.Read(c.Controller.Reviewed)
+	switch {
+	case c.build == "":
+		return ""
+	case reviewed.IsZero():
+		return "there are no advisories for " + c.Controller.Name
+	case c.To.IsZero():
+		return "the new version of " + c.Controller.Name + " is not known"
+	case version.Newer(c.To, reviewed, version.CoreOnly):
+		return c.To.String() + " is newer than the advisories for " + c.Controller.Name + ", which end at " + c.Controller.Reviewed
+	}
+	return ""
+}

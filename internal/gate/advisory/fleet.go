@@ -1,0 +1,87 @@
+package advisory
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// pool is a pool of either API as advisories see it.
+type pool struct {
+	// verdict identifies the pool, and has its size and strategy.
+	verdict rollout.Rollout
+	// object is the pool, or the Cluster that asks for it.
+	object  *checks.Object
+	subject provider.Subject
+	// operator is the generation that a NodePool shows.
+	operator nodepool.Operator
+}
+
+// existingPools lists the selected pools that have machines.
+func existingPools(in Input) []*pool {
+	all := append(clusterPools(in), nodePools(in)...)
+	return slices.DeleteFunc(all, func(p *pool) bool {
+		return p.verdict.Empty() || in.Selects != nil && !in.Selects(p.object)
+	})
+}
+
+func clusterPools(in Input) []*pool {
+	outdated := outdatedPlanes(in)
+	var out []*pool
+	for _, m := range rollout.Inventory(in.Existing, in.Gates) {
+		if _, hosted := nodepool.Owner(m.Source); hosted {
+			continue // each hosted control plane runs its own Cluster API
+		}
+		out = append(out, &pool{verdict: m.Rollout, object: m.Source, subject: provider.Subject{
+			Kinds: m.Kinds, Self: m.Object, Infrastructure: m.Infrastructure, Configs: m.Configs, Outdated: outdated[m.Source],
+		}})
+	}
+	return out
+}
+
+// outdatedPlanes are the observed control planes for which explain reports rollout/engine-newer.
+func outdatedPlanes(in Input) map[*checks.Object]bool {
+	out := map[*checks.Object]bool{}
+	i := slices.IndexFunc(in.Changes, func(c Change) bool { return c.Controller.Name == "control-plane-kubeadm" })
+	if i < 0 {
+		return out
+	}
+	unclaimed := func(*checks.Object) bool { return false }
+	for _, p := range pools.Find(pools.Input{Snapshot: in.Existing, Now: in.Parameters.Now, Controllers: in.Changes[i].From.String(), Claimed: unclaimed}) {
+		if p.Object.GroupKind() != pools.KubeadmPlaneKind || p.Object.Rendered() {
+			continue
+		}
+		p.Explain()
+		out[p.Object] = slices.ContainsFunc(p.Findings, func(f checks.Finding) bool { return f.Rule == "rollout/engine-newer" })
+	}
+	return out
+}
+
+func nodePools(in Input) []*pool {
+	var out []*pool
+	for _, p := range nodepool.NewFleet(in.Existing, in.Parameters).Pools() {
+		o := p.Object
+		verdict := rollout.Rollout{
+			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Get("spec", "clusterName").Text(),
+			How: rollout.Replace, Machines: o.Get("spec", "replicas").Count(),
+		}
+		if verdict.Machines == nil {
+			verdict.Machines = o.Get("status", "replicas").Count()
+		}
+		verdict.Most, _ = o.Get("spec", "autoScaling", "max").Int()
+		if o.Get("spec", "management", "upgradeType").Text() == rollout.InPlace {
+			verdict.How = rollout.InPlace
+		}
+		self := manifest.Map(o) // if it cannot be read, conditions on it are unknown
+		out = append(out, &pool{verdict: verdict, object: o, operator: p.JudgeOperator(), subject: provider.Subject{
+			Kinds: []string{o.Kind}, Self: self, HAProxy: nodepools.HAProxySource(o, p.HostedCluster),
+		}})
+	}
+	return out
+}

@@ -1,0 +1,150 @@
+// Package apiserver applies a change as the API server does: it merges each manifest with
+// its stored object, fills in defaults and validates the result.
+package apiserver
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+)
+
+// Change is the desired state of one management cluster, and its base.
+type Change struct {
+	Desired *checks.Snapshot
+	// Base is nil when nothing exists yet.
+	Base *checks.Snapshot
+	// Selects limits the objects that are validated; nil means all.
+	Selects func(*checks.Object) bool
+	// Renamed reports whether a changed object is created under a new name instead of
+	// being updated. It may be nil.
+	Renamed func(*checks.Object) bool
+}
+
+func (c Change) renames(o *checks.Object) bool { return c.Renamed != nil && c.Renamed(o) }
+
+// Outcome holds both sides as the API server would store them.
+type Outcome struct {
+	Desired, Base *checks.Snapshot
+	// Rejected has the object, field and reason of every refusal.
+	Rejected []checks.Finding
+	// Result holds warnings and what could not be evaluated.
+	Result checks.Result
+}
+
+// Definitions lists the CRDs of the change: those being applied, then those of the base.
+func (c Change) Definitions() []*checks.Object {
+	if c.Base == nil {
+		return c.Desired.List(crd.Kind, "")
+	}
+	return slices.Concat(c.Desired.List(crd.Kind, ""), c.Base.List(crd.Kind, ""))
+}
+
+// Kinds lists the desired kinds whose schema matters.
+func (c Change) Kinds() []checks.GroupKind { return lists.Filter(c.Desired.Kinds(), crd.Relevant) }
+
+// manifests lists the objects to validate.
+func (c Change) manifests() []*checks.Object {
+	all := lists.Concat(c.Kinds(), func(gk checks.GroupKind) []*checks.Object { return c.Desired.List(gk, "") })
+	return lists.Filter(all, func(o *checks.Object) bool { return len(o.Duplicates) == 0 && (c.Selects == nil || c.Selects(o)) })
+}
+
+// Apply computes the outcome of a change. It does no I/O.
+func Apply(c Change, schemas *crd.Catalog) Outcome {
+	var out Outcome
+	if c.Base != nil {
+		out.Base = transform(c.Base, func(o *checks.Object) *checks.Object { return schemas.For(o).Default(o) })
+	}
+	out.Desired = transform(c.Desired, func(o *checks.Object) *checks.Object {
+		old := counterpart(c.Base, o)
+		if old == o {
+			return counterpart(out.Base, o)
+		}
+		if mergeable(o, old) {
+			o = merge(o, old, ownership.Of(old, nil))
+		}
+		return schemas.For(o).Default(o)
+	})
+	for _, manifest := range c.manifests() {
+		out.validate(c, manifest, schemas.For(manifest))
+	}
+	for _, d := range schemas.Invalid {
+		out.Result.NotEvaluated = append(out.Result.NotEvaluated, checks.NotEvaluated{
+			ID: "schema", Object: d.Ref(), Because: fmt.Sprintf("CRD %s was not used: %v", d.Name, d.Err), How: "correct it, or pass a valid copy with --crds",
+		})
+	}
+	return out
+}
+
+func (out *Outcome) validate(c Change, manifest *checks.Object, schema *crd.Schema) {
+	o, old := counterpart(out.Desired, manifest), counterpart(out.Base, manifest)
+	if o == old {
+		return
+	}
+	if c.renames(manifest) {
+		old = nil
+	}
+	violations := schema.Validate(o, old)
+	if len(violations) > 0 && mergeable(o, old) && !ownership.Of(old, nil).Certain {
+		// The omitted fields may stay or go. Refuse only what fails either way.
+		ifKept := schema.Validate(schema.Default(merge(manifest, old, ownership.None())), old)
+		violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(ifKept, v) })
+	}
+	out.reject(o, violations)
+	// Another rule compares Cluster API's own kinds with their Go types.
+	if o.Group() == clusterGroup || strings.HasPrefix(o.Kind, "Kubeadm") || old != nil && crd.Equal(old.Find("spec"), o.Find("spec")) {
+		return
+	}
+	for _, path := range schema.UnknownFields(o) {
+		if old == nil || !old.Follow(path).Present() {
+			out.Result.Findings = append(out.Result.Findings, checks.Finding{
+				Rule: "admission/unknown-field", Severity: checks.Warning, Object: o.Ref(), Subject: path, Field: path, Position: o.At(o.Follow(path)),
+				Message: "the CRD has no field " + path + ": the API server rejects the object, or drops the field if the client does not ask for strict validation",
+			})
+		}
+	}
+}
+
+func (out *Outcome) reject(o *checks.Object, violations []crd.Violation) {
+	for _, v := range violations {
+		out.Rejected = append(out.Rejected, checks.Finding{Object: o.Ref(), Field: v.Field, Message: v.Message})
+	}
+}
+
+// counterpart finds the object of the same name in a snapshot, which may be nil.
+func counterpart(s *checks.Snapshot, o *checks.Object) *checks.Object {
+	if s == nil {
+		return nil
+	}
+	found, _ := s.Get(o.GroupKind(), o.Namespace, o.Name)
+	return found
+}
+
+// transform maps the relevant objects of a snapshot. Duplicates are mapped too, so that
+// equal ones stay equal.
+func transform(s *checks.Snapshot, f func(*checks.Object) *checks.Object) *checks.Snapshot {
+	var changed []*checks.Object
+	copies := s.Copies()
+	for _, gk := range lists.Filter(s.Kinds(), crd.Relevant) {
+		for _, o := range s.List(gk, "") {
+			if len(o.Duplicates) > 0 {
+				continue
+			}
+			all := copies[o.Reference()]
+			if all == nil {
+				all = []*checks.Object{o}
+			}
+			if mapped := lists.Map(all, f); !slices.Equal(all, mapped) {
+				changed = append(changed, mapped...)
+			}
+		}
+	}
+	if len(changed) == 0 {
+		return s
+	}
+	return s.Choose(changed...)
+}

@@ -1,0 +1,152 @@
+package apiserver
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+)
+
+const parallelRequests = 8
+
+// answer is the result of one dry run.
+type answer struct {
+	// skipped says why the server could not decide.
+	skipped    string
+	violations []crd.Violation
+	// stored is the accepted object after mutation, nil when it was not accepted.
+	stored *checks.Object
+}
+
+// DryRun sends the changed objects to the API server. Its answers replace what Apply
+// predicted for them.
+func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error {
+	changed := lists.Filter(change.manifests(), out.changes)
+	changed = slices.DeleteFunc(changed, change.renames) // the server would judge an update
+	answers, errs := make([]answer, len(changed)), make([]error, len(changed))
+	parallel.Each(parallelRequests, changed, func(i int, o *checks.Object) {
+		answers[i], errs[i] = c.ask(ctx, o, counterpart(change.Base, o))
+	})
+	// The first in input order, whichever request was quickest.
+	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil }); i >= 0 {
+		return fmt.Errorf("%s %s/%s: %w", changed[i].Kind, changed[i].Namespace, changed[i].Name, errs[i])
+	}
+	var mutated []*checks.Object
+	for i, o := range changed {
+		a := answers[i]
+		if len(a.violations) > 0 {
+			if other := dependency(o, changed); other != nil {
+				a.skipped = fmt.Sprintf("the server rejects it (%s), but has not seen the change to %s %s", a.violations[0].Message, other.Kind, other.Name)
+			}
+		}
+		if a.skipped != "" {
+			out.Result.NotEvaluated = append(out.Result.NotEvaluated, checks.NotEvaluated{
+				ID: "server-dry-run", Object: o.Ref(), Because: "the dry run is inconclusive: " + a.skipped, How: "resolve that and run again; the offline checks still apply",
+			})
+			continue
+		}
+		out.Rejected = slices.DeleteFunc(out.Rejected, func(f checks.Finding) bool { return f.Object.Reference() == o.Reference() })
+		out.reject(o, a.violations)
+		// The rules run the webhooks of Cluster API's core kinds themselves. And without a
+		// known applier the dry run keeps fields that the real apply may remove.
+		if old := counterpart(change.Base, o); a.stored != nil && o.Group() != clusterGroup && (old == nil || mergeable(o, old) && ownership.Of(old, nil).Certain) {
+			mutated = append(mutated, a.stored)
+		}
+	}
+	out.Desired = out.Desired.With(mutated...)
+	return nil
+}
+
+// changes reports whether applying a manifest may alter its stored object.
+func (out *Outcome) changes(manifest *checks.Object) bool {
+	o, old := counterpart(out.Desired, manifest), counterpart(out.Base, manifest)
+	if old == nil || !crd.Equal(o.Find("spec"), old.Find("spec")) {
+		return true
+	}
+	owned := ownership.Of(old, nil)
+	for _, field := range []string{"labels", "annotations"} {
+		now, before := o.Find("metadata", field), old.Find("metadata", field)
+		for key, v := range now.Fields() {
+			if !crd.Equal(v, before.Find(key)) {
+				return true
+			}
+		}
+		for key := range before.Fields() {
+			if !now.Find(key).Present() && owned.Get("metadata", field, key).Owned() {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// dependency finds another changed object that the admission of o depends on. A dry run
+// stores nothing, so the server judges o against the old one.
+func dependency(o *checks.Object, changed []*checks.Object) *checks.Object {
+	for _, other := range changed {
+		if checks.ClassOf(o) == other.Reference() || checks.ClassOf(other) == o.Reference() {
+			return other
+		}
+	}
+	return nil
+}
+
+// denial matches refusals that do not come with the status Invalid: those of webhooks and
+// admission policies, and decoding errors.
+var denial = regexp.MustCompile(`denied (the )?request|failed to create typed patch object|strict decoding error|cannot be handled as`)
+
+func (c *Client) ask(ctx context.Context, manifest, stored *checks.Object) (answer, error) {
+	if manifest.Name == "" || manifest.Find("sops").Exists() || crd.Opaque(manifest, "metadata") {
+		return answer{skipped: "the manifest has placeholders or encrypted values"}, nil
+	}
+	result, err := c.apply(ctx, manifest, stored)
+	switch {
+	case err == nil:
+		return answer{stored: crd.WithSpec(manifest, result.Object["spec"])}, nil
+	case apierrors.IsInvalid(err) || denial.MatchString(err.Error()):
+		// Scripts mention variables too, so only a refusal that a new one can explain is in doubt.
+		found := lists.Filter(violations(err, manifest, stored), func(v crd.Violation) bool { return !crd.Opaque(manifest, v.Field) || crd.Opaque(stored, v.Field) })
+		if len(found) == 0 {
+			return answer{skipped: "the server rejects a field that holds a placeholder"}, nil
+		}
+		return answer{violations: found}, nil
+	case meta.IsNoMatchError(err):
+		return answer{skipped: "the cluster does not serve " + manifest.APIVersion + " " + manifest.Kind}, nil
+	case apierrors.IsNotFound(err), strings.Contains(err.Error(), "does not support dry run"):
+		return answer{skipped: err.Error()}, nil
+	case apierrors.IsForbidden(err):
+		return answer{}, fmt.Errorf("%w: a dry run needs the permissions of a real apply, see gitops/rbac/dry-run.yaml", err)
+	}
+	return answer{}, errors.New(mask.Objects(err.Error(), manifest, stored))
+}
+
+func violations(err error, manifest, stored *checks.Object) []crd.Violation {
+	var out []crd.Violation
+	add := func(field, message string) {
+		out = append(out, crd.Violation{Field: crd.Locate(manifest, field), Message: mask.Objects(message, manifest, stored) + " (server dry run)"})
+	}
+	if status := apierrors.APIStatus(nil); errors.As(err, &status) && status.Status().Details != nil {
+		for _, cause := range status.Status().Details.Causes {
+			if !strings.Contains(cause.Message, "some validation rules were not checked") {
+				add(cause.Field, cause.Message)
+			}
+		}
+	}
+	if len(out) == 0 {
+		add("", err.Error())
+	}
+	slices.SortFunc(out, func(a, b crd.Violation) int { return strings.Compare(a.Field+" "+a.Message, b.Field+" "+b.Message) })
+	return out
+}

@@ -1,0 +1,46 @@
+package approval
+
+import (
+	"bytes"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+var (
+	fileName       = regexp.MustCompile(`^approval-.*[0-9a-f]{8}\.yaml$`)
+	conflictMarker = regexp.MustCompile(`(?m)^[ \t]*(<{7}|>{7}) `)
+	bareCR         = regexp.MustCompile(`\r([^\n\x00]|$)`) // in UTF-16 a zero byte follows
+)
+
+// IsFileName reports whether a file is named as approve names its files.
+func IsFileName(name string) bool { return fileName.MatchString(filepath.Base(name)) }
+
+// CheckFile reports why the approvals in a file cannot be read. The readers of manifests
+// skip what does not look like one, and the gate would then ask for an approval that the
+// user can see is there.
+func CheckFile(name string, text []byte, parse manifest.Parser) error {
+	fail := func(offset int, problem, remedy string) error {
+		line := 1 + bytes.Count(text[:offset], []byte("\n"))
+		return fmt.Errorf("%s:%d: the approval file %s: %s, or delete it and run approve again", name, line, problem, remedy)
+	}
+	if at := conflictMarker.FindIndex(text); at != nil {
+		return fail(at[0], "has merge conflict markers", "resolve the conflict")
+	}
+	if at := bareCR.FindIndex(text); at != nil {
+		return fail(at[0], "has CR line ends", "convert them to LF")
+	}
+	if bytes.Contains(text, []byte("{{")) { // a chart's template, which Helm has to read
+		return nil
+	}
+	switch file := parse(name, text, 1); {
+	case file.Err != nil:
+		return file.Err
+	case IsFileName(name) && !slices.ContainsFunc(file.Objects, IsManifest):
+		return fail(0, "holds no ConfigMap with the label "+Label, "restore it")
+	}
+	return nil
+}

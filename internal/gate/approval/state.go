@@ -1,0 +1,215 @@
+package approval
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+var clusterKind = checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+
+// A digest covers every field that is not listed here, so that a field which nobody knows
+// invalidates an approval instead of slipping through. Stored digests depend on these
+// lists: changing one needs a new format version.
+var (
+	// machineInPlace is what Cluster API propagates to running Machines.
+	machineInPlace = []string{"deletion", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "nodeDeletionTimeout", "minReadySeconds", "readinessGates"}
+	// poolInPlace is for pools, control planes and their entries in a topology.
+	poolInPlace = slices.Concat(machineInPlace, []string{
+		"replicas", "metadata", "healthCheck", "machineHealthCheck", "remediation",
+		"strategy.rollingUpdate", "rollout.strategy.rollingUpdate", "rolloutStrategy.rollingUpdate",
+	})
+	plainInPlace = slices.Concat(poolInPlace, scaling, []string{"template.metadata", "machineTemplate.metadata"},
+		below("template.spec.", machineInPlace), below("machineTemplate.", machineInPlace), below("machineTemplate.spec.", machineInPlace))
+	// scaling is how providers size their machine pools.
+	scaling         = []string{"minSize", "maxSize", "scaling", "autoscaling", "providerIDList"}
+	nodePoolInPlace = []string{
+		"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout",
+		"management.autoRepair", "management.replace.rollingUpdate", "management.inPlace",
+	}
+	// holds are the annotations that keep a change from the machines.
+	holds = []string{"cluster.x-k8s.io/paused", "topology.cluster.x-k8s.io/defer-upgrade", "topology.cluster.x-k8s.io/hold-upgrade-sequence"}
+	// deliveryMetadata is what Flux, Argo CD, Helm and kubectl add on the way to a cluster.
+	deliveryMetadata = regexp.MustCompile(`(fluxcd\.io|argoproj\.io|helm\.sh|(kubectl|config)\.kubernetes\.io|config\.k8s\.io|rollout-pin\.dev)/|^app\.kubernetes\.io/(instance|managed-by)$`)
+)
+
+func below(prefix string, paths []string) []string {
+	out := make([]string, len(paths))
+	for i, p := range paths {
+		out[i] = prefix + p
+	}
+	return out
+}
+
+// state collects the manifests that a pool's machines are made from.
+type state struct {
+	desired, base *checks.Snapshot
+	mask          func(string) string
+	written       func(checks.Reference) Written
+	excerpts      []*excerpt
+}
+
+// find returns an object as it will be.
+func (s *state) find(ref checks.Reference) *checks.Object {
+	if o := get(s.desired, ref); o != nil {
+		return cmp.Or(s.asWritten(ref).Object, o)
+	}
+	return get(s.base, ref)
+}
+
+func (s *state) asWritten(ref checks.Reference) Written {
+	if s.written == nil {
+		return Written{}
+	}
+	return s.written(ref)
+}
+
+func get(s *checks.Snapshot, ref checks.Reference) *checks.Object {
+	if s == nil {
+		return nil
+	}
+	o, _ := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	return o
+}
+
+// include adds the fields that pick selects of an object, then the templates that they
+// name. An object that exists only in the cluster has defaults that git does not have: it
+// leads to its templates and counts by its name alone.
+func (s *state) include(ref checks.Reference, pick func(*excerpt)) {
+	o := s.find(ref)
+	if o == nil || slices.ContainsFunc(s.excerpts, func(e *excerpt) bool { return e.object.Reference() == ref }) {
+		return
+	}
+	written := s.asWritten(ref)
+	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, tokens: written.Tokens, hidden: written.Hidden}
+	pick(e)
+	s.excerpts = append(s.excerpts, e)
+	for _, template := range e.templates {
+		s.include(template, func(e *excerpt) { e.add("spec", e.object.Get("spec"), scaling...) })
+	}
+}
+
+// collect returns the excerpts of a pool's manifests, sorted.
+func (s *state) collect(r rollout.Rollout) []*excerpt {
+	switch ref := definition(r); {
+	case ref.GroupKind == nodepool.NodePoolKind:
+		s.nodePool(ref)
+	case inTopology(r):
+		s.topologyPool(ref, r)
+	default:
+		s.plainPool(ref, r)
+	}
+	out := slices.DeleteFunc(s.excerpts, func(e *excerpt) bool {
+		return !e.object.Rendered() && get(s.desired, e.object.Reference()) == nil
+	})
+	slices.SortFunc(out, func(a, b *excerpt) int { return strings.Compare(a.id(), b.id()) })
+	return out
+}
+
+func inTopology(r rollout.Rollout) bool {
+	return r.Group == "" && r.Kind != nodepool.NodePoolKind.Kind && r.Kind != clusterKind.Kind && r.Kind != "Namespace"
+}
+
+// definition names the object in which a pool is written.
+func definition(r rollout.Rollout) checks.Reference {
+	switch {
+	case r.Kind == nodepool.NodePoolKind.Kind:
+		return checks.Reference{GroupKind: nodepool.NodePoolKind, Namespace: r.Namespace, Name: r.Name}
+	case r.Group == "":
+		return clusterOf(r)
+	}
+	return checks.Reference{GroupKind: checks.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
+}
+
+func clusterOf(r rollout.Rollout) checks.Reference {
+	return checks.Reference{GroupKind: clusterKind, Namespace: r.Namespace, Name: r.Cluster}
+}
+
+// removed reports whether the desired state no longer has the pool.
+func (s *state) removed(r rollout.Rollout) bool {
+	ref := definition(r)
+	o := get(s.desired, ref)
+	if o == nil {
+		return r.How == rollout.Deleted || s.find(ref) == nil
+	}
+	return inTopology(r) && r.Pool != "" && !r.TopologyEntry(o).Exists()
+}
+
+func (s *state) plainPool(ref checks.Reference, r rollout.Rollout) {
+	s.include(ref, func(e *excerpt) {
+		e.add("spec", e.object.Get("spec"), plainInPlace...)
+		e.addMetadata("metadata", e.object.Value, isHold)
+	})
+	if !strings.HasSuffix(r.Kind, "MachinePool") {
+		return
+	}
+	// Machine pools inherit tags and image lookups from the Cluster's infrastructure.
+	s.include(clusterOf(r), func(e *excerpt) {
+		e.follow(e.object.Get("spec", "infrastructureRef"))
+		if plane := e.object.Get("spec", "controlPlaneRef"); strings.HasSuffix(plane.Get("kind").Text(), "ManagedControlPlane") {
+			e.follow(plane)
+		}
+	})
+	s.hostedControlPlane(r)
+}
+
+// hostedControlPlane includes a hosted control plane whose kind is not named as a managed one
+// is. Its settings may roll the pools too.
+func (s *state) hostedControlPlane(r rollout.Rollout) {
+	cluster := s.find(clusterOf(r))
+	if cluster == nil {
+		return
+	}
+	plane := cluster.Get("spec", "controlPlaneRef")
+	ref := checks.Reference{GroupKind: checks.RefKind(plane), Namespace: r.Namespace, Name: plane.Get("name").Text()}
+	if kind, known := provider.Lookup(ref.Group, ref.Kind); known && kind.Role == provider.RoleHosted {
+		s.include(ref, func(e *excerpt) {
+			e.add("spec", e.object.Get("spec"), slices.Concat(scaling, []string{"replicas"})...)
+			e.templates, e.supplement = nil, true
+		})
+	}
+}
+
+func isHold(key string) bool { return slices.Contains(holds, key) }
+
+func (e *excerpt) addMetadata(path string, owner checks.Value, keep func(key string) bool) {
+	for _, section := range []string{"labels", "annotations"} {
+		for key, v := range owner.Get("metadata", section).Fields() {
+			if keep(key) {
+				e.fields[tree.Join(path+"."+section, key)] = e.scalar(v)
+			}
+		}
+	}
+}
+
+func (s *state) nodePool(ref checks.Reference) {
+	pool := s.find(ref)
+	if pool == nil {
+		return
+	}
+	sibling := func(kind checks.GroupKind, name checks.Value) checks.Reference {
+		return checks.Reference{GroupKind: kind, Namespace: ref.Namespace, Name: name.Text()}
+	}
+	hyperShift := func(key string) bool { return strings.HasPrefix(key, nodepool.NodePoolKind.Group+"/") }
+	s.include(ref, func(e *excerpt) {
+		e.add("spec", pool.Get("spec"), nodePoolInPlace...)
+		e.addMetadata("metadata", pool.Value, hyperShift)
+	})
+	configs := slices.Concat(pool.Get("spec", "config").Items(), pool.Get("spec", "tuningConfig").Items())
+	s.include(sibling(nodepool.HostedClusterKind, pool.Get("spec", "clusterName")), func(e *excerpt) {
+		spec := e.object.Get("spec")
+		e.add("spec", spec, "autoscaling")
+		e.addMetadata("metadata", e.object.Value, hyperShift)
+		configs = append(configs, spec.Get("additionalTrustBundle"), spec.Get("configuration", "proxy", "trustedCA"))
+	})
+	for _, config := range configs {
+		s.include(sibling(nodepool.ConfigMapKind, config.Get("name")), func(e *excerpt) { e.add("data", e.object.Get("data")) })
+	}
+}

@@ -1,0 +1,120 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file finds what the input lacks: live objects that could not be read, variables
+// without a value, and pools that only the base has.
+
+// notEvaluated lists missing evidence in a report, whether or not a gate is set.
+func notEvaluated(missing []checks.Problem) []checks.NotEvaluated {
+	var out []checks.NotEvaluated
+	for _, p := range missing {
+		if p.Evidence != "" {
+			out = append(out, checks.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How})
+		}
+	}
+	return out
+}
+
+// statusKinds describe progress and health. No verdict depends on them: a comparison of
+// two git revisions has none of them either. Every other kind is needed.
+var statusKinds = []string{"Node", "Machine", "MachineSet", "CustomResourceDefinition", "ExtensionConfig", "IgnitionPayload"}
+
+// refusedReads lists the refused live reads that a verdict depends on. The snapshot is
+// that of the base, and may be nil.
+func refusedReads(desired, live *checks.Snapshot) []checks.Problem {
+	if live == nil {
+		return nil
+	}
+	var out []checks.Problem
+	for _, p := range live.Problems() {
+		if p.Kind.Kind != "" && verdictNeeds(p, desired, live) {
+			out = append(out, checks.Problem{
+				Kind: p.Kind, Evidence: "live-read", How: p.How,
+				Message: "the change was not compared with the live " + p.Kind.Kind + " objects, which could not be read",
+			})
+		}
+	}
+	return lists.Distinct(out)
+}
+
+func verdictNeeds(p checks.Problem, desired, live *checks.Snapshot) bool {
+	switch {
+	case slices.Contains(statusKinds, p.Kind.Kind):
+		return false
+	case len(desired.List(p.Kind, "")) > 0:
+		return true
+	case p.Kind.Kind == "ClusterClass":
+		clusters := checks.GroupKind{Group: p.Kind.Group, Kind: "Cluster"}
+		return slices.ContainsFunc(slices.Concat(desired.List(clusters, ""), live.List(clusters, "")), func(c *checks.Object) bool {
+			return c.Get("spec", "topology").Exists()
+		})
+	}
+	// The MachineDeployment behind a HyperShift NodePool only shows its progress.
+	return p.Evidence != "workload"
+}
+
+// placeholders reports the variables without a value in objects that rules read.
+func (s *scope) placeholders() checks.Result {
+	hasNodePools := len(s.desired.List(manifest.NodePool, "")) > 0
+	var objects []*checks.Object
+	for _, o := range s.desired.All() {
+		switch {
+		case len(o.Placeholders) == 0, !s.reports(o):
+		case kinds.Describes(o.GroupKind()):
+			objects = append(objects, o)
+		case hasNodePools && o.GroupKind() == manifest.ConfigMap && s.Used(o):
+			objects = append(objects, o)
+		}
+	}
+	return checks.Placeholders(objects)
+}
+
+// dropUnnamed leaves out objects whose names depend on a variable without a value. Against
+// real names they would look new.
+func (s *scope) dropUnnamed() (out checks.Result) {
+	s.desired = s.desired.Without(func(o *checks.Object) bool {
+		i := slices.IndexFunc(o.Placeholders, inName)
+		if i < 0 || find(o.Reference(), s.base) != nil || !kinds.Describes(o.GroupKind()) {
+			return false
+		}
+		p := o.Placeholders[i]
+		because := p.String() + " is a part of " + p.Field + " and has no value, so the object cannot be found in the base"
+		how := "give --set " + p.Name + "=VALUE, or pass a file of values with --set-from FILE"
+		out.NotEvaluated = append(out.NotEvaluated, checks.NotEvaluated{ID: "placeholder", Object: o.Ref(), Because: because, How: how})
+		s.unseen = append(s.unseen, checks.Problem{Position: p.Position, Message: because, How: how})
+		return true
+	})
+	return out
+}
+
+func inName(p checks.Placeholder) bool {
+	return p.Use == checks.Named && slices.Contains([]string{"metadata.name", "metadata.namespace"}, p.Field)
+}
+
+// findOnlyInBase reports pools whose manifests only the base has. The input may be a part
+// of the desired state, so they are assumed to stay.
+func (s *scope) findOnlyInBase() (out checks.Result) {
+	if s.live {
+		return out
+	}
+	for _, o := range append(rollout.Removed(s.desired, s.base), s.base.List(manifest.NodePool, "")...) {
+		if s.reports(o) && find(o.Reference(), s.desired) == nil && !ownership.Stored(o) {
+			s.onlyInBase = append(s.onlyInBase, o)
+		}
+	}
+	if s.Limits.Active() {
+		out.Findings = lists.Map(s.onlyInBase, delivery.OnlyInBase)
+	}
+	return out
+}

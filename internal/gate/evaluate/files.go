@@ -1,0 +1,222 @@
+package evaluate
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// FileCounts sums up the changed files that the user selected.
+type FileCounts struct{ Changed, Unread, Excluded int }
+
+// fileChange is everything that the disposition of a file depends on.
+type fileChange struct {
+	// reader is the unit that reads the file, with the strictest disposition of its changed
+	// parts. It is nil if no unit does.
+	reader *Change
+	// ignored is true if --ignore names the file.
+	ignored bool
+	// stray names a pool or unit that the file changes, although no unit reads it, or the
+	// chart that does has no such change in its output.
+	stray string
+	// undelivered is true if the file holds pools, and the units around it leave it out.
+	undelivered bool
+	// parsed is true if the file holds Kubernetes objects.
+	parsed bool
+}
+
+// disposition applies the first rule that fits.
+func (c fileChange) disposition() (Disposition, string) {
+	switch {
+	case c.reader != nil && c.stray != "":
+		return Unaccounted, "it changes " + c.stray + ", but the output of its chart does not show that"
+	case c.reader != nil && c.reader.Disposition == Evaluated && c.reader.Kind == string(discover.Template):
+		return NoEffect, "it is a template of another tool, and is new or only moved"
+	case c.reader != nil && c.reader.Disposition == Evaluated:
+		return Evaluated, "its objects are compared"
+	case c.reader != nil:
+		return c.reader.Disposition, "it belongs to " + c.reader.Title()
+	case c.ignored:
+		return Excluded, "it matches --ignore"
+	case c.stray != "":
+		return Unaccounted, "it changes " + c.stray + ", but no unit reads it"
+	case c.undelivered:
+		return NoEffect, "no unit delivers it"
+	case c.parsed:
+		return Outside, "none of its objects is machine-related"
+	}
+	return Outside, "no unit reads it"
+}
+
+// accountForFiles gives each changed file its disposition. The counts are nil unless two
+// revisions are compared.
+func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Change, *FileCounts) {
+	readers, idle := fileReaders(change, gaps)
+	var out []Change
+	counts := new(FileCounts)
+	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
+		file := change.Files[name]
+		if !file.Selected() {
+			continue
+		}
+		c := fileChange{reader: readers[name], ignored: file.Ignored(), parsed: file.Parsed()}
+		switch {
+		case c.ignored:
+		case idle[name]:
+			c.undelivered = file.Content().Has(manifest.Clusters | manifest.Machines)
+		case c.reader == nil:
+			c.stray = strayObject(change, file, options)
+		case c.reader.Disposition == Evaluated && file.IsChartData():
+			c.stray = notInOutput(change, name, options)
+		}
+		entry := Change{Type: File, Name: name, OfUnit: c.reader != nil && c.stray == ""}
+		entry.Disposition, entry.Reason = c.disposition()
+		if c.stray != "" {
+			entry.subject = &subject{Unit: gate.Unit{
+				Kind: "File", Name: name, Position: checks.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
+				Message: name + ": " + entry.Reason, How: "name it with --filename, leave it out with --ignore, or " + reviewIt,
+			}}
+		}
+		out = append(out, entry)
+
+		counts.Changed++
+		switch {
+		case entry.Disposition == Excluded:
+			counts.Excluded++
+		case idle[name], c.stray != "", c.reader == nil && !c.parsed:
+			counts.Unread++
+		}
+	}
+	if !change.ComparesRevisions() {
+		return out, nil
+	}
+	return out, counts
+}
+
+// fileReaders finds the units that read each changed file. Idle are the files that only
+// undelivered units read.
+func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*Change, idle map[string]bool) {
+	if len(change.Files) == 0 {
+		return nil, nil
+	}
+	strictest := map[*target.Unit]Gap{}
+	for _, g := range gaps {
+		if !g.Changed {
+			continue
+		}
+		if known, seen := strictest[g.Unit]; !seen || g.Disposition < known.Disposition {
+			strictest[g.Unit] = g
+		}
+	}
+	readers, idle = map[string]*Change{}, map[string]bool{}
+	delivered := map[string]bool{}
+	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+		g, incomplete := strictest[u]
+		if !incomplete {
+			g, incomplete = strictest[u.Peer]
+		}
+		names := u.Inputs
+		if incomplete && u.Definition != nil {
+			names = append(slices.Clip(names), u.Position().File)
+		}
+		for _, name := range names {
+			if _, changed := change.Files[name]; !changed {
+				continue
+			}
+			delivered[name] = delivered[name] || !u.Idle
+			idle[name] = !delivered[name]
+			switch {
+			case incomplete:
+				readers[name] = stricterReader(readers[name], unitChange(g))
+			case !u.Idle:
+				readers[name] = stricterReader(readers[name], Change{Kind: u.Kind, Disposition: Evaluated})
+			}
+		}
+	}
+	return readers, idle
+}
+
+// readerOrder puts first what a user most needs to know about a file that several units read.
+var readerOrder = []Disposition{Unaccounted, Excluded, Evaluated, NoEffect}
+
+func stricterReader(known *Change, other Change) *Change {
+	if known != nil && slices.Index(readerOrder, known.Disposition) <= slices.Index(readerOrder, other.Disposition) {
+		return known
+	}
+	return &other
+}
+
+// strayObject names something machine-related that a file adds, edits or removes. Nothing
+// says whether a pool in such a file exists, unless it only moved there.
+func strayObject(change *pipeline.Change, file pipeline.ChangedFile, options Options) string {
+	if file.OverlaysMachines() {
+		return "a ytt overlay for pools"
+	}
+	before, after := file.Manifests()
+	for _, o := range objectsOf(after) {
+		if options.describesMachines(o) && sameName(before, o) == nil && !inBase(change, o) {
+			return o.Kind + " " + o.Name
+		}
+	}
+	if before == nil {
+		return ""
+	}
+	if after != nil && after.Err != nil && after.Content.Has(manifest.Clusters|manifest.Machines) {
+		return "text that names Cluster API or HyperShift"
+	}
+	for _, old := range before.Objects {
+		changed := sameName(after, old)
+		edited := changed != nil && len(changedFields(old, changed)) > 0
+		if options.describesMachines(old) && (edited || changed == nil) {
+			return old.Kind + " " + old.Name
+		}
+		if manifest.IsUnit(old) && edited {
+			return old.Kind + " " + old.Name
+		}
+	}
+	if file.PatchesMachines() {
+		return "a patch for pools"
+	}
+	return ""
+}
+
+func objectsOf(file *manifest.File) []*checks.Object {
+	if file == nil {
+		return nil
+	}
+	return file.Objects
+}
+
+// inBase reports whether the base has the same object.
+func inBase(change *pipeline.Change, o *checks.Object) bool {
+	for _, s := range change.Scopes {
+		if old := find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+func (o Options) describesMachines(object *checks.Object) bool {
+	gk := object.GroupKind()
+	if kinds.RoleOf(gk) == kinds.Auxiliary {
+		return false
+	}
+	return kinds.MachineRelated(object) || kinds.AnyHasKind(o.MachineKinds, gk)
+}
+
+func sameName(file *manifest.File, o *checks.Object) *checks.Object {
+	for _, other := range objectsOf(file) {
+		if other.Reference() == o.Reference() {
+			return other
+		}
+	}
+	return nil
+}

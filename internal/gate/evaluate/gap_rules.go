@@ -1,0 +1,168 @@
+package evaluate
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file decides the disposition of a part that was not rendered.
+
+// reach says what a part that was not rendered can hold.
+type reach int
+
+const (
+	// anything is assumed unless more is known.
+	anything reach = iota
+	// undelivered files reach no cluster.
+	undelivered
+	// noMachineOutput is a part whose templates can produce nothing that a pool depends on.
+	noMachineOutput
+	// noMachineFiles is a broken unit whose files are all at hand and hold nothing machine-related.
+	noMachineFiles
+)
+
+// gapChange is everything that the disposition of a gap depends on.
+type gapChange struct {
+	// reason says why the part was not rendered.
+	reason string
+	// named is true if --ignore or --unrelated names the part.
+	named bool
+	// hidesVisiblePools is true if the part is a hidden input of pools that are rendered.
+	hidesVisiblePools bool
+	changed           bool
+	// classChanges is true if a ClusterClass changes that its Clusters could use.
+	classChanges bool
+	// firstApply is true if nothing exists yet.
+	firstApply bool
+	// stays, if set, says why the objects of a removed unit stay in the cluster.
+	stays string
+	reach reach
+}
+
+// disposition applies the first rule that fits.
+func (c gapChange) disposition() (Disposition, string) {
+	switch {
+	case c.named && !c.hidesVisiblePools:
+		return Excluded, "it matches --ignore or --unrelated"
+	case !c.changed && !c.classChanges:
+		return NoEffect, "it is unchanged"
+	case c.firstApply:
+		return NoEffect, "nothing exists yet"
+	case c.stays != "" && !c.classChanges:
+		return NoEffect, c.stays
+	case c.reach == undelivered:
+		return NoEffect, c.reason
+	case c.reach == noMachineOutput:
+		return NoEffect, "it can produce nothing machine-related"
+	case c.reach == noMachineFiles:
+		return NoEffect, "none of its files is machine-related"
+	}
+	return Unaccounted, c.reason
+}
+
+func (f *gapFinder) facts(g Gap) gapChange {
+	u := g.Unit
+	c := gapChange{
+		reason: g.Reason, named: g.Excluded, changed: g.Changed, classChanges: slices.ContainsFunc(g.classes, mayRoll), firstApply: !f.HasBase(),
+		hidesVisiblePools: g.Latent && showsPools(u), stays: u.Stays,
+	}
+	switch {
+	case g.Harmless, u.Idle && u.Peer == nil:
+		c.reach = undelivered
+	case u.Endangered != "":
+		c.reach = anything
+	case g.Bounded && !f.holdsInUse(g.Holds):
+		c.reach = noMachineOutput
+	case f.brokenWithoutMachines(g):
+		c.reach = noMachineFiles
+	}
+	return c
+}
+
+func mayRoll(edit pipeline.ClassEdit) bool {
+	c := compareObjects(edit.Old, edit.Object, edit.Doubt)
+	if c == nil {
+		return false
+	}
+	c.role = kinds.RoleOf(edit.Object.GroupKind())
+	return c.doubt != "" || !c.harmless()
+}
+
+func showsPools(u *target.Unit) bool {
+	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })
+}
+
+func (f *gapFinder) findInUse() []checks.Reference {
+	var out []checks.Reference
+	for _, s := range f.Scopes {
+		out = slices.AppendSeq(out, maps.Keys(nodeContent(s)))
+		for _, o := range s.Desired.All() {
+			if kinds.OwnsMachines(o.GroupKind()) {
+				out = append(out, checks.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
+			}
+		}
+	}
+	return lists.Distinct(out)
+}
+
+func (f *gapFinder) holdsInUse(holds []kinds.Link) bool {
+	for _, link := range holds {
+		if slices.ContainsFunc(f.inUse(), link.Names) {
+			return true
+		}
+		for _, named := range f.machineKinds {
+			if link.HasKind(checks.GroupKind{Group: cmp.Or(named.Group, link.Group), Kind: named.Kind}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// brokenWithoutMachines reports whether a kustomization or folder does not build, although all
+// its files are at hand on both sides and hold nothing machine-related and no changed unit.
+func (f *gapFinder) brokenWithoutMachines(g Gap) bool {
+	if !g.Broken || !f.ComparesRevisions() {
+		return false
+	}
+	if g.Unit.Peer == nil && slices.Contains(f.Units.Head, g.Unit) {
+		return false // the change adds something that does not build
+	}
+	for _, u := range []*target.Unit{g.Unit, g.Unit.Peer} {
+		if u != nil && !f.withoutMachines(u) {
+			return false
+		}
+	}
+	return true
+}
+
+func (f *gapFinder) withoutMachines(u *target.Unit) bool {
+	if u.Pending || u.Content.Has(manifest.Clusters|manifest.Machines) {
+		return false
+	}
+	for _, gap := range u.Gaps {
+		if !gap.Broken {
+			return false // something is not at hand
+		}
+	}
+	for _, name := range u.Inputs {
+		if path.Base(name) == discover.ChartFile {
+			return false // templates may compute what they hold
+		}
+		if file, changed := f.Files[name]; changed && file.Content().Has(manifest.Definitions) {
+			return false
+		}
+	}
+	return true
+}

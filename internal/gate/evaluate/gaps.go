@@ -1,0 +1,199 @@
+package evaluate
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file finds the parts that were not rendered, and what the change does to them.
+// gap_rules.go decides.
+
+// Gap is a part of the input that was not rendered.
+type Gap struct {
+	render.Gap
+	Unit *target.Unit
+	// Message names the unit and the reason.
+	Message string
+	// Changed is true unless the part is known to be as it was.
+	Changed bool
+	// Disposition and Why are those of the change. They mean nothing for an unchanged part
+	// that no class edit reaches.
+	Disposition Disposition
+	Why         string
+
+	// approval is the digest under which the unit is approved.
+	approval string
+	// classes are the edits of ClusterClasses whose Clusters the part may hold.
+	classes []pipeline.ClassEdit
+}
+
+// Blocks reports whether the part may roll machines, so that a gate must fail.
+func (g Gap) Blocks() bool { return g.Disposition == Unaccounted }
+
+type gapFinder struct {
+	*pipeline.Change
+	classes      []pipeline.ClassEdit
+	machineKinds []kinds.Link
+	// inUse are the ConfigMaps, Secrets and Namespaces that pools depend on.
+	inUse func() []checks.Reference
+	// moved are the files of the base whose content a new file has.
+	moved func() map[string]bool
+	found []Gap
+}
+
+// findGaps lists the gaps of both sides. A unit that the change breaks is an error.
+func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error) {
+	f := &gapFinder{Change: change, classes: change.ClassEdits(), machineKinds: machineKinds}
+	f.inUse, f.moved = sync.OnceValue(f.findInUse), sync.OnceValue(change.MovedFiles)
+	for _, u := range change.Units.Head {
+		if !u.InScope() {
+			continue
+		}
+		if u.Dormant && !u.Idle {
+			continue
+		}
+		gaps := u.Gaps
+		if !change.Live {
+			gaps = slices.Concat(gaps, apply.Transitions(u))
+		}
+		for _, gap := range gaps {
+			if err := f.addHead(u, gap); err != nil {
+				return nil, err
+			}
+		}
+	}
+	blocked := unitSet{}
+	for _, g := range f.found {
+		blocked[g.Unit] = blocked[g.Unit] || g.Blocks()
+	}
+	for _, u := range target.Awake(change.Units.Base) {
+		if u.InScope() && !blocked[u.Peer] && !f.assumedToStay(u) {
+			f.addBase(u)
+		}
+	}
+	return f.found, nil
+}
+
+// assumedToStay reports whether a file is missing from an input that may be partial.
+func (f *gapFinder) assumedToStay(u *target.Unit) bool {
+	return u.Peer == nil && u.Definition == nil && !f.ComparesRevisions() && !f.Prune
+}
+
+func (f *gapFinder) addHead(u *target.Unit, gap render.Gap) error {
+	g := Gap{Gap: gap, Unit: u, Message: pipeline.Describe(u.Unit, gap), Changed: f.changed(u, gap), approval: approvalDigest(u, gap)}
+	if gap.Latent && !g.Changed {
+		return nil
+	}
+	if gap.Latent && !f.hidesMachineChange(u, gap) {
+		return nil
+	}
+	if f.fatal(g) {
+		return pipeline.Fault(u.Unit, gap)
+	}
+	if u.Endangered != "" && !g.Changed {
+		g.Changed, g.Message = true, g.Message+"; its objects may be deleted: "+u.Endangered
+	}
+	for _, edit := range f.classes {
+		if edit.Target.Contains(u.Target) || u.Target.Contains(edit.Target) {
+			g.classes = append(g.classes, edit)
+		}
+	}
+	if len(g.classes) > 0 { // another edit of the class needs another approval
+		g.approval = manifest.Hash(append(classDigests(g.classes), g.approval)...)
+	}
+	if len(g.classes) > 0 && !g.Changed {
+		g.Message += "; it may hold Clusters of a ClusterClass that changes"
+	}
+	f.add(g)
+	return nil
+}
+
+func classDigests(edits []pipeline.ClassEdit) []string {
+	return lists.Set(lists.Map(edits, func(edit pipeline.ClassEdit) string { return edit.Digest }))
+}
+
+func (f *gapFinder) changed(u *target.Unit, gap render.Gap) bool {
+	if f.Unchanged != nil && f.Unchanged(u.Unit) {
+		return false
+	}
+	return !hasGap(u.Peer, gap)
+}
+
+// addBase adds the gaps that only the base has: what they hid may be deleted or changed.
+func (f *gapFinder) addBase(u *target.Unit) {
+	for _, gap := range u.Gaps {
+		if hasGap(u.Peer, gap) {
+			continue
+		}
+		if gap.Latent && !f.hidMachineChange(u, gap) {
+			continue
+		}
+		message := pipeline.Describe(u.Unit, gap) + " (in the base)"
+		if u.Peer == nil && u.Definition != nil {
+			message = u.String() + " is removed, and what it delivered was not rendered: " + gap.Reason
+		}
+		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, approval: baseApprovalDigest(u)})
+	}
+}
+
+func (f *gapFinder) add(g Gap) {
+	g.Disposition, g.Why = f.facts(g).disposition()
+	g.Excluded = g.Disposition == Excluded
+	f.found = append(f.found, g)
+}
+
+func hasGap(u *target.Unit, gap render.Gap) bool {
+	return u != nil && slices.ContainsFunc(u.Gaps, func(other render.Gap) bool { return other.Digest == gap.Digest })
+}
+
+// approvalDigest is the unit's digest, with whatever a gap depends on that it does not cover.
+// Users have stored these digests.
+func approvalDigest(u *target.Unit, gap render.Gap) string {
+	switch {
+	case u.Definition == nil:
+		return manifest.Hash(u.Approval, gap.Digest)
+	case u.Endangered != "":
+		return manifest.Hash(u.Approval, u.Endangered)
+	case !hasGap(u, gap):
+		return manifest.Hash(u.Approval, gap.Digest, fmt.Sprint(u.Revisions))
+	}
+	return u.Approval
+}
+
+// baseApprovalDigest is that of a unit of the base. For a removal it leaves out the old
+// inputs, which a hook does not have.
+func baseApprovalDigest(u *target.Unit) string {
+	if u.Peer == nil {
+		return manifest.Hash("removed", u.Key())
+	}
+	return manifest.Hash(u.Approval, u.Peer.Approval)
+}
+
+// fatal reports whether a gap is a fault of this change, and not of the repository.
+func (f *gapFinder) fatal(g Gap) bool {
+	u := g.Unit
+	switch {
+	case g.Excluded, g.Latent:
+		return false
+	case f.Strict && u.Kind == string(discover.Kustomize):
+		return true
+	case g.Nameless && f.Named != nil && f.Named(g.File):
+		return true
+	case !g.Changed:
+		return false
+	case u.Peer != nil && u.File+u.Name != "":
+		return g.Broken && !slices.ContainsFunc(u.Peer.Gaps, func(old render.Gap) bool { return old.Broken || old.Values })
+	}
+	return pipeline.Fatal(u.Unit, g.Gap)
+}

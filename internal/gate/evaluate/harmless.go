@@ -1,0 +1,197 @@
+package evaluate
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file lists what is known to replace no machine. Whatever it does not list may.
+
+const (
+	ownedLabel       = "topology.cluster.x-k8s.io/owned"
+	pausedAnnotation = health.PausedAnnotation
+)
+
+// mayAct reports whether a controller may act on a field. Of the metadata, those are the
+// annotations in its own domain, and labels if a selector may find the object.
+func (c *objectChange) mayAct(f field) bool {
+	if f.path[0] != "metadata" {
+		return true
+	}
+	if len(f.path) < 3 {
+		return false
+	}
+	switch f.path[1] {
+	case "labels":
+		return c.selectable
+	case "annotations":
+		return inOwnDomain(f.path[2], c.object().Group())
+	}
+	return false
+}
+
+// inOwnDomain reports whether an annotation has the domain of an API group, such as cattle.io.
+func inOwnDomain(key, group string) bool {
+	prefix, _, qualified := strings.Cut(key, "/")
+	labels := strings.Split(group, ".")
+	if !qualified || len(labels) < 2 {
+		return false
+	}
+	return strings.HasSuffix("."+prefix, "."+strings.Join(labels[len(labels)-2:], "."))
+}
+
+func (c *objectChange) gainsOwner() bool {
+	_, had := c.old.Label(ownedLabel)
+	_, has := c.new.Label(ownedLabel)
+	return has && !had
+}
+
+func (f field) isPause() bool {
+	return slices.Equal(f.path, []string{"spec", "paused"}) || slices.Equal(f.path, []string{"metadata", "annotations", pausedAnnotation})
+}
+
+// resumes reports whether an edit ends a pause.
+func (f field) resumes() bool {
+	paused := func(v checks.Value) bool { return v.Exists() && v.Text() != "false" }
+	return f.isPause() && paused(f.old) && !paused(f.new)
+}
+
+var harmlessInCluster = patterns(
+	"spec.availabilityGates", "spec.clusterNetwork", "spec.controlPlaneEndpoint",
+	"spec.controlPlaneRef.apiGroup", "spec.controlPlaneRef.apiVersion", "spec.controlPlaneRef.namespace",
+	"spec.infrastructureRef.apiGroup", "spec.infrastructureRef.apiVersion", "spec.infrastructureRef.namespace",
+)
+
+// inPlace is what Cluster API propagates to running Machines, or reads only when it creates,
+// checks or deletes one.
+var inPlace = []string{
+	"metadata", "template.metadata", "healthCheck", "machineHealthCheck", "deletion", "naming", "namingStrategy",
+	"nodeDrainTimeout", "nodeVolumeDetachTimeout", "nodeDeletionTimeout", "minReadySeconds", "readinessGates",
+	"strategy.rollingUpdate", "strategy.remediation", "rollout.strategy.rollingUpdate",
+}
+
+var harmlessInClass = slices.Concat(
+	patterns("spec.availabilityGates", "spec.patches.*.description", "spec.variables.*.metadata", "spec.variables.*.deprecatedV1Beta1Metadata"),
+	below("spec.controlPlane.", inPlace),
+	below("spec.workers.*.*.", inPlace),
+)
+
+var (
+	harmlessInTemplate = patterns("spec.template.metadata")
+	harmlessInMachine  = slices.Concat(below("spec.", inPlace), below("spec.template.spec.", inPlace), patterns("spec.deletePolicy"))
+)
+
+func below(prefix string, fields []string) []pattern {
+	return patterns(lists.Map(fields, func(field string) string { return prefix + field })...)
+}
+
+// harmless reports whether an update replaces no machine of any user.
+func (c *objectChange) harmless() bool {
+	switch c.role {
+	case kinds.Cluster:
+		return !hostedClusterRolls(c.old, c.new, c.now)
+	case kinds.InfrastructurePool:
+		return !infrastructurePoolRolls(c.old, c.new)
+	}
+	for _, f := range c.fields {
+		if c.mayAct(f) && !c.harmlessField(f) {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *objectChange) harmlessField(f field) bool {
+	switch c.role {
+	case kinds.Class:
+		return f.within(harmlessInClass) || addsOrRemovesWorkerClass(f) || documentsVariable(f)
+	case kinds.Template:
+		return f.within(harmlessInTemplate)
+	case kinds.Machine:
+		return f.within(harmlessInMachine) || setsReplicas(f)
+	}
+	return false
+}
+
+// setsReplicas is false for a dropped size, whose default deletes machines.
+func setsReplicas(f field) bool { return f.within(patterns("spec.replicas")) && f.new.Exists() }
+
+// addsOrRemovesWorkerClass is harmless because admission keeps a class that is in use.
+func addsOrRemovesWorkerClass(f field) bool {
+	whole := !f.old.Exists() || !f.new.Exists()
+	return whole && len(f.path) <= len([]string{"spec", "workers", "list", "item"}) && f.within(patterns("spec.workers"))
+}
+
+// documentsVariable reports whether a field is the description or example of a variable.
+func documentsVariable(f field) bool {
+	last := len(f.path) - 1
+	if !f.within(patterns("spec.variables.*.schema")) || slices.Contains(f.path, "default") {
+		return false
+	}
+	return f.path[last-1] != "properties" && slices.Contains([]string{"description", "example"}, f.path[last])
+}
+
+// hostedClusterRolls asks the rules about a NodePool that stands in for those not visible.
+func hostedClusterRolls(old, changed *checks.Object, now time.Time) bool {
+	pool := manifest.Edited(old, func(root *yaml.Node) {
+		root.Content = nil
+		for path, text := range map[string]string{
+			"apiVersion":         old.APIVersion,
+			"kind":               manifest.NodePool.Kind,
+			"metadata.name":      old.Name,
+			"spec.clusterName":   old.Name,
+			"spec.release.image": old.Find("spec", "release", "image").Text(),
+			"spec.platform.type": old.Find("spec", "platform", "type").Text(),
+		} {
+			manifest.Set(root, strings.Split(path, "."), manifest.String(text))
+		}
+	})
+	pool.Kind = manifest.NodePool.Kind
+	empty := checks.NewBuilder().Snapshot()
+	verdicts, _ := nodepools.Evaluate(&nodepools.Input{
+		New: empty.With(changed, pool), Base: empty.With(old, pool), Whole: true, Parameters: nodepool.Parameters{Now: now},
+	})
+	return len(verdicts) != 1 || verdicts[0].Rolls != nodepool.No
+}
+
+func infrastructurePoolRolls(old, changed *checks.Object) bool {
+	before, after := provider.State{Object: manifest.Map(old)}, provider.State{Object: manifest.Map(changed)}
+	if before.Object == nil || after.Object == nil {
+		return true
+	}
+	return len(provider.MachinePool(old.Group(), old.Kind).Compare(before, after, time.Time{}).Changes) > 0
+}
+
+// clusterChange asks the provider's description about an infrastructure cluster or a hosted
+// control plane. It is empty for other objects.
+func (c *objectChange) clusterChange() provider.ClusterChange {
+	if c.action != updated || c.refused || !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
+		return provider.ClusterChange{}
+	}
+	change := provider.CompareCluster(manifest.Map(c.old), manifest.Map(c.new))
+	if ownership.Stored(c.old) && c.old.APIVersion == c.new.APIVersion {
+		// A stored object also differs in what its controller filled in.
+		change.Unclassified = lists.Filter(change.Unclassified, c.edits)
+	}
+	return change
+}
+
+// edits reports whether the change touches a field, something in it or something around it.
+func (c *objectChange) edits(path string) bool {
+	return slices.ContainsFunc(paths(c.fields), func(changed string) bool {
+		return strings.HasPrefix(changed, path) || strings.HasPrefix(path, changed)
+	})
+}

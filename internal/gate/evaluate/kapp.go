@@ -1,0 +1,44 @@
+package evaluate
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+)
+
+// Carvel's kapp does not edit an object with this annotation. It creates a copy under a new name,
+// and puts that name into the objects that refer to it. So an edit of a template, which
+// otherwise replaces nothing, rolls its pools, and admission sees a creation.
+const kappVersioned = "kapp.k14s.io/versioned"
+
+// kapp knows which templates of a change are versioned.
+type kapp struct {
+	// overlaidKinds get the annotation from a ytt overlay. Finding them reads every manifest.
+	overlaidKinds func() []string
+}
+
+func newKapp(change *pipeline.Change) *kapp {
+	return &kapp{sync.OnceValue(func() []string { return change.KindsOverlaidWith(kappVersioned) })}
+}
+
+// versions is for both sides of an edited template.
+func (k *kapp) versions(old, changed *checks.Object) bool {
+	_, before := old.Annotation(kappVersioned)
+	_, after := changed.Annotation(kappVersioned)
+	return before || after || slices.Contains(k.overlaidKinds(), changed.Kind)
+}
+
+// renamed reports whether kapp creates an object of the desired state under a new name.
+func (s *scope) renamed(o *checks.Object) bool {
+	if s.kapp == nil || kinds.RoleOf(o.GroupKind()) != kinds.Template {
+		return false
+	}
+	old := find(o.Reference(), s.base)
+	if old == nil || len(changedFields(old, o)) == 0 {
+		return false
+	}
+	return s.kapp.versions(old, o)
+}

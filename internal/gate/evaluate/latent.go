@@ -1,0 +1,120 @@
+package evaluate
+
+import (
+	"cmp"
+	"path"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+// A latent gap leaves nothing out of a render, but may hide the effect of a change: an
+// encrypted value, a template that the values do not use, a unit that is resumed.
+
+// hidesMachineChange reports whether a changed latent gap may hide a change of existing machines.
+func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
+	switch {
+	case u.Idle:
+		return f.ComparesRevisions()
+	case u.Peer == nil && f.holdsInUse(gap.Holds):
+		return true
+	case u.Peer == nil && f.editsNamesake(u, gap):
+		return true
+	case u.Peer == nil: // its machines exist only if the base is a cluster that has them
+		return u.Definition != nil && f.BaseIsPlain()
+	case gap.Reason == render.UnusedValues:
+		return f.fileEdited(gap.File) && !readByAnother(f.Units.Head, u, gap.File)
+	case gap.Reason == render.Unexercised:
+		return f.fileDiffers(gap.File) && !exercisedByAnother(f.Units.Head, u, gap) && !f.reported(gap.File)
+	}
+	return true
+}
+
+// editsNamesake reports whether a gap is new in a chart or template that a folder of base
+// files has too. Their paths differ, so the two are not paired once one is edited.
+func (f *gapFinder) editsNamesake(u *target.Unit, gap render.Gap) bool {
+	if f.ComparesRevisions() || u.Definition != nil {
+		return false
+	}
+	edited := false
+	for _, old := range f.Units.Base {
+		switch {
+		case old.Peer != nil, old.Kind != u.Kind:
+		case cmp.Or(old.Chart, path.Base(old.Name)) != cmp.Or(u.Chart, path.Base(u.Name)):
+		case hasGap(old, gap):
+			return false
+		default:
+			edited = true
+		}
+	}
+	return edited
+}
+
+// hidMachineChange is for a latent gap that only the base has. Removing what was not
+// evaluated, or moving and editing it, can do as much as an edit in place.
+func (f *gapFinder) hidMachineChange(u *target.Unit, gap render.Gap) bool {
+	file := f.NameInHead(gap.File)
+	switch {
+	case f.holdsInUse(gap.Holds):
+		return true
+	case u.Definition != nil && u.Peer == nil: // its visible pools get verdicts
+		return gap.HidesObjects && !gap.Bounded
+	case u.Definition != nil:
+		return true
+	case u.Idle, f.inNewUnit(gap):
+		return false
+	case gap.Reason == render.UnusedValues:
+		return f.contentLost(file) && !readByAnother(slices.Concat(f.Units.Base, f.Units.Head), u, file)
+	case gap.Reason == render.Unexercised:
+		return f.contentLost(file) && !exercisedByAnother(f.Units.Base, u, gap) && !f.reported(file) && !f.reported(gap.File)
+	}
+	return u.Peer == nil && slices.ContainsFunc(u.Inputs, f.contentLost)
+}
+
+// inNewUnit reports whether a gap moved along with its unit, which changed in another place.
+func (f *gapFinder) inNewUnit(gap render.Gap) bool {
+	return slices.ContainsFunc(f.Units.Head, func(u *target.Unit) bool { return u.Peer == nil && hasGap(u, gap) })
+}
+
+// contentLost is fileDiffers for a file of the base that did not just move.
+func (f *gapFinder) contentLost(name string) bool {
+	return f.fileDiffers(name) && !f.moved()[name]
+}
+
+// fileDiffers is true for any file unless two revisions are compared.
+func (f *gapFinder) fileDiffers(name string) bool {
+	_, changed := f.Files[name]
+	return changed || !f.ComparesRevisions()
+}
+
+// fileEdited is fileDiffers for a file that the base has.
+func (f *gapFinder) fileEdited(name string) bool {
+	if file, changed := f.Files[name]; changed {
+		return file.InBase()
+	}
+	return !f.ComparesRevisions()
+}
+
+func readByAnother(side []*target.Unit, u *target.Unit, file string) bool {
+	for _, other := range side {
+		if other.File != u.File && slices.Contains(other.Inputs, file) {
+			return true
+		}
+	}
+	return false
+}
+
+// exercisedByAnother reports whether another values file of the same chart renders the template.
+func exercisedByAnother(side []*target.Unit, u *target.Unit, gap render.Gap) bool {
+	for _, other := range side {
+		if other.File == u.File && other.Rendered() && !hasGap(other, gap) {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *gapFinder) reported(file string) bool {
+	return slices.ContainsFunc(f.found, func(g Gap) bool { return g.File == file && g.Blocks() })
+}

@@ -1,0 +1,107 @@
+package evaluate
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// entry gives an object its disposition, and an unaccounted one the subject to approve.
+func (a *accountant) entry(s *scope, c *objectChange) Change {
+	o := c.object()
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: s.Folder, Position: c.position(), object: o}
+	out.Disposition, out.Reason = s.disposition(c)
+	if out.Disposition != Unaccounted {
+		return out
+	}
+	how := reviewIt
+	if c.action == updated && c.rollsUsers() && !c.versioned {
+		how = "use --base live, or add the folder with its users with --filename; or " + reviewIt
+	}
+	out.Reason += s.classElsewhere(o)
+	if a.approvedWithUnits[s.key(o.Reference())] {
+		return out
+	}
+	out.subject = &subject{coveredBy: deliveringUnit(s, o), Unit: gate.Unit{
+		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: s.Folder, Object: o, Position: out.Position,
+		Message: out.Title() + ": " + out.Reason, How: how, Digest: a.digest(s, c),
+	}}
+	if c.new != nil {
+		out.subject.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
+	}
+	return out
+}
+
+// position is that of the first field that may matter.
+func (c *objectChange) position() checks.Position {
+	for _, f := range c.fields {
+		if c.mayAct(f) && !c.harmlessField(f) {
+			return c.new.At(f.new)
+		}
+	}
+	o := c.object()
+	return o.At(o.Get("metadata", "name"))
+}
+
+// classElsewhere tells of a Cluster that looks for a class of this name in another namespace.
+func (s *scope) classElsewhere(class *checks.Object) string {
+	if class.GroupKind() != manifest.ClusterClass {
+		return ""
+	}
+	for _, c := range s.Clusters {
+		wanted := checks.ClassOf(c.New.Object)
+		if wanted.Name == class.Name && find(wanted, s.desired, s.base) == nil {
+			return "; Cluster " + c.New.Namespace + "/" + c.New.Name + " looks for a class of this name in namespace " + wanted.Namespace
+		}
+	}
+	return ""
+}
+
+// digest identifies the state that an approval is for. It depends on the manifest alone, so
+// that CI and a hook agree, and on no value of a Secret.
+func (a *accountant) digest(s *scope, c *objectChange) string {
+	ref := c.object().Reference()
+	if c.action == deleted {
+		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
+	}
+	written := &render.Object{Object: cmp.Or(find(ref, s.opened), c.new)}
+	if o := s.Outcome(ref); o != nil && len(o.Head) > 0 {
+		written = o.Head[0].Object
+	}
+	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
+	var metadata []string
+	for _, section := range []string{"labels", "annotations"} {
+		for key, value := range written.Find("metadata", section).Fields() {
+			if c.mayAct(field{path: []string{"metadata", section, key}}) {
+				metadata = append(metadata, key+"="+value.Text())
+			}
+		}
+	}
+	parts = append(parts, lists.Set(metadata)...)
+	_, tokens := s.Written(ref)
+	for _, path := range slices.Sorted(maps.Keys(tokens)) {
+		parts = append(parts, path, tokens[path])
+	}
+	return manifest.Hash(lists.Map(parts, a.Approvals.mask)...)
+}
+
+// deliveringUnit is the unit whose approval covers an object: it may not have rendered
+// where the approval was recorded.
+func deliveringUnit(s *scope, object *checks.Object) []gate.Unit {
+	o := s.Outcome(object.Reference())
+	if o == nil {
+		return nil
+	}
+	members := slices.Concat(o.Head, o.Base)
+	if len(members) == 0 || members[0].Unit.Definition == nil {
+		return nil
+	}
+	u := members[0].Unit
+	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: s.digests.of(s.Folder, u.Key())}}
+}

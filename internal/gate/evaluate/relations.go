@@ -1,0 +1,158 @@
+package evaluate
+
+import (
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// configuresNodes is the relation of a ConfigMap or Secret whose content HyperShift puts on nodes.
+const configuresNodes = "its content reaches the nodes of a NodePool"
+
+// embedsManifests is the relation of a wrapper; see wrappers.go.
+const embedsManifests = "it embeds a pool, a cluster or a template"
+
+// relations finds out why an object is machine-related although its kind does not say so.
+type relations struct {
+	machineKinds []kinds.Link
+	// nodeContent are the ConfigMaps and Secrets that HyperShift puts on nodes.
+	nodeContent map[checks.Reference]bool
+	// incomplete is true if a part that is not rendered may hold pools.
+	incomplete bool
+	// units are the keys of the units that a definition makes.
+	units map[string]bool
+	// unrendered are the inputs of parts that are not rendered, and rendered those of the rest.
+	unrendered []unitLink
+	rendered   func() []unitLink
+}
+
+// unitLink is an input of a unit.
+type unitLink struct {
+	kinds.Link
+	unit string
+}
+
+func newRelations(change *pipeline.Change, scopes []*scope, machineKinds []kinds.Link) *relations {
+	r := &relations{machineKinds: machineKinds, nodeContent: map[checks.Reference]bool{}, units: map[string]bool{}}
+	for _, s := range scopes {
+		maps.Copy(r.nodeContent, nodeContent(s.Scope))
+	}
+	units := slices.Concat(change.Units.Head, change.Units.Base)
+	for _, u := range units {
+		if u.Definition != nil {
+			r.units[u.Key()] = true
+		}
+		for _, gap := range u.Gaps {
+			if !gap.Excluded && !gap.Latent && !gap.Bounded {
+				r.incomplete = true
+			}
+			if !gap.Excluded && u.Peer != nil { // a new or removed unit fails the gate itself
+				r.unrendered = append(r.unrendered, linksOf(u, gap.Uses)...)
+			}
+		}
+	}
+	r.rendered = sync.OnceValue(func() []unitLink { return renderedLinks(units) })
+	return r
+}
+
+func linksOf(u *target.Unit, links []kinds.Link) []unitLink {
+	return lists.Map(links, func(l kinds.Link) unitLink { return unitLink{l, u.String()} })
+}
+
+func renderedLinks(units []*target.Unit) []unitLink {
+	var out []unitLink
+	for _, u := range units {
+		if u.Definition != nil {
+			out = append(out, linksOf(u, kinds.Links(u.Definition.Find("spec")))...)
+		}
+	}
+	return out
+}
+
+// nodeContent lists the ConfigMaps and Secrets of a scope whose content reaches nodes.
+func nodeContent(s *pipeline.Scope) map[checks.Reference]bool {
+	out := map[checks.Reference]bool{}
+	for _, side := range []*checks.Snapshot{s.Desired, s.Base} {
+		if side == nil {
+			continue
+		}
+		for _, o := range slices.Concat(side.List(manifest.NodePool, ""), side.List(manifest.HostedCluster, "")) {
+			for _, ref := range kinds.NodeContent(o) {
+				out[ref] = true
+			}
+		}
+	}
+	return out
+}
+
+func (r *relations) isUnit(o *checks.Object) bool {
+	return manifest.DefinesUnit(o.GroupKind()) && r.units[o.Kind+"/"+o.Namespace+"/"+o.Name]
+}
+
+// classify sets the role of an object, and what relates it to machines.
+func (r *relations) classify(c *objectChange) {
+	o := c.object()
+	ref := o.Reference()
+	c.role = kinds.RoleOf(ref.GroupKind)
+	switch {
+	case kinds.AnyHasKind(r.machineKinds, ref.GroupKind) && !kinds.InAPI(ref.Group):
+		c.role, c.relation = kinds.Product, "the setting machineKinds names its kind"
+		return
+	case c.role == kinds.Product:
+		c.relation = kinds.Manager(ref.GroupKind) + " makes machines from it"
+		return
+	case c.role != kinds.Unrelated:
+		return
+	case r.nodeContent[ref], r.incomplete && kinds.IsNodeConfig(o):
+		c.relation = configuresNodes
+		return
+	}
+	if link, found := findLink(r.unrendered, ref); found {
+		c.relation, c.selectable = "it is an input of "+link.unit+", which is not rendered", link.Name == ""
+	} else if link, found := findLink(r.rendered(), ref); found {
+		c.renderedBy = link.unit
+	} else if c.isWrapper() {
+		c.relation = embedsManifests
+	}
+}
+
+func findLink(links []unitLink, ref checks.Reference) (unitLink, bool) {
+	for _, link := range links {
+		if link.Names(ref) {
+			return link, true
+		}
+	}
+	return unitLink{}, false
+}
+
+func (c *objectChange) isWrapper() bool {
+	if c.base == clusterBase && c.object().GroupKind() == manifest.Secret {
+		return false // a cluster is never asked for the values, so each Secret would look changed
+	}
+	return embeds(c.old) || embeds(c.new)
+}
+
+func embeds(o *checks.Object) bool { return o != nil && kinds.Embeds(o) }
+
+// UnreadKinds lists what the unrendered units of a change refer to or define, and what the
+// input was not searched for. The caller reads it again with these kinds.
+func UnreadKinds(change *pipeline.Change, read func(checks.GroupKind) bool) []kinds.Link {
+	var out []kinds.Link
+	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+		for _, gap := range u.Gaps {
+			for _, link := range gap.Uses {
+				if !gap.Excluded && link.Group != "" && !read(checks.GroupKind{Group: link.Group, Kind: link.Kind}) {
+					out = append(out, kinds.Link{Group: link.Group, Kind: link.Kind})
+				}
+			}
+		}
+	}
+	return lists.Distinct(out)
+}

@@ -1,0 +1,93 @@
+package evaluate
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// unitDigests gives the digests under which units are approved. Each folder's units are found once.
+type unitDigests struct {
+	change   *pipeline.Change
+	byFolder manifest.Memo[string, map[string]approvable]
+}
+
+// approvable is a unit of the head, or one that a sync removes from the cluster.
+type approvable struct {
+	// unit is nil if it is removed.
+	unit   *target.Unit
+	digest string
+}
+
+// find returns the unit with a key, as the management cluster of a folder sees it.
+func (d *unitDigests) find(folder, key string) approvable {
+	return d.byFolder.Get(folder, func() map[string]approvable { return findApprovable(d.change, folder) })[key]
+}
+
+func (d *unitDigests) of(folder, key string) string { return d.find(folder, key).digest }
+
+// supplements is for approval.Matcher.Supplements.
+func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
+	u := d.find(folder, key).unit
+	if u == nil {
+		return nil
+	}
+	now, before := u.Supplements(), map[string]string{}
+	if u.Peer != nil {
+		before = u.Peer.Supplements()
+	}
+	var out []approval.Supplement
+	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(now)), maps.Keys(before))) {
+		out = append(out, approval.Supplement{Name: name, Digest: now[name], Changed: d.change.ComparesRevisions() && now[name] != before[name]})
+	}
+	return append(out, d.changedValuesFiles(u)...)
+}
+
+// changedValuesFiles are the edited and removed files with which a script may install a chart.
+// The digest of an approval covers only the first.
+func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
+	if u.Peer == nil || !d.change.ComparesRevisions() {
+		return nil
+	}
+	var out []approval.Supplement
+	for _, gap := range u.Peer.Gaps {
+		if gap.Reason != render.UnusedValues || hasGap(u, gap) {
+			continue
+		}
+		name := d.change.NameInHead(gap.File)
+		if _, changed := d.change.Files[name]; changed {
+			out = append(out, approval.Supplement{Name: "the values file " + name, Digest: valuesDigest(u, name), Changed: true, Shown: true})
+		}
+	}
+	return out
+}
+
+func valuesDigest(u *target.Unit, file string) string {
+	for _, gap := range u.Gaps {
+		if gap.Reason == render.UnusedValues && gap.File == file {
+			return gap.Digest
+		}
+	}
+	return "removed"
+}
+
+func findApprovable(change *pipeline.Change, folder string) map[string]approvable {
+	out := map[string]approvable{}
+	for _, u := range change.Units.Head {
+		if out[u.Key()].digest == "" || u.Target.Folder == folder {
+			out[u.Key()] = approvable{u, u.Approval}
+		}
+	}
+	for _, u := range change.Units.Base {
+		if change.Live && u.Peer == nil && out[u.Key()].digest == "" {
+			out[u.Key()] = approvable{digest: baseApprovalDigest(u)}
+		}
+	}
+	return out
+}

@@ -1,0 +1,93 @@
+package evaluate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// accountForUnits gives each changed unit the strictest disposition of its parts.
+func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
+	var out []Change
+	listed := unitSet{}
+	relevant := lists.Filter(gaps, func(g Gap) bool { return g.Changed || g.Blocks() })
+	for _, parts := range lists.Groups(relevant, func(g Gap) *target.Unit { return g.Unit }) {
+		g := slices.MinFunc(parts, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
+		if u := g.Unit; !listed[u.Peer] || g.Blocks() {
+			out, listed[u] = append(out, unitChange(g)), true
+		}
+	}
+	if !change.HasBase() || change.BaseIsPlain() {
+		return joinClassEdits(out, gaps)
+	}
+	for _, u := range target.Awake(change.Units.Head) {
+		if u.Definition != nil && u.InScope() && u.Changed() && !listed[u] && !listed[u.Peer] {
+			out = append(out, unitChange(Gap{Gap: render.Gap{Position: u.Position()}, Unit: u, Disposition: Evaluated, Why: "its objects are compared"}))
+		}
+	}
+	return joinClassEdits(out, gaps)
+}
+
+func unitChange(g Gap) Change {
+	u := g.Unit
+	c := Change{
+		Type: Unit, Kind: u.Kind, Namespace: u.Namespace, Name: cmp.Or(u.Name, g.File), Target: u.Target.Folder,
+		Disposition: g.Disposition, Reason: g.Why, Position: g.Position,
+	}
+	if !g.Blocks() {
+		return c
+	}
+	c.subject = &subject{Unit: gate.Unit{
+		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
+		Message: g.Message, How: g.How, Digest: g.approval, Position: g.Position,
+	}}
+	if u.Definition != nil {
+		c.subject.Object = u.Definition.Object
+	}
+	if !g.Changed {
+		c.Reason = "it may hold Clusters of a ClusterClass that changes: " + g.Reason
+	}
+	return c
+}
+
+// joinClassEdits makes one subject of the unchanged units that fail the gate only because a
+// class changes. Approvals of all those units, as earlier releases wrote them, stand for it.
+func joinClassEdits(changes []Change, gaps []Gap) []Change {
+	var edits []pipeline.ClassEdit
+	reached := map[string]bool{}
+	for _, g := range gaps {
+		if g.Blocks() && !g.Changed {
+			edits, reached[g.approval] = append(edits, g.classes...), true
+		}
+	}
+	var members []*Change
+	for i := range changes {
+		if c := &changes[i]; c.subject != nil && reached[c.subject.Digest] {
+			members = append(members, c)
+		}
+	}
+	if len(members) < 2 {
+		return changes
+	}
+	class, names := edits[0].Object, lists.Map(members, func(c *Change) string { return c.Title() })
+	joined := &subject{Unit: gate.Unit{
+		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: edits[0].Target.Folder,
+		Object: class, Position: class.At(class.Get("spec")),
+		Message: fmt.Sprintf("%s %s changes, and %d units that were not rendered may hold Clusters that use it: %s", class.Kind, class.Name, len(names), lists.Few(names, 3)),
+		How:     "run with --fetch, name the units that make no machines with --unrelated, or " + reviewIt,
+	}}
+	for _, c := range members {
+		joined.coveredBy = append(joined.coveredBy, c.subject.Unit)
+		c.subject = nil
+	}
+	joined.Digest = manifest.Hash(lists.Set(lists.Map(joined.coveredBy, func(u gate.Unit) string { return u.Digest }))...)
+	members[0].subject = joined
+	return changes
+}

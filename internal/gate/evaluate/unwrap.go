@@ -1,0 +1,131 @@
+package evaluate
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// unwrapped is a wrapper taken apart.
+type unwrapped struct {
+	manifests []*checks.Object
+	// shell is a digest of the rest, with the place and the identity of each manifest.
+	shell string
+}
+
+// substitutions start what a later step fills in, or what cannot be read. "#@" is for ytt.
+var substitutions = []string{"{{", "{%", "${", "$(", "#@", "ENC["}
+
+// unwrap is not ok unless all manifests of a wrapper are plain YAML, each of another object.
+func unwrap(wrapper *checks.Object) (u unwrapped, ok bool) {
+	if len(wrapper.Placeholders) > 0 || slices.ContainsFunc(substitutions, wrapper.Mentions) {
+		return u, false
+	}
+	for key, field := range wrapper.Fields() {
+		plain := true
+		switch {
+		case key == "metadata", key == "status":
+		case key == "data" && wrapper.GroupKind() == manifest.Secret:
+			plain = u.addSecretData(wrapper, field)
+		default:
+			plain = u.add(field, wrapper.Origin)
+		}
+		if !plain {
+			return u, false
+		}
+	}
+	seen := map[checks.Reference]bool{}
+	for _, o := range u.manifests {
+		if seen[o.Reference()] || len(checks.RepeatedKeys(o.Value, o.Origin)) > 0 {
+			return u, false
+		}
+		seen[o.Reference()] = true
+	}
+	return u, true
+}
+
+func (u *unwrapped) add(v checks.Value, origin checks.Origin) bool {
+	u.shell = manifest.Hash(u.shell, v.Path())
+	switch {
+	case isManifest(v):
+		u.addManifest(v, origin)
+	case v.IsScalar():
+		return u.addScalar(v.Tag(), v.Text(), origin)
+	default:
+		for _, field := range v.Fields() {
+			if !u.add(field, origin) {
+				return false
+			}
+		}
+		for _, item := range v.Items() {
+			if !u.add(item, origin) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+func (u *unwrapped) addSecretData(secret *checks.Object, data checks.Value) bool {
+	for _, value := range data.Fields() {
+		text, ok := kinds.DecodeData(secret, value)
+		if !ok || !value.IsScalar() {
+			return false
+		}
+		u.shell = manifest.Hash(u.shell, value.Path())
+		if !u.addScalar(value.Tag(), text, secret.Origin) {
+			return false
+		}
+	}
+	return true
+}
+
+func (u *unwrapped) addScalar(tag, text string, origin checks.Origin) bool {
+	if len(kinds.ManifestsInText(text)) == 0 {
+		u.shell = manifest.Hash(u.shell, tag, text)
+		return true
+	}
+	for _, substitution := range substitutions {
+		if strings.Contains(text, substitution) { // base64 hides it from the test of the whole wrapper
+			return false
+		}
+	}
+	return u.addText(text, origin)
+}
+
+func isManifest(v checks.Value) bool {
+	return v.Find("apiVersion").Text() != "" && v.Find("kind").Text() != "" && v.Find("metadata", "name").Text() != ""
+}
+
+func (u *unwrapped) addManifest(v checks.Value, origin checks.Origin) {
+	o := checks.NewObject(v.Node(), origin) // its paths must not start at the wrapper
+	u.manifests = append(u.manifests, o)
+	u.shell = manifest.Hash(u.shell, o.Group(), o.Kind, o.Namespace, o.Name)
+}
+
+func (u *unwrapped) addText(text string, origin checks.Origin) bool {
+	decoder := yaml.NewDecoder(strings.NewReader(text))
+	for {
+		var document yaml.Node
+		if err := decoder.Decode(&document); err != nil {
+			return errors.Is(err, io.EOF)
+		}
+		parsed, err := (&tree.Preparer{Bounds: tree.Usual}).Tree(document.Content[0])
+		if err != nil {
+			return false
+		}
+		if v := checks.ValueOf(parsed); isManifest(v) {
+			u.addManifest(v, origin)
+		} else if v.Exists() {
+			return false
+		}
+	}
+}

@@ -1,0 +1,101 @@
+// Package snapshot reads the files that the snapshot command of any release wrote, and
+// says what they cannot prove.
+package snapshot
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
+)
+
+// Opened is an input whose snapshots are ready to be compared with the base.
+type Opened struct {
+	// Objects have what the snapshots left out filled in from the base.
+	Objects *checks.Snapshot
+	// NotEvaluated says what was assumed for that.
+	NotEvaluated []checks.NotEvaluated
+	// Unproven are the assumptions that a gate must not accept.
+	Unproven []checks.Problem
+
+	// partial is set if an object lacks fields that the base could not supply.
+	partial bool
+}
+
+// dataKey ends the file name of a snapshot ConfigMap's data, mounted or not.
+var dataKey = regexp.MustCompile(`(^|[/\\:])desired-\d+\.yaml$`)
+
+// Open prepares an input for a comparison with the base, which may be nil. Ordinary
+// manifests pass through unchanged.
+func Open(input, base *checks.Snapshot) (*Opened, error) {
+	if base == nil {
+		base = checks.NewBuilder().Snapshot()
+	}
+	if err := format.RequireAllParts(input.Every()); err != nil {
+		return nil, err
+	}
+	var stripped, old []*checks.Object
+	for _, o := range input.All() {
+		version, marked := o.Annotation(format.VersionAnnotation)
+		if marked && version != format.Version && version != format.Unversioned {
+			return nil, fmt.Errorf("%s: snapshot format %q is not supported: upgrade rollout-pin, or run snapshot again with this version", o.Origin.File, version)
+		}
+		if marked {
+			o = format.WithoutMarkers(o)
+			stripped = append(stripped, o)
+		}
+		if version == format.Unversioned || !marked && strings.Contains(o.Origin.File, "desired-") && dataKey.MatchString(o.Origin.File) {
+			old = append(old, o)
+		}
+	}
+	out := &Opened{Objects: input.With(stripped...)}
+	if len(old) > 0 && format.IsV1(old) {
+		out.fillFormat1(old, base)
+	}
+	out.restoreChecksums(base)
+	return out, nil
+}
+
+// Unfounded reports whether a finding may come from the fields that a snapshot lacks.
+// Admission validates whole objects, and a Cluster together with its class.
+func (s *Opened) Unfounded(f checks.Finding) bool {
+	return s.partial && strings.HasPrefix(f.Rule, "admission/")
+}
+
+func (s *Opened) fillFormat1(objects []*checks.Object, base *checks.Snapshot) {
+	lacksFields := false
+	for i, o := range objects {
+		old, ok := base.Get(o.GroupKind(), o.Namespace, o.Name)
+		if !ok || old.APIVersion != o.APIVersion {
+			s.partial = s.partial || !format.WholeInV1(o)
+			continue
+		}
+		whole, filled := format.FillV1(o, old)
+		objects[i], lacksFields = whole, lacksFields || filled
+	}
+	s.Objects = s.Objects.With(objects...)
+	note := checks.NotEvaluated{
+		ID:      "snapshot-fields",
+		Because: "the snapshot is from an older release and has no templates, variables, patches or bootstrap configuration, so changes to those were not evaluated",
+		How:     "run snapshot again with this version",
+	}
+	s.NotEvaluated = append(s.NotEvaluated, note)
+	if lacksFields || s.partial {
+		s.Unproven = append(s.Unproven, checks.Problem{Position: objects[0].Origin.At(1, 1), Evidence: note.ID, Message: note.Because, How: note.How})
+	}
+}
+
+func (s *Opened) restoreChecksums(base *checks.Snapshot) {
+	var matched []*checks.ObjectRef
+	s.Objects, matched = desired.RestoreMatching(s.Objects, base)
+	for _, ref := range matched {
+		s.NotEvaluated = append(s.NotEvaluated, checks.NotEvaluated{
+			ID: "snapshot-checksums", Object: ref,
+			Because: "scripts, files or credentials were assumed unchanged because their 16-bit checksums match, which misses 1 in 65,536 edits and any deliberate collision",
+			How:     "check the manifests themselves, or use the preflight command; --require-complete makes this fail",
+		})
+	}
+}

@@ -1,3 +1,0 @@
-package git
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

@@ -1,3 +1,0 @@
-package layout
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

@@ -1,3 +1,0 @@
-package mask
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

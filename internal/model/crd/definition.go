@@ -1,0 +1,175 @@
+package crd
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/model"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/listtype"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	celconfig "k8s.io/apiserver/pkg/apis/cel"
+	"k8s.io/apiserver/pkg/cel/common"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+)
+
+// definition validates against one version of a CRD, in the steps of the API server.
+type definition struct {
+	source  *checks.Object
+	schema  *structural.Structural
+	openAPI validation.SchemaValidator
+	// rules compiles the CEL rules, which is slow, when the first object changes.
+	rules func() *cel.Validator
+	// replicas is the field behind the scale subresource, "" without one.
+	replicas string
+}
+
+func fromDefinition(source *checks.Object, version string) (*Schema, error) {
+	var served []string
+	for _, v := range source.Find("spec", "versions").Items() {
+		if on, said := v.Find("served").Bool(); said && !on {
+			continue
+		}
+		if v.Find("name").Text() == version {
+			return compileVersion(source, v)
+		}
+		served = append(served, v.Find("name").Text())
+	}
+	return &Schema{check: func(_, _ *checks.Object) []Violation {
+		return []Violation{{"apiVersion", fmt.Sprintf("the CRD does not serve %s; use %s", version, strings.Join(served, " or "))}}
+	}}, nil
+}
+
+func compileVersion(source *checks.Object, version checks.Value) (*Schema, error) {
+	props, err := decodeSchema(version.Find("schema", "openAPIV3Schema"))
+	if err != nil {
+		return nil, err
+	}
+	d := &definition{source: source, replicas: strings.TrimPrefix(version.Find("subresources", "scale", "specReplicasPath").Text(), ".")}
+	if d.schema, err = structural.NewStructural(props); err != nil {
+		return nil, err
+	}
+	if errs := structural.ValidateStructural(field.NewPath("openAPIV3Schema"), d.schema); len(errs) > 0 {
+		return nil, errs[0]
+	}
+	if d.openAPI, _, err = validation.NewSchemaValidator(props); err != nil {
+		return nil, err
+	}
+	d.rules = sync.OnceValue(func() *cel.Validator { return cel.NewValidator(d.schema, true, celconfig.PerCallLimit) })
+	spec := &structural.Structural{Properties: map[string]structural.Structural{"spec": d.schema.Properties["spec"]}}
+	return &Schema{defaults: onlyDefaults(spec), check: d.check, full: d.schema}, nil
+}
+
+func decodeSchema(v checks.Value) (*apiextensions.JSONSchemaProps, error) {
+	if !v.IsMap() {
+		return nil, errors.New("it has no openAPIV3Schema")
+	}
+	plain, err := v.Plain()
+	if err != nil {
+		return nil, err
+	}
+	text, err := json.Marshal(plain)
+	if err != nil {
+		return nil, err
+	}
+	var external apiextensionsv1.JSONSchemaProps
+	if err := json.Unmarshal(text, &external); err != nil {
+		return nil, err
+	}
+	out := new(apiextensions.JSONSchemaProps)
+	return out, apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&external, out, nil)
+}
+
+// decode returns an object as validation sees it, nil if there is none.
+func (d *definition) decode(o *checks.Object) map[string]any {
+	if o == nil {
+		return nil
+	}
+	data, _ := Unstructured(o)
+	pruning.Prune(data, d.schema, true)
+	defaulting.PruneNonNullableNullsWithoutDefaults(data, d.schema)
+	return data
+}
+
+func (d *definition) check(o, old *checks.Object) []Violation {
+	ctx, now, before := context.Background(), d.decode(o), d.decode(old)
+	if now == nil {
+		return nil
+	}
+	var errs field.ErrorList
+	var oldSelf any
+	var options []cel.Option
+	if before == nil {
+		errs = validation.ValidateCustomResource(nil, now, d.openAPI)
+	} else {
+		pair := common.NewCorrelatedObject(now, before, &model.Structural{Structural: d.schema})
+		errs = validation.ValidateCustomResourceUpdate(nil, now, before, d.openAPI, validation.WithRatcheting(pair))
+		oldSelf, options = before, []cel.Option{cel.WithRatcheting(pair)}
+	}
+	errs = append(errs, objectmeta.Validate(ctx, nil, now, d.schema, false)...)
+	if len(listtype.ValidateListSetsAndMaps(nil, d.schema, before)) == 0 {
+		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.schema, now)...)
+	}
+	errs = slices.DeleteFunc(errs, func(e *field.Error) bool { return filledByWebhook(o, e) })
+
+	// The server skips CEL after a schema error. Here that error may turn out not to count,
+	// so the rules run anyway, and only their failures to evaluate are dropped.
+	failed, _ := d.rules().Validate(ctx, nil, d.schema, now, oldSelf, celconfig.RuntimeCELCostBudget, options...)
+	malformed := len(errs) > 0
+	for _, e := range failed {
+		if !malformed || !strings.Contains(e.Detail, "evaluating rule") && !strings.Contains(e.Detail, "no such overload") {
+			errs = append(errs, e)
+		}
+	}
+	out := lists.Map(errs, func(e *field.Error) Violation { return Violation{Locate(o, e.Field), d.message(e, o, old)} })
+	if n, _ := o.Follow(d.replicas).Int(); n < 0 {
+		out = append(out, Violation{d.replicas, "must be at least 0"})
+	}
+	return out
+}
+
+// filledByWebhook reports a required field that Cluster API's mutating webhook sets before
+// the schema is checked.
+func filledByWebhook(o *checks.Object, e *field.Error) bool {
+	return e.Type == field.ErrorTypeRequired && e.Field == "spec.selector" && (o.Kind == "MachineDeployment" || o.Kind == "MachineSet")
+}
+
+// message words an error without the rejected value.
+func (d *definition) message(e *field.Error, objects ...*checks.Object) string {
+	text := e.Detail
+	if _, rest, ok := strings.Cut(text, " in body "); ok {
+		text = rest
+	}
+	switch {
+	case text == "":
+		return strings.ToLower(e.Type.String())
+	case e.Type == field.ErrorTypeNotSupported, strings.HasPrefix(text, "should match '"), d.source.Mentions(text):
+		return text // it comes from the CRD alone
+	}
+	return mask.Objects(text, objects...)
+}
+
+// UnknownFields lists the fields of the spec that the CRD does not have; none without a CRD.
+func (s *Schema) UnknownFields(o *checks.Object) []string {
+	if s.full == nil {
+		return nil
+	}
+	data, _ := Unstructured(o)
+	paths := pruning.PruneWithOptions(data, s.full, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
+	return lists.Pick(paths, func(path string) (string, bool) { return Locate(o, path), within(path, "spec") })
+}

@@ -1,0 +1,244 @@
+// Package install recognizes the objects that install a controller of machines.
+package install
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+const (
+	operatorGroup = "operator.cluster.x-k8s.io"
+	providerLabel = "cluster.x-k8s.io/provider"
+)
+
+// DeploymentKind is that of a controller's own workload.
+var DeploymentKind = checks.GroupKind{Group: "apps", Kind: "Deployment"}
+
+var (
+	turtlesKind      = checks.GroupKind{Group: "turtles-capi.cattle.io", Kind: "CAPIProvider"}
+	subscriptionKind = checks.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}
+	inventoryKind    = checks.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}
+)
+
+// Installation is a controller as one object asks for it.
+type Installation struct {
+	Controller *provider.Controller
+	Object     *checks.Object
+	// Version is zero if the object does not name a release.
+	Version version.Version
+	// Build are the fields that choose the code to run, the most telling first.
+	Build []checks.Value
+	// Settings are flags, feature gates and the variables that advisories name. They may be secret.
+	Settings map[string]Setting
+}
+
+// Setting is the value of a flag or a variable, and where it is written.
+type Setting struct {
+	Text string
+	At   checks.Value
+}
+
+// Reads reports whether all objects of a kind are worth reading. Deployments are too many:
+// see Mentioned.
+func Reads(gk checks.GroupKind) bool {
+	return gk.Group == operatorGroup || gk == turtlesKind || gk == subscriptionKind || gk == inventoryKind
+}
+
+// Mentioned reports whether the text of a Deployment may be that of a controller.
+func Mentioned(text []byte) bool {
+	words := controllerWords()
+	for i, first := range text {
+		for _, word := range words[first] {
+			if end := i + len(word); end <= len(text) && text[end-1] == word[len(word)-1] && string(text[i:end]) == word {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// controllerWords are the labels, names and images of controllers by their first byte, so that
+// one pass over a text finds any of them.
+var controllerWords = sync.OnceValue(func() *[256][]string {
+	words := []string{providerLabel}
+	for _, c := range provider.Controllers() {
+		namespace, name, _ := strings.Cut(c.Deployment, "/")
+		if !isDistinctive(name) {
+			name = namespace
+		}
+		words = append(append(words, name), c.Images...)
+	}
+	var byFirst [256][]string
+	for _, word := range words {
+		if word, _, _ = strings.Cut(word, "*"); word != "" {
+			byFirst[word[0]] = append(byFirst[word[0]], word)
+		}
+	}
+	return &byFirst
+})
+
+// isDistinctive reports whether a Deployment's name identifies it in any namespace.
+func isDistinctive(name string) bool { return strings.Contains(name, "-") }
+
+// Defines reports whether an object installs a controller of machines.
+func Defines(o *checks.Object) bool { return controllerOf(o) != nil }
+
+// Of reads an object for which Defines is true, and is nil for any other.
+func Of(o *checks.Object) *Installation {
+	c := controllerOf(o)
+	if c == nil {
+		return nil
+	}
+	in := &Installation{Controller: c, Object: o, Settings: map[string]Setting{}}
+	switch o.GroupKind() {
+	case DeploymentKind:
+		in.readContainer(manager(o.Get("spec", "template", "spec", "containers")), "image")
+	case subscriptionKind:
+		in.Build = []checks.Value{o.Get("spec", "channel"), o.Get("spec", "startingCSV"), o.Get("spec", "source")}
+	case inventoryKind:
+		in.Version, in.Build = version.Read(o.Get("version").Text()), []checks.Value{o.Get("version")}
+	default:
+		in.readProvider(o.Get("spec"))
+	}
+	return in
+}
+
+func controllerOf(o *checks.Object) *provider.Controller {
+	switch gk := o.GroupKind(); {
+	case gk == DeploymentKind:
+		return deployed(o)
+	case gk == turtlesKind:
+		return providerOfType(o.Get("spec", "type").Text(), cmp.Or(o.Get("spec", "name").Text(), o.Name))
+	case gk == inventoryKind:
+		return provider.ControllerLabelled(o.Name)
+	case gk.Group == operatorGroup:
+		return providerOfType(strings.TrimSuffix(o.Kind, "Provider"), o.Name)
+	case gk == subscriptionKind:
+		for _, c := range provider.Controllers() {
+			if slices.Contains(c.Subscriptions, o.Get("spec", "name").Text()) {
+				return c
+			}
+		}
+	}
+	return nil
+}
+
+var labelPrefixes = map[string]string{
+	"bootstrap": "bootstrap-", "controlplane": "control-plane-", "infrastructure": "infrastructure-", "runtimeextension": "runtime-extension-",
+}
+
+func providerOfType(providerType, name string) *provider.Controller {
+	providerType = strings.ToLower(providerType)
+	if providerType == "core" {
+		return provider.ControllerLabelled("cluster-api")
+	}
+	prefix, managesMachines := labelPrefixes[providerType]
+	if !managesMachines {
+		return nil
+	}
+	// With its own fetchConfig an object can have any name, such as kubeadm-control-plane.
+	name = strings.TrimSuffix(strings.TrimPrefix(name, prefix), "-"+strings.TrimSuffix(prefix, "-"))
+	return provider.ControllerLabelled(prefix + name)
+}
+
+// deployed identifies a Deployment by its label, else by its name, else by its image.
+func deployed(o *checks.Object) *provider.Controller {
+	repository, _ := splitImage(manager(o.Get("spec", "template", "spec", "containers")).Get("image").Text())
+	if label, labelled := o.Label(providerLabel); labelled {
+		// Azure Service Operator comes with the Azure provider and its label, but has its own versions.
+		if strings.Contains(repository, "azureserviceoperator") {
+			return nil
+		}
+		if c := provider.ControllerLabelled(label); c != nil {
+			return c
+		}
+	}
+	for _, c := range provider.Controllers() {
+		namespace, name, _ := strings.Cut(c.Deployment, "/")
+		if name != "" && o.Name == name && (isDistinctive(name) || o.Namespace == namespace) {
+			return c
+		}
+	}
+	for _, c := range provider.Controllers() {
+		if c.HasImage(repository) {
+			return c
+		}
+	}
+	return nil
+}
+
+// manager is the container that runs the controller.
+func manager(containers checks.Value) checks.Value {
+	items := containers.Items()
+	for _, c := range items {
+		if name := c.Get("name").Text(); name == "manager" || name == "operator" {
+			return c
+		}
+	}
+	for _, c := range items {
+		if c.Get("name").Text() != "kube-rbac-proxy" {
+			return c
+		}
+	}
+	return checks.Value{}
+}
+
+// splitImage returns the last part of the repository, and the tag.
+func splitImage(image string) (repository, tag string) {
+	image, _, _ = strings.Cut(image, "@")
+	repository, tag, _ = strings.Cut(path.Base(image), ":")
+	return repository, tag
+}
+
+// readProvider reads the operator's provider spec, which Turtles embeds.
+func (in *Installation) readProvider(spec checks.Value) {
+	in.Version = version.Read(spec.Get("version").Text())
+	in.Build = []checks.Value{spec.Get("version")}
+	in.readContainer(manager(spec.Get("deployment", "containers")), "imageUrl")
+	in.Build = append(in.Build, spec.Get("fetchConfig", "url"), spec.Get("fetchConfig", "oci"))
+	in.addSettings("", spec.Get("manager", "additionalArgs"))
+	in.addSettings("feature gate ", spec.Get("manager", "featureGates"))
+	in.addSettings("feature ", spec.Get("features"))
+}
+
+func (in *Installation) readContainer(container checks.Value, imageField string) {
+	image := container.Get(imageField)
+	in.Build = append(in.Build, image)
+	// A tag such as 4.19 or 20260101 is no release of a controller.
+	if _, tag := splitImage(image.Text()); strings.Count(tag, ".") >= 2 && !version.Read(tag).IsZero() {
+		in.Version = version.Read(tag)
+	}
+	in.addSettings("", container.Get("args")) // a map in the operator's objects
+	in.addArguments(slices.Concat(container.Get("command").Items(), container.Get("args").Items()))
+	for _, variable := range container.Get("env").Items() {
+		name := variable.Get("name").Text()
+		if slices.ContainsFunc(in.Controller.Advisories, func(a *provider.Advisory) bool { return a.Setting == name }) {
+			in.Settings[name] = Setting{variable.Canonical(func(string, checks.Value) bool { return false }), variable}
+		}
+	}
+}
+
+func (in *Installation) addSettings(prefix string, settings checks.Value) {
+	for name, v := range settings.Fields() {
+		in.Settings[prefix+name] = Setting{v.Text(), v}
+	}
+}
+
+// addArguments reads "--flag=value" and "--flag value" alike. Words before the first flag have no name.
+func (in *Installation) addArguments(arguments []checks.Value) {
+	flag := ""
+	for _, argument := range arguments {
+		value := argument.Text()
+		if strings.HasPrefix(value, "-") {
+			flag, value, _ = strings.Cut(value, "=")
+		}
+		in.Settings[flag] = Setting{strings.TrimSpace(in.Settings[flag].Text + " " + value), argument}
+	}
+}

@@ -1,0 +1,156 @@
+package mask
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// Rules ask Printable, Bootstrap and Described before they put a value into a cause. The
+// fingerprints of baselines include the wording of causes, so these three must keep their
+// answers. What is recognized later goes into Credential, which Secrets applies afterwards.
+
+var (
+	// oneWord is what names, versions, instance types, images and resource ids look like.
+	oneWord = regexp.MustCompile(`^[\w.:/%+~-]{0,160}(@sha256:[0-9a-f]{64})?$`)
+	// telling are names of fields that hold scripts or keys.
+	telling   = regexp.MustCompile(`(?i)script|user_?data|custom_?data|cloud_?(init|config)|ignition|commands?$|keys?$`)
+	bootstrap = regexp.MustCompile(`kubeadmConfigSpec|(?i)commands|files|users|userData|ignition|cloudInit`)
+	// quotedByAdmission are fields in which bootstrap data or variables may stand.
+	quotedByAdmission = regexp.MustCompile(`(?i)\b(files|users|\w*commands|bootstrapTokens|discovery|extraArgs|extraEnvs|kubeletExtraArgs|additionalConfig|variables|patches)\b`)
+)
+
+// Printable reports whether the text of a field can be shown: it is one word, and no name
+// on the dotted path hints at a script or a secret.
+func Printable(path, text string) bool {
+	if !oneWord.MatchString(text) || Content(text) {
+		return false
+	}
+	keys := strings.FieldsFunc(path, func(r rune) bool { return strings.ContainsRune(`.[]"`, r) })
+	return !slices.ContainsFunc(keys, func(key string) bool { return telling.MatchString(key) || Value(key, "") })
+}
+
+// Bootstrap reports whether a dotted path leads into the content of a machine's first boot.
+func Bootstrap(path string) bool { return bootstrap.MatchString(path) }
+
+// Described reports whether a field may hold a secret by its kind: any of a bootstrap
+// provider, and those that the description of a provider lists.
+func Described(group, kind, path string) bool {
+	return strings.HasPrefix(group, "bootstrap.") || provider.Sensitive(group, kind, path)
+}
+
+// FreeForm reports whether a field holds scripts, arguments or variables, so that a message
+// about it must not quote its value.
+func FreeForm(path string) bool { return quotedByAdmission.MatchString(path) }
+
+// role is what the name of a field says about its value.
+type role struct {
+	// secret holds for everything below the field, credential for its own text or list.
+	secret, credential bool
+	// script holds for everything below the field.
+	script bool
+	// reference is true if the field names a secret instead of holding it.
+	reference bool
+}
+
+var (
+	// credentialEnding matches the last word of a name, such as registryAuth or DB_PASS.
+	credentialEnding = regexp.MustCompile(`((^|[^A-Za-z])(?i:auth|pwd|pass|pw|creds?|sas|pat|jwt|otp)|[a-z0-9](Auth|Pwd|Pass|Pw|Creds?|SAS|PAT|JWT|OTP)|(?i:[a-z0-9][_-]?keys?|connection_?string))$`)
+	// selectorKey ends like a credential, but names a label or an entry of a map.
+	selectorKey = regexp.MustCompile(`(?i)(topology|label|taint|tag|values|secret|configmap)[_-]?keys?$`)
+	scriptName  = regexp.MustCompile(`(?i)(^|[^e]|[^d]e)scripts?($|[^i])|user[_-]?data|custom[_-]?data|cloud[_-]?config|commands?($|to)|^(contents?|inline|additionalConfig|runcmd|bootcmd)$`)
+
+	// roles caches roleOf, since a fleet repeats the same few names.
+	roles sync.Map
+)
+
+func roleOf(name string) role {
+	if cached, found := roles.Load(name); found {
+		return cached.(role)
+	}
+	plain := normalize(name)
+	r := role{
+		secret:     strings.Contains(plain, "protectedsettings") || slices.ContainsFunc(secretWords, func(word string) bool { return strings.Contains(plain, word) }),
+		credential: Key(name) || credentialEnding.MatchString(name) && !selectorKey.MatchString(name),
+		script:     scriptName.MatchString(name),
+		reference:  slices.ContainsFunc(referenceSuffixes, func(suffix string) bool { return strings.HasSuffix(plain, suffix) }),
+	}
+	roles.Store(name, r)
+	return r
+}
+
+// below gives the role of a field within one that has the role r.
+func (r role) below(name string) role {
+	own := roleOf(name)
+	own.secret, own.script = own.secret || r.secret, own.script || r.script
+	return own
+}
+
+// named gives the role of a value whose name stands beside it, as in {key: password, value: x}.
+// The name may be the JSON pointer of a patch.
+func (r role) named(name string) role {
+	for part := range strings.SplitSeq(name, "/") {
+		if part != "" && part != "-" && !isIndex(part) {
+			r = r.below(part)
+		}
+	}
+	return r
+}
+
+// asValue gives the role of a field named "value", which stands for the field around it.
+func (r role) asValue() role {
+	return role{secret: r.secret, credential: r.credential, script: r.script}
+}
+
+func (r role) holdsCredential() bool { return (r.secret || r.credential) && !r.reference }
+
+// pairNames are the fields that name the value beside them.
+var pairNames = []string{"name", "key", "path"}
+
+func isPairValue(key string) bool { return key == "value" || key == "values" }
+
+// Credential reports whether a path of keys, outermost first, leads to a credential. It
+// knows more names than Key.
+func Credential(path ...string) bool {
+	return role{}.named(strings.Join(path, "/")).holdsCredential() || Key(path...)
+}
+
+// Field is one scalar of a document.
+type Field struct {
+	// Group and Kind are those of the document, if it is a Kubernetes object.
+	Group, Kind string
+	// Path holds the keys and list indexes, outermost first.
+	Path []string
+	// Names stand beside the value, as in {name: DB_PASSWORD, value: x}.
+	Names []string
+	// Text is empty unless the value is a string.
+	Text string
+}
+
+// Hidden reports whether a comparison of documents must not show the value. In the spec of
+// an object of Cluster API or HyperShift, it also hides what a cause of a rollout hides.
+func (f Field) Hidden() bool {
+	r := role{}
+	for _, key := range f.Path {
+		if isPairValue(key) {
+			r = r.asValue()
+		} else {
+			r = r.named(key)
+		}
+	}
+	for _, name := range f.Names {
+		r = r.named(name)
+	}
+	if r.holdsCredential() || r.script && !r.reference || Key(f.Path...) || Content(f.Text) {
+		return true
+	}
+	ofMachines := strings.HasSuffix(f.Group, "cluster.x-k8s.io") || f.Group == "hypershift.openshift.io"
+	if !ofMachines || len(f.Path) == 0 || f.Path[0] != "spec" {
+		return false
+	}
+	path := strings.Join(f.Path, ".")
+	return Described(f.Group, f.Kind, path) || Bootstrap(path) || !Printable(path, f.Text)
+}

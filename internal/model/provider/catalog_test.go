@@ -1,0 +1,92 @@
+package provider
+
+import (
+	"os"
+	"slices"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+)
+
+func TestDescriptionsAreValid(t *testing.T) {
+	for _, p := range append([]Provider{builtin().contract}, builtin().providers...) {
+		require.NotEmpty(t, p.Sources, p.Name)
+		for _, s := range p.Sources {
+			assert.Regexp(t, `^([0-9a-f]{7,}|v\d.*)$`, s.Revision, p.Name)
+			assert.NotEmpty(t, s.Files, p.Name)
+		}
+		for _, k := range p.Kinds {
+			t.Run(k.Name, func(t *testing.T) { validate(t, k) })
+		}
+	}
+}
+
+func validate(t *testing.T, k *Kind) {
+	compiles := func(c *Condition, words string) {
+		if c != nil {
+			_, err := c.program()
+			assert.NoError(t, err)
+			assert.NotEmpty(t, words, "a condition needs a note or a message")
+		}
+	}
+	for _, r := range k.Effects {
+		assert.Contains(t, effectTitles, r.Effect)
+		assert.NotEmpty(t, r.Fields)
+		compiles(r.When, r.Note)
+	}
+	for _, c := range slices.Concat(k.Refused, k.Manual) {
+		assert.NotEmpty(t, c.Field)
+		compiles(c.When, c.Message)
+	}
+	for _, name := range k.Formats {
+		assert.Contains(t, formats, name)
+	}
+}
+
+func TestLoadRefusesMistakes(t *testing.T) {
+	for kinds, message := range map[string]string{
+		"{kind: A, role: other, imutable: {}}":           `unknown field "imutable"`,
+		"{kind: A, role: pool}":                          `unknown role "pool"`,
+		"{kind: A, role: other}, {kind: A, role: other}": "described twice",
+	} {
+		_, err := load(fstest.MapFS{"contract.yaml": {Data: []byte("kinds: [{role: other}]")}, "data/a.yaml": {Data: []byte("kinds: [" + kinds + "]")}})
+		assert.ErrorContains(t, err, message)
+		assert.ErrorContains(t, err, "data/a.yaml")
+	}
+}
+
+func TestPageIsFresh(t *testing.T) {
+	page, err := os.ReadFile("../../../docs/providers.md")
+	require.NoError(t, err)
+	assert.Equal(t, string(Markdown()), string(page), "run: make generate")
+	page, err = os.ReadFile("../../../docs/controller-upgrades.md")
+	require.NoError(t, err)
+	assert.Equal(t, string(ControllersMarkdown()), string(page), "run: make generate")
+}
+
+func TestAdvisoriesAreValid(t *testing.T) {
+	for _, c := range Controllers() {
+		assert.NotEmpty(t, c.Manages, c.Name)
+		assert.NotEmpty(t, c.Aliases, c.Name)
+		for _, a := range c.Advisories {
+			assert.NotEmpty(t, c.Reviewed, c.Name)
+			assert.NotEmpty(t, a.Summary, a.ID)
+			assert.Regexp(t, `^https://github.com/`, a.Source, a.ID)
+			assert.Contains(t, []Effect{Replace, Unknown}, a.Effect, a.ID)
+			assert.Equal(t, len(a.To) == 0, a.From.Constraints == nil, "%s needs both from and to, or neither", a.ID)
+			assert.NotEqual(t, len(a.Fixed) == 0, a.Workaround == "", "%s needs fixed or a workaround", a.ID)
+			for _, fixed := range a.Fixed {
+				assert.False(t, a.Affects(version.Read(fixed)), "%s affects %s", a.ID, fixed)
+			}
+			if a.When != nil {
+				_, err := a.When.program()
+				assert.NoError(t, err, a.ID)
+				assert.NotEmpty(t, a.Note, a.ID)
+			}
+		}
+	}
+}

@@ -1,0 +1,110 @@
+package provider
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+const introduction = `# Providers
+
+What ~check~ and ~explain~ know about Cluster API providers. ~make generate~ writes this page
+from [internal/model/provider/data](../internal/model/provider/data); [CONTRIBUTING.md](../CONTRIBUTING.md)
+shows how to add a provider. For kubeadm and MachineDeployments see [rollouts.md](rollouts.md),
+and for upgrades of the providers themselves [controller-upgrades.md](controller-upgrades.md).
+
+The descriptions were read from source at the revisions below. No provider's controller was run,
+and what a cloud service does to nodes is inferred from the API calls. Refusals cover the main
+update rules, not all validation: ~--server-dry-run~ asks the real webhooks.
+
+* Paths start at ~spec~, or at ~spec.template.spec~ in a template. ~*~ is any key or list item.
+* ~MachinePool~ and ~BootstrapConfig~ are the other two objects of a pool. ~Cluster~ is its managed control plane,
+  or else the infrastructure of its Cluster.
+* The first matching row applies, then the [contract](#cluster-api-contract). **Any other field is ~unknown~.**
+* An unknown field of an infrastructure cluster or a hosted control plane makes the Cluster's MachinePools ~unknown~.
+* The same rows apply to objects that a ClusterClass generates.
+* Editing a template while changing its API version is never reported as refused. Dropping empty values in that edit
+  replaces nothing.
+`
+
+var effectTitles = map[Effect]string{
+	Replace: "Replaces machines", InPlace: "Updates in place", Scheduled: "Replaces machines at that time", None: "No rollout", Unknown: "Unknown",
+}
+
+// Markdown renders docs/providers.md.
+func Markdown() []byte {
+	var b bytes.Buffer
+	b.WriteString(strings.ReplaceAll(introduction, "~", "`"))
+	for _, p := range append([]Provider{builtin().contract}, builtin().providers...) {
+		fmt.Fprintf(&b, "\n## %s\n", p.Name)
+		for _, s := range p.Sources {
+			fmt.Fprintf(&b, "\nSource: [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s), %[3]s.\n", s.Repository, s.Revision, code(s.Files...))
+		}
+		if p.Since != "" {
+			fmt.Fprintf(&b, "\nAPI versions before %s are evaluated by the contract alone, and never refused.\n", p.Since)
+		}
+		for _, k := range p.Kinds {
+			k.document(&b)
+		}
+	}
+	return b.Bytes()
+}
+
+func (k *Kind) document(b *bytes.Buffer) {
+	var about []string
+	if k.Described() {
+		about = append(about, strings.Join(append([]string{code(k.Group + groupSuffix)}, k.Versions...), ", ")+".")
+	}
+	if !k.HasMachines() {
+		about = append(about, "Has no machines, so it never rolls.")
+	}
+	fmt.Fprintf(b, "\n### %s\n\n%s\n", k.Name, strings.TrimSpace(strings.Join(append(about, k.Note), " ")))
+	if rows := k.rows(); len(rows) > 0 {
+		b.WriteString("\n| Effect | Fields | Notes |\n|---|---|---|\n" + strings.Join(rows, ""))
+	}
+}
+
+func (k *Kind) rows() []string {
+	var rows []string
+	row := func(title, note string, fields ...string) {
+		if len(fields) > 0 && fields[0] != "" {
+			rows = append(rows, fmt.Sprintf("| %s | %s | %s |\n", title, code(fields...), note))
+		}
+	}
+	row("May be refused", "depends on the release", slices.Concat(k.Immutable.MutableFields, k.Immutable.MutableVersions)...)
+	row("May be refused", "when set or removed: the value may be the default", k.Immutable.Defaulted...)
+	row("Refused", "any edit", k.Immutable.Always...)
+	row("Refused", "changing or removing a value", k.Immutable.OnceSet...)
+	row("Refused", "changing a value", k.Immutable.WhileSet...)
+	for _, c := range k.Refused {
+		row("Refused", c.Message, c.Field)
+	}
+	for _, r := range k.Effects {
+		row(effectTitles[r.Effect], r.Note, r.Fields...)
+	}
+	row("Reaches MachinePools", "see the rows of the pool", k.ReachesPools...)
+	row("No rollout", "", k.Harmless...)
+	row("New machines only", "MachineDeployments do not roll", k.NewMachinesOnly...)
+	row("Strategy", "with `OnDelete`, machines stay until you delete them", k.Strategy)
+	for _, c := range k.Manual {
+		row("Strategy", "a rollout is `unknown` because "+c.Message, c.Field)
+	}
+	row("Inherited", "from the managed control plane or the Cluster's infrastructure; the pool's value wins", slices.Sorted(maps.Keys(k.Inherits))...)
+	var defaults []string
+	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {
+		defaults = append(defaults, fmt.Sprintf("%s: %v", field, k.Defaults[field]))
+	}
+	row("Defaults", "", defaults...)
+	for _, m := range k.Moved {
+		if m.From != m.To {
+			row("Alias", strings.TrimSuffix("of "+code(m.To)+" in "+strings.Join(m.In, ", "), " in "), m.From)
+		}
+	}
+	return rows
+}
+
+func code(items ...string) string {
+	return "`" + strings.ReplaceAll(strings.Join(items, "`, `"), "?", "") + "`"
+}

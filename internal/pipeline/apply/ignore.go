@@ -1,0 +1,81 @@
+package apply
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
+	"go.yaml.in/yaml/v3"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// plainJQ matches the jq expressions that are only a path. Rules with others are not
+// applied, so their fields count as changed.
+var plainJQ = regexp.MustCompile(`^(\.\w+|\[\d+\])+$`)
+
+// ignoredFields lists the fields whose live values a controller keeps.
+func ignoredFields(m target.Member) [][]string {
+	var fields [][]string
+	switch {
+	case deliveredBy(m, manifest.Kustomization):
+		for _, rule := range m.Unit.Definition.Find("spec", "ignore").Items() {
+			if fluxSelects(rule.Find("target"), m.Object.Object) {
+				fields = append(fields, lists.Map(manifest.Texts(rule.Find("paths")), pointer)...)
+			}
+		}
+	case deliveredBy(m, manifest.Application) && syncOption(m.Unit, new(checks.Object), "RespectIgnoreDifferences") == "true":
+		for _, rule := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
+			if argoSelects(rule, m.Object.Object) {
+				fields = append(fields, lists.Map(manifest.Texts(rule.Find("jsonPointers")), pointer)...)
+				fields = append(fields, lists.Map(lists.Filter(manifest.Texts(rule.Find("jqPathExpressions")), plainJQ.MatchString), manifest.Keys)...)
+			}
+		}
+	}
+	return fields
+}
+
+func pointer(text string) []string {
+	return lists.Map(strings.Split(strings.TrimPrefix(text, "/"), "/"), strings.NewReplacer("~1", "/", "~0", "~").Replace)
+}
+
+func fluxSelects(selector checks.Value, o *checks.Object) bool {
+	for field, value := range map[string]string{"group": o.Group(), "version": o.Version(), "kind": o.Kind, "name": o.Name, "namespace": o.Namespace} {
+		if matches, _ := regexp.MatchString("^(?:"+cmp.Or(selector.Find(field).Text(), ".*")+")$", value); !matches {
+			return false
+		}
+	}
+	for field, from := range map[string]string{"labelSelector": "labels", "annotationSelector": "annotations"} {
+		set := labels.Set{}
+		for key, v := range o.Find("metadata", from).Fields() {
+			set[key] = v.Text()
+		}
+		if parsed, err := labels.Parse(selector.Find(field).Text()); err != nil || !parsed.Matches(set) {
+			return false
+		}
+	}
+	return true
+}
+
+func argoSelects(rule checks.Value, o *checks.Object) bool {
+	return doublestar.MatchUnvalidated(rule.Find("group").Text(), o.Group()) && doublestar.MatchUnvalidated(rule.Find("kind").Text(), o.Kind) &&
+		cmp.Or(rule.Find("name").Text(), o.Name) == o.Name && cmp.Or(rule.Find("namespace").Text(), o.Namespace) == o.Namespace
+}
+
+// restore gives fields the values that the old object has. A field that it lacks is applied.
+func restore(o, old *checks.Object, fields [][]string) *checks.Object {
+	fields = lists.Filter(fields, func(field []string) bool { return len(field) > 0 && manifest.Get(old.Value, field).Present() })
+	if len(fields) == 0 {
+		return o
+	}
+	return manifest.Edited(o, func(root *yaml.Node) {
+		for _, field := range fields {
+			manifest.Set(root, field, manifest.Get(old.Value, field).Node())
+		}
+	})
+}

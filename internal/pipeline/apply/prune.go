@@ -1,0 +1,154 @@
+package apply
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// fate decides about an object that a unit of the base delivered and no longer does.
+func (options Options) fate(was *target.Unit, o *checks.Object) (Action, string) {
+	now := was.Peer
+	switch {
+	case now != nil && lostOutput(now):
+		return MayDelete, now.String() + " no longer renders, and may no longer deliver it"
+	case was.Definition == nil && options.Unowned == Delete:
+		return Delete, "it is no longer in the input, and --prune is set"
+	case was.Definition == nil:
+		return options.Unowned, "it is no longer in the input, and no known controller says whether it is pruned"
+	case now != nil && now.Destination != was.Destination:
+		return MayDelete, now.String() + " has another destination"
+	case now != nil:
+		return prune(now, o)
+	}
+	// The unit itself is gone. Removing a definition that nothing delivers means to delete it.
+	action, why := Delete, ""
+	switch owner := was.Owner; {
+	case owner != nil && owner.Definition != nil:
+		action, why = options.fate(owner, was.Definition.Object)
+	case options.Unowned == Absent, owner != nil && (owner.Idle || owner.Peer != nil && lostOutput(owner.Peer)):
+		action = MayDelete
+	}
+	switch {
+	case action == Keep && keepsSyncing(was):
+		return MayDelete, was.String() + " is removed from the repository but stays in the cluster, where it still prunes"
+	case action == Keep:
+		return Keep, was.String() + " stays in the cluster: " + why
+	case !cascades(was, o):
+		return Keep, was.String() + " is removed without its objects"
+	case action == MayDelete && why != "":
+		return action, was.String() + " may be removed, which deletes its objects: " + why
+	}
+	return action, was.String() + " is removed, which deletes its objects"
+}
+
+// keepsSyncing reports whether a unit that is left behind may lose files that it prunes.
+func keepsSyncing(u *target.Unit) bool {
+	action, _ := prune(u, new(checks.Object))
+	return u.InputsChanged && action == Delete
+}
+
+// prune decides about an object that a remaining unit no longer renders.
+func prune(u *target.Unit, o *checks.Object) (Action, string) {
+	spec, gone := u.Definition.Find("spec"), u.String()+" no longer delivers it"
+	prunes := true
+	switch u.Definition.GroupKind() {
+	case manifest.Kustomization:
+		if prunes = manifest.True(spec.Find("prune")) && !fluxKeeps(o); !spec.Find("prune").Exists() {
+			return MayDelete, gone + ", and does not say whether it prunes"
+		}
+	case manifest.HelmRelease:
+		prunes = !helmKeeps(o)
+	case manifest.ApplicationSet:
+		// A controller with a policy of its own ignores that of a set, and Argo CD's Helm
+		// chart gave it one until version 9.
+		policy := spec.Find("syncPolicy", "applicationsSync").Text()
+		if prunes = policy != "create-only" && policy != "create-update"; !prunes && !u.OwnPolicy {
+			return MayDelete, gone + ", and argocd-cmd-params-cm does not show that its applicationsSync holds"
+		}
+	case manifest.Application:
+		automated, option := spec.Find("syncPolicy", "automated"), syncOption(u, o, "Prune")
+		manual := !automated.Exists() || automated.Find("enabled").Text() == "false"
+		if option != "false" && (manual || option == "confirm") {
+			return MayDelete, gone + ", and a manual sync may prune it"
+		}
+		prunes = option != "false" && manifest.True(automated.Find("prune"))
+	}
+	if prunes {
+		return Delete, gone + ", and prunes it"
+	}
+	return Keep, gone + ", and does not prune it"
+}
+
+// cascades reports whether deleting a unit deletes one of its objects.
+func cascades(u *target.Unit, o *checks.Object) bool {
+	spec := u.Definition.Find("spec")
+	switch u.Definition.GroupKind() {
+	case manifest.Kustomization:
+		policy := cmp.Or(spec.Find("deletionPolicy").Text(), "MirrorPrune")
+		return !fluxKeeps(o) && !manifest.True(spec.Find("suspend")) && policy != "Orphan" && (policy != "MirrorPrune" || spec.Find("prune").Text() != "false")
+	case manifest.HelmRelease:
+		return !helmKeeps(o) && !manifest.True(spec.Find("suspend"))
+	case manifest.FluxInstance:
+		return false // the operator stops the controllers first
+	case manifest.Application:
+		return !helmKeeps(o) && syncOption(u, o, "Delete") != "false" && slices.ContainsFunc(manifest.Texts(u.Definition.Find("metadata", "finalizers")), func(name string) bool {
+			return strings.HasPrefix(name, "resources-finalizer.argocd.argoproj.io")
+		})
+	}
+	return true
+}
+
+// handover decides about an object that is still delivered, perhaps by another unit or
+// another Helm release.
+func (options Options) handover(was target.Member, head []target.Member) (Action, string) {
+	unit, o := was.Unit, was.Object.Object
+	if unit.Definition == nil || unit.Dormant {
+		return Unchanged, ""
+	}
+	if !slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == unit.Peer }) {
+		if action, why := options.fate(unit, o); action >= MayDelete && !(unit.Peer == nil && head[0].Unit.ID == unit.ID) {
+			return MayDelete, why + "; that races with its adoption by " + head[0].Unit.String()
+		}
+		return Unchanged, ""
+	}
+	if why := reinstalled(unit); why != "" && !helmKeeps(o) {
+		return Recreate, why
+	}
+	if becomesHelmHook(was, head) && !helmKeeps(o) {
+		return Delete, "it becomes a Helm hook, so the upgrade of " + unit.String() + " removes it from the release"
+	}
+	return Unchanged, ""
+}
+
+// becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.
+func becomesHelmHook(was target.Member, head []target.Member) bool {
+	if !deliveredBy(was, manifest.HelmRelease) || render.IsHelmHook(was.Object.Object) {
+		return false
+	}
+	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == was.Unit.Peer && render.IsHelmHook(m.Object.Object) })
+}
+
+// reinstalled says why helm-controller uninstalls a release before it installs it again.
+func reinstalled(was *target.Unit) string {
+	if was.Definition.GroupKind() != manifest.HelmRelease {
+		return ""
+	}
+	identity := func(o *render.Object) [3]string {
+		name, namespace := render.ReleaseName(o.Object)
+		return [3]string{name, namespace, cmp.Or(o.Find("spec", "storageNamespace").Text(), o.Namespace)}
+	}
+	now := was.Peer
+	switch {
+	case identity(was.Definition) != identity(now.Definition):
+		return was.String() + " has another release name or namespace, so it is uninstalled first"
+	case was.Chart != "" && now.Chart != "" && was.Chart != now.Chart && now.Definition.Find("spec", "upgrade", "chartNameChangeStrategy").Text() != "InPlaceUpdate":
+		return was.String() + " has a chart of another name, so it is uninstalled first"
+	}
+	return ""
+}

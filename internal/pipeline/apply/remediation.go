@@ -1,0 +1,71 @@
+package apply
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// uninstalls reports whether helm-controller uninstalls a release whose upgrade fails.
+func uninstalls(u *target.Unit) bool {
+	if u.Definition == nil || u.Definition.GroupKind() != manifest.HelmRelease {
+		return false
+	}
+	upgrade := u.Definition.Find("spec", "upgrade")
+	remediation := upgrade.Find("remediation")
+	if remediation.Find("strategy").Text() != "uninstall" || upgrade.Find("strategy", "name").Text() == "RetryOnFailure" {
+		return false
+	}
+	// Each retry follows a remediation, and a negative number retries for ever.
+	retries := remediation.Find("retries")
+	return retries.Exists() && retries.Text() != "0" || manifest.True(remediation.Find("remediateLastFailure"))
+}
+
+// remediate marks the objects that a failed upgrade takes with it. If the release has an edit
+// that is likely to be refused, they may be deleted.
+func remediate(outcomes []*Outcome) {
+	members := map[*target.Unit][]*Outcome{}
+	for _, o := range outcomes {
+		if len(o.Head) > 0 && uninstalls(o.Head[0].Unit) {
+			members[o.Head[0].Unit] = append(members[o.Head[0].Unit], o)
+		}
+	}
+	for u, release := range members {
+		var doubtful *Outcome
+		for _, o := range release {
+			if doubtful == nil && o.mayBeRefused() {
+				doubtful = o
+			}
+		}
+		uninstall := u.String() + " is uninstalled, because its remediation strategy is uninstall"
+		for _, o := range release {
+			if len(o.Old) == 0 || helmKeeps(o.Old[0]) {
+				continue
+			}
+			o.Uninstalls = "the upgrade is refused, so " + uninstall
+			if o.Action == Update {
+				o.Forced = o.Uninstalls
+			}
+			if doubtful != nil && o.Action < MayDelete {
+				o.Action, o.Why = MayDelete, "if the edit of "+doubtful.Kind+" "+doubtful.Name+" is refused, "+uninstall
+			}
+		}
+	}
+}
+
+// mayBeRefused reports whether an update edits what its provider may hold immutable.
+func (o *Outcome) mayBeRefused() bool {
+	if o.Action != Update || manifest.Canonical(o.Old[0].Find("spec")) == manifest.Canonical(o.Desired[0].Find("spec")) {
+		return false
+	}
+	kind, described := provider.Lookup(o.Group, o.Kind)
+	if !described {
+		// The Cluster API contract asks for immutable infrastructure templates.
+		return kinds.Describes(o.GroupKind) && strings.HasSuffix(o.Kind, "MachineTemplate")
+	}
+	admission := kind.Admit(manifest.Map(o.Old[0]), manifest.Map(o.Desired[0]))
+	return admission.Uncertain || len(admission.Refusals) > 0
+}

@@ -1,0 +1,107 @@
+package apply
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// fluxSetting reports whether a label or annotation of kustomize-controller has a value.
+func fluxSetting(o *checks.Object, key, value string) bool {
+	key = manifest.Kustomization.Group + "/" + key
+	label, _ := o.Label(key)
+	annotation, _ := o.Annotation(key)
+	return strings.EqualFold(label, value) || strings.EqualFold(annotation, value)
+}
+
+func fluxKeeps(o *checks.Object) bool {
+	return fluxSetting(o, "prune", "disabled") || fluxSetting(o, "reconcile", "disabled") || fluxSetting(o, "ssa", "Ignore")
+}
+
+func helmKeeps(o *checks.Object) bool {
+	policy, _ := o.Annotation("helm.sh/resource-policy")
+	return strings.EqualFold(strings.TrimSpace(policy), "keep")
+}
+
+func deliveredBy(m target.Member, gk checks.GroupKind) bool {
+	return m.Unit.Definition != nil && m.Unit.Definition.GroupKind() == gk
+}
+
+// syncOption returns an option of Argo CD from the object, or else from its Application.
+func syncOption(u *target.Unit, o *checks.Object, name string) string {
+	own, _ := o.Annotation("argocd.argoproj.io/sync-options")
+	for _, option := range append(strings.Split(own, ","), manifest.Texts(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...) {
+		if value, ok := strings.CutPrefix(strings.TrimSpace(option), name+"="); ok {
+			return value
+		}
+	}
+	return ""
+}
+
+// skipped names the setting that keeps a controller from updating an object, "" if none does.
+func skipped(m target.Member) string {
+	if deliveredBy(m, manifest.Application) && render.SyncRoleOf(m.Object.Object) == render.SyncSkips {
+		return "hook: Skip"
+	}
+	for _, setting := range [][2]string{{"reconcile", "disabled"}, {"ssa", "Ignore"}, {"ssa", "IfNotPresent"}} {
+		if deliveredBy(m, manifest.Kustomization) && fluxSetting(m.Object.Object, setting[0], setting[1]) {
+			return setting[0] + ": " + setting[1]
+		}
+	}
+	return ""
+}
+
+// forced says why a refused update deletes and recreates an object.
+func forced(m target.Member) string {
+	if deliveredBy(m, manifest.Kustomization) && (manifest.True(m.Unit.Definition.Find("spec", "force")) || fluxSetting(m.Object.Object, "force", "enabled")) ||
+		deliveredBy(m, manifest.Application) && syncOption(m.Unit, m.Object.Object, "Force") == "true" {
+		return "the update is refused, so " + m.Unit.String() + " deletes and recreates it under force"
+	}
+	return ""
+}
+
+// replaced says why a sync deletes and recreates an object even if its update is accepted.
+func replaced(m target.Member, updated bool) string {
+	if m.Unit.Definition == nil || !updated && !m.Unit.Changed() {
+		return ""
+	}
+	helmHook, _ := m.Annotation("helm.sh/hook")
+	if deliveredBy(m, manifest.HelmRelease) && strings.Contains(strings.ToLower(helmHook), "upgrade") {
+		return "it is a Helm hook, which every upgrade deletes and creates again"
+	}
+	if deliveredBy(m, manifest.Application) && render.SyncRoleOf(m.Object.Object) == render.SyncRecreates {
+		return "it is an Argo CD hook, which every sync deletes and creates again"
+	}
+	set := func(name string) bool { return syncOption(m.Unit, m.Object.Object, name) == "true" }
+	if deliveredBy(m, manifest.Application) && set("Force") && set("Replace") && (updated || !set("ApplyOutOfSyncOnly")) {
+		return m.Unit.String() + " deletes and recreates it, because of Force=true and Replace=true"
+	}
+	return ""
+}
+
+// released says why edits of earlier commits may reach the cluster only now.
+func released(was, now target.Member) string {
+	if skipped(now) != "" {
+		return ""
+	}
+	if setting := skipped(was); setting != "" {
+		return setting + " is removed, so earlier edits are applied now"
+	}
+	for _, field := range ignoredFields(was) {
+		if render.AffectsMachines(field) && !slices.ContainsFunc(ignoredFields(now), func(other []string) bool { return slices.Equal(field, other) }) {
+			return strings.Join(field, ".") + " is no longer ignored, so earlier edits of it are applied now"
+		}
+	}
+	return ""
+}
+
+// Suspended reports whether edits of a unit do not reach the cluster for now: it or its
+// source is suspended, or its parent does not update its definition.
+func Suspended(u *target.Unit) bool {
+	return manifest.True(u.Definition.Find("spec", "suspend")) || u.SourceSuspended ||
+		u.Owner != nil && skipped(target.Member{Object: u.Definition, Unit: u.Owner}) != ""
+}

@@ -1,0 +1,142 @@
+// Package target pairs the units of two revisions and groups their objects by the
+// management cluster that gets them.
+package target
+
+import (
+	"iter"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// Key identifies a management cluster.
+type Key struct {
+	// Destination is that of Argo CD or of a Flux kubeConfig, "" for the controller's own cluster.
+	Destination string
+	// Folder is the environment folder, "" outside of all.
+	Folder string
+}
+
+func (k Key) String() string { return strings.TrimSpace(k.Folder + " " + k.Destination) }
+
+// Contains reports whether other is k or an environment inside it.
+func (k Key) Contains(other Key) bool {
+	return k.Destination == other.Destination && (k.Folder == "" || revision.Within(other.Folder, k.Folder))
+}
+
+// Unit is a unit in a comparison.
+type Unit struct {
+	*render.Unit
+	Target Key
+	// Peer is the same unit on the other side, and Owner the parent on this side.
+	Peer, Owner *Unit
+	// Dormant is true for files that a unit delivers on the other side and none on this
+	// one. They are in the repository, but reach no cluster.
+	Dormant bool
+	// InputsChanged is true for a removed unit whose files may have changed too.
+	InputsChanged bool
+	// Endangered, if set, says why the objects of a unit that remains may be deleted.
+	Endangered string
+	// Stays, if set, says why the objects of a removed unit stay as they are.
+	Stays string
+}
+
+// Changed reports whether the unit is added, removed, or has other inputs.
+func (u *Unit) Changed() bool { return u.Peer == nil || u.Peer.Digest != u.Digest }
+
+// InScope reports whether the user selected the unit on either side.
+func (u *Unit) InScope() bool { return u.Selected || u.Peer != nil && u.Peer.Selected }
+
+// Member is an object with the unit that renders it.
+type Member struct {
+	*render.Object
+	Unit *Unit
+}
+
+// Entry is one name in one target. A side has several members if it defines the name twice.
+type Entry struct {
+	checks.Reference
+	Target     Key
+	Head, Base []Member
+	// Dormant is a manifest of this name that the head has but does not deliver.
+	Dormant *render.Object
+}
+
+// Comparison is both sides of a change.
+type Comparison struct {
+	Head, Base []*Unit
+	Entries    []*Entry
+}
+
+// Compare matches two sides. With single, everything goes to one cluster, as it must when
+// the base is the state of one cluster.
+func Compare(head, base []*render.Unit, single bool) *Comparison {
+	c := &Comparison{Head: wrap(head), Base: wrap(base)}
+	c.findDormant()
+	if !single {
+		c.assign()
+	}
+	c.pair()
+	c.findUnpairedDormant()
+	c.collect()
+	return c
+}
+
+func wrap(units []*render.Unit) []*Unit {
+	wrapped := make(map[*render.Unit]*Unit, len(units))
+	return lists.Map(units, func(u *render.Unit) *Unit {
+		wrapped[u] = &Unit{Unit: u, Owner: wrapped[u.Parent]}
+		return wrapped[u]
+	})
+}
+
+// Awake lists the units that are not dormant.
+func Awake(units []*Unit) []*Unit {
+	return lists.Filter(units, func(u *Unit) bool { return !u.Dormant })
+}
+
+// pair finds the peers, from the strictest match to the loosest.
+func (c *Comparison) pair() {
+	type key struct {
+		render.ID
+		target Key
+		detail string
+	}
+	for _, keyOf := range []func(*Unit) key{
+		func(u *Unit) key { return key{u.ID, u.Target, u.Home + u.Digest} },
+		func(u *Unit) key { return key{u.ID, u.Target, u.Home} },
+		func(u *Unit) key { return key{render.ID{Kind: u.Kind}, u.Target, u.Digest} }, // moved
+		func(u *Unit) key { return key{ID: u.ID, target: u.Target} },
+		func(u *Unit) key { return key{ID: u.ID, detail: u.Target.Folder} }, // another destination
+	} {
+		single := func(u *Unit) bool { return u.Peer == nil && !u.Dormant }
+		unpaired := lists.Filter(c.Base, single)
+		waiting := make(map[key][]*Unit, len(unpaired))
+		for _, u := range unpaired {
+			k := keyOf(u)
+			waiting[k] = append(waiting[k], u)
+		}
+		for _, u := range lists.Filter(c.Head, single) {
+			if k := keyOf(u); len(waiting[k]) > 0 {
+				u.Peer, waiting[k] = waiting[k][0], waiting[k][1:]
+				u.Peer.Peer = u
+			}
+		}
+	}
+}
+
+// members yields the objects of units.
+func members(units []*Unit) iter.Seq[Member] {
+	return func(yield func(Member) bool) {
+		for _, u := range units {
+			for _, o := range u.Objects {
+				if !yield(Member{o, u}) {
+					return
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,128 @@
+package fetch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"path"
+	"strings"
+
+	"github.com/Masterminds/semver/v3"
+	"helm.sh/helm/v4/pkg/registry"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+)
+
+// Chart returns the archive of a chart in an HTTP repository or an OCI registry. name is
+// empty if the URL names the chart. version is a version or a range, or for a registry
+// also a tag or a "sha256:" digest. The caller must not modify the result.
+func (c *Client) Chart(ctx context.Context, repoURL, name, version string) ([]byte, error) {
+	ref, err := parseChartRef(repoURL, name, version)
+	if err != nil {
+		return nil, request{kind: "chart", source: name, version: version}.wrap(err)
+	}
+	return c.chart(ctx, ref)
+}
+
+func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
+	helm.SilenceLog()
+	r := ref.request()
+	data, err := c.contents.get(r, func() ([]byte, error) {
+		local, ok := c.localChartPath(ref)
+		if !ok {
+			return c.remoteChart(ctx, ref)
+		}
+		data, err := c.localChart(ctx, local, ref)
+		if !errors.Is(err, errNotInCopy) {
+			return data, err
+		}
+		data, remoteErr := c.remoteChart(ctx, ref)
+		if remoteErr != nil {
+			return nil, fmt.Errorf("%w; %w", err, remoteErr)
+		}
+		return data, nil
+	})
+	return data, r.wrap(err)
+}
+
+type chartRef struct {
+	repository    *url.URL
+	name, version string
+	// The rest applies to a registry.
+	tags                 tagRule
+	tagFilter, mediaType string
+}
+
+// semverPrefix marks a version as a range, as Flux's spec.ref.semver does.
+const semverPrefix = "semver:"
+
+func parseChartRef(repoURL, name, version string) (chartRef, error) {
+	repoURL, err := expandAlias(repoURL)
+	if err != nil {
+		return chartRef{}, err
+	}
+	u, ok := parse(repoURL)
+	if !ok || u.Scheme == "ssh" || u.Scheme == "git" {
+		return chartRef{}, errors.New("its repository is not a valid http://, https:// or oci:// URL")
+	}
+	tags := helmTags
+	if u.Path = strings.TrimRight(u.Path, "/"); name == "" || name == "." {
+		tags = argoTags
+		u.Path, name = path.Split(u.Path)
+		u.Path = strings.TrimRight(u.Path, "/")
+	}
+	u.RawPath = strings.TrimRight(u.RawPath, "/")
+	if i := strings.IndexAny(name, ":@"); i >= 0 && u.Scheme == "oci" {
+		name, version = name[:i], cmp.Or(version, name[i+1:])
+	}
+	// In TAG@DIGEST, the digest decides.
+	version = version[strings.LastIndex(version, "@")+1:]
+	return chartRef{repository: u, name: name, version: cmp.Or(strings.TrimSpace(version), "*"), tags: tags}, nil
+}
+
+func (r chartRef) request() request {
+	out := request{kind: "chart", source: withoutCredentials(r.repository.String()) + "/" + r.name, version: r.version}
+	switch {
+	case r.tagFilter != "", r.mediaType != "" && r.mediaType != registry.ChartLayerMediaType:
+		out.variant = fmt.Sprintf(" %q %q", r.tagFilter, r.mediaType)
+	case r.repository.Scheme == "oci" && r.tags == argoTags && r.resolution("range") != "":
+		out.variant = " any tags"
+	}
+	return out
+}
+
+func (r chartRef) isDigest() bool { return strings.HasPrefix(r.version, "sha256:") }
+
+// resolution returns what the reference resolved to, or nothing if it always means the same.
+func (r chartRef) resolution(resolved string) string {
+	if _, err := semver.StrictNewVersion(strings.TrimPrefix(strings.ReplaceAll(r.version, "_", "+"), "v")); err == nil || r.isDigest() {
+		return ""
+	}
+	return resolved
+}
+
+func (c *Client) remoteChart(ctx context.Context, ref chartRef) ([]byte, error) {
+	download := c.downloadChart
+	if ref.repository.Scheme == "oci" {
+		download = c.pull
+	}
+	return c.obtainContent(ctx, ref.request(), func(ctx context.Context) ([]byte, string, error) {
+		data, version, err := download(ctx, ref)
+		if err != nil {
+			return nil, "", err
+		}
+		// Without a digest to check, a proxy's login page would stay in the cache for good.
+		if _, err := archiveMetadata(data); err != nil {
+			return nil, "", fmt.Errorf("the download is not a chart archive: %w", err)
+		}
+		resolved := ref.resolution(version)
+		if resolved != "" {
+			exact := ref
+			exact.version, exact.tagFilter = version, ""
+			err = c.cache.remember(exact.request(), entry{Digest: digestOf(data), Resolved: exact.resolution(version)})
+		}
+		return data, resolved, err
+	})
+}

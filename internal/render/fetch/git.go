@@ -1,0 +1,177 @@
+package fetch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+)
+
+type gitRevision struct{ gitDir, commit string }
+
+// Git returns a repository that contains a revision, and the revision's commit. ref is a
+// tag, a branch, a full ref name, a commit or "semver:RANGE"; empty means HEAD. Like git,
+// it prefers a tag to a branch of the same name.
+func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit string, err error) {
+	url = strings.TrimSpace(url)
+	r := request{kind: "git repository", source: withoutCredentials(url), version: cmp.Or(ref, "HEAD")}
+	found, err := c.revisions.get(r, func() (gitRevision, error) {
+		if local, ok := c.local[NormalizeURL(url)]; ok {
+			return c.localRevision(ctx, local, r)
+		}
+		if u, ok := parse(url); !ok || u.Scheme == "oci" || strings.ContainsAny(url, "?#") {
+			return gitRevision{}, errors.New("not a valid https://, http://, ssh:// or git:// URL; give a local copy with --source URL=PATH")
+		}
+		commit, err := c.obtain(ctx, r,
+			func(commit string) bool { return c.hasCommit(ctx, commit) },
+			func(ctx context.Context) (entry, error) { return c.downloadRevision(ctx, url, r.version) })
+		return gitRevision{c.cache.gitDir(commit), commit}, err
+	})
+	if err != nil {
+		return "", "", r.wrap(err)
+	}
+	return found.gitDir, found.commit, nil
+}
+
+func (c *Client) localRevision(ctx context.Context, local string, r request) (gitRevision, error) {
+	// Naming the git directory stops git from finding a repository that merely contains the folder.
+	gitDir, err := git.RunIn(ctx, filepath.Join(local, ".git"), "rev-parse", "--absolute-git-dir")
+	if err != nil {
+		if gitDir, err = git.RunIn(ctx, local, "rev-parse", "--absolute-git-dir"); err != nil {
+			return gitRevision{}, fmt.Errorf("--source needs a git clone: %w", err)
+		}
+	}
+	listing, err := git.RunIn(ctx, gitDir, "show-ref", "--head", "--dereference")
+	if err != nil {
+		return gitRevision{}, fmt.Errorf("the local copy %s has no commits: %w", local, err)
+	}
+	e, err := parseRefs(listing).resolve(r.version)
+	if err == nil {
+		e.Digest, err = findCommit(ctx, gitDir, e.Digest)
+	}
+	if err != nil {
+		return gitRevision{}, fmt.Errorf("%w in the local copy %s", err, local)
+	}
+	c.record(r, e, false)
+	return gitRevision{gitDir, e.Digest}, nil
+}
+
+func (c *Client) hasCommit(ctx context.Context, commit string) bool {
+	_, err := git.RunIn(ctx, c.cache.gitDir(commit), "rev-list", "--objects", "--quiet", "--max-count=1", commit, "--")
+	return err == nil
+}
+
+func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e entry, err error) {
+	err = c.cache.withTempDir(func(temp string) error {
+		gitDir := filepath.Join(temp, "repository")
+		refs, err := c.refs.get(url, func() (gitRefs, error) {
+			listing, err := c.gitRemote(ctx, gitDir, []string{"ls-remote"}, url)
+			return parseRefs(listing), err
+		})
+		if err != nil {
+			return err
+		}
+		if e, err = refs.resolve(ref); err != nil || c.hasCommit(ctx, e.Digest) {
+			return err
+		}
+		if e.Digest, err = c.fetchCommit(ctx, gitDir, url, e.Digest); err != nil {
+			return err
+		}
+		// If the place is taken, another run was faster or the cached copy is damaged.
+		target := c.cache.gitDir(e.Digest)
+		if publish(gitDir, target) == nil || c.hasCommit(ctx, e.Digest) || ctx.Err() != nil {
+			return ctx.Err()
+		}
+		return cmp.Or(publish(target, filepath.Join(temp, "damaged")), publish(gitDir, target))
+	})
+	return e, err
+}
+
+func (c *Client) fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error) {
+	format := "sha1"
+	if len(commit) == 64 {
+		format = "sha256"
+	}
+	if _, err := git.RunIn(ctx, gitDir, "init", "--bare", "--template=", "--object-format="+format); err != nil {
+		return "", err
+	}
+	fetch := []string{"fetch", "--quiet", "--no-tags", "--no-write-fetch-head", "--no-auto-gc", "--no-recurse-submodules"}
+	// The ref keeps refs/ from being empty; some CI caches drop empty folders, and git needs this one.
+	if _, err := c.gitRemote(ctx, gitDir, append(fetch, "--depth=1"), url, commit+":refs/fetched"); err != nil {
+		// The commit is abbreviated, or the server hands out only whole branches.
+		if _, err := c.gitRemote(ctx, gitDir, fetch, url, "refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*"); err != nil {
+			return "", err
+		}
+	}
+	return findCommit(ctx, gitDir, commit)
+}
+
+func findCommit(ctx context.Context, gitDir, id string) (string, error) {
+	commit, err := git.RunIn(ctx, gitDir, "rev-parse", "--verify", id+"^{commit}")
+	if err != nil {
+		return "", cmp.Or(ctx.Err(), errNoSuchRef)
+	}
+	return commit, nil
+}
+
+// gitRemote runs a command that contacts url. git cannot limit redirects to allowed hosts, so
+// it follows none, and is run again with the URL to which the server points.
+func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string, url string, refspecs ...string) (string, error) {
+	run := func(url string) (string, error) {
+		return git.RunIn(ctx, gitDir, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs)...)
+	}
+	out, err := run(url)
+	if err == nil || !strings.Contains(err.Error(), "returned error: 30") {
+		return out, err
+	}
+	// GitLab's usual redirect is tried directly: git may have a CA or a proxy that this program lacks.
+	if suffixed := strings.TrimRight(url, "/") + ".git"; Host(suffixed) == Host(url) {
+		if out, err := run(suffixed); err == nil {
+			return out, nil
+		}
+	}
+	moved, err := c.movedRepository(ctx, url)
+	if err != nil {
+		return "", err
+	}
+	return run(moved)
+}
+
+var errGitRedirect = errors.New("the server redirects to another URL; use that URL, or give a clone with --source URL=PATH")
+
+// movedRepository follows the redirects of a repository that was renamed. git resolves names
+// itself, so the address rule cannot apply: every host must be allowed by name.
+func (c *Client) movedRepository(ctx context.Context, url string) (string, error) {
+	const discovery = "/info/refs"
+	guarded := c.newTransport(ctx, Host(url), nil)
+	defer guarded.close()
+	guarded.strict = true
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimRight(url, "/")+discovery+"?service=git-upload-pack", http.NoBody)
+	if err != nil {
+		return "", errGitRedirect
+	}
+	resp, err := (&http.Client{Transport: guarded}).Do(req)
+	if errors.Is(err, ErrHostNotAllowed) {
+		return "", err
+	} else if err != nil {
+		return "", cmp.Or(ctx.Err(), errGitRedirect)
+	}
+	defer resp.Body.Close()
+
+	target := *resp.Request.URL
+	target.User, target.RawQuery = nil, ""
+	if target.Scheme == req.URL.Scheme && hostOf(&target) == hostOf(req.URL) {
+		target.User = req.URL.User
+	}
+	moved, isRepository := strings.CutSuffix(target.String(), discovery)
+	if !isRepository || resp.Request.Response == nil || !c.allows(Host(moved)) {
+		return "", errGitRedirect
+	}
+	return moved, nil
+}

@@ -1,0 +1,128 @@
+package fetch
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"helm.sh/helm/v4/pkg/chart/loader/archive"
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
+	"helm.sh/helm/v4/pkg/repo/v1"
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+)
+
+var errNotInCopy = errors.New("that version is not in the local copy")
+
+func (c *Client) localChartPath(ref chartRef) (string, bool) {
+	if local, ok := c.local[NormalizeURL(ref.request().source)]; ok {
+		return local, true
+	}
+	local, ok := c.local[NormalizeURL(ref.repository.String())]
+	return local, ok
+}
+
+// localChart insists on the requested version: if one copy stood for both sides of a
+// version bump, the bump would seem to change nothing.
+func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]byte, error) {
+	index := repo.NewIndexFile()
+	if err := indexCharts(index, local, 2); err != nil {
+		return nil, fmt.Errorf("--source: %w", err)
+	}
+	index.SortEntries()
+	filter, err := regexp.Compile(ref.tagFilter)
+	if err != nil {
+		return nil, fmt.Errorf("invalid semverFilter: %w", err)
+	}
+	for name, versions := range index.Entries {
+		index.Entries[name] = slices.DeleteFunc(versions, func(v *repo.ChartVersion) bool { return !filter.MatchString(v.Version) })
+	}
+	version := strings.ReplaceAll(strings.TrimPrefix(ref.version, semverPrefix), "_", "+")
+	if version == "latest" {
+		version = "*"
+	}
+	found, err := index.Get(path.Base(ref.name), version)
+	if err != nil {
+		return nil, fmt.Errorf("%w %s", errNotInCopy, local)
+	}
+	c.record(ref.request(), entry{Resolved: ref.resolution(found.Version)}, false)
+	if info, err := os.Stat(found.URLs[0]); err == nil && info.IsDir() {
+		return packageFolder(ctx, found.URLs[0])
+	}
+	return os.ReadFile(found.URLs[0])
+}
+
+// indexCharts adds the archive or chart folder at name, or those up to depth levels below it.
+func indexCharts(index *repo.IndexFile, name string, depth int) error {
+	metadata, err := readMetadata(name)
+	if err != nil {
+		return fmt.Errorf("cannot read the chart %s: %w", name, err)
+	}
+	if metadata != nil {
+		index.Entries[metadata.Name] = append(index.Entries[metadata.Name], &repo.ChartVersion{Metadata: metadata, URLs: []string{name}})
+	}
+	if metadata != nil || depth == 0 {
+		return nil
+	}
+	children, err := os.ReadDir(name)
+	for _, child := range children {
+		full := filepath.Join(name, child.Name())
+		if info, statErr := os.Stat(full); statErr == nil && child.Name()[0] != '.' && (info.IsDir() || filepath.Ext(full) == ".tgz") {
+			err = errors.Join(err, indexCharts(index, full, depth-1))
+		}
+	}
+	return err
+}
+
+// readMetadata returns nil for a folder that is not a chart.
+func readMetadata(name string) (*chart.Metadata, error) {
+	if info, err := os.Stat(name); err == nil && info.IsDir() {
+		metadata, err := chartutil.LoadChartfile(filepath.Join(name, "Chart.yaml"))
+		if errors.Is(err, os.ErrNotExist) {
+			return nil, nil
+		}
+		return metadata, err
+	}
+	data, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	return archiveMetadata(data)
+}
+
+func archiveMetadata(data []byte) (*chart.Metadata, error) {
+	files, err := archive.LoadArchiveFiles(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range files {
+		if f.Name == "Chart.yaml" {
+			metadata := &chart.Metadata{}
+			return metadata, yaml.Unmarshal(f.Data, metadata)
+		}
+	}
+	return nil, errors.New("it has no Chart.yaml")
+}
+
+// packageFolder lets file:// dependencies lie outside the folder, which the user chose.
+func packageFolder(ctx context.Context, dir string) ([]byte, error) {
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return nil, err
+	}
+	root := filepath.VolumeName(dir) + string(filepath.Separator)
+	loaded, err := helm.Load(ctx, os.DirFS(root), filepath.ToSlash(strings.TrimPrefix(dir, root)), nil)
+	if err != nil {
+		return nil, err
+	}
+	return loaded.Archive()
+}

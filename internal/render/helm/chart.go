@@ -1,0 +1,155 @@
+// Package helm renders charts in process with Helm's engine.
+//
+// Unlike `helm template`, rendering is deterministic, opens no connection, reads
+// only the file system that it is given, and has limits on time and memory.
+package helm
+
+import (
+	"archive/tar"
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+
+	"helm.sh/helm/v4/pkg/chart/common"
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+	"helm.sh/helm/v4/pkg/chart/v2/loader"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+)
+
+// Chart is a loaded chart with its dependencies. It is safe for concurrent use.
+type Chart struct {
+	root *chart.Chart
+	// files is keyed by pointer because Helm copies and renames aliased charts,
+	// but shares their files.
+	files map[*common.File]*sourceFile
+}
+
+// sourceFile is what Helm does not record about a file of a chart.
+type sourceFile struct {
+	path    string
+	program *sandbox.Program              // of a template that parses
+	written []byte                        // that template before it was instrumented
+	schema  *valuesSchema                 // of values.schema.json
+	parsed  func() (*partial.File, error) // of a template with a program
+}
+
+// Name returns the name in Chart.yaml.
+func (c *Chart) Name() string { return c.root.Name() }
+
+// Version returns the version in Chart.yaml.
+func (c *Chart) Version() string { return c.root.Metadata.Version }
+
+// Digest changes with any file of the chart.
+func (c *Chart) Digest() string {
+	sum := sha256.New()
+	for _, f := range c.root.Raw {
+		fmt.Fprintf(sum, "%q %d %s", f.Name, len(f.Data), f.Data)
+	}
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
+// Library reports whether the chart only defines templates for other charts.
+func (c *Chart) Library() bool { return c.root.Metadata.Type == "library" }
+
+// File returns a file by its path within the chart, unless .helmignore excludes it.
+func (c *Chart) File(name string) ([]byte, bool) {
+	if f := rawFile(c.root, name); f != nil {
+		return f.Data, true
+	}
+	return nil, false
+}
+
+// FileNames lists the paths that File finds.
+func (c *Chart) FileNames() []string {
+	names := make([]string, len(c.root.Raw))
+	for i, f := range c.root.Raw {
+		names[i] = f.Name
+	}
+	return names
+}
+
+// Archive packages the chart with its dependencies. The same files give the same bytes.
+func (c *Chart) Archive() ([]byte, error) {
+	var out bytes.Buffer
+	zipped := gzip.NewWriter(&out)
+	archive := tar.NewWriter(zipped)
+	for _, f := range c.root.Raw {
+		if err := archive.WriteHeader(&tar.Header{Name: c.Name() + "/" + f.Name, Mode: 0o644, Size: int64(len(f.Data))}); err != nil {
+			return nil, err
+		}
+		if _, err := archive.Write(f.Data); err != nil {
+			return nil, err
+		}
+	}
+	err := errors.Join(archive.Close(), zipped.Close())
+	return out.Bytes(), err
+}
+
+// ParseValues reads a values file as `helm --values` does.
+func ParseValues(data []byte) (map[string]any, error) {
+	if err := sandbox.CheckYAML(string(data)); err != nil {
+		return nil, sandboxError(err)
+	}
+	values, err := loader.LoadValues(bytes.NewReader(data))
+	if err != nil {
+		return nil, errors.New(yamlProblem(err.Error()))
+	}
+	return values, nil
+}
+
+// MergeValues returns base with override on top, as repeating --values does.
+func MergeValues(base, override map[string]any) map[string]any {
+	return loader.MergeMaps(base, override)
+}
+
+func rawFile(c *chart.Chart, name string) *common.File {
+	if i := slices.IndexFunc(c.Raw, func(f *common.File) bool { return f.Name == name }); i >= 0 {
+		return c.Raw[i]
+	}
+	return nil
+}
+
+// cloneChart copies the parts of a chart that Helm's dependency processing modifies.
+func cloneChart(c *chart.Chart) *chart.Chart {
+	clone, metadata := *c, *c.Metadata
+	metadata.Dependencies = slices.Clone(metadata.Dependencies)
+	for i, d := range metadata.Dependencies {
+		metadata.Dependencies[i] = new(*d)
+	}
+	clone.Metadata = &metadata
+	clone.SetDependencies()
+	for _, sub := range c.Dependencies() {
+		clone.AddDependency(cloneChart(sub))
+	}
+	return &clone
+}
+
+// Data returns the files of the chart and its dependencies that templates can take text from.
+func (c *Chart) Data() (texts [][]byte) {
+	for queue := []*chart.Chart{c.root}; len(queue) > 0; queue = append(queue[1:], queue[0].Dependencies()...) {
+		for _, f := range queue[0].Files {
+			texts = append(texts, f.Data)
+		}
+		if f := rawFile(queue[0], "values.yaml"); f != nil {
+			texts = append(texts, f.Data)
+		}
+	}
+	return texts
+}
+
+// Templates returns the templates of the chart and its dependencies, by Manifest.Template.
+func (c *Chart) Templates() map[string][]byte {
+	out := map[string][]byte{}
+	for _, source := range c.files {
+		if source.program != nil {
+			out[source.path] = source.written
+		}
+	}
+	return out
+}

@@ -1,0 +1,119 @@
+package helm
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"helm.sh/helm/v4/pkg/chart/common"
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+)
+
+// Dependency is a chart that another chart requires. Version comes from Chart.lock
+// when that counts; otherwise it may be a range.
+type Dependency struct{ Name, Version, Repository string }
+
+// Resolver returns the archive of a remote dependency that is not vendored. It is called
+// concurrently, and more than once for a dependency.
+type Resolver func(ctx context.Context, d Dependency) (archive []byte, err error)
+
+// ErrNotVendored is wrapped by Load when it needs a Resolver and has none.
+var ErrNotVendored = errors.New("it is not in the charts folder; run `helm dependency build`")
+
+// addDependencies does what `helm dependency build` does. Like that command, it does
+// not build the dependencies of dependencies.
+func (l *chartLoader) addDependencies(ctx context.Context, c *chart.Chart, dir string, remote Resolver) error {
+	// Asking for all at once lets the resolver download them in parallel, and learn of every failure.
+	missing := missingDependencies(c, l.alwaysLocked)
+	parallel.Each(len(missing), missing, func(_ int, d Dependency) {
+		if remote != nil && d.Repository != "" && !strings.HasPrefix(d.Repository, "file://") {
+			_, _ = remote(ctx, d)
+		}
+	})
+	for _, d := range missing {
+		sub, err := l.loadDependency(ctx, d, dir, remote)
+		if err != nil {
+			return fmt.Errorf("dependency %s of chart %s: %w", strings.TrimSpace(d.Name+" "+d.Version), c.Name(), err)
+		}
+		if sub.Name() != d.Name || d.Version != "" && !chartutil.IsCompatibleRange(d.Version, sub.Metadata.Version) {
+			return NewFault(path.Join(dir, "Chart.yaml"), fmt.Sprintf(
+				"the chart requires %s %s, but its repository has %s %s; correct the dependency or run `helm dependency update`",
+				d.Name, d.Version, sub.Name(), sub.Metadata.Version))
+		}
+		c.AddDependency(sub)
+		for _, f := range sub.Raw {
+			c.Raw = append(c.Raw, &common.File{Name: path.Join("charts", sub.Name()+"-"+sub.Metadata.Version, f.Name), Data: f.Data})
+		}
+	}
+	return nil
+}
+
+func (l *chartLoader) loadDependency(ctx context.Context, d Dependency, dir string, remote Resolver) (*chart.Chart, error) {
+	if relative, ok := strings.CutPrefix(d.Repository, "file://"); ok {
+		target := path.Join(dir, relative)
+		if path.IsAbs(relative) || !fs.ValidPath(target) {
+			return nil, NewFault(path.Join(dir, "Chart.yaml"), d.Repository+" is outside the repository")
+		}
+		return l.loadPath(ctx, target)
+	}
+	if remote == nil || d.Repository == "" {
+		return nil, ErrNotVendored
+	}
+	data, err := remote(ctx, d)
+	if err != nil {
+		return nil, err
+	}
+	return l.loadArchive(data, path.Join(dir, "charts"))
+}
+
+// missingDependencies matches by name alone, as Helm does: a vendored chart of another
+// version is still what gets installed.
+func missingDependencies(c *chart.Chart, alwaysLocked bool) []Dependency {
+	var missing []Dependency
+	requirements, locked := c.Metadata.Dependencies, lockInSync(c)
+	if alwaysLocked && c.Lock != nil && !slices.Contains(c.Lock.Dependencies, nil) {
+		requirements, locked = c.Lock.Dependencies, false
+	}
+	for i, required := range requirements {
+		d := Dependency{Name: required.Name, Version: required.Version, Repository: required.Repository}
+		if locked {
+			d.Version = c.Lock.Dependencies[i].Version
+		}
+		vendored := slices.ContainsFunc(c.Dependencies(), func(sub *chart.Chart) bool { return sub.Name() == d.Name })
+		if !vendored && !slices.Contains(missing, d) {
+			missing = append(missing, d)
+		}
+	}
+	return missing
+}
+
+// lockInSync recomputes the digest in Chart.lock; Helm's function for it is internal.
+func lockInSync(c *chart.Chart) bool {
+	if c.Lock == nil || len(c.Lock.Dependencies) != len(c.Metadata.Dependencies) || slices.Contains(c.Lock.Dependencies, nil) {
+		return false
+	}
+	data, err := json.Marshal([][]*chart.Dependency{c.Metadata.Dependencies, c.Lock.Dependencies})
+	return err == nil && c.Lock.Digest == fmt.Sprintf("sha256:%x", sha256.Sum256(data))
+}
+
+// countInstances counts a chart and its subcharts, once per alias, until it passes the limit.
+func countInstances(c *chart.Chart) int {
+	aliases := map[string]int{}
+	for _, d := range c.Metadata.Dependencies {
+		aliases[d.Name]++
+	}
+	n := 1
+	for _, sub := range c.Dependencies() {
+		n = min(n+max(1, aliases[sub.Name()])*countInstances(sub), maxSubcharts+1)
+	}
+	return n
+}

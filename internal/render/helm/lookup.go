@@ -1,0 +1,25 @@
+package helm
+
+import (
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+)
+
+// lookup serves Helm's engine. It notes when an answer is not complete, and then finds nothing
+// or a part of the object.
+func (r *rendering) lookup(b *sandbox.Budget, answer func(partial.Call) partial.Answer) func(apiVersion, kind, namespace, name string) map[string]any {
+	return func(apiVersion, kind, namespace, name string) map[string]any {
+		if answer == nil {
+			return map[string]any{}
+		}
+		found := answer(partial.Call{APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name})
+		r.lacksAnswer = r.lacksAnswer || !found.Known || len(found.Unknown) > 0
+		if found.Object == nil {
+			return map[string]any{}
+		}
+		b.Encode(found.Object)
+		return runtime.DeepCopyJSON(found.Object)
+	}
+}

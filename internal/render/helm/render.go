@@ -1,0 +1,405 @@
+package helm
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"sort"
+	"strings"
+	"sync"
+	"text/template"
+
+	"github.com/Masterminds/sprig/v3"
+	"helm.sh/helm/v4/pkg/chart/common"
+	commonutil "helm.sh/helm/v4/pkg/chart/common/util"
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
+	"helm.sh/helm/v4/pkg/engine"
+	releaseutil "helm.sh/helm/v4/pkg/release/v1/util"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Release is what a chart is rendered with. Render does not modify it.
+type Release struct {
+	// Name and Namespace default to those of `helm template`.
+	Name, Namespace string
+	Values          map[string]any
+	// Decrypted is true if the chart gets the plain text of the ciphertext of SOPS in Values,
+	// and another value for each HiddenValue.
+	Decrypted bool
+	// Overrides is not nil if a layer of values cannot be read. It holds the values that take
+	// precedence over that layer; all others are only assumed.
+	Overrides map[string]any
+	// Assumed are the paths of further values that may really be others.
+	Assumed [][]string
+	// Defaults replaces the chart's values.yaml unless it is nil.
+	Defaults map[string]any
+	// Version overrides the chart's version.
+	Version string
+	// KubeVersion is checked against the chart's constraint only if it is given.
+	KubeVersion string
+	// UnknownKubeVersion is true if the cluster may have another version.
+	UnknownKubeVersion bool
+	// APIVersions adds to Helm's built-in list.
+	APIVersions []string
+	// Discovered is true if APIVersions replaces that list, as it does when Helm asks a cluster.
+	Discovered bool
+	// OtherAPIs says what is known of the rest, apart from those that Serves, if set, accepts.
+	OtherAPIs Availability
+	Serves    func(apiVersion string) bool
+	// Lookup answers `lookup`. Without it every call finds nothing, as in Argo CD.
+	Lookup func(partial.Call) partial.Answer
+
+	IncludeCRDs, SkipSchema bool
+	// Upgrade sets .Release.IsUpgrade and makes .Release.Revision unknown.
+	Upgrade bool
+	// Sensitive lists values that no error may contain.
+	Sensitive []string
+}
+
+// Availability says whether a cluster serves an API.
+type Availability int
+
+// The degrees.
+const (
+	NotServed Availability = iota
+	ProbablyNotServed
+	ProbablyServed
+)
+
+// Output is a rendered release.
+type Output struct {
+	// Manifests are in a fixed order. They include hooks, but not NOTES.txt.
+	Manifests []Manifest
+	// Empty lists the templates, other than partials, that have no output. Those of
+	// disabled subcharts are among them.
+	Empty []string
+	// Credentials are the values whose names say that they are secret.
+	Credentials []string
+	// Unanswered are the calls of `lookup` that the causes in Documents refer to.
+	Unanswered []partial.Call
+	// Undetermined, if set, says why it is not known what depends on the unknown inputs.
+	Undetermined string
+}
+
+// Manifest is the output of one template: any number of YAML documents.
+type Manifest struct {
+	// Template is the file's path in the file system. An archive's files have the paths
+	// that they would have if it were unpacked.
+	Template string
+	// Text is deterministic. It is empty if only other inputs give output.
+	Text []byte
+	// RandomVariant is the text with other random values, another time and another revision.
+	// It is nil if that changes nothing, and empty but not nil if that removes the output.
+	// Fields that differ from Text are unknown.
+	RandomVariant []byte
+	// Uncertain is set if the template uses such values, and the variant did not render.
+	Uncertain bool
+	// Documents is nil unless the output depends on hidden values, on a `lookup` without an
+	// answer or on unknown capabilities. Text then has stand-ins.
+	Documents []partial.Document
+}
+
+// scenario selects the results of the functions that depend on the environment.
+type scenario struct{ otherRandom bool }
+
+// rendering is the result of one run of the engine.
+type rendering struct {
+	chart *chart.Chart
+	// By Helm's name for the template.
+	templates map[string]*sourceFile
+	texts     map[string]string
+	documents map[string][]partial.Document
+	// randomCalls is by the template's path.
+	randomCalls map[string]int
+	// failedToExecute is true if the templates parse, and one of them fails.
+	failedToExecute bool
+	// lacksAnswer is true if the engine met a `lookup` without a complete answer.
+	lacksAnswer bool
+	unanswered  []partial.Call
+	// skippedSubcharts is true if hidden values may enable further charts.
+	skippedSubcharts bool
+}
+
+func (c *Chart) newRendering() *rendering {
+	return &rendering{chart: cloneChart(c.root), templates: map[string]*sourceFile{}, randomCalls: map[string]int{}}
+}
+
+// Render renders a release. Its error is a fault (see AsFault) or that of ctx.
+//
+// Helm's engine gives the result unless an input is unknown. Package partial then evaluates
+// the templates again, to find what depends on it.
+func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
+	out, run := &Output{}, c.render
+	first, err := run(ctx, release, scenario{})
+	if first.needsEvaluation(release, err) {
+		evaluated, failure := c.evaluate(ctx, release, scenario{})
+		failed, isFault := AsFault(failure)
+		switch {
+		case failure == nil:
+			first, err, run = evaluated, nil, c.evaluate
+		case !isFault:
+			err = failure
+		case err == nil:
+			out.Undetermined = c.withoutSecrets(failed, release).Error()
+		case !errors.Is(failed, ErrLimit) && !samePlace(failed, err):
+			err = failed // the engine's error is one of a stand-in
+		}
+	}
+	if failed, ok := AsFault(err); ok {
+		return nil, c.withoutSecrets(failed, release)
+	} else if err != nil {
+		return nil, err
+	}
+	// A variant that fails is no fault of the chart; its manifests become uncertain.
+	release.SkipSchema = true
+	variant := first
+	if len(first.randomCalls) > 0 || release.Upgrade && first.mentions(".Revision") {
+		if variant, err = run(ctx, release, scenario{otherRandom: true}); err != nil {
+			variant = nil
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+
+	out.Credentials = mask.Credentials([]any{release.Values, release.Defaults, c.root.Values})
+	if release.IncludeCRDs {
+		for _, crd := range first.chart.CRDObjects() {
+			out.Manifests = append(out.Manifests, Manifest{Template: c.files[crd.File].path, Text: crd.File.Data})
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(first.texts)) {
+		m := first.manifest(name, variant)
+		if isManifest(name) && (len(m.Text) > 0 || m.RandomVariant != nil || m.Uncertain || m.Documents != nil) {
+			out.Manifests = append(out.Manifests, m)
+		}
+	}
+	out.Empty, out.Unanswered = c.emptyTemplates(out.Manifests), first.unanswered
+	return out, nil
+}
+
+func (c *Chart) withoutSecrets(e *manifest.Error, release Release) *manifest.Error {
+	if !errors.Is(e, ErrLimit) {
+		e.Problem = redact(e.Problem, mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values}))
+	}
+	return e
+}
+
+func samePlace(a *manifest.Error, other error) bool {
+	b, ok := AsFault(other)
+	return ok && a.File == b.File && a.Line == b.Line
+}
+
+// needsEvaluation reports whether unknown inputs may change the engine's result or avert its error.
+func (r *rendering) needsEvaluation(release Release, err error) bool {
+	if err != nil && !r.failedToExecute {
+		return false
+	}
+	if r.lacksAnswer || release.hidesValues() {
+		return true
+	}
+	// A value can hold a template.
+	asks := r.mentions("Capabilities") || r.mentions("tpl") && strings.Contains(fmt.Sprint(release.Values, r.chart.Values), ".Capabilities")
+	return asks && (release.UnknownKubeVersion || release.OtherAPIs != NotServed)
+}
+
+// manifest compares a template's output with that of the variant, which is nil if it failed.
+func (r *rendering) manifest(name string, variant *rendering) Manifest {
+	file := r.templates[name].path
+	m := Manifest{Template: file, Text: documents(r.texts[name]), Uncertain: r.randomCalls[file] > 0 && variant == nil}
+	if variant != nil && variant.texts[name] != r.texts[name] {
+		m.RandomVariant = documents(variant.texts[name])
+	}
+	if slices.ContainsFunc(r.documents[name], partial.Document.Uncertain) {
+		if m.Documents = r.documents[name]; variant != nil {
+			m.Documents = withRandomMarked(m.Documents, variant.documents[name])
+		}
+	}
+	return m
+}
+
+func (r *rendering) mentions(text string) bool {
+	for _, file := range r.templates {
+		if file.program != nil && strings.Contains(file.program.Source, text) {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *Chart) emptyTemplates(manifests []Manifest) []string {
+	empty := map[string]bool{}
+	c.walkTemplates(c.root, func(name string, file *sourceFile) {
+		if isManifest(name) {
+			empty[file.path] = true
+		}
+	})
+	for _, m := range manifests {
+		if len(m.Text) > 0 {
+			delete(empty, m.Template)
+		}
+	}
+	return slices.Sorted(maps.Keys(empty))
+}
+
+func (c *Chart) walkTemplates(ch *chart.Chart, visit func(name string, file *sourceFile)) {
+	for _, sub := range ch.Dependencies() {
+		c.walkTemplates(sub, visit)
+	}
+	for _, f := range ch.Templates {
+		visit(path.Join(ch.ChartFullPath(), f.Name), c.files[f])
+	}
+}
+
+func isManifest(name string) bool {
+	return !strings.HasPrefix(path.Base(name), "_") && !strings.HasSuffix(name, "NOTES.txt")
+}
+
+// documents splits and joins a template's output as Helm does, which is not quite as
+// YAML does, and drops the documents that hold only comments.
+func documents(text string) []byte {
+	split := releaseutil.SplitManifests(text)
+	keys := slices.Collect(maps.Keys(split))
+	sort.Sort(releaseutil.BySplitManifestsOrder(keys))
+	out := []byte{}
+	for _, key := range keys {
+		if !hasContent(split[key]) {
+			continue
+		}
+		if len(out) > 0 {
+			out = append(out, "---\n"...)
+		}
+		out = append(append(out, split[key]...), '\n')
+	}
+	return out
+}
+
+func hasContent(document string) bool {
+	for line := range strings.Lines(document) {
+		if line = strings.TrimSpace(line); line != "" && line != "---" && line[0] != '#' {
+			return true
+		}
+	}
+	return false
+}
+
+// render runs Helm's engine, with stand-ins for hidden values. After an error, the rendering
+// says how far it came.
+func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rendering, error) {
+	r := c.newRendering()
+	err := sandbox.Run(ctx, func(b *sandbox.Budget) error {
+		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
+		values, err := renderValues(r.chart, release, s)
+		if err != nil {
+			return NewFault(b.File(), oneLine(redact(err.Error(), release.Sensitive)))
+		}
+		given := values["Values"].(common.Values)
+		hidden := func([]string) bool { return false }
+		if release.hidesValues() {
+			values["Values"] = common.Values(withStandIns(given))
+			hidden = func(path []string) bool { return release.hiddenAt(given, path) }
+		}
+		if !release.SkipSchema {
+			if err := c.validateValues(r.chart, values["Values"].(common.Values), b, hidden); err != nil {
+				err.Problem = oneLine(redact(err.Problem, release.Sensitive))
+				return err
+			}
+		}
+		c.walkTemplates(r.chart, func(name string, file *sourceFile) { r.templates[name] = file })
+		r.texts, err = engine.Engine{CustomTemplateFuncs: r.functions(b, release, s)}.RenderWithContext(ctx, r.chart, values)
+		if err != nil {
+			r.failedToExecute = !strings.HasPrefix(err.Error(), "parse error")
+			return inFile(b.File(), engineError(err, r.templates, release.Sensitive))
+		}
+		// Parsed YAML takes a hundred times the memory of its text, and every caller parses it.
+		for _, name := range slices.Sorted(maps.Keys(r.texts)) {
+			b.CheckOutput(r.templates[name].path, r.texts[name])
+		}
+		return nil
+	})
+	return r, sandboxError(err)
+}
+
+var sprigFunctions = sync.OnceValue(sprig.TxtFuncMap)
+
+// meteredFunctions are those that Helm takes unchanged from Sprig and text/template.
+var meteredFunctions = sync.OnceValue(func() template.FuncMap {
+	functions := sandbox.Builtins()
+	maps.Copy(functions, sprigFunctions())
+	for _, name := range []string{"env", "expandenv", "getHostByName", "fail", "toJson", "mustToJson", "fromJson"} {
+		delete(functions, name)
+	}
+	return functions
+})
+
+// DefaultKubeVersion is the Kubernetes version of a Release that gives none.
+func DefaultKubeVersion() string { return common.DefaultCapabilities.KubeVersion.Version }
+
+func (r *rendering) functions(b *sandbox.Budget, release Release, s scenario) template.FuncMap {
+	used := map[string]bool{}
+	for _, file := range r.templates {
+		if file.program != nil {
+			maps.Copy(used, file.program.Functions)
+		}
+	}
+	functions := b.Probes()
+	for name, function := range meteredFunctions() {
+		if used[name] || used["tpl"] {
+			functions[name] = b.Meter(name, function)
+		}
+	}
+	random := &fixedRandom{budget: b, alternate: s.otherRandom, calls: r.randomCalls}
+	maps.Copy(functions, random.functions())
+	functions["lookup"] = r.lookup(b, release.Lookup)
+	return functions
+}
+
+// renderValues applies a release to ch and returns the root context of its templates.
+func renderValues(ch *chart.Chart, release Release, s scenario) (common.Values, error) {
+	if ch.Metadata.Type == "library" {
+		return nil, fmt.Errorf("%s is a library chart and cannot be installed", ch.Name())
+	}
+	ch.Metadata.Version = cmp.Or(release.Version, ch.Metadata.Version)
+	if release.Defaults != nil {
+		ch.Values = release.Defaults
+	}
+	capabilities := common.DefaultCapabilities.Copy()
+	if release.Discovered {
+		capabilities.APIVersions = nil
+	}
+	capabilities.APIVersions = slices.Concat(capabilities.APIVersions, release.APIVersions)
+	if release.KubeVersion != "" {
+		version, err := common.ParseKubeVersion(release.KubeVersion)
+		if err != nil {
+			return nil, fmt.Errorf("invalid Kubernetes version: %w", err)
+		}
+		if want := ch.Metadata.KubeVersion; want != "" && !chartutil.IsCompatibleRange(want, version.String()) {
+			return nil, fmt.Errorf("the chart requires Kubernetes %s, not %s", want, version)
+		}
+		capabilities.KubeVersion = *version
+	}
+	options := common.ReleaseOptions{
+		Name: cmp.Or(release.Name, "release-name"), Namespace: cmp.Or(release.Namespace, "default"),
+		Revision: 1, IsInstall: !release.Upgrade, IsUpgrade: release.Upgrade,
+	}
+	if release.Upgrade && s.otherRandom {
+		options.Revision++
+	}
+	values := release.Values
+	if release.hidesValues() {
+		values = withStandIns(values)
+	}
+	if err := chartutil.ProcessDependencies(ch, values); err != nil {
+		return nil, err
+	}
+	return commonutil.ToRenderValuesWithSchemaValidation(ch, release.Values, options, capabilities, true)
+}

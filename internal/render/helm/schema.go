@@ -1,0 +1,179 @@
+package helm
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/santhosh-tekuri/jsonschema/v6"
+	"github.com/santhosh-tekuri/jsonschema/v6/kind"
+	"golang.org/x/text/language"
+	"golang.org/x/text/message"
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+const (
+	schemaFile = "values.schema.json"
+	schemaURL  = "file:///" + schemaFile
+	// stepFormat is a format that accepts everything and counts as a step of the render.
+	stepFormat = "step"
+)
+
+// valuesSchema replaces Helm's validation, which downloads remote references and
+// compiles the schema again for every release. The validator is the one Helm uses.
+type valuesSchema struct {
+	data []byte
+
+	mu       sync.Mutex
+	compiled *jsonschema.Schema
+	budget   *sandbox.Budget // of the render that holds mu
+}
+
+func newValuesSchema(data []byte) *valuesSchema { return &valuesSchema{data: data} }
+
+func (s *valuesSchema) validate(values map[string]any, b *sandbox.Budget) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.compiled == nil {
+		if err := s.compile(); err != nil {
+			return err
+		}
+	}
+	s.budget = b
+	return s.compiled.Validate(values)
+}
+
+func (s *valuesSchema) compile() error {
+	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(s.data))
+	if err != nil {
+		return err
+	}
+	var references []string
+	if !findReferences(doc, "", &references) {
+		doc, references = true, nil
+	}
+	compiler := jsonschema.NewCompiler()
+	compiler.UseLoader(jsonschema.SchemeURLLoader{})
+	if err := compiler.AddResource(schemaURL, doc); err != nil {
+		return err
+	}
+	s.compiled, err = compiler.Compile(schemaURL)
+	if _, remote := errors.AsType[*jsonschema.LoadURLError](err); remote {
+		// Only a custom meta-schema is left to load. Without it nothing can be checked.
+		s.compiled = &jsonschema.Schema{Bool: new(true)}
+		return nil
+	}
+	// References can multiply the work exponentially, and a format is the validator's only callback.
+	step := &jsonschema.Format{Name: stepFormat, Validate: func(any) error {
+		s.budget.Step()
+		s.budget.Allocate(512)
+		return nil
+	}}
+	for _, pointer := range references {
+		if sub, err := compiler.Compile(schemaURL + "#" + pointer); err == nil {
+			sub.Format = step
+		}
+	}
+	return err
+}
+
+var pointerEscaper = strings.NewReplacer("~", "~0", "/", "~1", "%", "%25")
+
+// findReferences lists the subschemas with a local reference and removes the other
+// references. It returns false if that could make the schema reject valid values.
+func findReferences(node any, pointer string, local *[]string) bool {
+	ok := true
+	switch node := node.(type) {
+	case []any:
+		for i, child := range node {
+			ok = findReferences(child, fmt.Sprintf("%s/%d", pointer, i), local) && ok
+		}
+	case map[string]any:
+		for key, child := range node {
+			target, isString := child.(string)
+			switch {
+			case !isString || key != "$ref" && key != "$dynamicRef" && key != "$recursiveRef":
+				ok = findReferences(child, pointer+"/"+pointerEscaper.Replace(key), local) && ok
+			case strings.HasPrefix(target, "#"):
+				*local = append(*local, pointer)
+			default:
+				// Up to draft 7 a reference overrides the keywords beside it, so they go with it.
+				maps.DeleteFunc(node, func(keyword string, _ any) bool {
+					return !slices.Contains([]string{"$schema", "$defs", "definitions"}, keyword)
+				})
+				ok = ok && !slices.ContainsFunc(strings.Split(pointer, "/"), func(keyword string) bool {
+					return slices.Contains([]string{"oneOf", "not", "if", "$defs", "definitions"}, keyword)
+				})
+			}
+		}
+	}
+	return ok
+}
+
+// validateValues checks the values of a chart and of its enabled subcharts. Hidden reports
+// whether the value at a path is a stand-in or holds one, so that it cannot be judged.
+func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, hidden func(path []string) bool) *manifest.Error {
+	if file := c.files[rawFile(ch, schemaFile)]; file != nil {
+		b.SetFile(file.path)
+		err := file.schema.validate(values, b)
+		if invalid, ok := errors.AsType[*jsonschema.ValidationError](err); ok {
+			if found := violations(invalid, hidden); len(found) > 0 {
+				slices.Sort(found)
+				e := NewFault(file.path, "the values do not match the schema: "+strings.Join(slices.Compact(found), "; "))
+				e.Err = ErrMissingValues
+				return e
+			}
+		} else if err != nil {
+			return NewFault(file.path, "invalid schema: "+err.Error())
+		}
+	}
+	for _, sub := range ch.Dependencies() {
+		if scoped, ok := values[sub.Name()].(map[string]any); ok {
+			hiddenInSub := func(path []string) bool { return hidden(append([]string{sub.Name()}, path...)) }
+			if err := c.validateValues(sub, scoped, b, hiddenInSub); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// violations describes the failed keywords without quoting any value.
+func violations(err *jsonschema.ValidationError, hidden func(path []string) bool) []string {
+	switch err.ErrorKind.(type) {
+	case *kind.Schema, *kind.Group, *kind.AllOf, *kind.Reference: // each of their causes is a violation by itself
+	default:
+		if hidden(err.InstanceLocation) {
+			return nil
+		}
+	}
+	var found []string
+	for _, cause := range err.Causes {
+		found = append(found, violations(cause, hidden)...)
+	}
+	if len(err.Causes) > 0 {
+		return found
+	}
+	var text string
+	switch k := err.ErrorKind.(type) {
+	case *kind.AdditionalProperties:
+		text = "unknown keys " + strings.Join(slices.Sorted(slices.Values(k.Properties)), ", ")
+	case *kind.Required, *kind.Type, *kind.Enum, *kind.Const, *kind.MinItems, *kind.MaxItems:
+		text = k.LocalizedString(message.NewPrinter(language.English))
+	case *kind.Not, *kind.FalseSchema:
+		text = "not allowed"
+	case *kind.Pattern:
+		text = "does not match " + k.Want
+	default:
+		text = "violates " + cmp.Or(strings.Join(k.KeywordPath(), "."), "the schema")
+	}
+	return []string{cmp.Or(strings.Join(err.InstanceLocation, "."), "top level") + ": " + text}
+}

@@ -1,0 +1,89 @@
+package helm
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+)
+
+// subchart is an instance of a chart within a release.
+type subchart struct {
+	// path is Helm's name for it, and keys lead to its values.
+	path string
+	keys []string
+	// enabled is true, false or unknown.
+	enabled any
+}
+
+// findSwitches records for a chart and those below it whether they are enabled. Processed is
+// the same chart as the stand-ins leave it, or nil if they disable it.
+func findSwitches(e *partial.Evaluator, written, processed *chart.Chart, values map[string]any, at subchart, switches map[string]any) {
+	switches[at.path] = at.enabled
+	for _, sub := range written.Dependencies() {
+		requirements := slices.DeleteFunc(slices.Clone(written.Metadata.Dependencies), func(d *chart.Dependency) bool { return d.Name != sub.Name() })
+		// Helm installs a chart in the charts folder even if no entry matches it.
+		for _, d := range append(requirements, &chart.Dependency{Name: sub.Name()}) {
+			name := cmp.Or(d.Alias, d.Name)
+			inner := subchart{path: at.path + "/charts/" + name, keys: append(slices.Clip(at.keys), name)}
+			if _, seen := switches[inner.path]; seen {
+				continue
+			}
+			kept := dependencyNamed(processed, name)
+			likely := kept != nil || processed == nil
+			inner.enabled = e.Switch(at.enabled, values, deciders(d, at.keys), likely)
+			findSwitches(e, sub, kept, values, inner, switches)
+		}
+	}
+}
+
+func dependencyNamed(c *chart.Chart, name string) *chart.Chart {
+	if c == nil {
+		return nil
+	}
+	for _, sub := range c.Dependencies() {
+		if sub.Name() == name {
+			return sub
+		}
+	}
+	return nil
+}
+
+// deciders lists the values that enable a dependency: its conditions in order, then all tags.
+func deciders(d *chart.Dependency, parent []string) (paths [][]string) {
+	for condition := range strings.SplitSeq(strings.TrimSpace(d.Condition), ",") {
+		if condition != "" {
+			paths = append(paths, slices.Concat(parent, strings.Split(condition, ".")))
+		}
+	}
+	if len(d.Tags) > 0 {
+		paths = append(paths, []string{"tags"})
+	}
+	return paths
+}
+
+// skipsSubcharts reports whether hidden values may enable a chart that the stand-ins disable.
+func skipsSubcharts(processed *chart.Chart, switches map[string]any) bool {
+	kept := map[string]bool{}
+	for queue := []*chart.Chart{processed}; len(queue) > 0; queue = append(queue[1:], queue[0].Dependencies()...) {
+		kept[queue[0].ChartFullPath()] = true
+	}
+	for path, enabled := range switches {
+		if _, known := enabled.(bool); !known && !kept[path] {
+			return true
+		}
+	}
+	return false
+}
+
+func enableAll(c *chart.Chart) {
+	for _, d := range c.Metadata.Dependencies {
+		d.Condition, d.Tags = "", nil
+	}
+	for _, sub := range c.Dependencies() {
+		enableAll(sub)
+	}
+}

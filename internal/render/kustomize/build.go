@@ -1,0 +1,191 @@
+package kustomize
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"os"
+	"path"
+	"slices"
+	"sync"
+
+	"go.yaml.in/yaml/v3"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/api/resmap"
+	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/kustomize/kyaml/openapi"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Objects builds the kustomization and returns the objects that matter, each with the
+// documents that it was made from. Patches lists further such documents.
+func (p *Plan) Objects(patches []checks.Source) ([]*checks.Object, *manifest.Error) {
+	if p.Err != nil {
+		return nil, p.Err
+	}
+	if objects, ok := p.concatenate(); ok {
+		return objects, nil
+	}
+	var out []*checks.Object
+	for _, part := range p.batches() {
+		text, err := part.run(true)
+		if err != nil {
+			text, err = part.run(false) // a patch may need what was trimmed
+		}
+		if err != nil {
+			return nil, part.explain(err)
+		}
+		f := p.store.Parse(path.Dir(p.root.file), text, 0)
+		if f.Relevant || f.Unsafe {
+			return nil, cmp.Or(part.syntaxError(), f.Err)
+		}
+		if len(f.Objects) > 0 {
+			sources := append(part.sources(), patches...)
+			for _, o := range f.Objects {
+				o.Sources = sourcesOf(o, sources)
+			}
+		}
+		out = append(out, f.Objects...)
+	}
+	for _, secret := range p.encrypted {
+		out = append(slices.DeleteFunc(out, func(o *checks.Object) bool { return o.Reference() == secret.Reference() }), secret)
+	}
+	return out, nil
+}
+
+// YAML builds the kustomization and returns what `kustomize build` prints.
+func (p *Plan) YAML() ([]byte, *manifest.Error) {
+	if p.Err != nil {
+		return nil, p.Err
+	}
+	text, err := p.run(false)
+	if err != nil {
+		return nil, p.explain(err)
+	}
+	return text, nil
+}
+
+// concatenate skips kustomize where it would only join files: its time grows with the
+// square of their number.
+func (p *Plan) concatenate() (out []*checks.Object, ok bool) {
+	if p.transforms {
+		return nil, false
+	}
+	seen := map[checks.Reference]bool{}
+	for _, name := range p.resources {
+		for _, o := range p.store.File(p.tree, name).Objects {
+			if seen[o.Reference()] || o.Name == "" || len(o.Duplicates) > 0 || o.Mentions("config.kubernetes.io/") {
+				return nil, false
+			}
+			seen[o.Reference()] = true
+			out = append(out, o)
+		}
+	}
+	return out, true
+}
+
+const batchSize = 50
+
+// batches splits a long list of resources if no resource can affect another.
+func (p *Plan) batches() []*Plan {
+	resources := p.root.value.Get("resources").Items()
+	if len(resources) <= batchSize || len(p.supplied)+len(p.mounts) > 0 || slices.ContainsFunc(p.layers, func(l *layer) bool { return !l.independent(l == p.root) }) {
+		return []*Plan{p}
+	}
+	var out []*Plan
+	root := p.root.value.Node()
+	for batch := range slices.Chunk(resources, batchSize) {
+		manifest.Set(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(batch, checks.Value.Node)})
+		out = append(out, Load(p.tree, p.store, path.Dir(p.root.file), checks.NewValue(root)))
+	}
+	return out
+}
+
+func (l *layer) independent(root bool) bool {
+	if !root {
+		// Only these make references between the kinds that matter follow a new name.
+		return !l.field("configurations").Exists() && !l.field("crds").Exists() && !l.field("vars").Exists() && !l.field("openapi").Exists()
+	}
+	for key := range l.value.Fields() {
+		if !oneOf(key, "apiVersion", "kind", "resources", "namespace", "namePrefix", "nameSuffix", "patches", "images", "labels", "commonLabels", "commonAnnotations") {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(l.field("patches").Items(), func(patch checks.Value) bool { return !patch.Get("target").Exists() })
+}
+
+// globals guards kustomize's process-wide state: its OpenAPI schema, and os.Stderr, to
+// which it writes about deprecated fields.
+var globals sync.RWMutex
+
+func (p *Plan) uses(fields ...string) bool {
+	for _, component := range p.mounts {
+		if component.uses(fields...) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(p.layers, func(l *layer) bool {
+		return slices.ContainsFunc(fields, func(name string) bool { return l.field(name).Present() })
+	})
+}
+
+func (p *Plan) run(trim bool) (text []byte, err error) {
+	if p.uses("openapi", "bases", "commonLabels", "imageTags", "patchesJson6902", "patchesStrategicMerge", "vars") {
+		globals.Lock()
+		defer globals.Unlock()
+		defer silence()()
+	} else {
+		globals.RLock()
+		defer globals.RUnlock()
+		openapi.Schema() // loading it on demand would race with other builds
+	}
+	if p.uses("openapi") {
+		defer openapi.ResetOpenAPI()
+	}
+	defer func() {
+		if recover() != nil {
+			err = errors.New("kustomize panicked")
+		}
+	}()
+	options := krusty.MakeDefaultOptions()
+	options.Reorder, options.LoadRestrictions = krusty.ReorderOptionUnspecified, types.LoadRestrictionsNone
+	built, err := krusty.MakeKustomizer(options).Run(newSandbox(p, trim), path.Join("/", path.Dir(p.root.file)))
+	if err != nil {
+		return nil, err
+	}
+	if trim {
+		if text, ok := asJSON(built); ok {
+			return text, nil
+		}
+	}
+	return built.AsYaml()
+}
+
+// asJSON stops where AsYaml would convert JSON to YAML. It is not ok if there
+// are variables, whose type depends on their quoting.
+func asJSON(built resmap.ResMap) (text []byte, ok bool) {
+	for _, resource := range built.Resources() {
+		document, err := marshalJSON(resource)
+		if err != nil || bytes.Contains(document, []byte("${")) {
+			return nil, false
+		}
+		text = append(append(text, document...), '\n')
+	}
+	return text, true
+}
+
+func silence() (restore func()) {
+	null, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
+	if err != nil {
+		return func() {}
+	}
+	stderr := os.Stderr
+	os.Stderr = null
+	return func() {
+		os.Stderr = stderr
+		null.Close()
+	}
+}

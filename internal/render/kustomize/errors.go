@@ -1,0 +1,75 @@
+package kustomize
+
+import (
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// causes translates kustomize's errors. Its own text quotes files, which may hold secrets.
+var causes = []struct{ text, means string }{
+	{"Found multiple kustomization files", "a directory has more than one kustomization file"},
+	{"cycle detected", "kustomizations include each other"},
+	{"already registered id", "two resources are the same object"},
+	{"ID conflict", "two resources are the same object"},
+	{"no matches for Id", "a patch matches no resource"},
+	{"no resource matches", "a patch matches no resource"},
+	{"failed to find unique target for patch", "a patch matches no resource, or several"},
+	{"operation does not apply", "a JSON patch names a path that its target lacks"},
+	{"nonexistent key", "a JSON patch names a path that its target lacks"},
+	{"unable to parse SM or JSON patch", "a patch is neither a strategic merge patch nor a JSON patch"},
+	{"unknown field", "a kustomization has an unknown field"},
+	{"cannot unmarshal", "a field of a kustomization has the wrong type"},
+	{"missing metadata.name", "a resource has no metadata.name"},
+	{"missing Resource metadata", "a resource is not a Kubernetes object"},
+	{"missing kind", "a resource has no kind"},
+	{"is empty", "a kustomization is empty"},
+	{"replacement", "a replacement does not find its source or target"},
+	{"nothing selected by", "a replacement does not find its source"},
+	{"file does not exist", "a file that it names does not exist"},
+}
+
+// culprit matches the object or the field that an error is about. Neither is a value.
+var culprit = regexp.MustCompile(`(?:registered id:|matches for Id) (\w+)\.[\w.\[\]-]+/([\w.-]+)|(?:missing (?:key|path):|unknown field) "?([\w/.~-]+)`)
+
+func (p *Plan) explain(err error) *manifest.Error {
+	if syntax := p.syntaxError(); syntax != nil {
+		return syntax
+	}
+	problem := "kustomize cannot render it"
+	for _, cause := range causes {
+		if strings.Contains(err.Error(), cause.text) {
+			problem += ": " + cause.means
+			break
+		}
+	}
+	if m := culprit.FindStringSubmatch(err.Error()); m != nil {
+		problem += " (" + strings.TrimSpace(m[1]+" "+strings.TrimSuffix(m[2], ".")+m[3]) + ")"
+	}
+	// The error names the folders on the way to the kustomization that failed.
+	at := checks.Position{File: path.Dir(p.root.file)}
+	for _, l := range p.layers {
+		if p.tree.IsFile(l.file) && (l == p.root || strings.Contains(err.Error(), "'/"+path.Dir(l.file)+"'")) {
+			at = checks.Position{File: l.file, Line: 1}
+		}
+	}
+	return &manifest.Error{Position: at, Err: err, Problem: problem + "; run `kustomize build` for its full message, which may hold secrets"}
+}
+
+func (p *Plan) syntaxError() *manifest.Error {
+	for _, name := range p.documents() {
+		f := p.store.File(p.tree, name)
+		if f.Err != nil {
+			return f.Err
+		}
+		for _, o := range f.Objects {
+			if len(o.Duplicates) > 0 {
+				return manifest.Errorf(o.Duplicates[0].Second, "a key appears twice in one map, first in line %d", o.Duplicates[0].First.Line)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,176 @@
+package kustomize
+
+import (
+	"cmp"
+	"net/url"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Chart is an entry of helmCharts. Its paths start at the root of the revision.
+type Chart struct {
+	Spec checks.Value
+	// Dir is the chart's folder, "" if it has to be downloaded.
+	Dir       string
+	Namespace string
+	// ValuesFile is "" for the chart's own values.
+	ValuesFile       string
+	AdditionalValues []string
+}
+
+// RemoteBase is a folder of another git repository.
+type RemoteBase struct{ URL, Dir, Ref string }
+
+func (p *Plan) chart(l *layer, item checks.Value) {
+	name := item.Get("name").Text() + item.Get("chartName").Text()
+	home := cmp.Or(l.field("helmGlobals").Get("chartHome").Text(), "charts")
+	if version := item.Get("version").Text(); version != "" && item.Get("repo").Exists() {
+		home = path.Join(home, name+"-"+version)
+	}
+	c := &Chart{Spec: item, Dir: p.locate(l, path.Join(home, name)), Namespace: item.Get("namespace").Text()}
+	for up := l; up != nil; up = up.parent {
+		c.Namespace = cmp.Or(c.Namespace, up.field("namespace").Text())
+	}
+	if file := item.Get("valuesFile").Text(); file != "" {
+		c.ValuesFile = p.locate(l, file)
+	}
+	c.AdditionalValues = lists.Map(manifest.Texts(item.Get("additionalValuesFiles")), func(file string) string { return p.locate(l, file) })
+	files := paths("", item)
+	o := Omission{
+		Reason: "its chart " + name + " cannot be rendered: a values file is remote or missing, or it uses helmChartInflationGenerator or nameTemplate", Name: name,
+		Digest: manifest.Canonical(item) + p.contents(l, append(files, checks.NewValue(manifest.String(path.Join(home, name))))),
+	}
+	if item.Get("name").Exists() && !item.Get("nameTemplate").Exists() && !slices.ContainsFunc(files, func(file checks.Value) bool { return p.locate(l, file.Text()) == "" }) {
+		o.Chart = c
+	}
+	p.omit(l, item, o)
+}
+
+// gitURL splits the forms that kustomize accepts into host, path and query.
+var gitURL = regexp.MustCompile(`^(?:git::)?((?:https?|ssh)://[^/]+/|\w[\w-]*@[^:/]+[:/]|github\.com[:/])([^?]+)(?:\?(.*))?$`)
+
+// parseRemoteBase returns nil for a URL that names a single file.
+func parseRemoteBase(text string) *RemoteBase {
+	m := gitURL.FindStringSubmatch(text)
+	if m == nil || slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(m[2])) {
+		return nil
+	}
+	host := m[1]
+	if strings.HasPrefix(host, "github.com") {
+		host = "https://github.com/"
+	}
+	repository, dir, found := strings.Cut(m[2], "//")
+	if !found {
+		parts := strings.Split(m[2], "/")
+		end := 2 // owner and name
+		if i := slices.Index(parts, "_git"); i >= 0 {
+			end = i + 2
+		} else if i = slices.IndexFunc(parts, func(part string) bool { return strings.HasSuffix(part, ".git") }); i >= 0 {
+			end = i + 1
+		}
+		end = min(end, len(parts))
+		repository, dir = path.Join(parts[:end]...), path.Join(parts[end:]...)
+	}
+	query, _ := url.ParseQuery(m[3]) // kustomize ignores a bad query too
+	return &RemoteBase{URL: host + repository, Dir: dir, Ref: cmp.Or(query.Get("ref"), query.Get("version"))}
+}
+
+// suppliedPrefix begins the name under which kustomize reads a supplied part.
+const suppliedPrefix = ".rollout-pin-supplied-"
+
+// Supply gives the manifests of an omitted part, which the build then includes.
+func (p *Plan) Supply(o Omission, text []byte) {
+	o.in.supplied = append(o.in.supplied, p.addFile(o.in, text))
+}
+
+// Mount gives the plan of an omitted component, which the build then applies in its place.
+func (p *Plan) Mount(o Omission, component *Plan) {
+	folder := suppliedPrefix + manifest.Hash(o.Name)
+	if p.mounts == nil {
+		p.mounts = map[string]*Plan{}
+	}
+	p.mounts[path.Join(path.Dir(o.in.file), folder)] = component
+	p.encrypted = append(p.encrypted, component.encrypted...)
+	o.in.replace(o.item, path.Join(folder, path.Dir(component.root.file)))
+}
+
+// GeneratorFile is an entry of files or envs in a configMapGenerator.
+type GeneratorFile struct {
+	checks.Position
+	URL string
+
+	in             *layer
+	generator, ref checks.Value
+	// key is empty for an env file.
+	key     string
+	standIn string
+}
+
+// SupplyGeneratorFile gives the content of a file, which replaces its stand-in.
+func (p *Plan) SupplyGeneratorFile(f GeneratorFile, text []byte) {
+	ref := p.addFile(f.in, text)
+	if f.key != "" {
+		ref = f.key + "=" + ref
+	}
+	f.in.replace(f.ref, ref)
+	f.in.literals[f.generator] = slices.DeleteFunc(f.in.literals[f.generator], func(literal string) bool { return literal == f.standIn })
+}
+
+// replace makes kustomize read a local name instead of a URL.
+func (l *layer) replace(ref checks.Value, name string) {
+	if l.downloaded == nil {
+		l.downloaded = map[checks.Value]string{}
+	}
+	l.downloaded[ref] = name
+	l.dropped = slices.DeleteFunc(l.dropped, func(dropped checks.Value) bool { return dropped == ref })
+}
+
+// addFile puts a file beside a kustomization, and returns its name.
+func (p *Plan) addFile(l *layer, text []byte) string {
+	name := suppliedPrefix + manifest.Hash(string(text)) + ".yaml"
+	if p.supplied == nil {
+		p.supplied = map[string][]byte{}
+	}
+	p.supplied[path.Join(path.Dir(l.file), name)], p.transforms = text, true
+	return name
+}
+
+// isFileURL matches what kustomize tries to get as a single file.
+var isFileURL = regexp.MustCompile(`^https?://`).MatchString
+
+// RemotePatch is a file that a kustomization names by its URL, and cannot be built without.
+type RemotePatch struct {
+	checks.Position
+	URL string
+
+	in  *layer
+	ref checks.Value
+}
+
+// holds reports whether a value is part of the kustomization itself, and not of the
+// configuration of a plugin in it.
+func (l *layer) holds(ref checks.Value) bool { return slices.Contains(paths("", l.value), ref) }
+
+// SupplyPatches gets all RemotePatches, so that the plan can be built. If one is not available,
+// the text of get's error becomes that of Err.
+func (p *Plan) SupplyPatches(get func(url string) ([]byte, error)) {
+	if !p.awaitsPatches {
+		return
+	}
+	p.Err = nil
+	for _, patch := range p.RemotePatches {
+		text, err := get(patch.URL)
+		if err != nil {
+			p.fail(patch.Position, err.Error())
+			continue
+		}
+		patch.in.replace(patch.ref, p.addFile(patch.in, text))
+	}
+	p.Remote, p.awaitsPatches = p.Err != nil, false
+}

@@ -1,0 +1,214 @@
+// Package kustomize builds kustomizations in two steps. Load follows the references and
+// finds every input without running kustomize. Build runs kustomize on those files alone,
+// so a build cannot depend on anything that was not recorded, and opens no connection.
+package kustomize
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/kustomize/api/konfig"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// Plan is a kustomization with everything that it reads.
+type Plan struct {
+	// Inputs are the files, in the order of their use.
+	Inputs []string
+	// Omitted are the parts that cannot be built here. The rest is built without them.
+	Omitted []Omission
+	// RemotePatches are the patches and other settings that are named by a URL.
+	RemotePatches []RemotePatch
+	// GeneratorFiles are the files of ConfigMaps that are named by a URL. They have stand-ins
+	// until they are supplied.
+	GeneratorFiles []GeneratorFile
+	Content        manifest.Content
+	// Err is set if the kustomization cannot be built at all.
+	Err *manifest.Error
+	// Cyclic is true if the cause is a cycle, Remote if it is a remote patch.
+	Cyclic, Remote bool
+
+	tree  *revision.Tree
+	store *manifest.Store
+	root  *layer
+	// layers are the kustomizations in the order of their use.
+	layers []*layer
+	// resources are the files of objects, as often as they are named.
+	resources []string
+	read      map[string]bool
+	// supplied are the manifests of omitted parts, by made-up file names.
+	supplied map[string][]byte
+	// mounts are the plans of remote components, by the made-up folders of their repositories.
+	mounts map[string]*Plan
+	// encrypted are the Secrets that the KSOPS plugin would decrypt.
+	encrypted []*checks.Object
+	// awaitsPatches is true if Err is only about RemotePatches.
+	awaitsPatches bool
+	// transforms is false if the build only concatenates its resources.
+	transforms bool
+}
+
+// Omission is a remote resource, a plugin, a chart or a missing file.
+type Omission struct {
+	checks.Position
+	Reason string
+	// Name is the URL, chart or path.
+	Name string
+	// Digest changes with anything that may change what the part contributes.
+	Digest string
+	// Missing is true for a resource that does not exist.
+	Missing bool
+	// Chart, Base or URL is set for a part that the caller may supply. A URL without the
+	// suffix of a file may be either a Base or a file.
+	Chart *Chart
+	Base  *RemoteBase
+	URL   string
+	// Component is true if Base is an entry of components. It cannot be built by itself: see Mount.
+	Component bool
+
+	in   *layer
+	item checks.Value
+}
+
+// layer is one kustomization.
+type layer struct {
+	file   string
+	value  checks.Value
+	parent *layer
+	// generated is true if value is not the text of the file.
+	generated bool
+	// dropped are the list items that kustomize must not see.
+	dropped []checks.Value
+	// supplied are further resources, which stand in for dropped ones.
+	supplied []string
+	// downloaded are the names under which kustomize reads remote patches, components and generator files.
+	downloaded map[checks.Value]string
+	// literals stand in for generator files that are missing or remote.
+	literals map[checks.Value][]string
+	// patches are the inputs that change resources.
+	patches []string
+}
+
+// These stop bases that include each other many times over. Kustomize's time grows with
+// the square of its output.
+const (
+	maxLayers        = 20_000
+	maxLayersPerFile = 20
+)
+
+// IsFile reports whether name is that of a kustomization file.
+func IsFile(name string) bool { return slices.Contains(fileNames, path.Base(name)) }
+
+var fileNames = konfig.RecognizedKustomizationFileNames()
+
+// File returns the kustomization file of a folder, "" if it has none.
+func File(t *revision.Tree, dir string) string {
+	for _, name := range fileNames {
+		if name = path.Join(dir, name); t.IsFile(name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// Load plans the build of dir. If root is present, it replaces dir's kustomization file.
+func Load(t *revision.Tree, store *manifest.Store, dir string, root checks.Value) *Plan {
+	p := &Plan{tree: t, store: store, read: map[string]bool{}}
+	if resolved, err := t.Resolve(dir); err == nil {
+		dir = resolved
+	}
+	p.root = p.enter(dir, nil, root)
+	if p.Err == nil && len(p.RemotePatches) > 0 {
+		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL))
+		p.Remote, p.awaitsPatches = true, true
+	}
+	for i := range p.Omitted {
+		p.Omitted[i].Digest = p.digest(p.Omitted[i])
+	}
+	return p
+}
+
+func (p *Plan) fail(at checks.Position, problem string) {
+	p.Err = cmp.Or(p.Err, &manifest.Error{Position: at, Problem: problem})
+}
+
+func (p *Plan) input(name string) {
+	if !p.read[name] {
+		p.read[name] = true
+		p.Inputs = append(p.Inputs, name)
+	}
+}
+
+// parse records a file that kustomize reads as YAML.
+func (p *Plan) parse(name string) *manifest.File {
+	p.input(name)
+	f := p.store.File(p.tree, name)
+	p.Content |= f.Content
+	// Kustomize accepts some text that is not valid for a cluster, such as a template
+	// expression in a key.
+	if p.transforms = p.transforms || f.Err != nil; f.Unsafe || f.Relevant {
+		p.Err = cmp.Or(p.Err, f.Err)
+	}
+	return f
+}
+
+func (p *Plan) enter(dir string, parent *layer, replacement checks.Value) *layer {
+	l := &layer{file: File(p.tree, dir), parent: parent}
+	if l.file != "" {
+		f := p.parse(l.file)
+		l.value, p.Err = f.Document(), cmp.Or(p.Err, f.Err)
+	}
+	if replacement.Present() {
+		l.file, l.value, l.generated = cmp.Or(l.file, path.Join(dir, fileNames[0])), replacement, true
+	}
+	for up := parent; up != nil; up = up.parent {
+		if up.file == l.file {
+			p.fail(checks.Position{File: l.file}, "kustomize cannot render it: kustomizations name each other")
+			p.Cyclic = true
+			return l
+		}
+	}
+	switch p.layers = append(p.layers, l); {
+	case l.file == "":
+		p.fail(checks.Position{File: dir}, "kustomize cannot render it: there is no kustomization file")
+	case len(p.layers) > maxLayers:
+		p.fail(checks.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations", maxLayers))
+	case len(p.layers) > maxLayersPerFile*(len(p.read)+1):
+		p.fail(checks.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations for each of its files: its bases include each other too often", maxLayersPerFile))
+	default:
+		p.follow(l)
+	}
+	return l
+}
+
+// digest covers an omitted part and the transformations above it, but not the resources
+// beside it: scaling a pool does not change the remote base next to it.
+func (p *Plan) digest(o Omission) string {
+	parts := []string{o.Reason, o.Name, o.Digest}
+	for l := o.in; l != nil; l = l.parent {
+		files := l.patches
+		if l.field("replacements").Exists() || l.field("vars").Exists() {
+			files = p.Inputs
+		}
+		parts = append(parts, manifest.Canonical(l.value, "apiVersion", "kind", "resources", "bases", "configMapGenerator", "secretGenerator", "generators", "helmCharts"))
+		parts = append(parts, lists.Map(files, p.tree.ID)...)
+	}
+	return manifest.Hash(parts...)
+}
+
+// field finds a key in any case, as kustomize's JSON decoder does.
+func (l *layer) field(name string) checks.Value {
+	for key, v := range l.value.Fields() {
+		if strings.EqualFold(key, name) {
+			return v
+		}
+	}
+	return checks.Value{}
+}

@@ -1,0 +1,257 @@
+package kustomize
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// remote matches what kustomize would download.
+var remote = regexp.MustCompile(`(?i)^(git::|[a-z][a-z0-9+.-]*://|[a-z][a-z0-9-]*@|github\.com[/:])`)
+
+func isRemote(ref string) bool {
+	return (strings.ContainsAny(ref, ":@") || strings.Contains(strings.ToLower(ref), "github.com")) && remote.MatchString(ref)
+}
+
+// pathFields name files in kustomizations and in the configurations of built-in plugins.
+var pathFields = []string{
+	"crds", "configurations", "path", "paths", "files", "env", "envs", "patchesStrategicMerge",
+	"valuesFile", "additionalValuesFiles", "targetFilePath", "chartHome",
+}
+
+func oneOf(key string, names ...string) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(key, name) })
+}
+
+// follow reads what a kustomization refers to. Resources come first: later inputs count
+// as patches of earlier ones when a value is traced to its line.
+func (p *Plan) follow(l *layer) {
+	p.transforms = p.transforms || !l.field("resources").IsList()
+	for key, v := range l.value.Fields() {
+		if oneOf(key, "resources", "bases") {
+			for _, item := range v.Items() {
+				p.resource(l, item)
+			}
+		}
+	}
+	for key, v := range l.value.Fields() {
+		if oneOf(key, "apiVersion", "kind", "metadata", "resources", "bases") {
+			continue
+		}
+		p.transforms = true
+		before := len(p.Inputs)
+		var each func(*layer, checks.Value)
+		switch {
+		case oneOf(key, "components"):
+			each = p.resource
+		case oneOf(key, "configMapGenerator", "secretGenerator"):
+			each = p.generator
+		case oneOf(key, "generators", "transformers"):
+			each = p.plugin
+		case oneOf(key, "helmCharts", "helmChartInflationGenerator"):
+			each = p.chart
+		case oneOf(key, "validators"): // they change nothing
+			l.dropped = append(l.dropped, v.Items()...)
+		default:
+			p.files(l, l.file, paths(key, v))
+		}
+		for _, item := range v.Items() {
+			if each != nil {
+				each(l, item)
+			}
+		}
+		if oneOf(key, "components") {
+			l.patches = append(l.patches, p.Inputs[before:]...)
+		}
+	}
+}
+
+// paths finds the values that name files below a key.
+func paths(key string, v checks.Value) []checks.Value {
+	if oneOf(key, "commonLabels", "commonAnnotations", "labels", "annotations", "valuesInline", "fieldSpecs") {
+		return nil // these keys are the user's, or name fields
+	}
+	if text := v.Text(); text != "" && !strings.Contains(text, "\n") && oneOf(key, pathFields...) {
+		return []checks.Value{v}
+	}
+	out := lists.Concat(v.Items(), func(item checks.Value) []checks.Value { return paths(key, item) })
+	for key, field := range v.Fields() {
+		out = append(out, paths(key, field)...)
+	}
+	return out
+}
+
+// splitKey splits "key=path", the form in generators.
+func splitKey(text string) (key, file string) {
+	if key, file, ok := strings.Cut(text, "="); ok && !strings.ContainsAny(key, ":/?") {
+		return key, file
+	}
+	return path.Base(text), text
+}
+
+// locate returns the real path of a reference, "" if it is remote or missing.
+func (p *Plan) locate(l *layer, ref string) string {
+	dir := path.Dir(l.file)
+	name, err := p.tree.Resolve(path.Join(dir, ref))
+	if err != nil || path.IsAbs(ref) || isRemote(ref) {
+		return ""
+	}
+	if p.tree.IsFile(name) && !revision.Within(name, dir) && !p.tree.Confines(name) {
+		p.fail(checks.Position{File: l.file}, "kustomize cannot render it: a file lies outside of the kustomization that names it")
+		return ""
+	}
+	return name
+}
+
+func (p *Plan) omit(l *layer, item checks.Value, o Omission) {
+	o.Position, o.in, o.item = manifest.At(l.file, item), l, item
+	p.Omitted, l.dropped = append(p.Omitted, o), append(l.dropped, item)
+}
+
+// NotFetched describes a URL without its credentials and query.
+func NotFetched(url string) string {
+	url, _, _ = strings.Cut(url, "?")
+	return "the remote resource " + fetch.NormalizeURL(url) + " is not downloaded"
+}
+
+func (p *Plan) resource(l *layer, item checks.Value) {
+	switch name := p.locate(l, item.Text()); {
+	case isRemote(item.Text()):
+		o := Omission{Reason: NotFetched(item.Text()), Name: item.Text(), Base: parseRemoteBase(item.Text())}
+		o.Component = slices.Contains(l.field("components").Items(), item)
+		if isFileURL(item.Text()) && !o.Component {
+			o.URL = item.Text()
+		}
+		p.omit(l, item, o)
+	case name == "" && p.Err != nil:
+	case name == "" || !p.tree.Exists(name):
+		p.omit(l, item, Omission{Reason: "it names a file or directory that does not exist: " + item.Text(), Name: item.Text(), Missing: true})
+	case p.tree.IsDir(name):
+		p.enter(name, l, checks.Value{})
+	case p.parse(name).Encrypted:
+		p.omit(l, item, Omission{Reason: "SOPS encrypted all of " + path.Base(name) + ", including its kind", Name: name, Digest: p.tree.ID(name)})
+	default:
+		p.resources = append(p.resources, name)
+	}
+}
+
+// files records patches and other configuration. Kustomize reports those that are missing.
+func (p *Plan) files(l *layer, in string, refs []checks.Value) {
+	for _, ref := range refs {
+		_, file := splitKey(ref.Text())
+		if in == l.file && isFileURL(ref.Text()) && l.holds(ref) {
+			p.RemotePatches = append(p.RemotePatches, RemotePatch{Position: manifest.At(in, ref), URL: ref.Text(), in: l, ref: ref})
+		} else if isRemote(file) || isRemote(ref.Text()) {
+			p.fail(manifest.At(in, ref), NotFetched(file))
+			p.Remote = true
+		} else if name := p.locate(l, file); name != "" && p.tree.IsFile(name) {
+			p.parse(name)
+			l.patches = append(l.patches, name)
+		}
+	}
+}
+
+// Unavailable begins the value of a generated key whose file is remote or not in the
+// revision. The rest of the value identifies the file.
+const Unavailable = "rollout-pin.dev/unavailable:"
+
+func (p *Plan) generator(l *layer, item checks.Value) {
+	p.Content |= manifest.Values
+	for field, v := range item.Fields() {
+		for _, ref := range paths(field, v) {
+			key, file := splitKey(ref.Text())
+			if name := p.locate(l, file); name != "" && !isRemote(ref.Text()) {
+				p.input(name)
+				continue
+			}
+			id := manifest.Hash(file)[:16]
+			if !oneOf(field, "files") {
+				key = UnknownKeys + id
+			}
+			if l.literals == nil {
+				l.literals = map[checks.Value][]string{}
+			}
+			standIn := key + "=" + Unavailable + id
+			l.dropped, l.literals[item] = append(l.dropped, ref), append(l.literals[item], standIn)
+			// The file of a Secret must not end up in the cache.
+			if isFileURL(file) && slices.Contains(l.field("configMapGenerator").Items(), item) {
+				remote := GeneratorFile{Position: manifest.At(l.file, ref), URL: file, in: l, generator: item, ref: ref, standIn: standIn}
+				if oneOf(field, "files") {
+					remote.key = key
+				}
+				p.GeneratorFiles = append(p.GeneratorFiles, remote)
+			}
+		}
+	}
+}
+
+// UnknownKeys begins the key that stands for all keys of an unavailable env file.
+const UnknownKeys = "rollout-pin.unknown-keys."
+
+func (p *Plan) plugin(l *layer, item checks.Value) {
+	name, f := p.locate(l, item.Text()), new(manifest.File)
+	switch {
+	case strings.Contains(item.Text(), "\n"):
+		f = p.store.Parse(l.file, []byte(item.Text()), 0)
+	case name != "" && p.tree.IsFile(name):
+		f = p.parse(name)
+	}
+	refs := lists.Concat(f.Other, func(v checks.Value) []checks.Value { return paths("", v) })
+	all := func(key, value string) bool {
+		return f.Err == nil && len(f.Other) > 0 && len(f.Other) == f.Stats.Documents &&
+			!slices.ContainsFunc(f.Other, func(v checks.Value) bool { return v.Get(key).Text() != value })
+	}
+	switch {
+	case all("apiVersion", "builtin") && !slices.ContainsFunc(f.Other, func(v checks.Value) bool { return strings.HasPrefix(v.Get("kind").Text(), "Helm") }):
+		p.Content |= manifest.Values
+		l.patches = append(l.patches, name)
+		p.files(l, cmp.Or(name, l.file), refs)
+	case all("kind", "ksops") && !slices.ContainsFunc(refs, func(ref checks.Value) bool { return !p.onlySecrets(p.locate(l, ref.Text())) }):
+		l.dropped = append(l.dropped, item)
+		for _, o := range lists.Concat(refs, func(ref checks.Value) []*checks.Object { return p.parse(p.locate(l, ref.Text())).Objects }) {
+			secret := *o
+			for up := l; up != nil; up = up.parent {
+				secret.Namespace = cmp.Or(up.field("namespace").Text(), secret.Namespace)
+			}
+			p.encrypted = append(p.encrypted, &secret)
+		}
+	default:
+		p.omit(l, item, Omission{Reason: "it uses a kustomize plugin, which is not run", Name: name, Digest: item.Text() + p.contents(l, append(refs, item))})
+	}
+}
+
+func (p *Plan) onlySecrets(name string) bool {
+	if name == "" {
+		return false
+	}
+	f := p.parse(name)
+	return len(f.Objects) > 0 && f.Content == manifest.Values && !f.Encrypted
+}
+
+// contents records files and folders that an omitted part would read, and returns their ids.
+func (p *Plan) contents(l *layer, refs []checks.Value) string {
+	var ids []string
+	for _, ref := range refs {
+		if name := p.locate(l, ref.Text()); name != "" {
+			included := &Plan{tree: p.tree, store: p.store, read: map[string]bool{}, layers: slices.Clip(p.layers)}
+			if File(p.tree, name) != "" && !p.read[File(p.tree, name)] {
+				included.read = maps.Clone(p.read)
+				included.enter(name, l, checks.Value{})
+			}
+			for _, file := range append(p.tree.Files(name), included.Inputs...) {
+				p.input(file)
+				ids = append(ids, p.tree.ID(file))
+			}
+		}
+	}
+	return strings.Join(ids, " ")
+}

@@ -1,0 +1,125 @@
+package manifest
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+)
+
+// Kinds that the pipeline looks at.
+var (
+	Kustomization     = checks.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
+	HelmRelease       = checks.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
+	Application       = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
+	ApplicationSet    = checks.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
+	FluxInstance      = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
+	ArtifactGenerator = checks.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
+	ConfigMap         = checks.GroupKind{Kind: "ConfigMap"}
+	Secret            = checks.GroupKind{Kind: "Secret"}
+	Namespace         = checks.GroupKind{Kind: "Namespace"}
+	CRD               = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	Cluster           = checks.GroupKind{Group: ClusterAPI, Kind: "Cluster"}
+	ClusterClass      = checks.GroupKind{Group: ClusterAPI, Kind: "ClusterClass"}
+	HostedCluster     = checks.GroupKind{Group: HyperShift, Kind: "HostedCluster"}
+	NodePool          = checks.GroupKind{Group: HyperShift, Kind: "NodePool"}
+)
+
+// API groups.
+const (
+	ClusterAPI = kinds.ClusterAPI
+	HyperShift = kinds.HyperShift
+	FluxSource = "source.toolkit.fluxcd.io"
+)
+
+// ApprovalLabel marks the ConfigMaps that `approve` writes.
+const ApprovalLabel = "rollout-pin.dev/approval"
+
+// unitKinds deliver other objects. Only the first five can be rendered.
+var unitKinds = []checks.GroupKind{
+	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance,
+	{Group: "application.giantswarm.io", Kind: "App"},
+	{Group: "fleet.cattle.io", Kind: "HelmOp"},
+	{Group: "fluxcd.controlplane.io", Kind: "ResourceSet"},
+	{Group: "helm.cattle.io", Kind: "HelmChart"},
+	{Group: "k0rdent.mirantis.com", Kind: "ClusterDeployment"},
+	{Group: "provisioning.cattle.io", Kind: "Cluster"},
+}
+
+// DefinesUnit reports whether objects of the kind deliver other objects.
+func DefinesUnit(gk checks.GroupKind) bool {
+	return slices.Contains(unitKinds, gk) || IsWrapper(gk)
+}
+
+// IsUnit reports whether an object is a unit. A wrapper is one only around objects of
+// Cluster API or HyperShift, or around units, their sources or their values.
+func IsUnit(o *checks.Object) bool {
+	if IsWrapper(o.GroupKind()) {
+		carried, ok := Unwrap(o)
+		return !ok || len(carried) > 0
+	}
+	return DefinesUnit(o.GroupKind())
+}
+
+// MakesSecret reports whether a controller turns objects of the kind into a Secret.
+func MakesSecret(gk checks.GroupKind) bool {
+	return gk == checks.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"} || gk == checks.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
+}
+
+// Content says which sorts of objects a file or a unit may hold. It decides what is
+// rendered first, never whether a changed unit is rendered.
+type Content uint8
+
+// The sorts of objects.
+const (
+	// Definitions are units and their sources.
+	Definitions Content = 1 << iota
+	// Values are ConfigMaps, Secrets and what makes Secrets.
+	Values
+	// Clusters are objects of the kind Cluster.
+	Clusters
+	// Machines are the other kinds of Cluster API and HyperShift.
+	Machines
+)
+
+// Has reports whether c has any of the sorts.
+func (c Content) Has(sorts Content) bool { return c&sorts != 0 }
+
+// ContentOf classifies a kind.
+func ContentOf(gk checks.GroupKind) Content {
+	switch {
+	case DefinesUnit(gk), gk.Group == FluxSource, gk == ArtifactGenerator:
+		return Definitions
+	case gk == ConfigMap, gk == Secret, MakesSecret(gk):
+		return Values
+	case gk == Cluster:
+		return Clusters
+	case kinds.Describes(gk), kinds.RoleOf(gk) == kinds.Product:
+		return Machines
+	}
+	return 0
+}
+
+var kindField = regexp.MustCompile(`kind["']?:\s*["']?(\w*)`)
+
+// Mentioned classifies text that is not YAML, such as a template, by the names in it.
+func Mentioned(text string) Content {
+	var c Content
+	text = withoutOtherArgoKinds(text)
+	if strings.Contains(text, FluxSource) || strings.Contains(text, ArtifactGenerator.Group) || slices.ContainsFunc(unitKinds, func(gk checks.GroupKind) bool { return strings.Contains(text, gk.Group+"/v") }) {
+		c |= Definitions
+	}
+	if strings.Contains(text, ConfigMap.Kind) || strings.Contains(text, Secret.Kind) {
+		c |= Values
+	}
+	if kinds.Mentioned(text) {
+		c |= Clusters
+		names := kindField.FindAllStringSubmatch(text, -1)
+		if len(names) == 0 || slices.ContainsFunc(names, func(m []string) bool { return m[1] != Cluster.Kind }) {
+			c |= Machines
+		}
+	}
+	return c
+}

@@ -1,0 +1,86 @@
+package manifest
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+)
+
+// References lists the objects on which the machines of o depend directly.
+func References(o *checks.Object) []checks.Reference {
+	if !kinds.Describes(o.GroupKind()) {
+		return nil
+	}
+	var out []checks.Reference
+	add := func(gk checks.GroupKind, name checks.Value) {
+		if name.Text() != "" {
+			out = append(out, checks.Reference{GroupKind: gk, Namespace: o.Namespace, Name: name.Text()})
+		}
+	}
+	var walk func(checks.Value)
+	walk = func(v checks.Value) {
+		switch {
+		case v.IsScalar():
+			return
+		case o.Group() == HyperShift:
+			// HyperShift's references do not say their kind.
+			add(ConfigMap, v.Find("name"))
+			add(Secret, v.Find("name"))
+		case v.Find("kind").Exists() && kinds.Describes(checks.RefKind(v)):
+			add(checks.RefKind(v), v.Find("name"))
+		}
+		for _, field := range v.Fields() {
+			walk(field)
+		}
+		for _, item := range v.Items() {
+			walk(item)
+		}
+	}
+	walk(o.Find("spec"))
+	if class := checks.ClassOf(o); class.Name != "" {
+		out = append(out, class)
+	}
+	if o.GroupKind() == NodePool {
+		add(HostedCluster, o.Find("spec", "clusterName"))
+	}
+	return out
+}
+
+// Dependencies is the graph of references between objects.
+type Dependencies struct {
+	uses, usedBy map[checks.Reference][]checks.Reference
+}
+
+// NewDependencies collects the references of objects.
+func NewDependencies(objects []*checks.Object) *Dependencies {
+	d := &Dependencies{map[checks.Reference][]checks.Reference{}, map[checks.Reference][]checks.Reference{}}
+	for _, o := range objects {
+		for _, to := range References(o) {
+			d.uses[o.Reference()] = append(d.uses[o.Reference()], to)
+			d.usedBy[to] = append(d.usedBy[to], o.Reference())
+		}
+	}
+	return d
+}
+
+// Used returns the objects and everything that they depend on.
+func (d *Dependencies) Used(from ...checks.Reference) map[checks.Reference]bool {
+	return closure(d.uses, from)
+}
+
+// Users returns the objects and everything that depends on them.
+func (d *Dependencies) Users(from ...checks.Reference) map[checks.Reference]bool {
+	return closure(d.usedBy, from)
+}
+
+func closure(edges map[checks.Reference][]checks.Reference, from []checks.Reference) map[checks.Reference]bool {
+	seen := map[checks.Reference]bool{}
+	for queue := slices.Clone(from); len(queue) > 0; queue = queue[1:] {
+		if !seen[queue[0]] {
+			seen[queue[0]] = true
+			queue = append(queue, edges[queue[0]]...)
+		}
+	}
+	return seen
+}

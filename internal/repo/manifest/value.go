@@ -1,0 +1,212 @@
+package manifest
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+)
+
+// Canonical writes a value so that style and key order do not count, without the named
+// top-level keys.
+func Canonical(v checks.Value, except ...string) string {
+	var booleans []string // yes and on are booleans to Kubernetes and Helm, unless they are quoted
+	text := v.Canonical(func(key string, field checks.Value) bool {
+		if len(field.Text()) <= len("yes") && field.Tag() == "!!str" && field.Ambiguous() && !slices.Contains(except, key) {
+			booleans = append(booleans, key)
+		}
+		return false
+	}, except...)
+	slices.Sort(booleans)
+	return text + strings.Join(booleans, ",")
+}
+
+// Equal reports whether two objects have the same content. Either may be nil.
+func Equal(a, b *checks.Object) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Value == b.Value || Canonical(a.Value) == Canonical(b.Value)
+}
+
+// Hash returns a digest of texts in order.
+func Hash(parts ...string) string {
+	all := make([]byte, 0, 1024)
+	for _, part := range parts {
+		all = append(append(strconv.AppendInt(all, int64(len(part)), 10), ':'), part...)
+	}
+	sum := sha256.Sum256(all)
+	return string(hex.AppendEncode(all[:0], sum[:]))
+}
+
+// True reports whether v is the boolean true.
+func True(v checks.Value) bool {
+	value, _ := v.Plain()
+	return value == true
+}
+
+// Texts returns the items of a list of strings.
+func Texts(v checks.Value) []string { return lists.Map(v.Items(), checks.Value.Text) }
+
+// Map decodes an object. It is nil if the object cannot be decoded.
+func Map(o *checks.Object) map[string]any {
+	data, _ := o.Plain()
+	fields, _ := data.(map[string]any)
+	return fields
+}
+
+// JSON encodes a value.
+func JSON(v checks.Value) ([]byte, error) {
+	data, err := v.Plain()
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(data)
+}
+
+// Decode reads a value into a struct with JSON tags. An absent value changes nothing.
+func Decode[T any](v checks.Value, into *T) error {
+	if !v.Exists() {
+		return nil
+	}
+	text, err := JSON(v)
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(text, into)
+}
+
+// Leaves calls visit for every scalar below v.
+func Leaves(v checks.Value, visit func(checks.Value)) {
+	if v.IsScalar() {
+		visit(v)
+	}
+	for _, item := range v.Items() {
+		Leaves(item, visit)
+	}
+	for _, field := range v.Fields() {
+		Leaves(field, visit)
+	}
+}
+
+// Edited returns a copy of an object after an edit of its tree. Positions stay.
+func Edited(o *checks.Object, edit func(root *yaml.Node)) *checks.Object {
+	root := o.Node()
+	edit(root)
+	out := *o
+	out.Value = checks.NewValue(root)
+	return &out
+}
+
+// Set puts value at a path of keys and list indexes, or removes the place if value is nil.
+func Set(n *yaml.Node, keys []string, value *yaml.Node) {
+	at, width := -1, 2
+	if n.Kind == yaml.SequenceNode {
+		i, err := strconv.Atoi(keys[0])
+		if err != nil || i < 0 || i >= len(n.Content) {
+			return
+		}
+		at, width = i, 1
+	}
+	for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
+		if n.Content[i].Value == keys[0] {
+			at = i + 1
+		}
+	}
+	if at < 0 {
+		if value == nil {
+			return
+		}
+		n.Kind, n.Tag, n.Value = yaml.MappingNode, "!!map", ""
+		n.Content = append(n.Content, String(keys[0]), &yaml.Node{Kind: yaml.MappingNode})
+		at = len(n.Content) - 1
+	}
+	switch {
+	case len(keys) > 1:
+		Set(n.Content[at], keys[1:], value)
+	case value == nil:
+		n.Content = slices.Delete(n.Content, at+1-width, at+1)
+	default:
+		n.Content[at] = value
+	}
+}
+
+// Get follows a path of keys and list indexes.
+func Get(v checks.Value, keys []string) checks.Value {
+	for _, key := range keys {
+		if i, err := strconv.Atoi(key); err == nil && i >= 0 && i < len(v.Items()) {
+			v = v.Items()[i]
+		} else {
+			v = v.Find(key)
+		}
+	}
+	return v
+}
+
+var pathStep = regexp.MustCompile(`"(?:\\.|[^"\\])*"|[^.\[\]]+`)
+
+// Keys splits a path such as spec.list[0]["a.b"].
+func Keys(field string) []string {
+	return lists.Map(pathStep.FindAllString(field, -1), func(step string) string {
+		if key, err := strconv.Unquote(step); err == nil {
+			return key
+		}
+		return step
+	})
+}
+
+// String makes a string node.
+func String(text string) *yaml.Node {
+	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: text, Style: yaml.DoubleQuotedStyle}
+}
+
+// Ciphertext is how a value begins that SOPS encrypted.
+const Ciphertext = "ENC[AES256_GCM,"
+
+// Data returns the entries of a ConfigMap or Secret, decoded. Encrypted values stay as they are.
+func Data(o *checks.Object) map[string]string {
+	out := map[string]string{}
+	for key, v := range o.Find("data").Fields() {
+		out[key] = v.Written()
+		if decoded, ok := kinds.DecodeData(o, v); ok {
+			out[key] = decoded
+		}
+	}
+	for key, v := range o.Find("stringData").Fields() {
+		out[key] = v.Written()
+	}
+	return out
+}
+
+// LastKeyWins drops all but the last of repeated keys, as tools do that convert YAML to JSON.
+func LastKeyWins(v checks.Value) checks.Value {
+	if !v.Present() || !v.Repeated() {
+		return v
+	}
+	var drop func(*yaml.Node)
+	drop = func(n *yaml.Node) {
+		seen := map[string]bool{}
+		for i := len(n.Content) - 2; n.Kind == yaml.MappingNode && i >= 0; i -= 2 {
+			key := n.Content[i].Value
+			if seen[key] {
+				n.Content = slices.Delete(n.Content, i, i+2)
+			}
+			seen[key] = true
+		}
+		for _, child := range n.Content {
+			drop(child)
+		}
+	}
+	root := v.Node()
+	drop(root)
+	return checks.NewValue(root)
+}

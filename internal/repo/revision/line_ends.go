@@ -1,0 +1,84 @@
+package revision
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha1"
+	"encoding/hex"
+	"fmt"
+	"strings"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+)
+
+// checkout reads the files of a work tree with the line ends that a commit would store.
+// With core.autocrlf or an eol attribute the disk has CRLF, which no controller ever sees.
+type checkout struct {
+	ctx context.Context
+	// dir is the top of the repository or submodule, and prefix its path in the tree.
+	dir, prefix string
+	disk        func(*entry) ([]byte, error)
+	// converted caches storesLF, by path.
+	converted sync.Map
+}
+
+// unchanged reads a file whose id comes from the index.
+func (c *checkout) unchanged(e *entry) ([]byte, error) {
+	data, err := c.disk(e)
+	if lf, differs := withLF(data); differs && blobID(lf) == e.id {
+		return lf, err
+	}
+	return data, err
+}
+
+// edited reads a modified or untracked file.
+func (c *checkout) edited(e *entry) ([]byte, error) {
+	data, err := c.disk(e)
+	lf, differs := withLF(data)
+	if !differs {
+		return data, err
+	}
+	converted, known := c.converted.Load(e.path)
+	if !known {
+		converted = c.storesLF(strings.TrimPrefix(e.path, c.prefix), lf)
+		c.converted.Store(e.path, converted)
+	}
+	if converted == true {
+		return lf, err
+	}
+	return data, err
+}
+
+// storesLF asks git whether `git add` would store a file as lf. Where git fails, the file
+// is taken as it is.
+func (c *checkout) storesLF(name string, lf []byte) bool {
+	if id, err := git.Run(c.ctx, c.dir, "hash-object", "--", name); err != nil || id != blobID(lf) {
+		return false
+	}
+	// Automatic conversion spares a file that was committed with CRLF. Hash-object does not
+	// read the index, so it misses that.
+	info, err := git.Run(c.ctx, c.dir, "--literal-pathspecs", "ls-files", "--eol", "--", name)
+	if err != nil {
+		return false
+	}
+	info, _, _ = strings.Cut(info, "\t")
+	committedCRLF := strings.HasPrefix(info, "i/crlf") || strings.HasPrefix(info, "i/mixed")
+	forced := strings.Contains(info, "attr/text") && !strings.Contains(info, "attr/text=auto")
+	return forced || !committedCRLF
+}
+
+func withLF(data []byte) (lf []byte, differs bool) {
+	crlf := []byte("\r\n")
+	if !bytes.Contains(data, crlf) {
+		return data, false
+	}
+	return bytes.ReplaceAll(data, crlf, []byte("\n")), true
+}
+
+func blobID(data []byte) string {
+	sum := sha1.New()
+	fmt.Fprintf(sum, "blob %d\x00", len(data))
+	sum.Write(data)
+	return hex.EncodeToString(sum.Sum(nil))
+}

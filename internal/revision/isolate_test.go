@@ -1,3 +1,0 @@
-package revision
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

@@ -1,3 +1,0 @@
-package snapshot_test
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

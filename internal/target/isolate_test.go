@@ -1,3 +1,0 @@
-package target_test
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/isolate"

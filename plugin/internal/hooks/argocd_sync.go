@@ -1,0 +1,204 @@
+package hooks
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"reflect"
+	"slices"
+	"strconv"
+
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// Sync is the running sync operation of an Application.
+type Sync struct {
+	// Revisions has one resolved revision for each source.
+	Revisions []string
+	// Application is JSON. Its sync policy is that of the operation.
+	Application []byte
+	// Manifests are JSON objects, without the destination namespace.
+	Manifests []string
+	// Path is a git folder whose manifests the Application delivers, if there is one.
+	Path string
+}
+
+// applicationSource is untyped because all of its fields are compared, also future ones.
+type applicationSource map[string]any
+
+type sourceSet struct {
+	Source  applicationSource   `json:"source,omitempty"`
+	Sources []applicationSource `json:"sources,omitempty"`
+}
+
+// unpinned returns the sources without their target revisions.
+func (s sourceSet) unpinned() []applicationSource {
+	sources := slices.Clone(s.Sources)
+	if len(sources) == 0 {
+		sources = append(sources, s.Source)
+	}
+	for i := range sources {
+		sources[i] = maps.Clone(sources[i])
+		delete(sources[i], "targetRevision")
+	}
+	return sources
+}
+
+type application struct {
+	Metadata struct {
+		Name      string `json:"name"`
+		Namespace string `json:"namespace"`
+	}
+	Spec struct {
+		sourceSet
+		SourceHydrator    json.RawMessage `json:"sourceHydrator,omitempty"`
+		Destination       json.RawMessage `json:"destination,omitempty"`
+		IgnoreDifferences json.RawMessage `json:"ignoreDifferences,omitempty"`
+		SyncPolicy        struct {
+			Automated struct {
+				Prune bool `json:"prune"`
+			} `json:"automated"`
+			SyncOptions []string `json:"syncOptions,omitempty"`
+		} `json:"syncPolicy"`
+	}
+	Status struct {
+		SourceType     string
+		SourceTypes    []string
+		Resources      json.RawMessage
+		OperationState operationState
+	}
+}
+
+type operationState struct {
+	Phase, StartedAt string
+	Operation        struct {
+		Sync struct {
+			Prune                  bool
+			Manifests, SyncOptions []string
+			SyncStrategy           struct{ Apply, Hook struct{ Force bool } }
+		}
+	}
+	SyncResult struct {
+		sourceSet
+		Revision  string
+		Revisions []string
+	}
+}
+
+func (a *application) revisions() []string {
+	result := a.Status.OperationState.SyncResult
+	if len(result.Revisions) > 0 && len(a.Spec.Sources) > 0 {
+		return result.Revisions
+	}
+	return []string{result.Revision}
+}
+
+// RunningSync returns what the Application's current operation is about to apply.
+func (a *ArgoCD) RunningSync(ctx context.Context, name types.NamespacedName) (*Sync, error) {
+	query := url.Values{}
+	if name.Namespace != "" {
+		query.Set("appNamespace", name.Namespace)
+	}
+	// The hook can start before the controller has recorded the revisions.
+	app, err := retry(ctx, func() (*application, error) {
+		var app application
+		if err := a.get(ctx, name.Name, query, &app); err != nil {
+			return nil, fmt.Errorf("get the Application: %w", err)
+		}
+		return &app, app.validate()
+	})
+	if err != nil {
+		return nil, err
+	}
+	manifests, err := a.manifests(ctx, name.Name, app, maps.Clone(query))
+	if err != nil {
+		return nil, fmt.Errorf("get the manifests: %w", err)
+	}
+	// The API renders the current spec, which must not have changed meanwhile.
+	var after application
+	if err := a.get(ctx, name.Name, query, &after); err != nil {
+		return nil, fmt.Errorf("get the Application: %w", err)
+	}
+	if !reflect.DeepEqual(app.Spec, after.Spec) || !reflect.DeepEqual(app.Status.OperationState, after.Status.OperationState) {
+		return nil, errors.New("the Application or its sync operation moved on during the check; sync again")
+	}
+	return app.sync(manifests)
+}
+
+func (a *application) validate() error {
+	state := a.Status.OperationState
+	switch {
+	case state.Phase != "Running":
+		return transientError{errors.New("no sync operation is running; run this command as a PreSync hook of that Application")}
+	case len(state.Operation.Sync.Manifests) > 0:
+		return errors.New("the operation syncs local manifests, which cannot be checked; commit them and sync again")
+	case a.Spec.SourceHydrator != nil:
+		return errors.New("spec.sourceHydrator is not supported, because the API does not return the hydrated manifests; run check in CI instead")
+	case slices.Contains(a.revisions(), ""):
+		return transientError{errors.New("the sync operation has not resolved its revisions")}
+	case !reflect.DeepEqual(a.Spec.unpinned(), state.SyncResult.unpinned()) || len(a.revisions()) != len(a.Spec.unpinned()):
+		return errors.New("the operation's sources differ from the Application's spec, as after an edit or in a rollback, and the API renders only the spec; update the spec and sync again")
+	}
+	return nil
+}
+
+func (a *ArgoCD) manifests(ctx context.Context, name string, app *application, query url.Values) ([]string, error) {
+	for i, revision := range app.revisions() {
+		if len(app.Spec.Sources) == 0 {
+			query.Set("revision", revision)
+		} else {
+			query.Add("revisions", revision)
+			query.Add("sourcePositions", strconv.Itoa(i+1))
+		}
+	}
+	var answer struct{ Manifests []string }
+	if err := a.get(ctx, name+"/manifests", query, &answer); err != nil {
+		return nil, err
+	}
+	if len(answer.Manifests) == 0 {
+		return nil, errors.New("the answer is empty; it should contain at least this hook's Job")
+	}
+	for i, manifest := range answer.Manifests {
+		var header struct{ Kind string }
+		if json.Unmarshal([]byte(manifest), &header) != nil || header.Kind == "" {
+			return nil, fmt.Errorf("manifest %d is not a Kubernetes object", i+1)
+		}
+	}
+	return answer.Manifests, nil
+}
+
+func (a *application) sync(manifests []string) (*Sync, error) {
+	operation, spec := a.Status.OperationState.Operation.Sync, a.Spec
+	spec.SyncPolicy.Automated.Prune, spec.SyncPolicy.SyncOptions = operation.Prune, operation.SyncOptions
+	if operation.SyncStrategy.Apply.Force || operation.SyncStrategy.Hook.Force {
+		spec.SyncPolicy.SyncOptions = append(spec.SyncPolicy.SyncOptions, "Force=true")
+	}
+	s := &Sync{Revisions: a.revisions(), Manifests: manifests, Path: a.manifestPath()}
+	var err error
+	s.Application, err = json.Marshal(map[string]any{
+		"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": a.Metadata, "spec": spec,
+		"status": map[string]any{"resources": a.Status.Resources},
+	})
+	return s, err
+}
+
+// manifestPath prefers a plain folder to a chart, which several Applications may share.
+func (a *application) manifestPath() (chart string) {
+	sourceTypes := a.Status.SourceTypes
+	if len(a.Spec.Sources) == 0 {
+		sourceTypes = []string{a.Status.SourceType}
+	}
+	for i, source := range a.Spec.unpinned() {
+		switch path, _ := source["path"].(string); {
+		case path == "":
+		case i < len(sourceTypes) && sourceTypes[i] == "Helm":
+			chart = path + "/templates"
+		default:
+			return path
+		}
+	}
+	return chart
+}

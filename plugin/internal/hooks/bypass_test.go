@@ -1,0 +1,58 @@
+package hooks
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+)
+
+func TestBypassesOfAHelmRelease(t *testing.T) {
+	const (
+		fromRepository = "chart: {spec: {sourceRef: {kind: HelmRepository, name: charts}, version: "
+		fromSource     = "chartRef: {kind: OCIRepository, name: chart}"
+	)
+	for _, c := range []struct{ release, ref, want string }{
+		{release: fromRepository + "v1.2.3}}"},
+		{release: fromRepository + "'1.2'}}", want: "version range"},
+		{release: fromRepository + "''}}", want: `version range "*"`},
+		{release: fromSource, ref: "tag: 1.2.3_build"},
+		{release: fromSource, ref: "tag: stable, digest: 'sha256:00'"},
+		{release: fromSource, ref: "tag: stable", want: "moves without a commit"},
+		{release: fromSource, ref: "tag: 1.2.3, semver: 1.x", want: "moves without a commit"},
+		{release: "chart: {spec: {sourceRef: {kind: GitRepository, name: fleet}}}", want: "reads the source by itself"},
+		{release: fromRepository + "1.2.3}}, valuesFrom: [{kind: ConfigMap, name: values}]", want: "Kustomization ns/root applies outside the gate"},
+	} {
+		read := readerOf(t, liveFlux+`
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: pool, namespace: ns}
+spec: {`+c.release+`}
+status: {inventory: {entries: [{id: ns_a_cluster.x-k8s.io_MachineDeployment}]}}
+---
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: OCIRepository
+metadata: {name: chart, namespace: ns}
+spec: {ref: {`+c.ref+`}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: values, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/name: root, kustomize.toolkit.fluxcd.io/namespace: ns}}`)
+		units := lists.Map([]checks.Reference{KustomizationRef("ns", "clusters"), reference(helmGroup, "HelmRelease", "ns", "pool")}, func(ref checks.Reference) *checks.Object {
+			unit, err := read.Require(t.Context(), ref)
+			require.NoError(t, err)
+			return unit
+		})
+		found, err := (&Deliveries{read: read}).FluxBypasses(t.Context(), units, KustomizationRef("ns", "preflight"))
+		require.NoError(t, err)
+		if c.want == "" {
+			require.Empty(t, found, c)
+			continue
+		}
+		require.Len(t, found, 1, c)
+		require.Contains(t, found[0].Problem, c.want)
+	}
+}

@@ -1,0 +1,38 @@
+package hooks
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// ConcealReplaced hides the secret values that live objects lose, which a report would
+// show as old values: a variable is rotated, or is no longer used.
+func (p *Plan) ConcealReplaced(change *pipeline.Change, conceal func(name, value string)) {
+	variables := lists.Map(p.secrets, manifest.Data)
+	for _, scope := range change.Scopes {
+		for _, o := range scope.Desired.All() {
+			if live, exists := scope.Base.Get(o.GroupKind(), o.Namespace, o.Name); exists {
+				concealReplaced(live, o, variables, conceal)
+			}
+		}
+	}
+}
+
+func concealReplaced(live, desired *checks.Object, variables []map[string]string, conceal func(name, value string)) {
+	for _, used := range desired.Placeholders {
+		if old := live.Follow(used.Field).Text(); used.Secret && old != desired.Follow(used.Field).Text() {
+			conceal("previous "+used.Name, old)
+		}
+	}
+	for _, data := range variables {
+		for name, value := range data {
+			if value = strings.TrimSpace(value); live.Get("spec").Mentions(value) && !desired.Mentions(value) {
+				conceal(name, value)
+			}
+		}
+	}
+}

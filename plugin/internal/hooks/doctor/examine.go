@@ -1,0 +1,130 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// Options say what to examine.
+type Options struct {
+	// Target is the gated Kustomization or Application, whose namespace may be empty.
+	// Without a name, all are examined, and so is what delivers machines without a gate.
+	Target checks.Reference
+	// Namespace limits the search for Jobs.
+	Namespace string
+	// Jobs are manifests. Each stands in for a Job that the cluster does not have yet.
+	Jobs []batchv1.Job
+	// ApprovalsDir is relative to the root of the repository.
+	ApprovalsDir string
+}
+
+// Examine checks the preflights of a cluster.
+func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report, error) {
+	live, err := cluster.Kube.BatchV1().Jobs(o.Namespace).List(ctx, metav1.ListOptions{})
+	if err != nil {
+		return nil, fmt.Errorf("%w; name the Job's namespace with --namespace", err)
+	}
+	shared := examination{
+		Cluster: cluster, gates: gatesOf(slices.Concat(live.Items, o.Jobs)), covered: map[checks.Reference]bool{}, approvalsDir: o.ApprovalsDir,
+		deliveries: sync.OnceValues(func() (*hooks.Deliveries, error) { return hooks.ReadDeliveries(ctx, cluster.Objects) }),
+	}
+	report := &Report{}
+	for _, gate := range shared.gates {
+		if o.Target.Name != "" && !gate.guards(o.Target) {
+			continue
+		}
+		e := shared
+		e.Gate, e.section.Subject = gate, describe(gate.Target)
+		e.examineGate(ctx)
+		report.Sections = append(report.Sections, e.section)
+	}
+	rest := shared
+	switch {
+	case o.Target.Name == "" && o.Namespace == "":
+		rest.section.Subject = "Cluster"
+		rest.run(ctx, "coverage", rest.checkCoverage)
+	case len(report.Sections) > 0:
+		return report, ctx.Err()
+	case o.Target.Name == "":
+		rest.section.Subject, rest.check = "Namespace "+o.Namespace, "job"
+		rest.problem("it has no preflight Job", "run kubectl rollout-pin preflight init, or leave out --namespace")
+	default:
+		rest.section.Subject, rest.check = describe(o.Target), "job"
+		rest.problem("no preflight Job checks it", initCommand(o.Target)+". If Flux or Argo CD has not created the Job yet, pass its manifest with --filename")
+	}
+	report.Sections = append(report.Sections, rest.section)
+	return report, ctx.Err()
+}
+
+func (e *examination) examineGate(ctx context.Context) {
+	e.run(ctx, "job", e.checkJob)
+	e.run(ctx, "rbac", e.checkRBAC)
+	if e.Target.GroupKind == manifest.Application {
+		e.examineArgoCD(ctx)
+	} else {
+		e.examineFlux(ctx)
+	}
+}
+
+// checkCoverage finds the units that apply machines and that no preflight looks at.
+func (e *examination) checkCoverage(ctx context.Context) error {
+	if len(e.gates) == 0 {
+		e.problem("no preflight Job was found", "run kubectl rollout-pin preflight init flux or argocd. "+
+			"To check a Job that the cluster does not have yet, pass --kustomization or --application in the root of the repository")
+	}
+	deliveries, err := e.deliveries()
+	if err != nil {
+		return err
+	}
+	for _, resource := range []source.Resource{
+		{Group: "kustomize.toolkit.fluxcd.io", Name: "kustomizations", Kind: "Kustomization"},
+		{Group: "helm.toolkit.fluxcd.io", Name: "helmreleases", Kind: "HelmRelease"},
+		{Group: "argoproj.io", Name: "applications", Kind: "Application"},
+	} {
+		units, err := e.List(ctx, resource)
+		if err != nil {
+			return err
+		}
+		for _, unit := range units {
+			if ref := unit.Reference(); !e.covered[ref] && !e.hasGate(ref) && deliveries.ReachesMachines(unit) {
+				e.problem(describe(ref)+" applies clusters or pools, and no preflight checks it", initCommand(ref))
+			}
+		}
+	}
+	return nil
+}
+
+func (e *examination) hasGate(ref checks.Reference) bool {
+	return slices.ContainsFunc(e.gates, func(g Gate) bool { return g.guards(ref) })
+}
+
+func initCommand(ref checks.Reference) string {
+	switch ref.GroupKind {
+	case manifest.HelmRelease:
+		return "gate the Kustomization that applies it"
+	case manifest.Application:
+		return "run kubectl rollout-pin preflight init argocd --application " + nameOf(ref)
+	}
+	return "run kubectl rollout-pin preflight init flux --kustomization " + nameOf(ref)
+}
+
+// gatesOf returns one gate for each gated object, from the first Job that names it.
+func gatesOf(jobs []batchv1.Job) []Gate {
+	all := lists.Pick(jobs, gateOf)
+	gates := lists.Map(lists.Groups(all, func(g Gate) checks.Reference { return g.Target }), func(same []Gate) Gate { return same[0] })
+	slices.SortFunc(gates, func(a, b Gate) int { return cmp.Compare(describe(a.Target), describe(b.Target)) })
+	return gates
+}

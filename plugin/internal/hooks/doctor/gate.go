@@ -1,0 +1,80 @@
+package doctor
+
+import (
+	"cmp"
+	"path"
+	"strconv"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
+)
+
+// Gate is a preflight Job, and the object that its arguments name.
+type Gate struct {
+	Target checks.Reference
+	Job    batchv1.Job
+	pod    inspect.Pod
+}
+
+// IsPreflight reports whether a Job is one that preflight init generates.
+func IsPreflight(job batchv1.Job) bool {
+	_, found := gateOf(job)
+	return found
+}
+
+func gateOf(job batchv1.Job) (Gate, bool) {
+	g := Gate{Job: job, pod: inspect.PodOf(job.Namespace, job.Spec.Template)}
+	kustomization, application := g.pod.Flag("--kustomization"), g.pod.Flag("--application")
+	switch {
+	case g.pod.Labels[install.JobLabel] == "":
+	case kustomization != "":
+		g.Target = hooks.KustomizationRef(splitName(kustomization, install.FluxNamespace))
+	case application != "":
+		g.Target.GroupKind = manifest.Application
+		g.Target.Namespace, g.Target.Name = splitName(application, "")
+	}
+	return g, g.Target.Name != ""
+}
+
+// guards reports whether this is the gate of an object. An empty namespace matches any.
+func (g Gate) guards(ref checks.Reference) bool {
+	if g.Target.Namespace == "" || ref.Namespace == "" {
+		ref.Namespace = g.Target.Namespace
+	}
+	return ref == g.Target
+}
+
+func (g Gate) jobName() types.NamespacedName {
+	return types.NamespacedName{Namespace: g.Job.Namespace, Name: g.Job.Name}
+}
+
+func (g Gate) account() types.NamespacedName {
+	return types.NamespacedName{Namespace: g.Job.Namespace, Name: cmp.Or(g.pod.Spec.ServiceAccountName, "default")}
+}
+
+// enabled returns the value of one of the Job's boolean flags.
+func (g Gate) enabled(flag string, otherwise bool) bool {
+	value, err := strconv.ParseBool(g.pod.Flag(flag))
+	if err != nil {
+		return otherwise
+	}
+	return value
+}
+
+func splitName(value, otherwise string) (namespace, name string) {
+	if namespace, name, found := strings.Cut(value, "/"); found {
+		return namespace, name
+	}
+	return otherwise, value
+}
+
+func nameOf(ref checks.Reference) string { return path.Join(ref.Namespace, ref.Name) }
+
+func describe(ref checks.Reference) string { return ref.Kind + " " + nameOf(ref) }

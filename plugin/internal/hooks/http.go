@@ -1,0 +1,116 @@
+// Package hooks asks Flux or Argo CD what it is about to apply. Whatever it cannot
+// establish is an error, so that the hook blocks the sync.
+package hooks
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"time"
+)
+
+const (
+	// maxResponse limits an artifact and an answer of Argo CD.
+	maxResponse    = 128 << 20
+	attempts       = 4
+	requestTimeout = 90 * time.Second
+)
+
+// retryDelay is the first pause between attempts. It doubles each time.
+var retryDelay = time.Second
+
+// transientError is a failure that another attempt may not have.
+type transientError struct{ error }
+
+func (e transientError) Unwrap() error { return e.error }
+
+// retry repeats a call while it fails with a transientError.
+func retry[T any](ctx context.Context, call func() (T, error)) (T, error) {
+	for attempt := 1; ; attempt++ {
+		result, err := call()
+		transient, ok := errors.AsType[transientError](err)
+		if !ok {
+			return result, err
+		}
+		if attempt == attempts || !sleep(ctx, retryDelay<<(attempt-1)) {
+			return result, fmt.Errorf("%w (gave up after attempt %d)", transient.error, attempt)
+		}
+	}
+}
+
+// sleep reports false if the context ended first.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}
+
+// newHTTPClient follows no redirect, so a token goes to one address only.
+func newHTTPClient(config *tls.Config) *http.Client {
+	return &http.Client{
+		Timeout:       requestTimeout,
+		Transport:     &http.Transport{Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, DisableKeepAlives: true},
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
+}
+
+// statusError leaves the body out: it can echo the token or a Helm command line with values.
+type statusError int
+
+func (e statusError) Error() string {
+	return fmt.Sprintf("the server answered %d %s", int(e), http.StatusText(int(e)))
+}
+
+// download returns a body that is neither empty nor oversized.
+func download(ctx context.Context, client *http.Client, address, token string) ([]byte, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil {
+		return nil, err
+	}
+	if token != "" {
+		request.Header.Set("Authorization", "Bearer "+token)
+	}
+	return retry(ctx, func() ([]byte, error) {
+		response, err := client.Do(request)
+		if err != nil {
+			if untrusted, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+				return nil, untrusted
+			}
+			if withURL, ok := errors.AsType[*url.Error](err); ok {
+				err = withURL.Err
+			}
+			return nil, transientError{fmt.Errorf("%s is unreachable: %w; check the address and the network policies", request.URL.Host, err)}
+		}
+		defer response.Body.Close()
+		return readBody(response)
+	})
+}
+
+func readBody(response *http.Response) ([]byte, error) {
+	tooLarge := fmt.Errorf("the answer is larger than the limit of %d MiB", maxResponse>>20)
+	switch code := response.StatusCode; {
+	case code >= http.StatusInternalServerError || code == http.StatusTooManyRequests:
+		return nil, transientError{statusError(code)}
+	case code != http.StatusOK:
+		return nil, statusError(code)
+	case response.ContentLength > maxResponse:
+		return nil, tooLarge
+	}
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxResponse+1))
+	switch {
+	case err != nil:
+		return nil, transientError{fmt.Errorf("the answer is incomplete: %w", err)}
+	case len(body) > maxResponse:
+		return nil, tooLarge
+	case len(body) == 0:
+		return nil, errors.New("the answer is empty")
+	}
+	return body, nil
+}

@@ -1,0 +1,121 @@
+package install
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+)
+
+// FluxNamespace is where Flux is installed by default.
+const FluxNamespace = "flux-system"
+
+func (c *completion) completeFlux(ctx context.Context) error {
+	flux := c.Flux
+	c.Namespace = cmp.Or(c.Namespace, c.Target.Namespace)
+	source := &checks.Object{}
+	if c.cluster != nil {
+		var err error
+		if source, err = c.discoverFlux(ctx); err != nil {
+			return fmt.Errorf("%w; to generate the files without the cluster, pass --source", err)
+		}
+	}
+	flux.Namespace = cmp.Or(flux.Namespace, FluxNamespace)
+	if flux.Source.Name == "" {
+		flux.Source = checks.Reference{GroupKind: checks.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}, Namespace: flux.Namespace, Name: flux.Namespace}
+		c.note("Assuming --source GitRepository/%s/%[1]s.", flux.Namespace)
+	}
+	if len(c.Servers) == 0 {
+		c.assumeArtifactServers()
+	}
+	c.warnAboutArtifact(source)
+	return nil
+}
+
+// discoverFlux returns the live source, or an empty object if that is not known.
+func (c *completion) discoverFlux(ctx context.Context) (*checks.Object, error) {
+	flux, read := c.Flux, c.cluster.Read
+	live, err := read.Require(ctx, hooks.KustomizationRef(c.Target.Namespace, c.Target.Name))
+	if err != nil {
+		return nil, err
+	}
+	flux.Source = hooks.SourceOf(live)
+	c.warnAboutLockout(live)
+	secrets, err := hooks.SecretsOf(ctx, read, live)
+	if err != nil {
+		return nil, err
+	}
+	for _, secret := range secrets {
+		flux.Secrets[secret.Namespace] = lists.Set(append(flux.Secrets[secret.Namespace], secret.Name))
+	}
+	source, err := read(ctx, flux.Source)
+	c.unread(err, "the source", "--flux-namespace")
+	publisher, _ := inspect.ArtifactService(source)
+	flux.Namespace = cmp.Or(flux.Namespace, publisher.Namespace, FluxNamespace)
+
+	installed, err := c.cluster.Flux(ctx, flux.Namespace, source)
+	if !c.unread(err, "Flux's controllers", "--shard") && len(installed.Servers) > 0 {
+		c.addServers(ctx, installed.Servers...)
+	}
+	if len(flux.Labels) == 0 {
+		flux.Labels = installed.ShardLabels(live)
+	}
+	flux.ServiceAccount = cmp.Or(flux.ServiceAccount, live.Get("spec", "serviceAccountName").Text())
+	account, _ := installed.Account(live)
+	if account.Name = cmp.Or(flux.ServiceAccount, account.Name); account.Name != "" {
+		// This is not granted here: whoever can create Jobs can act as every account of their namespace.
+		if allowed, err := c.cluster.CanRunJob(ctx, account, c.job()); err == nil && !allowed {
+			c.note("Warning: Flux applies the Job as ServiceAccount %s, which may not manage Jobs in namespace %s. Grant that, or pass another --service-account or --namespace.", account, c.Namespace)
+		}
+	}
+	return cmp.Or(source, &checks.Object{}), nil
+}
+
+// warnAboutLockout warns if the gated Kustomization would deliver a repair of its own gate.
+func (c *completion) warnAboutLockout(gated *checks.Object) {
+	if owner, found := hooks.AppliedBy(gated); found && owner == gated.Reference() {
+		c.note("Warning: Kustomization %s applies itself, so no commit could remove the gate while it blocks. Move the clusters to a Kustomization of their own, and gate that.", c.Target)
+		return
+	}
+	if dir := path.Join(".", gated.Get("spec", "path").Text()); revision.Within(c.Dir, dir) {
+		c.note("Warning: %s is inside the path of Kustomization %s, which must not apply it. Pass another --dir, or leave it out of the kustomization.yaml there.", c.Dir, c.Target)
+	}
+}
+
+// assumeArtifactServers adds the servers of a stock installation, and those of the shard.
+func (c *completion) assumeArtifactServers() {
+	names := []string{"source-controller", "source-watcher"}
+	if shard := c.Flux.Labels[inspect.ShardLabel]; shard != "" {
+		names = append(names, "source-controller-"+shard, "source-watcher-"+shard)
+	}
+	for _, name := range names {
+		c.Servers = append(c.Servers, Server{
+			Namespace: c.Flux.Namespace, Name: name, Labels: map[string]string{"app": name}, Port: inspect.ArtifactPort, Ingress: c.assumedIngress(),
+		})
+	}
+}
+
+func (c *completion) warnAboutArtifact(source *checks.Object) {
+	flux := c.Flux
+	name := flux.Source.Kind + " " + path.Join(flux.Source.Namespace, flux.Source.Name)
+	if flux.Source.Kind != "GitRepository" {
+		c.note("The artifact of %s must hold %s/hook and %s under these paths. If it is built from a subfolder, run this command there.", name, c.Dir, flux.ApprovalsDir)
+	}
+	for _, file := range NeededFiles(c.Dir+"/hook", flux.ApprovalsDir) {
+		if setting := inspect.LeftOut(source, flux.IgnoreFile, file); setting != "" {
+			c.note("Warning: %s leaves %s out of the artifact of %s. Include that folder.", setting, path.Dir(file), name)
+		}
+	}
+}
+
+// NeededFiles returns a file of each folder that a preflight needs in the artifact.
+func NeededFiles(hookDir, approvalsDir string) []string {
+	return []string{path.Join(hookDir, "job.yaml"), path.Join(approvalsDir, "approval-example.yaml")}
+}

@@ -1,0 +1,95 @@
+package hooks
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// topologyOwned labels the objects that Cluster API generates from a Cluster.
+const topologyOwned = "topology.cluster.x-k8s.io/owned"
+
+// owner is a live Kustomization, HelmRelease, Application or ApplicationSet.
+type owner struct {
+	*checks.Object
+	parent    *owner
+	inventory []checks.Reference
+	// idle is true if the sync leaves its objects alone.
+	idle bool
+}
+
+// readOwners returns root and the owners below it that follow selects, parents first.
+func readOwners(ctx context.Context, read Reader, root *checks.Object, follow func(checks.Reference) bool) (owners []*owner, err error) {
+	owners = []*owner{{Object: root}}
+	seen := map[checks.Reference]bool{root.Reference(): true}
+	for i := 0; i < len(owners); i++ {
+		parent := owners[i]
+		if parent.inventory, err = inventory(parent.Object); err != nil {
+			return nil, err
+		}
+		for _, ref := range parent.inventory {
+			if seen[ref] || !follow(ref) {
+				continue
+			}
+			seen[ref] = true
+			child, err := read(ctx, ref)
+			if err != nil {
+				return nil, err
+			}
+			if child != nil && !isRemote(child) {
+				owners = append(owners, &owner{Object: child, parent: parent})
+			}
+		}
+	}
+	return owners, nil
+}
+
+// inventory returns the objects that a controller lists as its own.
+func inventory(o *checks.Object) ([]checks.Reference, error) {
+	var refs []checks.Reference
+	for _, entry := range o.Get("status", "inventory", "entries").Items() {
+		// An id is NAMESPACE_NAME_GROUP_KIND. Only the name can contain underscores.
+		parts := strings.Split(entry.Get("id").Text(), "_")
+		n := len(parts)
+		if n < 4 {
+			return nil, fmt.Errorf("%s has the invalid inventory entry %q", describe(o.Reference()), entry.Get("id").Text())
+		}
+		refs = append(refs, reference(parts[n-2], parts[n-1], parts[0], strings.Join(parts[1:n-2], "_")))
+	}
+	for _, entry := range o.Get("status", "resources").Items() {
+		ref := reference(entry.Get("group").Text(), entry.Get("kind").Text(), entry.Get("namespace").Text(), entry.Get("name").Text())
+		if o.GroupKind() == manifest.ApplicationSet {
+			ref.GroupKind = manifest.Application
+		}
+		if !manifest.True(entry.Get("hook")) {
+			refs = append(refs, ref)
+		}
+	}
+	return refs, nil
+}
+
+// isRemote reports whether an owner applies its objects to another cluster.
+func isRemote(o *checks.Object) bool {
+	to := cmp.Or(o.Get("spec", "destination", "name").Text(), o.Get("spec", "destination", "server").Text(), "in-cluster")
+	return o.Get("spec", "kubeConfig").Exists() || to != "in-cluster" && !strings.HasPrefix(to, "https://kubernetes.default.svc")
+}
+
+// installed reports whether helm-controller labelled an object as this release's. Older
+// versions keep no inventory. Cluster API copies labels to the objects that it creates.
+func (o *owner) installed(object *checks.Object) bool {
+	namespace, _ := object.Label(helmGroup + "/namespace")
+	name, _ := object.Label(helmGroup + "/name")
+	_, generated := object.Label(topologyOwned)
+	return o.Group() == helmGroup && o.Namespace == namespace && o.Name == name && !generated && object.Kind != "MachineSet"
+}
+
+// lost reports whether an object of the inventory is already being deleted, or was
+// adopted by another Kustomization, in which case Flux does not prune it.
+func (o *owner) lost(object *checks.Object) bool {
+	current, labelled := AppliedBy(object)
+	return object.Get("metadata", "deletionTimestamp").Exists() || o.Group() == kustomizeGroup && labelled && current != o.Reference()
+}

@@ -1,0 +1,160 @@
+package hooks
+
+import (
+	"context"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// Plan is what a controller is about to apply, and what it applied before.
+type Plan struct {
+	// Warnings name what can reach machines without being gated.
+	Warnings []string
+	// Idle counts the HelmReleases that are left out because they will not be upgraded.
+	Idle int
+
+	units  []*render.Unit
+	owners []*owner
+	// secrets are the live Secrets that hold variables or values.
+	secrets []*checks.Object
+	// unchanged are the units whose inputs equal the live ones.
+	unchanged map[render.ID]bool
+}
+
+// Desired returns the rendered objects.
+func (p *Plan) Desired() *checks.Snapshot { return (&pipeline.Side{Extra: p.units}).Snapshot() }
+
+// LiveBase reads the live objects that the rules compare the given ones with.
+type LiveBase func(context.Context, *checks.Snapshot) (*checks.Snapshot, error)
+
+// Compare compares the plan with the cluster.
+func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase LiveBase) (*pipeline.Change, error) {
+	desired := p.Desired()
+	undelivered, err := p.undelivered(ctx, cluster, desired)
+	if err != nil {
+		return nil, err
+	}
+	live, err := liveBase(ctx, desired.With(undelivered...))
+	if err != nil {
+		return nil, err
+	}
+	objects := map[checks.Reference]*checks.Object{}
+	for _, o := range slices.Concat(undelivered, live.All()) {
+		objects[o.Reference()] = o
+	}
+	base := p.baseUnits(objects, desired)
+	base = append(base, unmanaged(undelivered, objects, base)...)
+	return pipeline.Compare(&pipeline.Side{Extra: p.units}, &pipeline.Side{Plain: live, Extra: base},
+		pipeline.Mode{Live: true, Unchanged: func(u *render.Unit) bool { return p.unchanged[u.ID] }})
+}
+
+// undelivered returns the Namespaces, pools, classes and infrastructure that the sync may delete, and
+// completes the inventories of HelmReleases.
+func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired *checks.Snapshot) ([]*checks.Object, error) {
+	pools, err := listPools(ctx, cluster)
+	if err != nil {
+		return nil, err
+	}
+	var found []*checks.Object
+	removed := map[checks.Reference]bool{}
+	for _, o := range p.owners {
+		if o.idle {
+			o.inventory = nil
+		} else if len(o.inventory) == 0 {
+			o.inventory = lists.Map(lists.Filter(pools, o.installed), (*checks.Object).Reference)
+		}
+		for _, ref := range o.inventory {
+			if removed[ref] = !contains(desired, ref); !removed[ref] || !takesMachinesAlong(ref.GroupKind) {
+				continue
+			}
+			object, err := NewReader(cluster)(ctx, ref)
+			if err != nil {
+				return nil, err
+			}
+			if object != nil {
+				found = append(found, object)
+			}
+		}
+	}
+	return append(found, lists.Filter(pools, func(o *checks.Object) bool {
+		return !contains(desired, o.Reference()) && (removed[o.Reference()] || removed[checks.Reference{GroupKind: manifest.Namespace, Name: o.Namespace}])
+	})...), nil
+}
+
+// takesMachinesAlong reports whether deleting an object that is no pool may delete machines.
+func takesMachinesAlong(gk checks.GroupKind) bool {
+	roles := []kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}
+	return gk == manifest.Namespace || slices.Contains(roles, kinds.RoleOf(gk))
+}
+
+// listPools lists the metadata of all clusters, pools and classes. A refusal is an error.
+func listPools(ctx context.Context, cluster *source.Cluster) ([]*checks.Object, error) {
+	var listings []source.Listing
+	seen := map[string]bool{}
+	for _, r := range source.CheckResources() {
+		wanted := r.Name == "*" || r.GroupKind() == manifest.ClusterClass || kinds.OwnsMachines(r.GroupKind()) && r.Kind != "Machine"
+		if r.List && wanted && !seen[r.String()] {
+			r.Metadata, r.Primary, r.Optional, seen[r.String()] = true, true, true, true
+			listings = append(listings, source.Listing{Resource: r})
+		}
+	}
+	reading, err := cluster.List(ctx, listings)
+	if err != nil {
+		return nil, err
+	}
+	return reading.Snapshot().All(), nil
+}
+
+// baseUnits turns the inventories into the units of the base side.
+func (p *Plan) baseUnits(objects map[checks.Reference]*checks.Object, desired *checks.Snapshot) []*render.Unit {
+	units := map[*owner]*render.Unit{}
+	return lists.Map(p.owners, func(o *owner) *render.Unit {
+		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], Home: ".", Selected: true}
+		u.Digest = "live " + u.Key()
+		if i := slices.IndexFunc(p.units, func(head *render.Unit) bool { return head.ID == u.ID }); i >= 0 && p.unchanged[u.ID] {
+			u.Digest = p.units[i].Digest
+		}
+		if history := o.Get("status", "history").Items(); len(history) > 0 {
+			u.Chart = history[0].Get("chartName").Text()
+		}
+		for _, ref := range o.inventory {
+			if object := objects[ref]; object != nil && !o.lost(object) {
+				u.Objects = append(u.Objects, &render.Object{Object: object})
+				if !contains(desired, ref) {
+					object.Origin.Unit = u.Key() // an approval of the unit covers the deletion
+				}
+			}
+		}
+		units[o] = u
+		return u
+	})
+}
+
+// unmanaged makes a unit of the pools that no inventory lists, which go with their Namespace.
+func unmanaged(undelivered []*checks.Object, live map[checks.Reference]*checks.Object, managed []*render.Unit) []*render.Unit {
+	listed := (&pipeline.Side{Extra: managed}).Snapshot()
+	pools := lists.Pick(undelivered, func(o *checks.Object) (*checks.Object, bool) {
+		_, generated := o.Label(topologyOwned)
+		return live[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(listed, o.Reference())
+	})
+	if len(pools) == 0 {
+		return nil
+	}
+	return []*render.Unit{render.Plain(pools)}
+}
+
+func unitID(o *checks.Object) render.ID {
+	return render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
+}
+
+func contains(s *checks.Snapshot, ref checks.Reference) bool {
+	_, found := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	return found
+}

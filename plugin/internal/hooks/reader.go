@@ -1,0 +1,65 @@
+package hooks
+
+import (
+	"context"
+	"fmt"
+	"path"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// Reader gets a live object, or nil if it does not exist.
+type Reader func(context.Context, checks.Reference) (*checks.Object, error)
+
+// NewReader reads from a cluster. A refused read is an error, never a missing object.
+func NewReader(cluster *source.Cluster) Reader {
+	return func(ctx context.Context, ref checks.Reference) (*checks.Object, error) {
+		return retry(ctx, func() (*checks.Object, error) {
+			reading, err := cluster.FollowAll(ctx, []checks.Reference{ref}, "")
+			if apierrors.IsUnauthorized(err) {
+				return nil, err
+			} else if err != nil {
+				return nil, transientError{err}
+			}
+			found := reading.Snapshot()
+			if len(found.Problems()) > 0 {
+				return nil, forbidden(ref)
+			}
+			object, _ := found.Get(ref.GroupKind, ref.Namespace, ref.Name)
+			return object, nil
+		})
+	}
+}
+
+// ForbiddenError is a read that RBAC refused.
+type ForbiddenError struct{ ref checks.Reference }
+
+func (e *ForbiddenError) Error() string { return "get " + describe(e.ref) + ": forbidden" }
+
+func forbidden(ref checks.Reference) error {
+	command := "preflight init again"
+	if ref.Kind == "Secret" {
+		command += " with --secret " + path.Join(ref.Namespace, ref.Name)
+	}
+	return fmt.Errorf("%w; run %s and apply its RBAC", &ForbiddenError{ref}, command)
+}
+
+// Require gets an object that must exist.
+func (read Reader) Require(ctx context.Context, ref checks.Reference) (*checks.Object, error) {
+	object, err := read(ctx, ref)
+	if err == nil && object == nil {
+		err = fmt.Errorf("%s not found", describe(ref))
+	}
+	return object, err
+}
+
+func reference(group, kind, namespace, name string) checks.Reference {
+	return checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: kind}, Namespace: namespace, Name: name}
+}
+
+func describe(ref checks.Reference) string {
+	return ref.Kind + " " + path.Join(ref.Namespace, ref.Name)
+}
