@@ -119,10 +119,10 @@ func elided(shown string) string {
 
 var message = regexp.MustCompile("(?m)^\\| `(.+)` \\| \\d \\| .*\\|$")
 
-// TestMessagesOfDocs runs the commands of the tables in scripting.md, and compares exit
+// TestMessages runs the commands of the tables in messages.md, and compares exit
 // codes and what is on standard error. With -update both are written.
-func TestMessagesOfDocs(t *testing.T) {
-	const page = "../docs/scripting.md"
+func TestMessages(t *testing.T) {
+	const page = "testdata/docs/messages.md"
 	text, err := os.ReadFile(page)
 	require.NoError(t, err)
 	bin, dir, clusters := pluginInPath(t), docsRepository(t), newClustersOfDocs(t)

@@ -68,7 +68,7 @@ const (
 // matrixRow is one way to wire the function and what kustomize makes of it.
 type matrixRow struct {
 	Wiring, Input, Flags string
-	// Want is "passes", "fails" or "passes unchecked"; Note is for the docs.
+	// Want is "passes", "fails" or "passes unchecked"; Note says why.
 	Want, Note string
 
 	example, version string
@@ -77,7 +77,7 @@ type matrixRow struct {
 	stderr           string
 }
 
-// matrix is the table of docs/kustomize.md; TestKustomizeMatrix runs each row.
+// matrix lists the ways to wire the function; TestKustomizeMatrix runs each row.
 func matrix(t *testing.T) []matrixRow {
 	echo := func(dir string) {
 		rewrite(t, filepath.Join(dir, "validator", "rollout-pin.yaml"), "emit: none", "emit: items")
@@ -108,7 +108,7 @@ func TestKustomizeMatrix(t *testing.T) {
 	for _, row := range matrix(t) {
 		t.Run(fmt.Sprintf("%s/%s/%s", row.Wiring, row.Input, row.Flags), func(t *testing.T) {
 			run := buildWith(t, row.example, row.version, row.edit, row.flags...)
-			require.Equal(t, row.Want == "fails", run.failed, "%s\n%s", run.stdout, run.stderr)
+			require.Equal(t, row.Want == "fails", run.failed, "%s\n%s\n%s", row.Note, run.stdout, run.stderr)
 			require.Contains(t, run.stderr, row.stderr)
 			stamped := strings.Contains(run.stdout, fn.StampKey)
 			require.Equal(t, row.example == "transformer" && row.Want == "passes", stamped, run.stdout)
@@ -147,25 +147,6 @@ func TestKustomizeGroups(t *testing.T) {
 			require.Contains(t, run.stderr, c.failing)
 		})
 	}
-}
-
-// TestKustomizeMatrixIsDocumented keeps the table of the docs the one that was run.
-func TestKustomizeMatrixIsDocumented(t *testing.T) {
-	var b strings.Builder
-	b.WriteString("| wiring | input | flags | the build | note |\n|---|---|---|---|---|\n")
-	for _, r := range matrix(t) {
-		fmt.Fprintf(&b, "| %s | %s | %s | %s | %s |\n", r.Wiring, r.Input, r.Flags, r.Want, r.Note)
-	}
-	doc := filepath.Join("..", "docs", "kustomize.md")
-	data, err := os.ReadFile(doc)
-	require.NoError(t, err)
-	if *update && !strings.Contains(string(data), b.String()) {
-		from := strings.Index(string(data), "| wiring |")
-		to := from + strings.Index(string(data[from:]), "\n\n")
-		require.NoError(t, os.WriteFile(doc, []byte(string(data[:from])+b.String()+string(data[to+1:])), 0o644))
-		return
-	}
-	require.Contains(t, string(data), b.String(), "run go test ./plugin -run Documented -update")
 }
 
 // TestKustomizePipe is the third wiring: the finished stream, after all names are

@@ -8,14 +8,12 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
-	"flag"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -32,8 +30,6 @@ const (
 	mostMegabytes = 512
 	mostTime      = 10 * time.Second // of processors, so that a busy machine changes nothing
 )
-
-var trustPage = flag.Bool("trust", false, "write what hostile inputs cost into docs/trust.md")
 
 // hostile is an input that is made to exhaust or to mislead the program.
 type hostile struct {
@@ -179,9 +175,6 @@ func TestHostileInputs(t *testing.T) {
 			rows = append(rows, fmt.Sprintf("| %s | `%s` | %d | %.1f s | %d MB |", h.name, strings.ReplaceAll(shortened(last), "|", "\\|"), state.ExitCode(), spent.Seconds(), megabytes))
 		})
 	}
-	if *trustPage && !t.Failed() {
-		writeTrust(t, rows)
-	}
 }
 
 func shortened(line string) string {
@@ -189,16 +182,4 @@ func shortened(line string) string {
 		return string(r[:110]) + "..."
 	}
 	return line
-}
-
-var trustTable = regexp.MustCompile(`(\| input \|.*\n\|---.*\n)(\|.*\n)*`)
-
-func writeTrust(t *testing.T, rows []string) {
-	page := filepath.Join("..", "docs", "trust.md")
-	text := read(t, page)
-	require.Regexp(t, trustTable, text)
-	text = trustTable.ReplaceAllStringFunc(text, func(s string) string {
-		return trustTable.FindStringSubmatch(s)[1] + strings.Join(rows, "\n") + "\n"
-	})
-	require.NoError(t, os.WriteFile(page, []byte(text), 0o644))
 }

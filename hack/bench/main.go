@@ -57,14 +57,15 @@ func run(s suite, runs int, only, out string) (err error) {
 		return err
 	}
 	table := header
-	fmt.Print(header)
+	fmt.Print(goalsHeader)
 	for _, w := range works {
 		r, err := compare(w, runs, idle)
 		if err != nil {
 			return fmt.Errorf("%s: %w", w.id, err)
 		}
-		fmt.Print(r)
-		table += r.String()
+		goal, met := r.judge()
+		fmt.Printf("%s %s | %s |\n", r, goal, met)
+		table += r.String() + "\n"
 	}
 	if out == "" || only != "" {
 		return nil

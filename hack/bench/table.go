@@ -14,9 +14,11 @@ import (
 //go:embed page.txt
 var page string
 
-const header = `| Row | Work; peer | Wall | CPU | Peer CPU | Ratio | Memory | Goal | Met |
-|---|---|---|---|---|---|---|---|---|
-`
+// The page has the figures. Whether they meet their goals is printed during the run.
+const (
+	header      = "| Row | Work; peer | Wall | CPU | Peer CPU | Ratio | Memory |\n|---|---|---|---|---|---|---|\n"
+	goalsHeader = "| Row | Work; peer | Wall | CPU | Peer CPU | Ratio | Memory | Goal | Met |\n|---|---|---|---|---|---|---|---|---|\n"
+)
 
 // String is a line of the table.
 func (r row) String() string {
@@ -26,8 +28,7 @@ func (r row) String() string {
 	} else if len(r.peer.args) > 0 {
 		peer, ratio = fmt.Sprintf("%.2f s", r.they.cpu), fmt.Sprintf("%.2f", r.ratio)
 	}
-	goal, met := r.judge()
-	return fmt.Sprintf("| `%s` | %s | %.2f s | %.2f s | %s | %s | %.0f MB | %s | %s |\n", r.id, r.name, r.we.wall, r.we.cpu, peer, ratio, r.we.resident, goal, met)
+	return fmt.Sprintf("| `%s` | %s | %.2f s | %.2f s | %s | %s | %.0f MB |", r.id, r.name, r.we.wall, r.we.cpu, peer, ratio, r.we.resident)
 }
 
 func hardware() string {
