@@ -14,6 +14,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -59,6 +60,19 @@ func TestGoAPIOfFirstRelease(t *testing.T) {
 
 func incompatibleChanges(t *testing.T, release string) []string {
 	t.Helper()
+	var messages []string
+	for _, change := range apiChanges(t, release) {
+		if !change.Compatible {
+			messages = append(messages, change.Message)
+		}
+	}
+	slices.Sort(messages)
+	return messages
+}
+
+// apiChanges compares the public packages of a release with those of the work tree.
+func apiChanges(t *testing.T, release string) []apidiff.Change {
+	t.Helper()
 	if exec.Command("git", "cat-file", "-e", release).Run() != nil {
 		realtest.Skip(t, "history", "the clone lacks release "+release+": run git fetch --unshallow")
 	}
@@ -79,25 +93,31 @@ func incompatibleChanges(t *testing.T, release string) []string {
 		}
 		return m
 	}
-	var changes []string
-	for _, c := range apidiff.ModuleChanges(load(dir), load(root)).Changes {
-		if !c.Compatible {
-			changes = append(changes, strings.ReplaceAll(c.Message, module+"/", ""))
-		}
+	changes := apidiff.ModuleChanges(load(dir), load(root)).Changes
+	for i := range changes {
+		changes[i].Message = strings.ReplaceAll(changes[i].Message, module+"/", "")
 	}
-	slices.Sort(changes)
 	return changes
 }
 
 func publicPackages(t *testing.T, release string) []string {
 	t.Helper()
+	dirs := publicFolders(output(t, "git", "ls-tree", "-r", "--name-only", release))
+	require.NotEmpty(t, dirs)
+	return dirs
+}
+
+// notImportable matches tests, programs, other modules and internal packages.
+var notImportable = regexp.MustCompile(`_test\.go$|^(cmd|hack)/|(^|/)(internal|testdata)/`)
+
+// publicFolders picks the packages that others can import from a listing of files.
+func publicFolders(listing string) []string {
 	var dirs []string
-	for file := range strings.FieldsSeq(output(t, "git", "ls-tree", "-r", "--name-only", release, "checks", "plugin")) {
-		if strings.HasSuffix(file, ".go") && !strings.HasSuffix(file, "_test.go") && !strings.Contains(file, "/testdata/") && !strings.Contains(file, "/internal/") {
+	for file := range strings.FieldsSeq(listing) {
+		if strings.HasSuffix(file, ".go") && !notImportable.MatchString(file) {
 			dirs = append(dirs, path.Dir(file))
 		}
 	}
-	require.NotEmpty(t, dirs)
 	slices.Sort(dirs)
 	return slices.Compact(dirs)
 }
