@@ -25,8 +25,10 @@ install: build
 	mkdir -p "$(GOBIN)" && install $(BIN) "$(GOBIN)/"
 
 # The inner loop: Go alone, no real components.
+#   make test-unit PACKAGES=./internal/gate/evaluate RUN=TestObjectRules
+PACKAGES ?= ./...
 test-unit:
-	go test -short ./...
+	go test -short -run '$(value RUN)' $(PACKAGES)
 
 # Everything: real kube-apiserver, etcd, kubectl, kustomize, krew and Flux are built
 # once and kept in the user's cache folder.
@@ -87,9 +89,9 @@ bench:
 lint:
 	@hack/lint.sh
 
-# Measures what hostile inputs cost, for docs/trust.md.
+# Prints what each hostile input costs.
 trust:
-	go test ./plugin -run TestHostileInputs -count 1 -trust
+	go test ./plugin -run TestHostileInputs -count 1 -v
 
 # Rule pages, roles and whatever else is written by the program itself.
 generate:
