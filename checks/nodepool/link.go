@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // linker finds what belongs to a pool. Children are found by the back link
@@ -23,8 +24,9 @@ type linker struct {
 	payloads []checks.GroupKind
 	formulas *sync.Map
 	// clusters are the HostedClusters by control-plane namespace.
-	clusters map[string][]string
-	releases map[*checks.Object]*Releases
+	clusters  map[string][]string
+	releases  map[*checks.Object]*Releases
+	relations *health.Relations
 }
 
 // unread reports whether an object has keys that stand twice: it is then left
@@ -36,7 +38,7 @@ func newLinker(s *checks.Snapshot, params Parameters) linker {
 		snapshot: s, params: params,
 		owned:     map[checks.GroupKind]map[string][]*checks.Object{},
 		revisions: map[[2]string][]*checks.Object{}, machines: map[[2]string][]*checks.Object{},
-		clusters: map[string][]string{}, formulas: new(sync.Map), releases: releasesOf(s),
+		clusters: map[string][]string{}, formulas: new(sync.Map), releases: releasesOf(s), relations: new(health.Relations),
 		payloads: lists.Filter(s.Kinds(), func(gk checks.GroupKind) bool { return gk.Kind == payloadKind }),
 	}
 	for _, kind := range []checks.GroupKind{MachineDeploymentKind, MachineSetKind, machineKind, SecretKind} {
@@ -78,7 +80,7 @@ func (l *linker) Pool(o *checks.Object) *Pool {
 		Platform:    o.Find("spec", "platform", "type").Text(),
 		UpgradeType: cmp.Or(o.Find("spec", "management", "upgradeType").Text(), "Replace"),
 		Conditions:  ReadConditions(o.Get("status", "conditions")),
-		Params:      l.params, Snapshot: l.snapshot, payloadKinds: l.payloads, formulas: l.formulas,
+		Params:      l.params, Snapshot: l.snapshot, payloadKinds: l.payloads, formulas: l.formulas, relations: l.relations,
 	}
 	l.linkCluster(p)
 	l.linkNamespace(p)

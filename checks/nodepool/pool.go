@@ -69,7 +69,8 @@ type Pool struct {
 	Brief bool
 
 	// health is filled by Explain, except for a pool that cannot be read.
-	health *health.Report
+	health    *health.Report
+	relations *health.Relations
 
 	// Evidence and Explanation are filled by Explain.
 	Evidence

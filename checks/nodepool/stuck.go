@@ -14,7 +14,7 @@ var clusterKind = checks.GroupKind{Group: capiGroup, Kind: "Cluster"}
 // It is empty before Explain, and for a pool that cannot be read.
 func (p *Pool) Health() *health.Report {
 	if p.health == nil {
-		return &health.Report{}
+		return health.Unassessed()
 	}
 	return p.health
 }
@@ -25,7 +25,7 @@ func (p *Pool) diagnose() {
 		return
 	}
 	in := health.Input{
-		Now: p.Now(), Snapshot: p.Snapshot, Pool: p.Object, Parent: p.HostedCluster,
+		Now: p.Now(), Snapshot: p.Snapshot, Relations: p.relations, Pool: p.Object, Parent: p.HostedCluster,
 		AllMachines: p.hasAllMachines(), Ignore: p.judgedConditions(),
 		Work: p.work(), Paused: p.Paused(), Empty: p.wantsNoMachines(),
 	}

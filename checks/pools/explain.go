@@ -21,7 +21,7 @@ func (p *Pool) Explain() {
 	p.Why, p.WaitingFor, p.BlockedBy, p.History = []Cause{}, []string{}, []Block{}, []Revision{}
 	if len(p.Object.Duplicates) > 0 {
 		p.Findings = checks.DuplicateKeys([]*checks.Object{p.Object})
-		p.health = &health.Report{} // nothing that the object says can be trusted
+		p.health = health.Unassessed() // nothing that the object says can be trusted
 	} else {
 		p.read()
 	}
@@ -34,6 +34,7 @@ func (p *Pool) Explain() {
 	p.upgrade()
 	if p.health.Pool != nil {
 		p.diagnose()
+		p.health.Assess(p.healthFacts())
 	}
 	p.Next = p.next()
 	p.Merge(checks.Run(rules, p))

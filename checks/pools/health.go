@@ -13,7 +13,7 @@ import (
 func (p *Pool) findBlockers() {
 	_, paused := p.paused()
 	in := health.Input{
-		Now: p.now, Snapshot: p.fleet.Snapshot,
+		Now: p.now, Snapshot: p.fleet.Snapshot, Relations: &p.fleet.relations,
 		Pool: p.Object, Workload: p.Object, Cluster: p.owner, Parent: p.owner, Infrastructure: p.infrastructurePool(),
 		Machines: p.machines, AllMachines: p.seen && len(p.machines) > 0,
 		Manager: p.manager(), Work: p.work(), Paused: paused, Empty: p.Rollout.Desired != nil && *p.Rollout.Desired == 0,

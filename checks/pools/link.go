@@ -75,7 +75,8 @@ type fleet struct {
 	owned    map[owned][]*checks.Object
 	clusters checks.Clusters
 	// members are the pools' objects by Cluster.
-	members map[checks.Reference][]*checks.Object
+	members   map[checks.Reference][]*checks.Object
+	relations health.Relations
 }
 
 // owned names the children of a kind that an owner has.

@@ -80,19 +80,24 @@ func (p *Pool) later() []string {
 
 func (p *Pool) await() []string {
 	out := []string{}
-	for _, w := range p.WaitingFor {
-		out = append(out, map[string]string{
-			ForDeletion:     fmt.Sprintf("each old machine is replaced when you delete it: kubectl delete machine -n %s NAME", p.Namespace),
-			ForHold:         "the pool upgrades when the hold-upgrade-sequence annotation is removed from the topology",
-			ForDefer:        "the pool upgrades when the defer-upgrade annotation is removed from the topology",
-			ForConcurrency:  "the pool upgrades when another pool of the Cluster has finished upgrading",
-			ForControlPlane: "the pool upgrades when the control plane has finished upgrading",
-			ForChain:        "the upgrade takes several steps of one minor version each",
-			ForHook:         "the upgrade continues when the lifecycle hook in the Cluster's TopologyReconciled condition stops blocking",
-			ForTopology:     "the topology controller has put the upgrade on hold: see the Cluster's TopologyReconciled condition",
-		}[w])
+	for _, reason := range p.WaitingFor {
+		out = append(out, p.awaited(reason))
 	}
 	return out
+}
+
+// awaited says what ends a wait.
+func (p *Pool) awaited(reason string) string {
+	return map[string]string{
+		ForDeletion:     fmt.Sprintf("each old machine is replaced when you delete it: kubectl delete machine -n %s NAME", p.Namespace),
+		ForHold:         "the pool upgrades when the hold-upgrade-sequence annotation is removed from the topology",
+		ForDefer:        "the pool upgrades when the defer-upgrade annotation is removed from the topology",
+		ForConcurrency:  "the pool upgrades when another pool of the Cluster has finished upgrading",
+		ForControlPlane: "the pool upgrades when the control plane has finished upgrading",
+		ForChain:        "the upgrade takes several steps of one minor version each",
+		ForHook:         "the upgrade continues when the lifecycle hook in the Cluster's TopologyReconciled condition stops blocking",
+		ForTopology:     "the topology controller has put the upgrade on hold: see the Cluster's TopologyReconciled condition",
+	}[reason]
 }
 
 func are(n int) string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
@@ -158,13 +159,12 @@ func (p *Pool) crowded() bool {
 	if err != nil || limit < 1 {
 		limit = 1
 	}
-	busy := 0
-	for _, o := range p.workers() {
-		if o != p.Object && p.fleet.upgrades(o) {
-			busy++
-		}
-	}
-	return busy >= limit
+	return len(p.upgrading()) >= limit
+}
+
+// upgrading are the other MachineDeployments of the Cluster that are being upgraded.
+func (p *Pool) upgrading() []*checks.Object {
+	return lists.Filter(p.workers(), func(o *checks.Object) bool { return o != p.Object && p.fleet.upgrades(o) })
 }
 
 // upgrades reports whether machines of a MachineDeployment have another version

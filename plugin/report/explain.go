@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Explain is the document of kind ExplainReport: explained pools.
@@ -41,14 +42,15 @@ type Explain struct {
 }
 
 type explainSummary struct {
-	Pools        int               `json:"pools"`
-	ByState      map[string]int    `json:"byState"`
-	Errors       int               `json:"errors"`
-	Warnings     int               `json:"warnings"`
-	Infos        int               `json:"infos"`
-	Suppressed   int               `json:"suppressed,omitempty"`
-	NotEvaluated int               `json:"notEvaluated"`
-	Read         *checks.ReadStats `json:"read,omitempty"`
+	Pools        int                   `json:"pools"`
+	ByHealth     map[health.Health]int `json:"byHealth"`
+	ByState      map[string]int        `json:"byState"`
+	Errors       int                   `json:"errors"`
+	Warnings     int                   `json:"warnings"`
+	Infos        int                   `json:"infos"`
+	Suppressed   int                   `json:"suppressed,omitempty"`
+	NotEvaluated int                   `json:"notEvaluated"`
+	Read         *checks.ReadStats     `json:"read,omitempty"`
 }
 
 // Command is "explain".
@@ -97,12 +99,13 @@ func (d *Explain) kinds() (nodePools, clusterPools bool) {
 // Seal counts.
 func (d *Explain) Seal() {
 	d.Result.Sort()
-	s := explainSummary{Pools: d.Count(), ByState: map[string]int{}, Read: d.Read, NotEvaluated: len(d.Result.NotEvaluated)}
+	s := explainSummary{Pools: d.Count(), ByHealth: map[health.Health]int{}, ByState: map[string]int{}, Read: d.Read, NotEvaluated: len(d.Result.NotEvaluated)}
 	s.count(d.Result.Findings)
 	for _, l := range d.inOrder() {
 		s.count(l.findings)
 		s.NotEvaluated += len(l.missing)
 		s.ByState[string(l.State)]++
+		s.ByHealth[l.overview.Health]++
 	}
 	d.summary = s
 }
@@ -209,6 +212,7 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 			own[i].past = &past
 		}
 	}
+	overviews := NonNil(lists.Map(d.inOrder(), func(l *line) overview { return l.overview }))
 	var rows []*line
 	if d.Shard != nil {
 		rows = NonNil(d.inOrder())
@@ -217,6 +221,7 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		APIVersion   string                `json:"apiVersion"`
 		Kind         string                `json:"kind"`
 		Shard        *Shard                `json:"shard,omitempty"`
+		Overview     []overview            `json:"overview"`
 		Items        []explainItem         `json:"items"`
 		Pools        []clusterPool         `json:"pools"`
 		Since        *since.Comparison     `json:"since,omitempty"`
@@ -226,5 +231,5 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		// What shards tell those who merge them.
 		Contexts bool    `json:"contexts,omitempty"`
 		Rows     []*line `json:"rows,omitempty"`
-	}{APIVersion, "ExplainReport", d.Shard, items, own, d.Since, d.Result.Findings, NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
+	}{APIVersion, "ExplainReport", d.Shard, overviews, items, own, d.Since, d.Result.Findings, NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
 }

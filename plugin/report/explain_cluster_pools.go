@@ -36,7 +36,8 @@ func clusterPoolLine(p *pools.Pool) *line {
 		context: p.Context, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name, Cluster: p.Cluster,
 		State: nodepool.State(p.State), Payload: "-", Rollout: clusterRollout(p), Release: clusterVersion(p),
 		generation: "-", platform: "-", upgrade: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, own: p,
-		missing: p.NotEvaluated, ref: ObjectName(p.Object.Ref()),
+		overview: newOverview(p.Object, p.Cluster, string(p.State), p.Health().Assessment),
+		missing:  p.NotEvaluated, ref: ObjectName(p.Object.Ref()),
 		story:  func(style Style) string { return clusterStory(p, style) },
 		values: func() []string { return nil },
 	}

@@ -19,6 +19,7 @@ type line struct {
 	Payload, Rollout, Release               string
 	generation, platform, upgrade           string
 	candidates                              []nodepool.State
+	overview                                overview
 	findings                                []checks.Finding
 	missing                                 []checks.NotEvaluated
 	// object is nil for a pool of which only this is known.
@@ -42,6 +43,7 @@ func poolLine(p *nodepool.Pool) *line {
 		context: p.Object.Origin.Context, Kind: nodePoolKind, Namespace: p.Namespace, Name: p.Name, Cluster: p.ClusterName,
 		State: p.State, Payload: cmp.Or(p.EffectiveHash, "?"), Rollout: rolloutText(p), Release: releaseText(p),
 		generation: string(p.Operator.Value), platform: p.Platform, upgrade: p.UpgradeType,
+		overview:   newOverview(p.Object, p.ClusterName, string(p.State), p.Health().Assessment),
 		candidates: p.Candidates, findings: p.Findings, missing: p.NotEvaluated, object: p.Object, pool: p, ref: "nodepool.hypershift.openshift.io/" + p.Name,
 		story: func(style Style) string { return poolStory(p, style) },
 		values: func() []string {

@@ -33,6 +33,7 @@ type part struct {
 // partJSON is what Take reads of a shard; the pools themselves are copied.
 type partJSON struct {
 	Shard        *Shard                `json:"shard"`
+	Overview     []overview            `json:"overview"`
 	Items        []partPool            `json:"items"`
 	Pools        []partPool            `json:"pools"`
 	Findings     []checks.Finding      `json:"findings"`
@@ -66,6 +67,10 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 	}
 	for i := range in.Rows {
 		in.Rows[i].findings, in.Rows[i].missing = pools[i].Findings, pools[i].NotEvaluated
+		in.Rows[i].overview = in.Rows[i].unassessed()
+		if len(in.Overview) == len(in.Rows) {
+			in.Rows[i].overview = in.Overview[i]
+		}
 	}
 	j.parts = append(j.parts, part{name, open, *in.Shard, in.Findings, in.Rows})
 	j.Contexts = j.Contexts || in.Contexts

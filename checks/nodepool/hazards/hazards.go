@@ -52,4 +52,5 @@ func Explain(p *nodepool.Pool) {
 	p.Result.Merge(checks.Run(hazards, p))
 	p.Result.Merge(checks.Run(health.Rules(), p.Health()))
 	p.Result.Sort()
+	p.Health().Assess(facts(p))
 }

@@ -1,10 +1,12 @@
 package hazards
 
 import (
+	"regexp"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var machinesStuck = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -63,16 +65,35 @@ func ignitionWait(p *nodepool.Pool, since time.Time) time.Duration {
 	if len(p.Machines) == 0 {
 		replicas, _ := p.Object.Get("spec", "replicas").Int()
 		least, _ := p.Object.Get("spec", "autoScaling", "min").Int()
-		if replicas+least == 0 || nodesReady(p) {
+		if replicas+least == 0 || nodesReady(p) || lacksInstances(p) {
 			return 0
 		}
 		return p.Now().Sub(since)
 	}
 	var longest time.Duration
 	for _, m := range p.Machines {
-		if m.Node == "" && !m.Deleting {
+		if m.Node == "" && !m.Deleting && !lacksInstance(m.Object) {
 			longest = max(longest, p.Now().Sub(m.Object.Get("metadata", "creationTimestamp").Time()))
 		}
 	}
 	return min(longest, p.Now().Sub(since))
+}
+
+// lacksInstance reports whether a Machine is known to have nothing that could boot.
+func lacksInstance(m *checks.Object) bool {
+	for _, c := range health.Conditions(m) {
+		if c.Type == "InfrastructureReady" {
+			return c.False()
+		}
+	}
+	return m.Find("status", "phase").Text() == "Pending"
+}
+
+// onlyNodeMissing is in AllMachinesReady when the instances run.
+var onlyNodeMissing = regexp.MustCompile(`Node(Healthy|Provisioning|Ref)|a Node|[Ii]gnition`)
+
+// lacksInstances is lacksInstance for a pool whose Machines are not in the input.
+func lacksInstances(p *nodepool.Pool) bool {
+	c, _ := p.Conditions.Get("AllMachinesReady")
+	return c.False() && !onlyNodeMissing.MatchString(c.Reason+c.Message)
 }

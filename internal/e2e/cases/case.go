@@ -40,6 +40,10 @@ type run struct {
 	Expect                            any
 	Findings                          *findings
 	StdoutHas, StderrHas, OutputLacks []string
+	// FirstLinesMatch are regular expressions for the first screen of standard output, and
+	// MaxLines limits all of it. Both count lines as a terminal folds them.
+	FirstLinesMatch []string
+	MaxLines        int
 }
 
 // findings are written "severity rule subject", subject left out where there is
@@ -106,7 +110,55 @@ func (r run) judgeText(stdout, stderr string) error {
 			return fmt.Errorf("the output contains %q", s)
 		}
 	}
+	return r.judgeLines(stdout)
+}
+
+// The first screen of a terminal, as far as a case looks at it.
+const (
+	screenLines   = 10
+	screenColumns = 120
+)
+
+func (r run) judgeLines(stdout string) error {
+	if len(r.FirstLinesMatch) == 0 && r.MaxLines == 0 {
+		return nil
+	}
+	lines := fold(stdout)
+	first := strings.Join(lines[:min(len(lines), screenLines)], " ")
+	for _, pattern := range r.FirstLinesMatch {
+		matched, err := regexp.MatchString(pattern, first)
+		if err != nil {
+			return fmt.Errorf("firstLinesMatch: %w", err)
+		}
+		if !matched {
+			return fmt.Errorf("the first %d lines do not match /%s/: %s", screenLines, pattern, first)
+		}
+	}
+	if r.MaxLines > 0 && len(lines) > r.MaxLines {
+		return fmt.Errorf("%d lines, want at most %d: %s", len(lines), r.MaxLines, stdout)
+	}
 	return nil
+}
+
+// fold breaks long lines at spaces, and within words that fill a line.
+func fold(text string) []string {
+	var out []string
+	for line := range strings.Lines(text) {
+		rest := []rune(strings.TrimRight(line, " \n"))
+		for len(rest) > screenColumns {
+			end := screenColumns
+			for end > 0 && rest[end] != ' ' {
+				end--
+			}
+			if end == 0 {
+				end = screenColumns
+			}
+			out = append(out, string(rest[:end]))
+			rest = []rune(strings.TrimLeft(string(rest[end:]), " "))
+		}
+		out = append(out, string(rest))
+	}
+	return out
 }
 
 func (f findings) judge(doc any) error {

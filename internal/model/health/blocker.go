@@ -81,8 +81,15 @@ func (r *Report) Block(o *checks.Object, c Condition, reason string) *Blocker {
 }
 
 func newBlocker(o *checks.Object, c Condition, reason string) Blocker {
+	message, since := c.Summary(), c.Changed
+	if stepCounter.MatchString(message) && c.Reason != "" {
+		message = c.Reason + ": " + message
+	}
+	if deleting(o) && isMachine(o) {
+		since = deleted(o) // a drain rewrites its condition as pods go
+	}
 	return Blocker{
-		Problem: Problem{Object: o, At: c.Value, Message: c.Summary()},
+		Problem: Problem{Object: o, At: c.Value, Message: message, Condition: c, since: since},
 		Reason:  reason, decisive: isMachine(o) && !hasNode(o),
 	}
 }
@@ -99,63 +106,9 @@ func (r *Report) failed(o *checks.Object) bool {
 		if strings.Contains(v.Text(), "Kind=KubeadmConfig") {
 			reason = ByBootstrap
 		}
-		b := r.Block(o, Condition{Message: v.Text(), Value: v}, reason)
+		b := r.Block(o, Condition{Reason: o.Get(path...).Get("failureReason").Text(), Message: v.Text(), Value: v}, reason)
 		b.final, b.decisive = true, true
 		return true
 	}
 	return false
-}
-
-// advice says what ends a blocker.
-var advice = map[string]string{
-	ByDrain:          "the drain continues once the pods can be evicted: add replicas, relax the PodDisruptionBudget, or set nodeDrainTimeout",
-	ByInfrastructure: "the provider has not provisioned the machine: check the infrastructure object and the provider's logs",
-	ByBootstrap:      "the machine is waiting for bootstrap data: check its bootstrap config",
-	ByNode:           "the machine has no healthy node: check its console and kubelet logs",
-	ByPreflight:      "no machine is added or removed until the preflight check passes",
-	ByRemediation:    "the unhealthy machine is replaced first",
-	ByHook:           "the hook's owner must remove its annotation from the Machine",
-	ByUpdate:         "the update extension failed or is blocking the rollout: check its logs and those of Cluster API",
-	ByQuota:          "raise the quota or free up capacity; the provider retries automatically",
-	ByPause:          "remove the annotation " + PausedAnnotation + " to let the controller continue",
-	BySelector:       "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
-	ByTopology:       "fix the error in the Cluster's TopologyReconciled condition; the topology controller retries automatically",
-}
-
-const (
-	providerHookAdvice = "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs"
-	volumeAdvice       = "deletion continues once the volumes are detached: check the node's VolumeAttachments and the CSI driver, or set nodeVolumeDetachTimeout (nodeVolumeDetachTimeoutSeconds in v1beta2)"
-)
-
-// WaitsForVolumes tells the blockers of reason ByDrain whose pods are already gone.
-func (b Blocker) WaitsForVolumes() bool { return b.Remedy == volumeAdvice }
-
-// IsDrain tells the blockers of reason ByDrain that still wait for pods.
-func (b Blocker) IsDrain() bool { return b.Reason == ByDrain && !b.WaitsForVolumes() }
-
-func (b Blocker) advice() string {
-	switch {
-	case b.final && isMachine(b.Object):
-		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
-	case b.final:
-		return "the failure is terminal: fix the cause, then check the controller's logs"
-	case b.Remedy != "":
-		return b.Remedy
-	case b.Reason == ByInfrastructure && deleting(b.Object):
-		return "the provider has not deleted the machine: check the infrastructure object and the provider's logs"
-	}
-	return advice[b.Reason]
-}
-
-// Advice says what ends the blockers, each piece once.
-func (r *Report) Advice() []string {
-	out := []string{}
-	said := map[string]bool{}
-	for _, b := range r.Blockers {
-		if !said[b.advice()] {
-			said[b.advice()] = true
-			out = append(out, b.Subject()+": "+b.advice())
-		}
-	}
-	return out
 }

@@ -7,6 +7,8 @@ import (
 
 // How long things may take before they count as stuck.
 const (
+	// grace is for a wait that is part of every rollout, such as an eviction or a hook.
+	grace = 2 * time.Minute
 	// Startup is for one step, such as a boot or a drain. It is the default node startup
 	// timeout of MachineHealthChecks.
 	Startup = 10 * time.Minute

@@ -1,4 +1,4 @@
-// Package health finds what keeps a pool of machines from reaching its desired state:
+// Package health says whether a pool of machines is all right and, if not, why. It finds
 // blockers, stalls, remediation loops, stuck deletions and conditions that have failed for
 // too long. It serves every Cluster API pool and the workload of a HyperShift NodePool.
 //
@@ -17,6 +17,8 @@ type Input struct {
 	Now time.Time
 	// Snapshot holds the objects that Machines refer to, and MachineHealthChecks.
 	Snapshot *checks.Snapshot
+	// Relations are those of Snapshot. Without them, the report makes its own.
+	Relations *Relations
 
 	// Pool is what findings are about.
 	Pool *checks.Object
@@ -102,6 +104,14 @@ type Report struct {
 	// Overdue are the conditions that have differed for longer than their class allows.
 	Overdue []Problem
 
+	// Assessment is set by Assess.
+	Assessment Assessment
+
+	facts Facts
+	holds []Hold
+	// obstacles keep the pool from advancing. Unlike Blockers, they hold no wait by design.
+	obstacles []Blocker
+	wanted    []checks.Reference
 	// conditions caches what was read of each object.
 	conditions map[*checks.Object][]Condition
 }
@@ -112,6 +122,8 @@ type Problem struct {
 	At     checks.Value
 	// Message quotes the controller where it says anything.
 	Message string
+	// Condition is the one that is quoted, if any.
+	Condition Condition
 
 	// role is that of the quoted condition.
 	role role

@@ -45,7 +45,7 @@ func (r *Report) differing(o *checks.Object) []Condition {
 
 func problemOf(o *checks.Object, c Condition, since time.Time) Problem {
 	k, _ := classify(c)
-	return Problem{Object: o, At: c.Value, Message: Quote(c), role: k.role, since: since}
+	return Problem{Object: o, At: c.Value, Message: Quote(c), Condition: c, role: k.role, since: since}
 }
 
 func (r *Report) overdueOfMachine(m *checks.Object) []Problem {

@@ -60,7 +60,6 @@ func (r *Report) Diagnose(triggers ...time.Time) {
 			r.Stuck = r.stall(triggers)
 		}
 	}
-	r.conditions = map[*checks.Object][]Condition{} // reports of a whole fleet are kept
 }
 
 // Deleting reports whether the pool or its parent is being deleted.
@@ -226,7 +225,7 @@ func (r *Report) stall(triggers []time.Time) Diagnosis {
 	if len(failing) == 0 {
 		message += ", and no known blocker explains it"
 	}
-	return Diagnosis{Stall, Problem{Object: r.Pool, At: r.Pool.Get("status"), Message: message}, append(failing, r.inProgress()...)}
+	return Diagnosis{Stall, Problem{Object: r.Pool, At: r.Pool.Get("status"), Message: message, Condition: Condition{Reason: "NoProgress"}, since: last}, append(failing, r.inProgress()...)}
 }
 
 // machineSummaries change whenever a machine comes, goes or reboots.

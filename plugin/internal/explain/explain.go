@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -69,8 +70,8 @@ unreleased designs that defer management-side changes until the next rollout.`,
   kubectl rollout-pin explain md/shop-md-0
   kubectl rollout-pin explain cluster/shop
 
-  # pools that may be stuck
-  kubectl rollout-pin explain -A --state Blocked,Undetermined
+  # pools that need attention
+  kubectl rollout-pin explain -A --health Stuck,Degraded
 
   # every pool in a dump, evaluated at the time of the dump
   kubectl rollout-pin explain -f must-gather.tar.gz --now 2026-09-20T10:30:00Z
@@ -277,7 +278,7 @@ func oneOrigin(s *checks.Snapshot) error {
 
 // explained reports whether objects of the kind can matter to an explanation.
 func explained(gk checks.GroupKind) bool {
-	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk)
+	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk) || health.Reads(gk)
 }
 
 // unreadable lists files below directories that could not be read although the

@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -56,6 +57,7 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 			v.part.host(s.List(nodepool.HostedClusterKind, ""))
 		}
 		v.judge(s)
+		v.filterHealth()
 		return v, nil
 	}
 	c, err := cli.OpenCluster(flags)
@@ -80,6 +82,7 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 	if o.Payloads {
 		err = v.addPayloads(ctx, c)
 	}
+	v.filterHealth()
 	return v, err
 }
 
@@ -112,9 +115,21 @@ func (v *view) judge(s *checks.Snapshot) {
 	v.leave(all, own, lists.Map(v.pools, func(p *nodepool.Pool) *checks.Object { return p.Object }))
 }
 
+// filterHealth applies --health. It runs last, because what is read about a pool can change its health.
+func (v *view) filterHealth() {
+	drop := func(o *checks.Object, r *health.Report) bool {
+		v.left[o] = v.dropsHealth(r)
+		return v.left[o]
+	}
+	if len(v.healths) > 0 {
+		v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return drop(p.Object, p.Health()) })
+		v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return drop(p.Object, p.Health()) })
+	}
+}
+
 // tabular reports whether rows are all that is shown of several pools.
 func (v *view) tabular() bool {
-	filtered := len(v.selection.states)+len(v.rolls) > 0 || v.issues
+	filtered := len(v.selection.states)+len(v.rolls)+len(v.healths) > 0 || v.issues
 	compared := len(v.since) > 0 || v.history || v.shard != nil
 	return !v.live() && !filtered && !compared &&
 		len(v.Targets) > 0 && !slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return !t.Format.Rows })

@@ -1,0 +1,41 @@
+package provider
+
+import (
+	_ "embed" // for links.yaml
+	"strings"
+	"sync"
+
+	"sigs.k8s.io/yaml"
+)
+
+// Link leads from a provider's object to one behind it. Without Ref and Owned, both have
+// the same name.
+type Link struct {
+	// From is a kind, and To is KIND.GROUP.
+	From string `json:"from"`
+	To   string `json:"to"`
+	// Ref is the field that names the object: a map with name and namespace, or NAMESPACE/NAME.
+	Ref []string `json:"ref"`
+	// Owned objects are found by their owner references.
+	Owned bool `json:"owned"`
+}
+
+// Target is the group and kind that the link leads to.
+func (l Link) Target() (group, kind string) {
+	kind, group, _ = strings.Cut(l.To, ".")
+	return group, kind
+}
+
+//go:embed links.yaml
+var linksFile []byte
+
+// Links lists the links of all providers. Callers must not modify it.
+func Links() []Link { return links() }
+
+var links = sync.OnceValue(func() []Link {
+	var out []Link
+	if err := yaml.UnmarshalStrict(linksFile, &out); err != nil {
+		panic(err) // the file is embedded, and the tests load it
+	}
+	return out
+})

@@ -1,0 +1,18 @@
+# The objects behind an infrastructure machine, in which `explain` looks for the cause of a
+# failure. In a dump, owner references between Cluster API kinds need no entry. A cluster is
+# asked only for what is listed here. links.go documents the keys.
+- {from: AgentMachine, to: Agent.agent-install.openshift.io, ref: [status, agentRef]}
+- {from: HetznerBareMetalMachine, to: HetznerBareMetalHost.infrastructure.cluster.x-k8s.io, ref: [metadata, annotations, infrastructure.cluster.x-k8s.io/HetznerBareMetalHost]}
+- {from: KubevirtMachine, to: VirtualMachine.kubevirt.io}
+- {from: VirtualMachine, to: DataVolume.cdi.kubevirt.io, owned: true}
+- {from: VirtualMachine, to: VirtualMachineInstance.kubevirt.io}
+- {from: Metal3Machine, to: BareMetalHost.metal3.io, ref: [metadata, annotations, metal3.io/BareMetalHost]}
+- {from: Metal3Machine, to: Metal3DataClaim.infrastructure.cluster.x-k8s.io}
+- {from: Metal3DataClaim, to: Metal3Data.infrastructure.cluster.x-k8s.io, ref: [status, renderedData]}
+- {from: Metal3Data, to: IPClaim.ipam.metal3.io, owned: true}
+- {from: OpenStackMachine, to: OpenStackServer.infrastructure.cluster.x-k8s.io}
+- {from: OpenStackServer, to: IPAddressClaim.ipam.cluster.x-k8s.io, owned: true}
+- {from: ProxmoxMachine, to: IPAddressClaim.ipam.cluster.x-k8s.io, owned: true}
+- {from: TinkerbellMachine, to: Workflow.tinkerbell.org}
+- {from: VSphereMachine, to: VSphereVM.infrastructure.cluster.x-k8s.io}
+- {from: VSphereVM, to: IPAddressClaim.ipam.cluster.x-k8s.io, owned: true}
