@@ -89,7 +89,7 @@ func (r Render) contents(o Options) []Content {
 		c := Content{Position: doc.Position, root: doc.Root}
 		c.identify(i, seen)
 		c.Entries = Flatten(doc.Root, o)
-		mask(c.Entries, doc.Root.Find("apiVersion").Text(), doc.Root.Find("kind").Text(), o.SecretPaths)
+		mask(c.Entries, doc.Root, o.SecretPaths)
 		out = append(out, c)
 	}
 	return out

@@ -104,7 +104,8 @@ func (c *Change) values(x, y *Entry) {
 	c.From, c.To = shown(x), shown(y)
 }
 
-func hidden(e *Entry) bool { return e != nil && (e.Secret || e.Masked) }
+// hidden opens embedded documents only here, for the few values that changed.
+func hidden(e *Entry) bool { return e != nil && (e.Secret || e.Masked || embedsSecret(e.Value)) }
 
 func shown(e *Entry) *string {
 	if e == nil || e.Kind == Map || e.Kind == List {

@@ -1,6 +1,8 @@
 package render
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -10,19 +12,72 @@ import (
 
 // mask marks entries whose values must not be shown: those of Secret objects, at the
 // configured paths, and those that internal/model/mask hides.
-func mask(entries []Entry, apiVersion, kind string, paths Globs) {
-	names := pairNames(entries)
+func mask(entries []Entry, root checks.Value, paths Globs) {
+	names, objects := pairNames(entries), objectsIn(entries, root)
 	for i := range entries {
 		e := &entries[i]
 		if e.Kind == Map || e.Kind == List || e.Kind == Null || e.Kind == Bool {
 			continue
 		}
-		field := masking.Field{Group: checks.GroupOf(apiVersion), Kind: kind, Path: pathKeys(e.Path), Names: names[e.Path]}
-		if e.Kind == String {
-			field.Text = e.Value
-		}
-		e.Masked = paths.Match(e.Path) || (kind == "Secret" && !identityPath(e.Path)) || field.Hidden()
+		e.Masked = paths.Match(e.Path) || slices.ContainsFunc(objects, func(o enclosing) bool { return o.hides(e, names[e.Path]) })
 	}
+}
+
+// enclosing is a document, or a Kubernetes object inside one, such as a Secret in a ManifestWork.
+type enclosing struct{ path, group, kind string }
+
+// objectsIn lists the document itself, then the objects inside it.
+func objectsIn(entries []Entry, root checks.Value) []enclosing {
+	kinds := map[string]string{}
+	for _, e := range entries {
+		if parent, ok := strings.CutSuffix(e.Path, "/kind"); ok {
+			kinds[parent] = e.Value
+		}
+	}
+	out := []enclosing{{group: checks.GroupOf(root.Find("apiVersion").Text()), kind: root.Find("kind").Text()}}
+	for _, e := range entries {
+		parent, ok := strings.CutSuffix(e.Path, "/apiVersion")
+		if ok && parent != "" && kinds[parent] != "" {
+			out = append(out, enclosing{parent, checks.GroupOf(e.Value), kinds[parent]})
+		}
+	}
+	return out
+}
+
+func (o enclosing) hides(e *Entry, names []string) bool {
+	path, inside := strings.CutPrefix(e.Path, o.path)
+	if !inside || (path != "" && path[0] != '/') {
+		return false
+	}
+	// A reference to a Secret has a kind too, and its name beside it.
+	isReference := o.path != "" && (path == "/name" || path == "/namespace")
+	if o.kind == "Secret" && !identityPath(path) && !isReference {
+		return true
+	}
+	field := masking.Field{Group: o.group, Kind: o.kind, Path: pathKeys(path), Names: names}
+	if e.Kind == String {
+		field.Text = e.Value
+	}
+	return field.Hidden()
+}
+
+// ignitionFile finds the content of a file in Ignition's form, also in a text that does not parse.
+var ignitionFile = regexp.MustCompile(`\bdata:[\w/;=+.-]*,\S`)
+
+// embedsSecret reports whether a text is a document with a value that would be hidden if it
+// stood alone, such as a MachineConfig in a ConfigMap.
+func embedsSecret(text string) bool {
+	if ignitionFile.MatchString(text) {
+		return true
+	}
+	for _, root := range open(text) {
+		entries := Flatten(root, Options{OpenEmbedded: true})
+		mask(entries, root, nil)
+		if slices.ContainsFunc(entries, func(e Entry) bool { return e.Masked }) {
+			return true
+		}
+	}
+	return false
 }
 
 // pairNames finds the names that stand beside values, as in the environment of a

@@ -3,7 +3,6 @@ package report
 import (
 	"reflect"
 	"slices"
-	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
@@ -20,21 +19,26 @@ var inputTypes = []reflect.Type{reflect.TypeFor[checks.Object](), reflect.TypeFo
 // them. It goes by reflection, so that a new field or document cannot be forgotten.
 // Secrets is called only if the document shows values: finding them reads the whole input.
 func Conceal(doc Document, secrets func() *mask.Secrets) {
-	texts := sync.OnceValue(func() *textFields {
-		t := &textFields{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
-		t.walk(reflect.ValueOf(doc))
-		return t
-	})
+	texts := &textFields{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
+	texts.walk(reflect.ValueOf(doc))
+	masked := map[string]string{} // a fleet repeats its messages
+	for _, text := range texts.all {
+		if _, done := masked[*text]; !done {
+			masked[*text] = mask.Message(*text)
+		}
+		*text = masked[*text]
+	}
+
 	_, isCheck := doc.(*Check)
 	hasMessages := isCheck && len(doc.Findings()) > 0
-	if !hasMessages && len(texts().changes) == 0 {
+	if !hasMessages && len(texts.changes) == 0 {
 		return
 	}
 	s := secrets()
 	if s.Empty() {
 		return
 	}
-	for _, change := range texts().changes {
+	for _, change := range texts.changes {
 		if !s.Hides(*change[0]) && !s.Hides(*change[1]) {
 			continue
 		}
@@ -44,7 +48,7 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 			}
 		}
 	}
-	for _, text := range texts().all {
+	for _, text := range texts.all {
 		*text = s.Redact(*text)
 	}
 }
