@@ -1,7 +1,6 @@
 package policy
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -30,7 +29,7 @@ func Catalog(o Options) []Policy {
 	advice := pins
 	advice.Name, advice.Title, advice.Warns = "headroom", "warns about pins that block the next minor upgrade", true
 	advice.Limits, advice.Rules = nil, enforced(o.Profile, checks.Warning)
-	return []Policy{pins, advice, pools(), rollouts(), memory(o), payloads(o)}
+	return []Policy{pins, advice, pools(), rollouts(o), memory(o), payloads(o)}
 }
 
 func pins(o Options) Policy {
@@ -64,18 +63,17 @@ func pools() Policy {
 	return Policy{
 		Name: "machinepools", Title: "refuses machine pools and topology entries with invalid autoscaling or with taints",
 		Resources: []metav1.GroupVersionResource{clusters, machinePools}, Operations: []admission.OperationType{admission.Create, admission.Update},
-		When:      []admission.MatchCondition{{Name: "changes-pools", Expression: manifest.CELChanges()}},
+		When:      []admission.MatchCondition{notTopologyController, {Name: "changes-pools", Expression: manifest.CELChanges()}},
 		Variables: manifest.CELVariables(), Limits: []admission.Validation{tooMany(manifest.MostPools, "machine pools are in one topology")}, Rules: expressed(checks.Metas(manifest.Rules())),
 		Beyond: "the ClusterClass is not checked: kubectl rollout-pin check", Sample: scaledPools,
 	}
 }
 
-func rollouts() Policy {
+func rollouts(o Options) Policy {
 	return Policy{
 		Name: "rollouts", Title: "refuses edits of plain MachineDeployments and KubeadmControlPlanes that replace machines, unless annotated with " + gate.AllowAnnotation + " and a reason",
 		Resources: []metav1.GroupVersionResource{deployments, controlPlanes}, Operations: []admission.OperationType{admission.Update},
-		// The topology controller writes what the Cluster asks for.
-		When:      []admission.MatchCondition{{Name: "not-of-a-topology", Expression: "!('topology.cluster.x-k8s.io/owned' in oldObject.metadata.?labels.orValue({}))"}},
+		When:      []admission.MatchCondition{notOfTopology, o.notOperator(), notOperatorElsewhere, notProduct, notOwningController},
 		Variables: gate.CELVariables(), Rules: expressed(checks.Metas(gate.Rules())),
 		Beyond: "machines are not counted: kubectl rollout-pin check", Sample: configuredPlane,
 	}
@@ -94,11 +92,7 @@ func payloads(o Options) Policy {
 	return Policy{
 		Name: "nodepool-secrets", Title: "refuses manual deletion of a NodePool's token and user-data Secrets",
 		Resources: []metav1.GroupVersionResource{secrets}, Operations: []admission.OperationType{admission.Delete},
-		When: []admission.MatchCondition{
-			o.notOperator(),
-			// These clean up behind deleted namespaces and owners.
-			{Name: "not-the-control-plane", Expression: "!request.userInfo.?username.orValue('').startsWith('system:serviceaccount:kube-system:') && request.userInfo.?username.orValue('') != 'system:kube-controller-manager'"},
-		},
+		When:      []admission.MatchCondition{o.notOperator(), notControlPlane, notKarpenterOperator},
 		Variables: []checks.Variable{hazards.CELPool()}, Rules: expressed(checks.Metas(hazards.Rules()), "nodepool/token-missing", "nodepool/user-data-missing"),
 		Beyond: "current use is not checked: kubectl rollout-pin explain", Sample: payloadSecret,
 	}
@@ -107,11 +101,4 @@ func payloads(o Options) Policy {
 // expressed are the rules that have an expression, all or those with these ids.
 func expressed(rules []checks.Meta, ids ...string) []checks.Meta {
 	return slices.DeleteFunc(rules, func(m checks.Meta) bool { return m.CEL == "" || (len(ids) > 0 && !slices.Contains(ids, m.ID)) })
-}
-
-// Operator is the user that the HyperShift operator is unless it was installed otherwise.
-const Operator = "system:serviceaccount:hypershift:operator"
-
-func (o Options) notOperator() admission.MatchCondition {
-	return admission.MatchCondition{Name: "not-the-operator", Expression: "request.userInfo.?username.orValue('') != '" + cmp.Or(o.Operator, Operator) + "'"}
 }

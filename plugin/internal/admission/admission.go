@@ -22,7 +22,8 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 		Short: "Generate and test admission policies that enforce the rules",
 		Long: `Generate ValidatingAdmissionPolicies from the rules that need only the old and the new
 object. The API server then enforces them for every client, without a webhook.
-Requires Kubernetes ` + policy.Oldest.String() + ` or newer.`,
+Requires Kubernetes ` + policy.Oldest.String() + ` or newer. The policies for Cluster API need its v1beta2 API
+(1.11 or newer): without it they enforce nothing, which 'admission diff' reports.`,
 	})
 	cmd.AddCommand(newAdmissionPrintCommand(sh), newAdmissionTestCommand(sh), newAdmissionDiffCommand(sh))
 	return cmd

@@ -18,6 +18,8 @@ type comparison struct {
 	// looked are the policies for the kind of the object, judging those whose conditions
 	// the write meets.
 	looked, judging []policy.Policy
+	// exempting are those that would judge the write if another user made it.
+	exempting []policy.Policy
 }
 
 // note is the row of a finding.
@@ -37,7 +39,16 @@ func (c *comparison) note(f checks.Finding) *triedRule {
 func (c *comparison) judge(ctx context.Context, p policy.Policy, program *policy.Program, w policy.Write) error {
 	c.Object, c.looked = c.object.Ref(), append(c.looked, p)
 	v, err := program.Judge(ctx, w)
-	if err != nil || !v.Judged {
+	if err != nil {
+		return err
+	}
+	if !v.Judged {
+		w.User, w.Groups = "", nil
+		v, err = program.Judge(ctx, w)
+		if v.Judged {
+			c.exempting = append(c.exempting, p)
+			return nil
+		}
 		return err
 	}
 	c.judging = append(c.judging, p)
@@ -96,6 +107,8 @@ func (c *comparison) because(r *triedRule, seen bool) string {
 			}
 		}
 		return "the rule needs more than the old and the new object"
+	case slices.ContainsFunc(c.exempting, has):
+		return "the policy exempts this user"
 	case !slices.ContainsFunc(c.judging, has):
 		return "the change touches no field that the policy checks"
 	case !seen:

@@ -26,7 +26,8 @@ func newAdmissionDiffCommand(sh *cli.Shared) *cobra.Command {
 		Use:   "diff",
 		Short: "Check whether the installed policies are up to date",
 		Long: `Compare the installed policies with those that this version generates from the same
-options. Exits with 1 if they differ or none is installed.`,
+options. Exits with 1 if they differ, if none is installed, or if the cluster does not serve
+the API version that one reads.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return o.Run(cmd.Context()) },
 	}
@@ -35,6 +36,10 @@ options. Exits with 1 if they differ or none is installed.`,
 // Run reads the policies and their bindings, and compares each.
 func (o *admissionDiffOptions) Run(ctx context.Context) error {
 	installed, err := o.installed(ctx)
+	if err != nil {
+		return err
+	}
+	served, err := discoverAPIs(o.Config)
 	if err != nil {
 		return err
 	}
@@ -49,6 +54,11 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", obj.Name, err)
 		}
+		gaps, err := served.unenforced(obj)
+		if err != nil {
+			return fmt.Errorf("%s: %w", obj.Name, err)
+		}
+		lines = append(gaps, lines...)
 		if len(lines) == 0 {
 			lines = []string{"up to date"}
 		} else {
@@ -101,6 +111,9 @@ func compared(obj *checks.Object, options string, installed *checks.Snapshot) ([
 	if !catalog[i].Warns && refusesAsInvalid(obj) {
 		lines = append(lines, "upgrade now: this policy refuses with HTTP 422, so a forced apply (kubectl, Flux, Argo CD) deletes the object and its machines")
 	}
+	if catalog[i].Name == "rollouts" && !hasCondition(obj, "not-the-operator") {
+		lines = append(lines, "upgrade now: this policy refuses the writes of the HyperShift operator and of other controllers that own pools, so their rollouts stall")
+	}
 	bound, ok := installed.Get(checks.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicyBinding"}, "", obj.Name)
 	if !ok {
 		lines = append(lines, "its binding is missing, so it is not enforced")
@@ -123,6 +136,10 @@ func refusesAsInvalid(installed *checks.Object) bool {
 		reason := v.Get("reason").Text()
 		return reason == "" || reason == "Invalid"
 	})
+}
+
+func hasCondition(installed *checks.Object, name string) bool {
+	return slices.ContainsFunc(installed.Get("spec", "matchConditions").Items(), func(c checks.Value) bool { return c.Get("name").Text() == name })
 }
 
 func specDifferences(installed *checks.Object, made any) ([]string, error) {

@@ -1,0 +1,92 @@
+package admission
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"k8s.io/client-go/discovery"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// servedAPIs knows in which versions a cluster serves its resources. The API server accepts
+// a policy for a version that it does not serve, and then never runs it.
+type servedAPIs struct {
+	client discovery.DiscoveryInterface
+	groups []metav1.APIGroup
+}
+
+// discoverAPIs does without kubectl's cache, which may predate an upgrade of Cluster API.
+func discoverAPIs(flags *genericclioptions.ConfigFlags) (*servedAPIs, error) {
+	config, err := flags.ToRESTConfig()
+	if err != nil {
+		return nil, fmt.Errorf("reach the cluster: %w", err)
+	}
+	client, err := discovery.NewDiscoveryClientForConfig(config)
+	if err != nil {
+		return nil, fmt.Errorf("reach the cluster: %w", err)
+	}
+	list, err := client.ServerGroups()
+	if err != nil {
+		return nil, fmt.Errorf("discover the cluster's APIs: %w", err)
+	}
+	return &servedAPIs{client: client, groups: list.Groups}, nil
+}
+
+func (s *servedAPIs) versions(resource schema.GroupResource) ([]string, error) {
+	i := slices.IndexFunc(s.groups, func(g metav1.APIGroup) bool { return g.Name == resource.Group })
+	if i < 0 {
+		return nil, nil
+	}
+	var out []string
+	for _, version := range s.groups[i].Versions {
+		list, err := s.client.ServerResourcesForGroupVersion(version.GroupVersion)
+		if err != nil {
+			return nil, fmt.Errorf("discover the API %s: %w", version.GroupVersion, err)
+		}
+		if slices.ContainsFunc(list.APIResources, func(r metav1.APIResource) bool { return r.Name == resource.Resource }) {
+			out = append(out, version.Version)
+		}
+	}
+	return out, nil
+}
+
+// unenforced says which writes an installed policy never sees, and what to do about it.
+// One missing resource is no gap: not every cluster has kubeadm control planes.
+func (s *servedAPIs) unenforced(installed *checks.Object) ([]string, error) {
+	var gaps, missing []string
+	rules := installed.Get("spec", "matchConstraints", "resourceRules").Items()
+	for _, rule := range rules {
+		resource := schema.GroupResource{Group: firstText(rule.Get("apiGroups")), Resource: firstText(rule.Get("resources"))}
+		wanted := firstText(rule.Get("apiVersions"))
+		versions, err := s.versions(resource)
+		if err != nil {
+			return nil, err
+		}
+		switch {
+		case len(versions) == 0:
+			missing = append(missing, resource.String())
+		case wanted != "*" && !slices.Contains(versions, wanted):
+			gaps = append(gaps, report.Clean(fmt.Sprintf("not enforced for %s: the policy reads %s, and the cluster serves only %s", resource, wanted, strings.Join(versions, ", "))))
+		}
+	}
+	switch {
+	case len(gaps) > 0:
+		return append(gaps, "upgrade Cluster API to 1.11 or later; until then only `check` and the preflight guard these objects"), nil
+	case len(missing) == len(rules):
+		return []string{report.Clean("not enforced: the cluster has no " + strings.Join(missing, " or "))}, nil
+	}
+	return nil, nil
+}
+
+func firstText(list checks.Value) string {
+	if items := list.Items(); len(items) > 0 {
+		return items[0].Text()
+	}
+	return ""
+}
