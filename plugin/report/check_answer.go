@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 )
 
 // explained are the reasons for what happens to a NodePool, and for allowing it.
@@ -21,8 +22,8 @@ func explained(n nodepools.Change) []string {
 // fate says whether a NodePool rolls, and how.
 func fate(n nodepools.Change, proviso string) string {
 	switch {
-	case answerOf(asRollout(n)) == deleted:
-		return "is deleted with " + machines([]rollout.Rollout{asRollout(n)})
+	case answerOf(*verdict.OfNodePool(n).Rollout) == deleted:
+		return "is deleted with " + machines([]rollout.Rollout{*verdict.OfNodePool(n).Rollout})
 	case n.How == gate.NewNodesOnly:
 		return "does not roll" + proviso + ": only new nodes get the new template"
 	case n.Change == nodepools.Removed && n.Rolls != nodepool.No:

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 )
 
 // impact holds the affected pools, NodePools included, by what happens to them.
@@ -37,11 +37,9 @@ func heading(r rollout.Rollout) string {
 
 func (d *Check) impact() impact {
 	found := map[rollout.Answer][]*rollout.Rollout{}
-	for _, list := range [][]rollout.Rollout{d.Rollouts, lists.Map(d.NodePools, asRollout)} {
-		for i := range list {
-			if answer := answerOf(list[i]); answer != rollout.No {
-				found[answer] = append(found[answer], &list[i])
-			}
+	for _, p := range verdict.Join(d.Rollouts, d.NodePools) {
+		if answer := answerOf(*p.Rollout); answer != rollout.No {
+			found[answer] = append(found[answer], p.Rollout)
 		}
 	}
 	out := impact{}
@@ -49,13 +47,6 @@ func (d *Check) impact() impact {
 		out[answer] = lists.Map(pools, func(r *rollout.Rollout) rollout.Rollout { return *r })
 	}
 	return out
-}
-
-func asRollout(n nodepools.Change) rollout.Rollout {
-	return rollout.Rollout{
-		Kind: nodePoolKind, Namespace: n.Namespace, Name: n.Name, Rolls: rollout.Answer(n.Rolls), How: n.How,
-		Machines: n.Machines, ScaledDown: n.ScaledDown, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Allowed: n.Allowed,
-	}
 }
 
 // ownerName is the Cluster of a pool. A NodePool stands for itself.

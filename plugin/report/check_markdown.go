@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
@@ -102,7 +103,7 @@ func (d *Check) clusterRows() []string {
 		}
 	}
 	for _, n := range d.NodePools {
-		if answerOf(asRollout(n)) != rollout.No {
+		if answerOf(*verdict.OfNodePool(n).Rollout) != rollout.No {
 			rows = append(rows, tableRow(clipped("NodePool "+n.Namespace+"/"+n.Name), clipped(fate(n, "")+": "+strings.Join(n.Reasons, "; "))))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 )
 
 // screenLines is one screen of 40 lines, less the summary on standard error.
@@ -145,7 +146,7 @@ func (d *Check) blocks() []block {
 	}
 	proviso := d.proviso()
 	for _, n := range d.NodePools {
-		r := rank(asRollout(n))
+		r := rank(*verdict.OfNodePool(n).Rollout)
 		blocks = append(blocks, block{r, r == len(outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0, func(p *page) { p.nodePool(n, proviso) }})
 	}
 	slices.SortStableFunc(blocks, func(a, b block) int { return a.rank - b.rank })

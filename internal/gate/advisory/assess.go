@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -191,22 +192,33 @@ func Unchanged(upgrade rollout.Rollout) rollout.Rollout {
 
 // Amend adds the verdict of an upgrade to that of the pool's own change. It never makes
 // that less strict.
-func Amend(own *rollout.Rollout, upgrade rollout.Rollout) {
+func Amend(own verdict.Pool, upgrade rollout.Rollout) {
 	if own.Rolls == rollout.Refused || own.How == rollout.Deleted {
 		return
 	}
+	to := verdict.Revision{Rolls: own.Rolls, How: own.How, Reason: reasonOf(upgrade), Additional: true}
 	if own.UnderWay { // the upgrade replaces the new machines, too
-		own.Rolls, own.How, own.Why, own.UnderWay = rollout.No, "", "", false
+		to.Rolls, to.How = rollout.No, ""
+		own.Why, own.UnderWay = "", false
 	}
 	switch {
 	case upgrade.Rolls == rollout.Yes:
-		own.Rolls, own.How = rollout.Yes, upgrade.How
+		to.Rolls, to.How = rollout.Yes, upgrade.How
 		if own.Machines == nil || upgrade.Machines != nil && *upgrade.Machines > *own.Machines {
 			own.Machines = upgrade.Machines // the pool's own change may replace only some
 		}
-	case own.Rolls == rollout.No:
-		own.Rolls = rollout.Unknown
+	case to.Rolls == rollout.No:
+		to.Rolls = rollout.Unknown
 	}
+	own.Revise(to)
 	own.Because = slices.Concat(own.Because, upgrade.Because) // pools may share their causes
 	own.Upgrade += upgrade.Upgrade + ";"
+}
+
+// reasonOf names the upgrade and its advisory.
+func reasonOf(upgrade rollout.Rollout) string {
+	if len(upgrade.Because) == 0 {
+		return upgrade.Cause()
+	}
+	return upgrade.Cause() + " (" + upgrade.Because[0].Via[0] + ")"
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 )
 
@@ -104,7 +105,7 @@ func TestAmendNeverLowersAVerdict(t *testing.T) {
 		{rollout.Refused, rollout.Yes, rollout.Refused},
 	} {
 		own := rollout.Rollout{Rolls: v.own}
-		Amend(&own, rollout.Rollout{Rolls: v.upgrade, Upgrade: "a"})
+		Amend(verdict.Of(&own), rollout.Rollout{Rolls: v.upgrade, Upgrade: "a"})
 		assert.Equal(t, v.want, own.Rolls, v)
 	}
 }

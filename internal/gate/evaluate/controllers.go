@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -28,10 +29,7 @@ func (s *scope) applyControllerChanges() {
 	})
 	s.Merge(s.controllers.Result())
 
-	upgrades := s.controllers.Verdicts()
-	s.amendRollouts(lists.Filter(upgrades, func(r rollout.Rollout) bool { return r.Kind != manifest.NodePool.Kind }))
-	s.amendNodePools(lists.Filter(upgrades, func(r rollout.Rollout) bool { return r.Kind == manifest.NodePool.Kind }))
-	s.findClasses()
+	s.addUpgrades(s.controllers.Verdicts())
 }
 
 // existing is the base. What a partial base lacks may exist as the input has it.
@@ -46,55 +44,37 @@ func (s *scope) existing() *checks.Snapshot {
 type poolKey struct{ kind, namespace, cluster, name string }
 
 func keyOf(r *rollout.Rollout) poolKey {
-	if r.Group == "" {
+	if r.Group == "" && r.Kind != manifest.NodePool.Kind {
 		return poolKey{r.Kind, r.Namespace, r.Cluster, r.Pool}
 	}
 	return poolKey{r.Kind, r.Namespace, "", r.Name}
 }
 
-func (s *scope) amendRollouts(upgrades []rollout.Rollout) {
-	index := map[poolKey]int{}
-	for i := range s.Rollouts {
-		index[keyOf(&s.Rollouts[i])] = i
+func (s *scope) addUpgrades(upgrades []rollout.Rollout) {
+	index := map[poolKey]verdict.Pool{}
+	for _, p := range s.judged {
+		index[keyOf(p.Rollout)] = p
 	}
 	for _, upgrade := range upgrades {
-		i, judged := index[keyOf(&upgrade)]
-		if !judged {
-			i, index[keyOf(&upgrade)] = len(s.Rollouts), len(s.Rollouts)
-			s.Rollouts = append(s.Rollouts, advisory.Unchanged(upgrade))
+		key := keyOf(&upgrade)
+		if _, judged := index[key]; !judged {
+			index[key] = unchangedPool(upgrade)
+			s.judged = append(s.judged, index[key])
 		}
-		advisory.Amend(&s.Rollouts[i], upgrade)
+		advisory.Amend(index[key], upgrade)
 	}
-	slices.SortStableFunc(s.Rollouts, func(a, b rollout.Rollout) int { return a.Compare(&b) })
+	slices.SortStableFunc(s.judged, func(a, b verdict.Pool) int { return a.Compare(b.Rollout) })
 }
 
-func (s *scope) amendNodePools(upgrades []rollout.Rollout) {
-	index := map[poolKey]int{}
-	for i, n := range s.NodePools {
-		index[poolKey{namespace: n.Namespace, name: n.Name}] = i
+// unchangedPool is the verdict about a pool that only an upgrade reaches, without that upgrade.
+func unchangedPool(upgrade rollout.Rollout) verdict.Pool {
+	if upgrade.Kind == manifest.NodePool.Kind {
+		return verdict.OfNodePool(nodepools.Change{
+			Namespace: upgrade.Namespace, Name: upgrade.Name, Change: "unchanged", Rolls: nodepool.No, Machines: upgrade.Machines,
+		})
 	}
-	for _, upgrade := range upgrades {
-		key := poolKey{namespace: upgrade.Namespace, name: upgrade.Name}
-		if _, judged := index[key]; !judged {
-			index[key] = len(s.NodePools)
-			s.NodePools = append(s.NodePools, nodepools.Change{
-				Namespace: upgrade.Namespace, Name: upgrade.Name, Change: "unchanged", Rolls: nodepool.No, How: "none", Machines: upgrade.Machines,
-			})
-		}
-		n := &s.NodePools[index[key]]
-		r := asRollout(*n)
-		advisory.Amend(&r, upgrade)
-		if r.Upgrade == n.Upgrade {
-			continue
-		}
-		reason := upgrade.Cause() + " (" + upgrade.Because[0].Via[0] + ")"
-		if n.Rolls == nodepool.No {
-			n.Cause = reason
-		}
-		n.Rolls, n.How, n.Upgrade, n.Reasons = nodepool.Answer(r.Rolls), r.How, r.Upgrade, append(n.Reasons, reason)
-		n.Forecast = nil // it is about the running operator
-	}
-	slices.SortStableFunc(s.NodePools, compareNodePools)
+	unchanged := advisory.Unchanged(upgrade)
+	return verdict.Of(&unchanged)
 }
 
 // disposition is that of a changed object. The advisories decide about one that installs a controller.

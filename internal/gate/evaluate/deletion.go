@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
@@ -61,9 +61,9 @@ func (d deliveries) deletionOf(o *apply.Outcome, verdictRefuses bool) deletion {
 
 func (d deliveries) failingUnits() unitSet {
 	refused := slices.Collect(maps.Keys(d.refused))
-	for i := range d.Rollouts {
-		if r := &d.Rollouts[i]; r.Rolls == rollout.Refused {
-			refused = append(refused, definitionOf(r))
+	for _, p := range d.judged {
+		if p.Rolls == rollout.Refused {
+			refused = append(refused, definitionOf(p.Rollout))
 		}
 	}
 	out := unitSet{}
@@ -75,26 +75,27 @@ func (d deliveries) failingUnits() unitSet {
 	return out
 }
 
-func markDeleted(r *rollout.Rollout, owner deletion) string {
+func markDeleted(r verdict.Pool, owner deletion) {
 	why := owner.why
 	if owner.Kind != r.Kind && !strings.HasPrefix(why, "its ") {
 		why = owner.Kind + " " + owner.Name + " is deleted: " + why
 	}
-	r.Rolls, r.How, r.Why, r.Because = rollout.Yes, rollout.Deleted, why, removal(owner.Outcome, why)
-	r.UnderWay, r.Due, r.Stuck = false, time.Time{}, false
-	return why
+	r.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why})
+	r.Because = removal(owner.Outcome, why)
 }
 
-func (d deliveries) markMayBeDeleted(r *rollout.Rollout, owner deletion) string {
+func (d deliveries) markMayBeDeleted(r verdict.Pool, owner deletion) {
+	to := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: owner.why}
 	decided := r.Rolls == rollout.Yes || r.Rolls == rollout.Refused
 	if !decided || r.UnderWay {
-		r.Rolls, r.How, r.Because, r.UnderWay = rollout.Unknown, rollout.Deleted, removal(owner.Outcome, owner.why), false
+		to.Rolls, to.How = rollout.Unknown, rollout.Deleted
+		r.Because, r.UnderWay = removal(owner.Outcome, owner.why), false
 	}
+	r.Revise(to)
 	d.NotEvaluated = append(d.NotEvaluated, checks.NotEvaluated{
 		ID: "removed", Object: owner.Old[0].Ref(), Because: "its machines may be deleted: " + owner.why,
 		How: "make sure that this is intended; to move an object safely, switch pruning off for it in an earlier commit",
 	})
-	return owner.why
 }
 
 // removal is the cause of a deletion. It points at the unit if that is removed, else at

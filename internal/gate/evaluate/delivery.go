@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -30,16 +30,15 @@ func (s *scope) applyDelivery() {
 	d.failing = d.failingUnits()
 
 	tracer := newTracer(s.change)
-	for i := range s.Rollouts {
-		r := &s.Rollouts[i]
-		tracer.trace(r, s.Outcome(definitionOf(r)), s.Outcomes())
-		d.amend(r)
+	for _, p := range s.judged {
+		own := s.Outcome(definitionOf(p.Rollout))
+		if p.IsNodePool() && p.Cluster == "" && own != nil {
+			p.Cluster = lastManifest(own).Find("spec", "clusterName").Text()
+		}
+		tracer.trace(p.Rollout, own, s.Outcomes())
+		d.amend(p)
 	}
 	d.dropPlainClusters()
-	for i := range s.NodePools {
-		d.amendNodePool(&s.NodePools[i])
-	}
-	slices.SortStableFunc(s.NodePools, compareNodePools)
 }
 
 type deliveries struct {
@@ -88,12 +87,12 @@ func (d deliveries) note(o *apply.Outcome) {
 		d.notes = append(d.notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+".")
 	case o.Action < apply.MayDelete:
 	case o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
-		d.NodePools = append(d.NodePools, nodepools.Change{
+		d.judged = append(d.judged, verdict.OfNodePool(nodepools.Change{
 			Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed, Machines: object.Find("spec", "replicas").Count(),
-		})
+		}, d.desired, d.base))
 	case d.hasUnlistedMachines(o):
 		cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
-		d.Rollouts = append(d.Rollouts, rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster})
+		d.judged = append(d.judged, verdict.Of(&rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}))
 	}
 }
 
@@ -128,10 +127,7 @@ func (d deliveries) dropUnrendered() {
 	if len(lost) == 0 {
 		return
 	}
-	d.Rollouts = slices.DeleteFunc(d.Rollouts, func(r rollout.Rollout) bool { return lost.hold(d.Outcome(definitionOf(&r))) })
-	d.NodePools = slices.DeleteFunc(d.NodePools, func(n nodepools.Change) bool {
-		return lost.hold(d.Outcome(nodePoolOf(n)))
-	})
+	d.judged = slices.DeleteFunc(d.judged, func(p verdict.Pool) bool { return lost.hold(d.Outcome(definitionOf(p.Rollout))) })
 }
 
 // unitSet is a set of units of the head.
@@ -164,41 +160,38 @@ func (lost unitSet) hold(o *apply.Outcome) bool {
 // no other machines.
 func (d deliveries) dropPlainClusters() {
 	hasPools := map[checks.Reference]bool{}
-	for i := range d.Rollouts {
-		if r := &d.Rollouts[i]; r.Kind != manifest.Cluster.Kind {
-			hasPools[clusterOf(r)] = true
+	for _, p := range d.judged {
+		if p.Kind != manifest.Cluster.Kind {
+			hasPools[clusterOf(p.Rollout)] = true
 		}
 	}
-	d.Rollouts = slices.DeleteFunc(d.Rollouts, func(r rollout.Rollout) bool {
-		if r.Kind != manifest.Cluster.Kind || !hasPools[clusterOf(&r)] {
+	d.judged = slices.DeleteFunc(d.judged, func(p verdict.Pool) bool {
+		if p.Kind != manifest.Cluster.Kind || !hasPools[clusterOf(p.Rollout)] {
 			return false
 		}
-		o := d.Outcome(clusterOf(&r))
+		o := d.Outcome(clusterOf(p.Rollout))
 		return o != nil && len(o.Old) > 0 && checks.ClassOf(o.Old[0]).Name == ""
 	})
 }
 
-// amend corrects the verdict about a pool, and returns the reason if it makes it stricter.
-func (d deliveries) amend(r *rollout.Rollout) string {
-	own := d.Outcome(definitionOf(r))
-	switch owner := d.deletedOwner(r); {
+// amend corrects the verdict about a pool by what happens to its objects.
+func (d deliveries) amend(p verdict.Pool) {
+	r := p.Rollout
+	own, owner, doubt := d.Outcome(definitionOf(r)), d.deletedOwner(r), d.doubts[definitionOf(r)]
+	switch {
 	case owner.action >= apply.Delete:
-		return markDeleted(r, owner)
+		markDeleted(p, owner)
 	case owner.action == apply.MayDelete:
-		return d.markMayBeDeleted(r, owner)
-	}
-	if doubt := d.doubts[definitionOf(r)]; doubt != nil && r.Rolls == rollout.No && !r.Empty() && !certainlyNew(own) {
-		r.Rolls = rollout.Unknown
+		d.markMayBeDeleted(p, owner)
+	case doubt != nil && r.Rolls == rollout.No && !r.Empty() && !certainlyNew(own):
+		p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: r.How, Reason: doubt.Doubt})
 		d.NotEvaluated = append(d.NotEvaluated, checks.NotEvaluated{
 			ID: "opaque-value", Object: doubt.Head[0].Ref(), Because: doubt.Doubt,
 			How: "review the change and approve it, or check the decrypted and rendered manifests with -f -",
 		})
-		return doubt.Doubt
+	case r.Rolls == rollout.Unknown && d.cannotRoll(r, own):
+		p.Revise(verdict.Revision{Rolls: rollout.No, Reason: "it is new, or none of its inputs changed"})
 	}
-	if r.Rolls == rollout.Unknown && d.cannotRoll(r, own) {
-		r.Rolls, r.How = rollout.No, ""
-	}
-	return ""
 }
 
 func certainlyNew(o *apply.Outcome) bool {
@@ -222,15 +215,4 @@ func (d deliveries) cannotRoll(r *rollout.Rollout, own *apply.Outcome) bool {
 		}
 	}
 	return true
-}
-
-func (d deliveries) amendNodePool(n *nodepools.Change) {
-	r := asRollout(*n, d.desired, d.base)
-	if own := d.Outcome(definitionOf(&r)); r.Cluster == "" && own != nil {
-		r.Cluster = lastManifest(own).Find("spec", "clusterName").Text()
-	}
-	if why := d.amend(&r); why != "" {
-		n.Cause, n.Reasons = why, append([]string{why}, n.Reasons...)
-	}
-	n.Rolls, n.How = nodepool.Answer(r.Rolls), cmp.Or(r.How, "none")
 }

@@ -110,6 +110,7 @@ func Written(desired, base *checks.Snapshot, mode pipeline.Mode, options Options
 	}
 	s.runRules()
 	s.decide()
+	s.publish()
 	s.Merge(gate.Evaluate(&gate.Input{Limits: options.Limits, New: desired, Base: base, Rollouts: s.pools(desired, base)}))
 	return s.Findings
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -110,11 +111,21 @@ func (s *scope) decide() {
 	s.downgradePreexisting()
 	s.Decide()
 	rollout.Extend(s.Rollouts, s.Settings.Gates, s.desired, s.base)
-	for i := range s.Rollouts {
-		if r := &s.Rollouts[i]; s.BaseUnknown && r.Rolls == rollout.No {
-			r.Rolls = rollout.Unknown
+
+	s.judged = verdict.Join(s.Rollouts, s.NodePools, s.desired, s.base)
+	s.Rollouts, s.NodePools = nil, nil
+	for _, p := range s.judged {
+		if s.BaseUnknown && p.Rolls == rollout.No && !p.IsNodePool() {
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: "nobody said what exists"})
 		}
 	}
+}
+
+// publish ends the revision of verdicts.
+func (s *scope) publish() {
+	s.Rollouts, s.NodePools = verdict.Split(s.judged)
+	s.judged = nil
+	slices.SortStableFunc(s.NodePools, compareNodePools)
 	s.findClasses()
 }
 

@@ -76,12 +76,8 @@ func (s *scope) countScaleDowns() {
 	if s.base == nil {
 		return
 	}
-	for i := range s.Rollouts {
-		s.Rollouts[i].ScaledDown = s.scaleDownOf(&s.Rollouts[i])
-	}
-	for i := range s.NodePools {
-		r := asRollout(s.NodePools[i])
-		s.NodePools[i].ScaledDown = s.scaleDownOf(&r)
+	for _, p := range s.judged {
+		p.ScaledDown = s.scaleDownOf(p.Rollout)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/snapshot"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -17,6 +18,9 @@ type scope struct {
 	Options
 	*pipeline.Scope
 	Verdicts
+
+	// judged holds every verdict between decide and publish. Rollouts and NodePools are empty meanwhile.
+	judged []verdict.Pool
 
 	change *pipeline.Change
 	gaps   []Gap
@@ -76,6 +80,7 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests
 	s.applyDelivery()
 	s.applyControllerChanges()
 	s.countScaleDowns()
+	s.publish()
 	s.explainUnknownNodePools()
 	s.Merge(input)
 	s.Merge(s.selected(checks.Result{NotEvaluated: opened.NotEvaluated}, s.desired))

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -124,22 +125,9 @@ func join[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []
 func (v *Verdicts) pools(sides ...*checks.Snapshot) []rollout.Rollout {
 	out := slices.Clip(v.Rollouts)
 	for _, n := range v.NodePools {
-		out = append(out, asRollout(n, sides...))
+		out = append(out, *verdict.OfNodePool(n, sides...).Rollout)
 	}
 	return out
-}
-
-// asRollout puts the verdict about a NodePool as those about Cluster API are put.
-func asRollout(n nodepools.Change, sides ...*checks.Snapshot) rollout.Rollout {
-	r := rollout.Rollout{
-		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
-		Rolls: rollout.Answer(n.Rolls), How: n.How, Machines: n.Machines, Why: n.Cause, Inputs: n.Inputs, Upgrade: n.Upgrade,
-	}
-	if o := find(definitionOf(&r), sides...); o != nil {
-		r.Cluster = o.Find("spec", "clusterName").Text()
-		r.Most, _ = o.Find("spec", "autoScaling", "max").Int()
-	}
-	return r
 }
 
 // definitionOf names the object in which a pool is written.

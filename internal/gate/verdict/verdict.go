@@ -1,0 +1,119 @@
+// Package verdict holds the answer about a pool once the rules have given it. Pools of
+// Cluster API and NodePools have one form here, and Revise is the only way to change an answer.
+package verdict
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Pool is the verdict about one control plane, pool or NodePool.
+type Pool struct {
+	*rollout.Rollout
+	// nodePool has what only the report of a NodePool shows. It is nil for other pools.
+	nodePool *nodepools.Change
+}
+
+// Of wraps the verdict about a pool of Cluster API, which Revise then changes in place.
+func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
+
+// OfNodePool converts the verdict about a NodePool. The first side that has the NodePool
+// supplies its HostedCluster and its autoscaling maximum; a side may be nil.
+func OfNodePool(n nodepools.Change, sides ...*checks.Snapshot) Pool {
+	r := &rollout.Rollout{
+		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
+		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")),
+		Machines: n.Machines, ScaledDown: n.ScaledDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
+	}
+	for _, side := range sides {
+		if side == nil {
+			continue
+		}
+		if o, ok := side.Get(manifest.NodePool, n.Namespace, n.Name); ok {
+			r.Cluster = o.Find("spec", "clusterName").Text()
+			r.Most, _ = o.Find("spec", "autoScaling", "max").Int()
+			break
+		}
+	}
+	return Pool{Rollout: r, nodePool: &n}
+}
+
+// IsNodePool reports whether the pool is HyperShift's.
+func (p Pool) IsNodePool() bool { return p.nodePool != nil }
+
+// Revision is a new answer about a pool, with the reason for it.
+type Revision struct {
+	Rolls rollout.Answer
+	// How is how machines are replaced, empty if they are not or nobody knows.
+	How    string
+	Reason string
+	// Additional is true if the reason comes beside those of the rules, as a controller's
+	// upgrade does. Otherwise it overrides them.
+	Additional bool
+}
+
+// Revise changes the answer. It ignores a revision that would let a known rollout pass: only
+// an unknown answer can become "no".
+func (p Pool) Revise(to Revision) {
+	if to.Rolls == rollout.No && p.Rolls != rollout.Unknown {
+		return
+	}
+	if p.nodePool != nil && to.Rolls != rollout.No {
+		p.recordReason(to)
+	}
+	p.Rolls, p.How = to.Rolls, to.How
+	if to.Rolls == rollout.Yes && to.How == rollout.Deleted {
+		p.Why = to.Reason
+		p.UnderWay, p.Due, p.Stuck = false, time.Time{}, false
+	}
+}
+
+// recordReason is for NodePools, which list reasons where other pools list edited fields.
+func (p Pool) recordReason(to Revision) {
+	n := p.nodePool
+	if !to.Additional {
+		n.Cause, n.Reasons = to.Reason, slices.Concat([]string{to.Reason}, n.Reasons)
+		return
+	}
+	if p.Rolls == rollout.No {
+		n.Cause = to.Reason
+	}
+	n.Reasons = append(slices.Clip(n.Reasons), to.Reason)
+	n.Forecast = nil // it knows only the reasons of the rules
+}
+
+// Join lists the verdicts of the rules in one form, NodePools last.
+func Join(rollouts []rollout.Rollout, nodePools []nodepools.Change, sides ...*checks.Snapshot) []Pool {
+	out := make([]Pool, 0, len(rollouts)+len(nodePools))
+	for i := range rollouts {
+		out = append(out, Of(&rollouts[i]))
+	}
+	for _, n := range nodePools {
+		out = append(out, OfNodePool(n, sides...))
+	}
+	return out
+}
+
+// Split returns the verdicts in the two forms that reports publish, in the same order.
+func Split(pools []Pool) (rollouts []rollout.Rollout, nodePools []nodepools.Change) {
+	rollouts = make([]rollout.Rollout, 0, len(pools))
+	for _, p := range pools {
+		if p.nodePool == nil {
+			rollouts = append(rollouts, *p.Rollout)
+			continue
+		}
+		n := *p.nodePool
+		n.Rolls, n.How = nodepool.Answer(p.Rolls), cmp.Or(p.How, "none")
+		n.ScaledDown, n.Upgrade, n.Allowed = p.ScaledDown, p.Upgrade, p.Allowed
+		nodePools = append(nodePools, n)
+	}
+	return rollouts, nodePools
+}

@@ -1,0 +1,52 @@
+package verdict
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+)
+
+func TestNodePoolSurvivesConversion(t *testing.T) {
+	machines := 3
+	n := nodepools.Change{
+		Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: "Replace", Machines: &machines, ScaledDown: 1,
+		Inputs: []checks.Reference{{Name: "config"}}, Reasons: []string{"a", "b"}, Cause: "b", Allowed: "planned", Upgrade: "u", Forecast: &nodepool.Forecast{},
+	}
+	rollouts, nodePools := Split(Join([]rollout.Rollout{{Name: "md-0"}}, []nodepools.Change{n}, nil))
+	assert.Equal(t, []rollout.Rollout{{Name: "md-0"}}, rollouts)
+	assert.Equal(t, []nodepools.Change{n}, nodePools)
+}
+
+func TestOnlyUnknownBecomesNo(t *testing.T) {
+	for from, want := range map[rollout.Answer]rollout.Answer{rollout.Unknown: rollout.No, rollout.Yes: rollout.Yes, rollout.Refused: rollout.Refused} {
+		p := Of(&rollout.Rollout{Rolls: from})
+		p.Revise(Revision{Rolls: rollout.No, Reason: "nothing changed"})
+		assert.Equal(t, want, p.Rolls, from)
+	}
+}
+
+func TestReasonsOfNodePool(t *testing.T) {
+	for name, test := range map[string]struct {
+		from     nodepool.Answer
+		revision Revision
+		cause    string
+		reasons  []string
+	}{
+		"a deletion leads":            {nodepool.Yes, Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: "new"}, "new", []string{"new", "own"}},
+		"an upgrade follows":          {nodepool.Yes, Revision{Rolls: rollout.Yes, Reason: "new", Additional: true}, "own", []string{"own", "new"}},
+		"an upgrade alone is cause":   {nodepool.No, Revision{Rolls: rollout.Yes, Reason: "new", Additional: true}, "new", []string{"own", "new"}},
+		"a lifted doubt adds nothing": {nodepool.Unknown, Revision{Rolls: rollout.No, Reason: "new"}, "own", []string{"own"}},
+	} {
+		p := OfNodePool(nodepools.Change{Rolls: test.from, Cause: "own", Reasons: []string{"own"}})
+		p.Revise(test.revision)
+		_, got := Split([]Pool{p})
+		assert.Equal(t, nodepool.Answer(test.revision.Rolls), got[0].Rolls, name)
+		assert.Equal(t, test.cause, got[0].Cause, name)
+		assert.Equal(t, test.reasons, got[0].Reasons, name)
+	}
+}
