@@ -14,7 +14,7 @@ func Describe(u *render.Unit, gap render.Gap) string {
 	switch {
 	case u.Definition == nil && (u.Kind == string(discover.Manifests) || u.Kind == string(discover.Kustomize) || u.Kind == string(discover.Link)):
 		return gap.Reason
-	case gap.Latent:
+	case gap.Cause == render.Latent:
 		return u.String() + " was not fully evaluated: " + gap.Reason
 	}
 	return u.String() + " was not rendered: " + gap.Reason
@@ -22,7 +22,7 @@ func Describe(u *render.Unit, gap render.Gap) string {
 
 // Fatal reports whether a gap ends the run if no base revision shows that the unit once rendered.
 func Fatal(u *render.Unit, gap render.Gap) bool {
-	return gap.Broken && !gap.Values && !gap.Excluded &&
+	return gap.Cause == render.Broken && !gap.Excluded &&
 		(u.Content.Has(machineContent) || u.Kind == string(discover.Manifests) || errors.Is(gap.Err, tree.ErrLimit))
 }
 
@@ -32,7 +32,7 @@ func Fault(u *render.Unit, gap render.Gap) *manifest.Error {
 	if u.Definition != nil {
 		problem += " (in " + u.String() + ")"
 	}
-	if !gap.Broken {
+	if !gap.Cause.FailsForReal() {
 		problem += "; " + gap.How
 	}
 	return &manifest.Error{Position: gap.Position, Problem: problem, Err: gap.Err}

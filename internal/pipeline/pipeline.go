@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/units"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -45,7 +46,7 @@ type Options struct {
 
 // Renderer makes a renderer for one repository.
 func (o Options) Renderer() *render.Renderer {
-	return &render.Renderer{Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal}
+	return &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal}
 }
 
 // Side is one side of a change.
@@ -126,7 +127,7 @@ func (s *Side) Snapshot() *checks.Snapshot {
 			b.MarkComplete(list.GroupKind, list.Namespace)
 		}
 		for _, gap := range u.Gaps {
-			if !gap.Excluded && (!gap.Latent || u.Idle) && !reported[gap.Position] {
+			if !gap.Excluded && (gap.Cause != render.Latent || u.Idle) && !reported[gap.Position] {
 				reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
 				b.Problem(checks.Problem{Position: gap.Position, Message: Describe(u, gap), How: gap.How, Idle: u.Idle})
 			}

@@ -56,7 +56,10 @@ func (c claims) seeds(candidates []*node) []*node {
 	}
 	return lists.Filter(candidates, func(n *node) bool {
 		return !slices.ContainsFunc(c.of(n), func(other *node) bool {
-			return other != n && (order[other] < order[n] || !slices.Contains(c.of(other), n))
+			if other == n {
+				return false
+			}
+			return order[other] < order[n] || !slices.Contains(c.of(other), n)
 		})
 	})
 }

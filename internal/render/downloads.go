@@ -4,11 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"strings"
-	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
@@ -22,8 +19,8 @@ func (g *Graph) prefetch(nodes []*node) {
 	}
 	var downloads []func()
 	for _, n := range nodes {
-		if n.remote && n.chart != nil {
-			downloads = append(downloads, func() { _, _ = n.chart.load() })
+		if n.Remote && n.Chart != nil {
+			downloads = append(downloads, n.Chart.Prefetch)
 		}
 		downloads = append(downloads, n.downloads...)
 	}
@@ -34,62 +31,41 @@ func inParallel(downloads []func()) {
 	parallel.Each(fetch.ParallelDownloads, downloads, func(_ int, download func()) { download() })
 }
 
-// excluded reports whether the user has declared that the unit need not be downloaded.
-func (r *recipe) excluded() bool {
+// IsExcluded reports whether the user has declared that the unit need not be downloaded.
+func (r *Recipe) IsExcluded() bool {
 	id := r.node.id
-	return r.ignored || r.graph.unrelated(id.Name, id.Namespace+"/"+id.Name, id.Kind+"/"+id.Name, id.Key())
+	return r.ignored || r.Graph.IsUnrelated(id.Name, id.Namespace+"/"+id.Name, id.Kind+"/"+id.Name, id.Key())
 }
 
-func isOCI(url string) bool { return strings.HasPrefix(url, "oci://") }
+// IsOCI reports whether a URL names an OCI artifact.
+func IsOCI(url string) bool { return strings.HasPrefix(url, "oci://") }
 
-// layerSelection is how an OCIRepository selects content, beside its URL and version.
-type layerSelection struct{ tagFilter, mediaType string }
+// LayerSelection is how an OCIRepository selects content, beside its URL and version.
+type LayerSelection struct{ TagFilter, MediaType string }
 
-func layerSelectionOf(spec checks.Value) layerSelection {
-	return layerSelection{spec.Find("ref", "semverFilter").Text(), spec.Find("layerSelector", "mediaType").Text()}
+// Artifact names what to download for a version.
+func (s LayerSelection) Artifact(url, version string) fetch.Artifact {
+	return fetch.Artifact{URL: url, Version: version, TagFilter: s.TagFilter, MediaType: s.MediaType}
 }
 
-func (s layerSelection) artifact(url, version string) fetch.Artifact {
-	return fetch.Artifact{URL: url, Version: version, TagFilter: s.tagFilter, MediaType: s.mediaType}
-}
-
-// artifactChart is the chart of an OCIRepository, whose tags and layers Flux selects by other
-// rules than Helm. The caller has recorded it with remoteChart.
-func (r *recipe) artifactChart(spec checks.Value) *chart {
-	g := r.graph
-	version, _ := revisionOf(spec)
-	a := layerSelectionOf(spec).artifact(spec.Find("url").Text(), version)
-	a.Chart = true
-	id := manifest.Hash("artifact", a.URL, a.Version, a.TagFilter, a.MediaType)
-	r.dependSecretly(manifest.Hash(cmp.Or(a.Version, "latest"), a.TagFilter, a.MediaType))
-	return g.charts.Get(id, func() *chart {
-		return &chart{load: sync.OnceValues(func() (*helm.Chart, error) {
-			archive, err := g.downloadArtifact(a)
-			if err != nil {
-				return nil, &remoteError{"its chart is remote", "", err}
-			}
-			return helm.LoadArchive(archive)
-		})}
-	})
-}
-
-func (g *Graph) downloadArtifact(a fetch.Artifact) ([]byte, error) {
+// DownloadArtifact gets the selected layer of an OCI artifact.
+func (g *Graph) DownloadArtifact(a fetch.Artifact) ([]byte, error) {
 	if g.Remote == nil || g.Remote.Artifact == nil {
 		return nil, fetch.ErrDisabled
 	}
 	return g.Remote.Artifact(g.ctx, a)
 }
 
-// downloadSource gets the files of a git repository or an OCI artifact.
-func (g *Graph) downloadSource(src gitSource) (*revision.Tree, error) {
-	if !isOCI(src.url) {
-		return g.downloadCommit(src.url, cmp.Or(src.ref, "HEAD"))
+// DownloadSource gets the files of a git repository or an OCI artifact.
+func (g *Graph) DownloadSource(src GitSource) (*revision.Tree, error) {
+	if !IsOCI(src.URL) {
+		return g.DownloadCommit(src.URL, cmp.Or(src.Ref, "HEAD"))
 	}
-	archive, err := g.downloadArtifact(src.layer.artifact(src.url, src.ref))
+	archive, err := g.DownloadArtifact(src.Layer.Artifact(src.URL, src.Ref))
 	if err != nil {
 		return nil, err
 	}
-	key := [2]string{src.url, manifest.Hash(src.ref, src.layer.tagFilter, src.layer.mediaType)}
+	key := [2]string{src.URL, manifest.Hash(src.Ref, src.Layer.TagFilter, src.Layer.MediaType)}
 	t := g.commits.Get(key, func() *revision.Tree {
 		t, _ := revision.Archive(archive) // the download was tested
 		return t
@@ -100,7 +76,8 @@ func (g *Graph) downloadSource(src gitSource) (*revision.Tree, error) {
 	return t, nil
 }
 
-func (g *Graph) downloadCommit(url, ref string) (*revision.Tree, error) {
+// DownloadCommit gets the files of a git repository at a ref.
+func (g *Graph) DownloadCommit(url, ref string) (*revision.Tree, error) {
 	if g.Remote == nil || g.Remote.Git == nil || !strings.Contains(url, ":") {
 		return nil, fetch.ErrDisabled
 	}
@@ -115,22 +92,17 @@ func (g *Graph) downloadCommit(url, ref string) (*revision.Tree, error) {
 	return t, nil
 }
 
-func (g *Graph) downloadText(url string) ([]byte, error) {
+// DownloadText gets a file by its URL.
+func (g *Graph) DownloadText(url string) ([]byte, error) {
 	if g.Remote == nil || g.Remote.File == nil {
 		return nil, fetch.ErrDisabled
 	}
 	return g.Remote.File(g.ctx, url)
 }
 
-// downloadFile gets YAML for kustomize, which must not see text past the limits of our parser.
-func (g *Graph) downloadFile(url string) ([]byte, *manifest.File, error) {
-	text, err := g.downloadText(url)
-	if err != nil {
-		return nil, nil, err
+// WillDownload announces a download of the steps, unless --unrelated has its name.
+func (r *Recipe) WillDownload(name string, download func()) {
+	if !r.Graph.IsUnrelated(name) {
+		r.downloads = append(r.downloads, download)
 	}
-	f := g.Parse("remote.yaml", text, 0)
-	if f.Err != nil {
-		return nil, nil, errors.New(f.Err.Problem)
-	}
-	return text, f, nil
 }

@@ -83,7 +83,7 @@ func TestRemoteFilesOfAKustomization(t *testing.T) {
 	gaps := pipelinetest.Units(t, pipelinetest.Options(), patched)[0].Gaps
 	require.NotEmpty(t, gaps)
 	for _, gap := range gaps {
-		assert.False(t, gap.Broken, "the patch is for the remote resource")
+		assert.False(t, gap.Cause.FailsForReal(), "the patch is for the remote resource")
 		assert.Contains(t, gap.How, "--fetch")
 	}
 }

@@ -11,11 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// external begins the name of a file that is not in the revision, so that it is shown as it is.
-const external = "\x00"
+// External begins the name of a file that is not in the revision, so that it is shown as it is.
+const External = "\x00"
 
 func (g *Graph) position(name string) string {
-	if shown, ok := strings.CutPrefix(name, external); ok || name == "" {
+	if shown, ok := strings.CutPrefix(name, External); ok || name == "" {
 		return shown
 	}
 	return g.Prefix + g.Display(name)
@@ -27,7 +27,8 @@ func (g *Graph) Units() []*Unit {
 	byNode := make(map[*node]*Unit, len(nodes))
 	units := lists.Map(nodes, func(n *node) *Unit {
 		u := g.exported[n]
-		if u == nil || u.Pending && n.output != nil {
+		outdated := u != nil && u.Pending && n.output != nil
+		if u == nil || outdated {
 			u = g.export(n, byNode[n.parent])
 		}
 		u.Providers, byNode[n] = nil, u
@@ -48,7 +49,7 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 	u := &Unit{
 		ID: n.id, Parent: parent, Destination: n.destination, Home: g.Display(g.home(n)), Bootstrap: g.claims.bootstrap(n.seed),
 		Inputs: lists.Map(n.inputs, g.Display), Revisions: n.revisions, Digest: n.digest + g.given, Approval: n.approval,
-		Incidental: n.incidental, Content: n.content, SourceSuspended: n.sourceSuspended, Unmodeled: n.unmodeled, OwnPolicy: n.ownPolicy,
+		Incidental: n.incidental, Content: n.Content, SourceSuspended: n.sourceSuspended, Unmodeled: n.unmodeled, OwnPolicy: n.OwnPolicy,
 		Pending: n.output == nil, Selected: g.selects(n), node: n,
 	}
 	u.Reads = lists.Map(n.lookups, func(l lookup) checks.Reference { return l.ref })
@@ -60,12 +61,11 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 	if n.candidate.Kind == discover.Chart {
 		u.Inputs = append(u.Inputs, lists.Map(g.Values, func(f File) string { return f.Name })...)
 	}
-	u.Excluded = n.ignored || parent != nil && parent.Excluded ||
-		len(g.Unrelated) > 0 && g.unrelated(append([]string{u.Name, u.Namespace + "/" + u.Name, u.Kind + "/" + u.Name, u.Key()}, n.names...)...)
+	u.Excluded = g.excludes(u)
 	if n.def == nil && g.exportIdle(n, u) {
 		return u
 	}
-	if u.Excluded && u.Pending && n.remote {
+	if u.Excluded && u.Pending && n.Remote {
 		u.Pending, u.Gaps = false, []Gap{{Position: u.Position(), Reason: "it is excluded by --ignore or --unrelated", Digest: n.digest, Excluded: true}}
 	} else if n.output != nil {
 		g.exportOutput(n.output, u)
@@ -73,25 +73,40 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 	return u
 }
 
-func (g *Graph) exportOutput(out *output, u *Unit) {
-	u.Complete, u.Chart, u.ChartVersion = out.complete, out.chart, out.chartVersion
-	for _, o := range out.objects {
+// excludes reports whether --ignore or --unrelated names a unit, or one above it.
+func (g *Graph) excludes(u *Unit) bool {
+	switch {
+	case u.node.ignored:
+		return true
+	case u.Parent != nil && u.Parent.Excluded:
+		return true
+	case len(g.Unrelated) == 0:
+		return false
+	}
+	return g.IsUnrelated(u.Name, u.Namespace+"/"+u.Name, u.Kind+"/"+u.Name, u.Key()) || g.IsUnrelated(u.node.Names...)
+}
+
+func (g *Graph) exportOutput(out *Output, u *Unit) {
+	u.Complete, u.Chart, u.ChartVersion = out.Complete, out.Chart, out.ChartVersion
+	for _, o := range out.Objects {
 		template := o.Origin.Template
 		if template != "" && template == o.Origin.File {
 			template = g.Display(template)
 		}
 		o = o.Relabel(g.position)
-		if o.Origin.Template = template; u.Definition != nil {
+		o.Origin.Template = template
+		if u.Definition != nil {
 			o.Origin.By, o.Origin.Unit = u.Home, u.Key()
 		}
 		u.Objects = append(u.Objects, o)
 	}
-	for _, gap := range out.gaps {
+	for _, gap := range out.Gaps {
 		// A chart that nothing installs is discovered through its templates. Any other unit
 		// reads its files whatever --ignore says.
 		ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
-		gap.Excluded = u.Excluded || g.unrelated(gap.Name) || ignored
-		if gap.File = g.position(gap.File); gap.File == "" {
+		gap.Excluded = u.Excluded || g.IsUnrelated(gap.Name) || ignored
+		gap.File = g.position(gap.File)
+		if gap.File == "" {
 			gap.Position = u.Position()
 		}
 		u.Gaps = append(u.Gaps, gap)
@@ -103,18 +118,25 @@ func (g *Graph) exportOutput(out *output, u *Unit) {
 func (g *Graph) exportIdle(n *node, u *Unit) bool {
 	file := n.candidate.File
 	around := g.claims.around(file)
-	if n.candidate.Kind != discover.Manifests && n.candidate.Kind != discover.Kustomize || file == "" ||
-		len(around) == 0 && !n.candidate.Unlisted || slices.Contains(g.Paths, file) || g.Kustomization != "" {
+	switch {
+	case n.candidate.Kind != discover.Manifests && n.candidate.Kind != discover.Kustomize:
+		return false
+	case len(around) == 0 && !n.candidate.Unlisted:
+		return false
+	case file == "", slices.Contains(g.Paths, file), g.Kustomization != "": // the user gave it
 		return false
 	}
 	gap := Gap{
-		Position: checks.Position{File: g.position(file)}, Digest: n.digest, Latent: true, Excluded: u.Excluded,
+		Position: checks.Position{File: g.position(file)}, Digest: n.digest, Cause: Latent, Excluded: u.Excluded,
 		Reason: "not applied: the kustomization beside it does not list it", How: "list it under resources, delete it, or check it by itself with -f",
 	}
 	if len(around) > 0 {
-		gap.Reason, gap.How, gap.Harmless = "not applied: the Flux or Argo CD object for its folder leaves it out", "if it is applied in another way, check it by itself with -f", true
+		gap.Extent = NothingApplied
+		gap.Reason = "not applied: the Flux or Argo CD object for its folder leaves it out"
+		gap.How = "if it is applied in another way, check it by itself with -f"
 	}
-	if u.Idle, u.Pending = true, false; n.content.Has(manifest.Clusters | manifest.Machines) {
+	u.Idle, u.Pending = true, false
+	if n.Content.Has(manifest.Clusters | manifest.Machines) {
 		u.Gaps = []Gap{gap}
 	}
 	return true
@@ -127,7 +149,8 @@ func (g *Graph) home(n *node) string {
 		return path.Dir(file)
 	case g.claims.bootstrap(n.seed) && len(n.seed.folders) > 0:
 		return n.seed.folders[0]
-	case n.root.candidate.Kind == discover.Manifests && (n.seed.def.Group() == manifest.Application.Group || n.seed.destination != ""):
+	case n.root.candidate.Kind != discover.Manifests:
+	case n.seed.def.Group() == manifest.Application.Group, n.seed.destination != "":
 		return file // one folder often holds the root Applications of several clusters
 	}
 	return path.Dir(file)
@@ -136,7 +159,10 @@ func (g *Graph) home(n *node) string {
 // selects reports whether a unit delivers a selected path, or has its definition or its
 // values in one.
 func (g *Graph) selects(n *node) bool {
-	if n.def != nil && (slices.ContainsFunc(n.inputs, g.Selected) || slices.ContainsFunc(n.folders, g.Selected)) {
+	if n.def != nil && g.selectsAny(n.inputs) {
+		return true
+	}
+	if n.def != nil && g.selectsAny(n.folders) {
 		return true
 	}
 	for ; n.def != nil; n = n.parent {
@@ -145,25 +171,36 @@ func (g *Graph) selects(n *node) bool {
 			return true
 		}
 	}
-	return n.candidate.File == "" || g.Selected(n.candidate.File) || n.candidate.Kind == discover.Chart && slices.ContainsFunc(n.inputs, g.Selected)
+	if n.candidate.File == "" || g.Selected(n.candidate.File) {
+		return true
+	}
+	return n.candidate.Kind == discover.Chart && g.selectsAny(n.inputs)
 }
 
+func (g *Graph) selectsAny(names []string) bool { return slices.ContainsFunc(names, g.Selected) }
+
 func (g *Graph) madeFromSelection(p provided) bool {
+	if g.selectsAny(p.Files()) {
+		return true
+	}
+	if len(p.Sources) > 0 {
+		return false
+	}
 	// The output of a template or generator may come from any input of its unit.
-	generated := len(p.Sources) == 0 && (p.Origin.Template != "" || g.Tree.IsDir(p.Origin.File))
-	return slices.ContainsFunc(p.Files(), g.Selected) || generated && slices.ContainsFunc(p.by.inputs, g.Selected)
+	generated := p.Origin.Template != "" || g.Tree.IsDir(p.Origin.File)
+	return generated && g.selectsAny(p.by.inputs)
 }
 
 // Approvals lists the approval ConfigMaps in charts, and in files that no unit delivers.
 func (g *Graph) Approvals() []*checks.Object {
-	objects, charts := lists.Concat(g.layout, (*node).objects), map[*chart]bool{nil: true}
+	objects, charts := lists.Concat(g.layout, (*node).objects), map[Chart]bool{nil: true}
 	for _, n := range slices.Concat(g.layout, g.delivered) { // a chart may not render
-		if charts[n.chart] {
+		if charts[n.Chart] {
 			continue
 		}
-		charts[n.chart] = true
-		for _, name := range n.chart.files {
-			if g.isApproval(g.Tree, name) {
+		charts[n.Chart] = true
+		for _, name := range n.Chart.Files() {
+			if g.IsApproval(g.Tree, name) {
 				objects = append(objects, lists.Map(g.store.File(g.Tree, name).Objects, func(o *checks.Object) *Object { return &Object{Object: o} })...)
 			}
 		}

@@ -6,14 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -42,15 +40,14 @@ type Graph struct {
 	looseValues []string
 	given       string
 	ownURLs     []string
-	artifacts   manifest.Memo[artifactKey, *revision.Tree]
-	local       manifest.Memo[localChart, *chart]
+	memo        manifest.Memo[any, any]
 	// wantsAllSources is true after OpenSources.
 	wantsAllSources bool
 }
 
 // node is a unit in a graph.
 type node struct {
-	*recipe
+	*Recipe
 	id        ID
 	candidate discover.Candidate
 	def       *Object
@@ -104,9 +101,15 @@ func (r *Renderer) Graph(ctx context.Context, in Input) (*Graph, error) {
 	return g, g.settle()
 }
 
+// Context is that of the run.
+func (g *Graph) Context() context.Context { return g.ctx }
+
+// Store parses files, each once for all revisions.
+func (g *Graph) Store() *manifest.Store { return g.store }
+
 // Complete renders pending units of this graph. They may define new ones.
 func (g *Graph) Complete(units []*Unit) error {
-	nodes := lists.Pick(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.graph == g })
+	nodes := lists.Pick(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.Graph == g })
 	replanned := g.planWithSources(nodes)
 	g.run(nodes, func(*node) bool { return true })
 	if !replanned && len(g.children(nodes)) == 0 && !slices.ContainsFunc(g.delivered, (*node).looksUpValues) {
@@ -117,33 +120,43 @@ func (g *Graph) Complete(units []*Unit) error {
 
 // defines reports whether a unit is rendered at once. A download waits until the unit is
 // known to count.
-func (n *node) defines() bool { return n.immediate || n.content.Has(manifest.Definitions) && !n.remote }
+func (n *node) defines() bool {
+	if n.Immediate {
+		return true
+	}
+	return n.Content.Has(manifest.Definitions) && !n.Remote
+}
 
 // trialReleases is how many releases of a chart are rendered before the others. If all of
 // them exceed a limit, the others fail with them: a loop must not run once per Cluster.
 const trialReleases = 2
 
 func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
-	trials := map[*chart][]*node{}
+	trials := map[Chart][]*node{}
 	var first, rest []*node
-	for _, n := range lists.Filter(nodes, func(n *node) bool { return n.output == nil && !n.isPostponed() && wanted(n) }) {
-		if n.chart == nil || len(trials[n.chart]) < trialReleases {
-			first, trials[n.chart] = append(first, n), append(trials[n.chart], n)
-		} else {
+	for _, n := range nodes {
+		switch {
+		case n.output != nil, n.isPostponed(), !wanted(n):
+		case n.Chart == nil:
+			first = append(first, n)
+		case len(trials[n.Chart]) < trialReleases:
+			first = append(first, n)
+			trials[n.Chart] = append(trials[n.Chart], n)
+		default:
 			rest = append(rest, n)
 		}
 	}
 	build := func(n *node) {
 		if g.ctx.Err() == nil {
-			n.run()
+			n.Run()
 		}
 	}
 	g.prefetch(first)
 	parallel.Each(parallel.Processors, first, func(_ int, n *node) { build(n) })
 	parallel.Each(parallel.Processors, rest, func(_ int, n *node) {
-		if gaps := lists.Pick(trials[n.chart], (*node).exceededLimit); len(gaps) == trialReleases {
+		if gaps := lists.Pick(trials[n.Chart], (*node).exceededLimit); len(gaps) == trialReleases {
 			gaps[0].Digest = n.digest
-			n.output = &output{gaps: gaps[:1]}
+			n.output = &Output{Gaps: gaps[:1]}
 		} else {
 			build(n)
 		}
@@ -151,10 +164,10 @@ func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
 }
 
 func (n *node) exceededLimit() (Gap, bool) {
-	if n.output == nil || len(n.output.gaps) == 0 {
+	if n.output == nil || len(n.output.Gaps) == 0 {
 		return Gap{}, false
 	}
-	return n.output.gaps[0], errors.Is(n.output.gaps[0].Err, tree.ErrLimit)
+	return n.output.Gaps[0], errors.Is(n.output.Gaps[0].Err, tree.ErrLimit)
 }
 
 func (g *Graph) settle() error {
@@ -165,7 +178,7 @@ func (g *Graph) settle() error {
 		}
 		g.claims = newClaims(g.delivered)
 		if slices.ContainsFunc(g.delivered, (*node).looksUpValues) {
-			g.run(g.active(), func(n *node) bool { return n.content.Has(manifest.Values) && !n.remote })
+			g.run(g.active(), func(n *node) bool { return n.Content.Has(manifest.Values) && !n.Remote })
 		}
 		g.pool = newPool(g)
 		seeds := g.claims.seeds(g.children(g.layout))
@@ -179,14 +192,17 @@ func (g *Graph) settle() error {
 
 func (g *Graph) expand() error {
 	g.delivered = nil
-	for level, depth := g.seeds, 0; len(level) > 0; level, depth = g.children(level), depth+1 {
-		if g.delivered = append(g.delivered, level...); depth == maxDepth || len(g.delivered) > maxUnits {
+	level := g.seeds
+	for depth := 0; len(level) > 0; depth++ {
+		g.delivered = append(g.delivered, level...)
+		if depth == maxDepth || len(g.delivered) > maxUnits {
 			at := level[0].def.At(level[0].def.Value)
 			at.File = g.position(at.File)
 			return manifest.Errorf(at, "units are nested more than %d deep, or there are more than %d: check that %s does not generate itself", maxDepth, maxUnits, level[0].id)
 		}
 		g.planAll(lists.Filter(level, g.stale))
 		g.run(level, (*node).defines)
+		level = g.children(level)
 	}
 	return g.ctx.Err()
 }
@@ -205,7 +221,7 @@ func (g *Graph) children(parents []*node) []*node {
 			}
 			if g.nodes[key] == nil {
 				n := &node{id: id, def: o, parent: parent, root: parent.root, sources: new(remoteSources)}
-				n.destination = cmp.Or(destination(o.Object), manifest.WrapperDestination(o.Object), parent.destination)
+				n.destination = cmp.Or(DestinationOf(o.Object), manifest.WrapperDestination(o.Object), parent.destination)
 				n.seed = cmp.Or(parent.seed, n)
 				g.nodes[key] = n
 			}
@@ -234,24 +250,10 @@ func (n *node) objects() []*Object {
 	if n.output == nil {
 		return nil
 	}
-	return n.output.objects
+	return n.output.Objects
 }
 
 // active are the units that count: the layout that no definition reads, and the rest.
 func (g *Graph) active() []*node {
 	return append(lists.Filter(g.layout, func(n *node) bool { return len(g.claims.readers[n.candidate.File]) == 0 }), g.delivered...)
-}
-
-// destination names the cluster to which a definition sends its objects, "" for its own.
-func destination(o *checks.Object) string {
-	spec := o.Find("spec")
-	to := cmp.Or(spec.Find("destination", "name").Text(), spec.Find("destination", "server").Text())
-	if to == "in-cluster" || strings.HasPrefix(to, "https://kubernetes.default.svc") {
-		return ""
-	}
-	config := spec.Find("kubeConfig")
-	if name := cmp.Or(config.Find("secretRef", "name").Text(), config.Find("configMapRef", "name").Text()); name != "" {
-		return "kubeConfig " + o.Namespace + "/" + name
-	}
-	return to
 }

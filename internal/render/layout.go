@@ -4,17 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"slices"
-	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // findLayout plans the units that the layout defines, and keeps those that no other
@@ -36,8 +29,11 @@ func (g *Graph) findLayout() {
 	for _, n := range folders {
 		selected := g.Selected(n.candidate.File)
 		for _, name := range n.claims {
-			// What the user names is checked even if something else includes it.
-			if name != n.candidate.File && (selected || !g.Selected(name)) && !(n.cyclic && kustomize.IsFile(name)) {
+			switch {
+			case name == n.candidate.File:
+			case !selected && g.Selected(name): // what the user names is checked even if something else includes it
+			case n.Cyclic && kustomize.IsFile(name):
+			default:
 				included[name] = true
 			}
 		}
@@ -51,151 +47,50 @@ func (g *Graph) findLayout() {
 		}
 	}
 	if len(g.Objects) > 0 {
-		g.layout = append(g.layout, g.layoutNode(discover.Candidate{Kind: discover.Manifests}, (*recipe).givenObjects))
+		g.layout = append(g.layout, g.givenObjects())
 	}
 }
 
 func (g *Graph) planLayout(c discover.Candidate) []*node {
-	if g.isChart(c) {
-		return g.standaloneChart(c)
+	var nodes []*node
+	for _, r := range g.Planner.Layout(g, c) {
+		r.Seal()
+		nodes = append(nodes, r.node)
 	}
-	return []*node{g.layoutNode(c, func(r *recipe) {
-		switch s := g.workTree(); c.Kind {
-		case discover.Manifests:
-			r.looseFile(s, c.File)
-		case discover.Kustomize:
-			r.kustomize(s, path.Dir(c.File), checks.Value{}, nil)
-			r.fill()
-		case discover.Link:
-			r.gap(Gap{Position: checks.Position{File: c.File}, Reason: "a symlink that points outside the folder is not followed", How: "add its target with another -f"})
-		case discover.Template:
-			r.read(s, c.File)
-			r.gap(Gap{Reason: "another tool generates pools from it", How: renderIt, Latent: true})
-		case discover.Submodule:
-			r.read(s, c.File)
-			r.gap(Gap{Reason: "the commit of this submodule is not available", How: "run `git submodule update --init` with enough history, or leave it out with --ignore"})
-		default:
-			r.bundle(s, c)
-		}
-	})}
+	return nodes
 }
 
-func (g *Graph) layoutNode(c discover.Candidate, plan func(*recipe)) *node {
+// NewRecipe starts the recipe of a unit of the layout.
+func (g *Graph) NewRecipe(c discover.Candidate) *Recipe {
 	n := &node{candidate: c, id: ID{Kind: string(c.Kind), Name: c.File}}
-	if n.root = n; discover.IsMarker(c.File) && c.Kind != discover.Manifests {
+	n.root = n
+	if discover.IsMarker(c.File) && c.Kind != discover.Manifests {
 		n.id.Name = path.Dir(c.File)
 	}
-	r := &recipe{graph: g, node: n, exact: []string{n.id.Kind, c.File}, names: []string{n.id.Name}}
-	plan(r)
-	r.seal()
-	return n
+	r := &Recipe{Graph: g, node: n, Names: []string{n.id.Name}}
+	r.Record(InCacheKey, n.id.Kind, c.File)
+	return r
 }
 
-func (r *recipe) looseFile(s *origin, name string) {
-	f := r.graph.store.File(s.tree, name)
-	r.read(s, name)
-	r.content, r.immediate = f.Content, true
-	if f.Relevant || f.Unsafe {
-		gap := broken(f.Err)
-		gap.Broken = !f.Template && !revision.IsArchive(name) || slices.Contains(r.graph.Paths, name)
-		r.gap(gap)
-	}
-	r.step(func(out *output) {
-		out.add(f.Objects)
-		out.complete = f.Complete
-	})
-	r.fill()
+// Distinguish gives a unit of the layout its own name and destination, where several units
+// make the same objects.
+func (r *Recipe) Distinguish(name, destination string) {
+	r.node.id.Name, r.node.destination = name, destination
 }
 
-func (r *recipe) givenObjects() {
-	r.immediate, r.exact = true, []string{fmt.Sprintf("%p", r)}
-	r.step(func(out *output) {
-		for _, o := range r.graph.Objects {
-			out.objects = append(out.objects, (&Object{Object: o}).Relabel(func(name string) string { return external + name }))
+// LooseValues lists the files outside of charts that may hold values.
+func (g *Graph) LooseValues() []string { return g.looseValues }
+
+// givenObjects makes a unit of Input.Objects.
+func (g *Graph) givenObjects() *node {
+	r := g.NewRecipe(discover.Candidate{Kind: discover.Manifests})
+	r.Immediate = true
+	r.Record(InCacheKey, fmt.Sprintf("%p", r)) // no revision shares them
+	r.AddStep(func(out *Output) {
+		for _, o := range g.Objects {
+			out.Objects = append(out.Objects, (&Object{Object: o}).Relabel(func(name string) string { return External + name }))
 		}
 	})
-}
-
-// fill substitutes the variables that the user gave, and notes those that have no value.
-func (r *recipe) fill() {
-	if g := r.graph; g.Variables != nil {
-		r.step(func(out *output) {
-			for _, o := range out.objects {
-				if !manifest.DefinesUnit(o.GroupKind()) || len(g.Variables) > 0 {
-					o.Object = variables.Scope{Given: g.Variables, Secret: g.Secret}.Fill(o.Object)
-				}
-			}
-		})
-	}
-}
-
-// bundle plans a Rancher Fleet bundle or a helmfile, which are not rendered.
-func (r *recipe) bundle(s *origin, c discover.Candidate) {
-	dir, config := path.Dir(c.File), r.graph.store.File(s.tree, c.File).Document()
-	files := lists.Filter(s.tree.Files(dir), configures)
-	r.immediate = true // the gap names inputs that may change while the bundle does not
-	if c.Kind == discover.Fleet && !strings.Contains(manifest.Canonical(config), `"chart":`) && !s.tree.IsFile(path.Join(dir, discover.ChartFile)) {
-		// The manifests are units of their own. Only the bundle's options are unknown.
-		r.read(s, c.File)
-		if slices.ContainsFunc(files, func(name string) bool {
-			return r.graph.store.File(s.tree, name).Content.Has(manifest.Clusters | manifest.Machines)
-		}) {
-			r.gap(Gap{
-				Reason: "the options of Rancher Fleet are not applied", How: reviewIt, Latent: true,
-				Digest: manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")),
-			})
-		}
-		return
-	}
-	manifest.Leaves(config, func(v checks.Value) {
-		if strings.HasPrefix(v.Text(), "../") {
-			files = append(files, lists.Filter(s.tree.Files(path.Join(dir, v.Text())), configures)...)
-		}
-	})
-	r.read(s, files...)
-	r.claims = nil
-	r.gap(Gap{Reason: "Rancher Fleet bundles with charts and helmfiles are not supported", How: renderIt, Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config)})
-}
-
-// configures reports whether a file near an unrendered unit may change its output.
-// Documentation and hidden files do not.
-func configures(name string) bool {
-	base := path.Base(name)
-	return base == ".helmignore" || strings.HasPrefix(base, ".argocd-source") || !strings.HasPrefix(base, ".") && !strings.HasPrefix(name, ".git") &&
-		!strings.HasPrefix(base, "README") && base != "LICENSE" && base != "NOTES.txt" && !slices.Contains([]string{".md", ".png", ".svg", ".jpg"}, path.Ext(name)) &&
-		!strings.Contains(name, "rollout-approvals/")
-}
-
-// foreign plans a definition of another delivery tool. It depends on every ConfigMap and
-// Secret that it may name.
-func (r *recipe) foreign() {
-	def := r.node.def
-	r.immediate = true // the gap names inputs that may change while the definition does not
-	r.dependOn(def.Find("spec"), scheduling...)
-	var walk func(checks.Value)
-	walk = func(v checks.Value) {
-		if name := v.Find("name").Text(); name != "" {
-			for _, gk := range []checks.GroupKind{manifest.ConfigMap, manifest.Secret} {
-				r.lookUp(checks.Reference{GroupKind: gk, Namespace: cmp.Or(v.Find("namespace").Text(), def.Namespace), Name: name})
-			}
-		}
-		for _, field := range v.Fields() {
-			walk(field)
-		}
-		for _, item := range v.Items() {
-			walk(item)
-		}
-	}
-	if r.graph.Live == nil {
-		walk(def.Find("spec"))
-	}
-	name := cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text())
-	r.gap(Gap{Reason: "objects of " + def.Group() + " are not supported", How: renderIt, Name: name, Uses: foreignInputs(def)})
-}
-
-// foreignInputs are the inputs of such a definition that its digest does not cover.
-func foreignInputs(def *Object) []kinds.Link {
-	return lists.Filter(kinds.Links(def.Find("spec")), func(l kinds.Link) bool {
-		return l.Kind != manifest.ConfigMap.Kind && l.Kind != manifest.Secret.Kind
-	})
+	r.Seal()
+	return r.node
 }

@@ -2,7 +2,6 @@ package render
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"sync"
 
@@ -10,7 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -18,7 +17,8 @@ import (
 // Renderer renders revisions of one repository. A unit with the same inputs in two
 // revisions is rendered once.
 type Renderer struct {
-	Parse manifest.Parser
+	Planner Planner
+	Parse   manifest.Parser
 	// Namespace is given to objects that get none otherwise.
 	Namespace string
 	// Unrelated are globs of units and charts that the user declares to make no machines.
@@ -35,14 +35,11 @@ type Renderer struct {
 	RemoteURLs []string
 
 	store    *manifest.Store
-	builds   manifest.Memo[string, *output]
-	charts   manifest.Memo[string, *chart]
+	builds   manifest.Memo[string, *Output]
 	commits  manifest.Memo[[2]string, *revision.Tree]
-	surveys  manifest.Memo[*helm.Chart, survey]
-	archives manifest.Memo[string, *helm.Chart]
+	memo     manifest.Memo[any, any]
 	conceals sync.Mutex
 	// The rest serves Helm's `lookup`. Cataloging is true for the renderer of a catalog.
-	dumps       manifest.Memo[string, *dump]
 	catalogs    manifest.Memo[catalogKey, *Graph]
 	manifestIDs manifest.Memo[*Graph, string]
 	cataloging  bool
@@ -125,7 +122,8 @@ type LiveChart struct {
 	Version string
 }
 
-func (r *Renderer) conceal(name, value string) {
+// ConcealValue passes a value to Conceal, if that is set.
+func (r *Renderer) ConcealValue(name, value string) {
 	if r.Conceal != nil {
 		r.conceals.Lock()
 		defer r.conceals.Unlock()
@@ -133,12 +131,38 @@ func (r *Renderer) conceal(name, value string) {
 	}
 }
 
-// unrelated reports whether a glob matches one of the names, or a folder above it.
-func (r *Renderer) unrelated(names ...string) bool {
-	return slices.ContainsFunc(r.Unrelated, func(glob string) bool {
+// IsUnrelated reports whether a glob matches one of the names, or a folder above it.
+func (r *Renderer) IsUnrelated(names ...string) bool {
+	for _, glob := range r.Unrelated {
 		glob = strings.TrimPrefix(strings.TrimSuffix(glob, "/"), "./")
-		return slices.ContainsFunc(names, func(name string) bool {
-			return name != "" && (doublestar.MatchUnvalidated(glob, name) || strings.Contains(glob, "/") && doublestar.MatchUnvalidated(glob+"/**", name))
-		})
-	})
+		for _, name := range names {
+			switch {
+			case name == "":
+			case doublestar.MatchUnvalidated(glob, name):
+				return true
+			case strings.Contains(glob, "/") && doublestar.MatchUnvalidated(glob+"/**", name):
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// Cluster is what charts can learn about the cluster of the controller. Its functions are
+// called concurrently, and each may be nil.
+type Cluster struct {
+	// Given are the capabilities that the user states. They hold for every destination.
+	Given Capabilities
+	// Discover returns those of a live cluster, or none if it cannot be asked.
+	Discover func() Capabilities
+	// Get answers `lookup` from a live cluster.
+	Get func(partial.Call) partial.Answer
+	// ParserFor returns a parser that keeps the objects of a kind, and units.
+	ParserFor func(checks.GroupKind) manifest.Parser
+}
+
+// Capabilities are those of Helm. An empty field is not known.
+type Capabilities struct {
+	KubeVersion string
+	APIVersions []string
 }

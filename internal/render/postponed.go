@@ -2,7 +2,6 @@ package render
 
 import (
 	"errors"
-	"path"
 	"slices"
 	"strings"
 
@@ -18,18 +17,18 @@ var errPostponed = errors.New("it is not downloaded yet")
 // remoteSources is the state of a unit's git sources and OCI artifacts. Its trials share it.
 type remoteSources struct {
 	// postponed are those that the current plan lacks.
-	postponed []gitSource
+	postponed []GitSource
 	// wanted is true once the unit has been asked for.
 	wanted bool
 }
 
 // postpone reports whether the download of a source can wait, and records it if so.
-func (r *recipe) postpone(src gitSource) bool {
-	g, sources := r.graph, r.node.sources
+func (r *Recipe) postpone(src GitSource) bool {
+	g, sources := r.Graph, r.node.sources
 	switch {
 	case g.Other == nil, g.Remote == nil, g.cataloging, g.wantsAllSources:
 		return false
-	case sources == nil, sources.wanted, !strings.Contains(src.url, ":"):
+	case sources == nil, sources.wanted, !strings.Contains(src.URL, ":"):
 		return false
 	}
 	sources.postponed = append(sources.postponed, src)
@@ -47,9 +46,6 @@ func (u *Unit) LacksInput() bool {
 	return u.node != nil && slices.ContainsFunc(u.node.lookups, func(l lookup) bool { return len(l.found) == 0 })
 }
 
-// MayRead reports whether a file may change the output of a unit. Documentation does not.
-func MayRead(name string) bool { return configures(name) || path.Base(name) == ".sourceignore" }
-
 // OpenSources downloads the sources of all units, and finds the units that those define.
 func (g *Graph) OpenSources() error {
 	g.wantsAllSources = true
@@ -66,7 +62,7 @@ func (g *Graph) planWithSources(nodes []*node) bool {
 	for _, n := range nodes {
 		n.sources.wanted = true
 		for _, src := range n.sources.postponed {
-			downloads = append(downloads, func() { _, _ = g.downloadSource(src) })
+			downloads = append(downloads, func() { _, _ = g.DownloadSource(src) })
 		}
 	}
 	inParallel(downloads)

@@ -1,271 +1,166 @@
 package render
 
 import (
-	"cmp"
-	"path"
 	"slices"
-	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
-// recipe is what a unit reads and how it is rendered. Making one is cheap; running its
-// steps may not be.
-type recipe struct {
-	graph *Graph
-	node  *node
+// Recipe is what a unit reads and how it is rendered. Making one is cheap; running its
+// steps may not be. A planner records inputs (inputs.go), sets the fields below, and adds steps.
+type Recipe struct {
+	Graph *Graph
+	// Content says what the unit may hold.
+	Content manifest.Content
+	// Names are charts and paths, for --unrelated.
+	Names []string
+	// Chart is nil unless the unit renders one.
+	Chart Chart
+	// Immediate is true if the steps cost nothing, Remote if they may download.
+	Immediate, Remote bool
+	// OwnPolicy is that of Unit.
+	OwnPolicy bool
+	// Cyclic is true for a kustomization that includes itself. It is a root all the same.
+	Cyclic bool
+	// Unwrapped is true if the output is a part of the definition, and shows what that hides.
+	Unwrapped bool
+	// Answer is set if the steps ask for inputs that planning cannot know. It returns the digest
+	// of this revision's answers, since revisions share an output only if those are equal.
+	Answer func(asked []partial.Call) string
+
+	node *node
 	// inputs are the files read. Claims are those that are then no manifests of their
 	// own, and folders those that the definition names.
 	inputs, claims, folders []string
-	// names are charts and paths, for --unrelated.
-	names     []string
-	revisions []Revision
-	lookups   []lookup
-	content   manifest.Content
-	// chart is nil unless the unit renders one.
-	chart *chart
-	// answers are those to the chart's `lookup`.
-	answers answers
-	// immediate is true if the steps cost nothing, remote if they may download.
-	immediate, remote bool
-	ignored           bool
-	// sourceSuspended, ownPolicy and unmodeled are those of Unit.
-	sourceSuspended, ownPolicy bool
-	unmodeled                  map[string]string
-	// cyclic is true for a kustomization that includes itself. It is a root all the same.
-	cyclic bool
-	// unwrapped is true if the output is a part of the definition, and shows what that hides.
-	unwrapped bool
+	revisions               []Revision
+	lookups                 []lookup
+	ignored                 bool
+	// sourceSuspended, unmodeled and incidental are those of Unit.
+	sourceSuspended bool
+	unmodeled       map[string]string
+	incidental      string
 
 	// downloads are what the steps will fetch, so that it can be fetched in parallel beforehand.
 	downloads []func()
-	steps     []func(*output)
-	// public and private are what the digests are made of. Exact is whatever else
-	// changes the output, such as the paths in its positions.
-	public, private, exact []string
-	digest, approval       string
-	// incidental is that of Unit.
-	incidental string
+	steps     []func(*Output)
+	// inApproval, inDigest and inCacheKey hold what Record was given.
+	inApproval, inDigest, inCacheKey []string
+	// planned is the digest without the answers.
+	approval, planned, digest string
 
 	// output is nil until this graph has asked for it.
-	output *output
+	output *Output
 }
 
-// output is the result of a recipe, which revisions share.
-type output struct {
-	chartFacts
-	objects             []*Object
-	complete            []checks.Reference
-	gaps                []Gap
-	chart, chartVersion string
+// Chart is what the graph needs of a chart, which many units may share.
+type Chart interface {
+	// Prefetch downloads the chart. A failure is left to the steps.
+	Prefetch()
+	// Files lists its files in a git source.
+	Files() []string
 }
 
-// scheduling are fields of Flux objects that say when and how something is applied, and
-// not what.
-var scheduling = []string{
-	"interval", "retryInterval", "refreshInterval", "timeout", "suspend", "dependsOn", "wait", "healthChecks", "healthCheckExprs", "serviceAccountName",
-	"prune", "force", "deletionPolicy", "ignore", "decryption", "secretRef", "waitStrategy",
-	"install", "upgrade", "rollback", "uninstall", "test", "maxHistory", "driftDetection", "persistentClient",
-}
+// Definition is the object that defines the unit. It is nil for a unit of the layout.
+func (r *Recipe) Definition() *Object { return r.node.def }
 
-// planners make the recipe of each kind of definition that can be rendered.
-func planners() map[checks.GroupKind]func(*recipe) {
-	return map[checks.GroupKind]func(*recipe){
-		manifest.Kustomization:  (*recipe).kustomization,
-		manifest.HelmRelease:    (*recipe).helmRelease,
-		manifest.Application:    (*recipe).application,
-		manifest.ApplicationSet: (*recipe).applicationSet,
-		manifest.FluxInstance:   (*recipe).fluxInstance,
+// Destination is that of Unit.
+func (r *Recipe) Destination() string { return r.node.destination }
+
+// Digest covers the inputs. It is known in the steps, and after Seal.
+func (r *Recipe) Digest() string { return r.digest }
+
+// Approval is that of Unit. It is known after Seal.
+func (r *Recipe) Approval() string { return r.approval }
+
+// Output is nil until the recipe has been run.
+func (r *Recipe) Output() *Output { return r.output }
+
+// Seal finishes a recipe and attaches it to its unit.
+func (r *Recipe) Seal() {
+	r.approval = manifest.Hash(r.inApproval...)
+	r.planned = r.approval
+	if len(r.inDigest) > 0 {
+		r.planned = manifest.Hash(append(r.inDigest, r.approval)...)
 	}
+	r.digest = r.planned
+	r.inApproval, r.inDigest = nil, nil
+	r.node.Recipe = r
 }
 
-func (g *Graph) planAll(nodes []*node) {
-	parallel.Each(parallel.Processors, nodes, func(_ int, n *node) { g.plan(n) })
-}
-
-func (g *Graph) plan(n *node) {
-	r := &recipe{graph: g, node: n, ignored: g.Ignored(n.def.Origin.File)}
-	n.sources.postponed = nil
-	r.depend(n.id.Key(), destination(n.def.Object))
-	r.exact = append(r.exact, n.def.Origin.File)
-	if plan := planners()[n.def.GroupKind()]; plan != nil {
-		plan(r)
-	} else if manifest.IsWrapper(n.def.GroupKind()) {
-		r.wrapper()
-	} else {
-		r.foreign()
-	}
-	if tokens := n.def.tokens(); tokens != "" {
-		r.dependSecretly(tokens)
-		if !r.unwrapped {
-			r.hiddenInput("its definition has a value that "+n.def.Opaque[0].Reason, tokens)
-		}
-	}
-	if n.isPostponed() {
-		r.content = anything
-	}
-	r.seal()
-}
-
-// seal finishes a recipe and attaches it to its unit.
-func (r *recipe) seal() {
-	r.approval = manifest.Hash(r.public...)
-	if r.digest = r.approval; len(r.private) > 0 {
-		r.digest = manifest.Hash(append(r.private, r.approval)...)
-	}
-	r.public, r.private, r.node.recipe = nil, nil, r
-}
-
-// run renders the recipe, unless an equal one has been rendered.
-func (r *recipe) run() {
+// Run renders the recipe, unless an equal one has been rendered.
+func (r *Recipe) Run() {
 	r.build()
-	for r.answerLookups() {
+	for r.Answer != nil {
+		answered := r.Answer(r.output.Asked)
+		if answered == r.output.Answered {
+			break
+		}
+		// The output is that of a revision with other answers.
+		r.Record(InCacheKey, "answers", answered)
 		r.build()
 	}
-	r.steps, r.exact = nil, nil
+	r.steps, r.inCacheKey = nil, nil
 }
 
-func (r *recipe) build() {
-	g := r.graph
-	r.output = g.builds.Get(manifest.Hash(slices.Concat(r.exact, r.inputs, []string{r.digest, g.given})...), func() *output {
-		out := new(output)
-		for _, step := range r.steps {
-			step(out)
-		}
+func (r *Recipe) build() {
+	g := r.Graph
+	key := manifest.Hash(slices.Concat(r.inCacheKey, r.inputs, []string{r.digest, g.given})...)
+	r.output = g.builds.Get(key, func() *Output {
+		out := r.RunSteps()
 		out.finish(g.Namespace, r.digest)
 		return out
 	})
 }
 
-// trial starts a recipe for another definition, or another build of this one. It is no unit.
-func (r *recipe) trial(def *Object) *recipe {
-	n := *r.node
-	n.def = def
-	n.recipe = &recipe{graph: r.graph, node: &n}
-	return n.recipe
+// RunSteps returns what the steps give, unshared and without the default namespace.
+func (r *Recipe) RunSteps() *Output {
+	out := new(Output)
+	for _, step := range r.steps {
+		step(out)
+	}
+	return out
 }
 
-// include makes the unit depend on what a trial read. Its approval stays as it is.
-func (r *recipe) include(trial *recipe) {
-	r.dependSecretly(trial.public...)
-	r.dependSecretly(trial.private...)
-	r.exact = append(r.exact, trial.exact...)
+// Trial starts a recipe for another definition, or another build of this one. It is no unit.
+func (r *Recipe) Trial(def *Object) *Recipe {
+	n := *r.node
+	n.def = def
+	n.Recipe = &Recipe{Graph: r.Graph, node: &n}
+	return n.Recipe
+}
+
+// Include makes the unit depend on what a trial read. Its approval stays as it is.
+func (r *Recipe) Include(trial *Recipe) {
+	r.Record(InDigest, trial.inApproval...)
+	r.Record(InDigest, trial.inDigest...)
+	r.Record(InCacheKey, trial.inCacheKey...)
 	r.inputs = append(r.inputs, trial.inputs...)
 	r.revisions = lists.Distinct(append(r.revisions, trial.revisions...))
 }
 
-func (r *recipe) step(step func(*output))        { r.steps = append(r.steps, step) }
-func (r *recipe) depend(texts ...string)         { r.public = append(r.public, texts...) }
-func (r *recipe) dependSecretly(texts ...string) { r.private = append(r.private, texts...) }
+// AddStep adds a step. Steps run in order, and only if no equal recipe has run.
+func (r *Recipe) AddStep(step func(*Output)) { r.steps = append(r.steps, step) }
 
-// dependOn records a part of the definition, without some of its keys.
-func (r *recipe) dependOn(v checks.Value, except ...string) {
-	def := r.node.def
-	if r.depend(def.public(v, except...)); len(def.Placeholders) > 0 {
-		r.dependSecretly(manifest.Canonical(v, except...))
-	}
+// AddGap records a part that cannot be rendered. Without a digest it gets that of the unit.
+func (r *Recipe) AddGap(g Gap) {
+	r.Record(InCacheKey, g.Reason, g.Digest)
+	r.AddStep(func(out *Output) { out.Gaps = append(out.Gaps, g) })
 }
 
-// dependOnFiles records content of a source. An approval names another repository by URL
-// and revision alone, so that it holds whether or not that can be downloaded.
-func (r *recipe) dependOnFiles(s *origin, ids ...string) {
-	if s.own {
-		r.depend(ids...)
-	} else {
-		r.dependSecretly(ids...)
+// FillVariables substitutes the variables that the user gave, and notes those that have no value.
+func (r *Recipe) FillVariables() {
+	g := r.Graph
+	if g.Variables == nil {
+		return
 	}
-}
-
-// read records files of a source.
-func (r *recipe) read(s *origin, names ...string) { r.readAs((*revision.Tree).ID, s, names) }
-
-// readAs records files, which count as changed if their id does.
-func (r *recipe) readAs(id func(*revision.Tree, string) string, s *origin, names []string) {
-	r.public, r.exact = slices.Grow(r.public, 2*len(names)), slices.Grow(r.exact, 2*len(names))
-	for _, name := range names {
-		if !r.graph.isApproval(s.tree, name) {
-			r.dependOnFiles(s, path.Base(name), id(s.tree, name))
+	r.AddStep(func(out *Output) {
+		for _, o := range out.Objects {
+			if !manifest.DefinesUnit(o.GroupKind()) || len(g.Variables) > 0 {
+				o.Object = variables.Scope{Given: g.Variables, Secret: g.Secret}.Fill(o.Object)
+			}
 		}
-		r.exact = append(r.exact, name, s.tree.ID(name))
-	}
-	if s.own {
-		r.claims = append(r.claims, names...)
-	}
-	if s.label == "" {
-		r.inputs = append(r.inputs, names...)
-	}
-}
-
-// isApproval keeps an approval from changing the digest that it approves.
-func (g *Graph) isApproval(t *revision.Tree, name string) bool {
-	if !strings.Contains(name, "approval") {
-		return false
-	}
-	objects := g.store.File(t, name).Objects
-	return len(objects) > 0 && !slices.ContainsFunc(objects, func(o *checks.Object) bool {
-		_, ok := o.Label(manifest.ApprovalLabel)
-		return !ok || o.GroupKind() != manifest.ConfigMap
 	})
-}
-
-// gap records a part that cannot be rendered. Without a digest it gets that of the unit.
-func (r *recipe) gap(g Gap) {
-	r.exact = append(r.exact, g.Reason, g.Digest)
-	r.step(func(out *output) { out.gaps = append(out.gaps, g) })
-}
-
-// Advice that several gaps share.
-const (
-	reviewIt = "review the change and approve it, or name the unit with --unrelated if it makes no machines"
-	renderIt = "render it and pipe the result to -f -, or name it with --unrelated if it makes no machines"
-	repairIt = "repair the file, or leave it out with --ignore"
-)
-
-func broken(err *manifest.Error) Gap {
-	return Gap{Position: err.Position, Reason: err.Problem, How: repairIt, Broken: true, Err: err.Err}
-}
-
-func (out *output) add(objects []*checks.Object) {
-	for _, o := range objects {
-		own := *o // parsed files are shared
-		out.objects = append(out.objects, &Object{Object: &own})
-	}
-}
-
-func (out *output) content() (c manifest.Content) {
-	for _, o := range out.objects {
-		c |= manifest.ContentOf(o.GroupKind())
-	}
-	return c
-}
-
-func (out *output) defaultNamespace(namespace string) {
-	for _, o := range out.objects {
-		if o.Namespace = cmp.Or(o.Namespace, namespace); manifest.ClusterScoped(o.GroupKind()) {
-			o.Namespace = ""
-		}
-	}
-}
-
-func (out *output) finish(namespace, digest string) {
-	out.defaultNamespace(namespace)
-	out.objects = slices.DeleteFunc(out.objects, func(o *Object) bool {
-		gap, bad := Malformed(o.Object)
-		if bad && o.Group() != "" && kinds.RoleOf(o.GroupKind()) != kinds.NodeManager {
-			gap.Digest = manifest.Hash(manifest.Canonical(o.Value))
-			out.gaps = append(out.gaps, gap)
-		}
-		return bad
-	})
-	for _, o := range out.objects {
-		o.markEncrypted()
-	}
-	for i := range out.gaps {
-		out.gaps[i].Digest = cmp.Or(out.gaps[i].Digest, digest)
-	}
 }

@@ -1,5 +1,8 @@
 // Package render produces the objects that Flux, Argo CD, kustomize and Helm would apply
 // for a revision, unit by unit, and records what each unit read.
+//
+// This package has the graph of units and the Recipe of one. The packages flux, argocd, chart
+// and kustomization fill recipes in, and package units says which of them plans what.
 package render
 
 import (
@@ -8,7 +11,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -95,15 +97,15 @@ type Revision struct {
 
 // Plain makes a unit of manifests that need no rendering.
 func Plain(objects []*checks.Object) *Unit {
-	out := new(output)
-	out.add(objects)
+	out := new(Output)
+	out.Add(objects)
 	out.finish("", "")
-	return &Unit{ID: ID{Kind: string(discover.Manifests)}, Home: ".", Objects: out.objects, Gaps: out.gaps, Content: out.content(), Selected: true}
+	return &Unit{ID: ID{Kind: string(discover.Manifests)}, Home: ".", Objects: out.Objects, Gaps: out.Gaps, Content: out.Content(), Selected: true}
 }
 
 // Rendered reports whether the unit has all its objects, as far as they can be known.
 func (u *Unit) Rendered() bool {
-	return !u.Pending && !slices.ContainsFunc(u.Gaps, func(g Gap) bool { return !g.Latent })
+	return !u.Pending && !slices.ContainsFunc(u.Gaps, func(g Gap) bool { return g.Cause != Latent })
 }
 
 // Delivers lists the inputs that are no manifests of their own because the unit reads them.
@@ -111,7 +113,7 @@ func (u *Unit) Delivers() []string {
 	if u.node == nil {
 		return nil
 	}
-	return lists.Map(u.node.claims, u.node.graph.Display)
+	return lists.Map(u.node.claims, u.node.Graph.Display)
 }
 
 // Position is where the unit is defined.
@@ -120,95 +122,4 @@ func (u *Unit) Position() checks.Position {
 		return checks.Position{File: u.File, Line: 1, Column: 1}
 	}
 	return u.Definition.At(u.Definition.Get("spec"))
-}
-
-// Gap is a unit, or a part of one, that could not be rendered.
-type Gap struct {
-	checks.Position
-	// Reason says why, and How what the user can do.
-	Reason, How string
-	// Name is the chart or URL, for --unrelated.
-	Name string
-	// Digest changes with everything that the missing part may depend on.
-	Digest string
-	// Broken is true if the real tool would fail too.
-	Broken bool
-	// Values is true if a chart fails for lack of values. That is a fault only in a
-	// unit that rendered before.
-	Values bool
-	// Nameless is true for an object without a name, such as a patch or a test assertion.
-	Nameless bool
-	// Latent is true if nothing is missing unless the digest changes.
-	Latent bool
-	// HidesObjects is true if a latent gap may hide whole objects, which go with their unit.
-	HidesObjects bool
-	// Harmless is true if the part is known to reach no cluster.
-	Harmless bool
-	// Excluded is true if --ignore or --unrelated names the part.
-	Excluded bool
-	// Bounded is true if the part is known to hold nothing machine-related and no unit,
-	// except for what Holds lists: ConfigMaps, Secrets and Namespaces that a pool may refer to,
-	// and kinds that the setting machineKinds may name.
-	Bounded bool
-	Holds   []kinds.Link
-	// Uses are the objects that the part may read, beside those that Digest covers.
-	Uses []kinds.Link
-	// Err is the cause, for errors.Is.
-	Err error
-}
-
-// Object is a rendered object.
-type Object struct {
-	*checks.Object
-	// Opaque lists the fields whose real value is not known, or is secret.
-	Opaque []Opaque
-	// secrets are the values of Secrets that Flux substituted into it.
-	secrets []string
-	// globbing names the only file globbing of Argo CD with which an Application is generated.
-	globbing string
-}
-
-// Opaque is such a field.
-type Opaque struct {
-	Field string
-	// Token is the same on both sides if the real value is.
-	Token string
-	// Reason completes a sentence that begins with the field.
-	Reason string
-	// Masked is true if the field holds a stand-in, which must not be compared.
-	Masked bool
-	// Random is true if every render gives another value.
-	Random bool
-	// Assumed is true if the field holds its probable value. Where that changes, the rules judge it.
-	Assumed bool
-	// Computed is true if the token stands for how a chart computes the field.
-	Computed bool
-	// Guard is true if the token stands for the conditions under which the object exists.
-	Guard bool
-}
-
-// Relabel returns a copy of the object with other file names in its positions.
-func (o *Object) Relabel(name func(string) string) *Object {
-	out := *o.Object
-	out.Origin.File = name(out.Origin.File)
-	out.Sources = lists.Map(o.Sources, func(s checks.Source) checks.Source {
-		s.File = name(s.File)
-		return s
-	})
-	out.Placeholders = lists.Map(o.Placeholders, func(p checks.Placeholder) checks.Placeholder {
-		p.File = name(p.File)
-		return p
-	})
-	out.Duplicates = lists.Map(o.Duplicates, func(d checks.DuplicateKey) checks.DuplicateKey {
-		d.First.File, d.Second.File = name(d.First.File), name(d.Second.File)
-		return d
-	})
-	relabeled := *o
-	relabeled.Object = &out
-	return &relabeled
-}
-
-// Files lists the files that the object was made from.
-func (o *Object) Files() []string {
-	return append(lists.Map(o.Sources, func(s checks.Source) string { return s.File }), o.Origin.File)
 }

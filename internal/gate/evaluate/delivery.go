@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -137,7 +138,7 @@ type unitSet map[*target.Unit]bool
 func lostUnits(gaps []Gap) unitSet {
 	out := unitSet{}
 	for _, g := range gaps {
-		if g.Blocks() && !g.Latent && len(g.Unit.Objects) == 0 {
+		if g.Blocks() && g.Cause != render.Latent && len(g.Unit.Objects) == 0 {
 			out[g.Unit] = true
 		}
 	}

@@ -75,14 +75,14 @@ func (f *gapFinder) facts(g Gap) gapChange {
 	u := g.Unit
 	c := gapChange{
 		reason: g.Reason, named: g.Excluded, changed: g.Changed, classChanges: slices.ContainsFunc(g.classes, mayRoll), firstApply: !f.HasBase(),
-		hidesVisiblePools: g.Latent && showsPools(u), stays: u.Stays,
+		hidesVisiblePools: g.Cause == render.Latent && showsPools(u), stays: u.Stays,
 	}
 	switch {
-	case g.Harmless, u.Idle && u.Peer == nil:
+	case g.Extent == render.NothingApplied, u.Idle && u.Peer == nil:
 		c.reach = undelivered
 	case u.Endangered != "":
 		c.reach = anything
-	case g.Bounded && !f.holdsInUse(g.Holds):
+	case g.Extent == render.OnlyListed && !f.holdsInUse(g.Holds):
 		c.reach = noMachineOutput
 	case f.brokenWithoutMachines(g):
 		c.reach = noMachineFiles
@@ -133,7 +133,7 @@ func (f *gapFinder) holdsInUse(holds []kinds.Link) bool {
 // brokenWithoutMachines reports whether a kustomization or folder does not build, although all
 // its files are at hand on both sides and hold nothing machine-related and no changed unit.
 func (f *gapFinder) brokenWithoutMachines(g Gap) bool {
-	if !g.Broken || !f.ComparesRevisions() {
+	if !g.Cause.FailsForReal() || !f.ComparesRevisions() {
 		return false
 	}
 	if g.Unit.Peer == nil && slices.Contains(f.Units.Head, g.Unit) {
@@ -152,7 +152,7 @@ func (f *gapFinder) withoutMachines(u *target.Unit) bool {
 		return false
 	}
 	for _, gap := range u.Gaps {
-		if !gap.Broken {
+		if !gap.Cause.FailsForReal() {
 			return false // something is not at hand
 		}
 	}

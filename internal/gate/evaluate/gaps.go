@@ -92,10 +92,10 @@ func (f *gapFinder) assumedToStay(u *target.Unit) bool {
 
 func (f *gapFinder) addHead(u *target.Unit, gap render.Gap) error {
 	g := Gap{Gap: gap, Unit: u, Message: pipeline.Describe(u.Unit, gap), Changed: f.changed(u, gap), approval: approvalDigest(u, gap)}
-	if gap.Latent && !g.Changed {
+	if gap.Cause == render.Latent && !g.Changed {
 		return nil
 	}
-	if gap.Latent && !f.hidesMachineChange(u, gap) {
+	if gap.Cause == render.Latent && !f.hidesMachineChange(u, gap) {
 		return nil
 	}
 	if f.fatal(g) {
@@ -136,7 +136,7 @@ func (f *gapFinder) addBase(u *target.Unit) {
 		if hasGap(u.Peer, gap) {
 			continue
 		}
-		if gap.Latent && !f.hidMachineChange(u, gap) {
+		if gap.Cause == render.Latent && !f.hidMachineChange(u, gap) {
 			continue
 		}
 		message := pipeline.Describe(u.Unit, gap) + " (in the base)"
@@ -184,16 +184,16 @@ func baseApprovalDigest(u *target.Unit) string {
 func (f *gapFinder) fatal(g Gap) bool {
 	u := g.Unit
 	switch {
-	case g.Excluded, g.Latent:
+	case g.Excluded, g.Cause == render.Latent:
 		return false
 	case f.Strict && u.Kind == string(discover.Kustomize):
 		return true
-	case g.Nameless && f.Named != nil && f.Named(g.File):
+	case g.Cause == render.Nameless && f.Named != nil && f.Named(g.File):
 		return true
 	case !g.Changed:
 		return false
 	case u.Peer != nil && u.File+u.Name != "":
-		return g.Broken && !slices.ContainsFunc(u.Peer.Gaps, func(old render.Gap) bool { return old.Broken || old.Values })
+		return g.Cause.FailsForReal() && !slices.ContainsFunc(u.Peer.Gaps, func(old render.Gap) bool { return old.Cause.Fails() })
 	}
 	return pipeline.Fatal(u.Unit, g.Gap)
 }

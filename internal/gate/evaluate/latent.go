@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 )
 
 // A latent gap leaves nothing out of a render, but may hide the effect of a change: an
@@ -23,9 +24,9 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 		return true
 	case u.Peer == nil: // its machines exist only if the base is a cluster that has them
 		return u.Definition != nil && f.BaseIsPlain()
-	case gap.Reason == render.UnusedValues:
+	case gap.Reason == chart.UnusedValues:
 		return f.fileEdited(gap.File) && !readByAnother(f.Units.Head, u, gap.File)
-	case gap.Reason == render.Unexercised:
+	case gap.Reason == chart.Unexercised:
 		return f.fileDiffers(gap.File) && !exercisedByAnother(f.Units.Head, u, gap) && !f.reported(gap.File)
 	}
 	return true
@@ -59,14 +60,14 @@ func (f *gapFinder) hidMachineChange(u *target.Unit, gap render.Gap) bool {
 	case f.holdsInUse(gap.Holds):
 		return true
 	case u.Definition != nil && u.Peer == nil: // its visible pools get verdicts
-		return gap.HidesObjects && !gap.Bounded
+		return gap.Extent == render.AnyObjects
 	case u.Definition != nil:
 		return true
 	case u.Idle, f.inNewUnit(gap):
 		return false
-	case gap.Reason == render.UnusedValues:
+	case gap.Reason == chart.UnusedValues:
 		return f.contentLost(file) && !readByAnother(slices.Concat(f.Units.Base, f.Units.Head), u, file)
-	case gap.Reason == render.Unexercised:
+	case gap.Reason == chart.Unexercised:
 		return f.contentLost(file) && !exercisedByAnother(f.Units.Base, u, gap) && !f.reported(file) && !f.reported(gap.File)
 	}
 	return u.Peer == nil && slices.ContainsFunc(u.Inputs, f.contentLost)

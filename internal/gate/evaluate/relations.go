@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -50,7 +51,7 @@ func newRelations(change *pipeline.Change, scopes []*scope, machineKinds []kinds
 			r.units[u.Key()] = true
 		}
 		for _, gap := range u.Gaps {
-			if !gap.Excluded && !gap.Latent && !gap.Bounded {
+			if !gap.Excluded && gap.Cause != render.Latent && gap.Extent != render.OnlyListed {
 				r.incomplete = true
 			}
 			if !gap.Excluded && u.Peer != nil { // a new or removed unit fails the gate itself

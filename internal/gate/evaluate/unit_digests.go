@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -57,7 +57,7 @@ func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 	}
 	var out []approval.Supplement
 	for _, gap := range u.Peer.Gaps {
-		if gap.Reason != render.UnusedValues || hasGap(u, gap) {
+		if gap.Reason != chart.UnusedValues || hasGap(u, gap) {
 			continue
 		}
 		name := d.change.NameInHead(gap.File)
@@ -70,7 +70,7 @@ func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 
 func valuesDigest(u *target.Unit, file string) string {
 	for _, gap := range u.Gaps {
-		if gap.Reason == render.UnusedValues && gap.File == file {
+		if gap.Reason == chart.UnusedValues && gap.File == file {
 			return gap.Digest
 		}
 	}

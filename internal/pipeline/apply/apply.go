@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
@@ -108,13 +109,15 @@ func (o *Outcome) create() {
 // lostOutput reports whether a unit has a gap that its peer lacks.
 func lostOutput(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
-		return !gap.Latent && !slices.ContainsFunc(u.Peer.Gaps, func(other render.Gap) bool { return other.Reason == gap.Reason })
+		return gap.Cause != render.Latent && !slices.ContainsFunc(u.Peer.Gaps, func(other render.Gap) bool { return other.Reason == gap.Reason })
 	})
 }
 
 // lostComponent reports whether a unit lacks a kustomize component, and its peer lacks none.
 func lostComponent(u *target.Unit) bool {
-	omitted := func(gap render.Gap) bool { return errors.Is(gap.Err, render.ErrComponentOmitted) && !gap.Excluded }
+	omitted := func(gap render.Gap) bool {
+		return errors.Is(gap.Err, kustomization.ErrComponentOmitted) && !gap.Excluded
+	}
 	return u.Peer != nil && slices.ContainsFunc(u.Gaps, omitted) && !slices.ContainsFunc(u.Peer.Gaps, omitted)
 }
 

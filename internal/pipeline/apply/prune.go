@@ -8,6 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -128,10 +130,10 @@ func (options Options) handover(was target.Member, head []target.Member) (Action
 
 // becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.
 func becomesHelmHook(was target.Member, head []target.Member) bool {
-	if !deliveredBy(was, manifest.HelmRelease) || render.IsHelmHook(was.Object.Object) {
+	if !deliveredBy(was, manifest.HelmRelease) || chart.IsHelmHook(was.Object.Object) {
 		return false
 	}
-	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == was.Unit.Peer && render.IsHelmHook(m.Object.Object) })
+	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == was.Unit.Peer && chart.IsHelmHook(m.Object.Object) })
 }
 
 // reinstalled says why helm-controller uninstalls a release before it installs it again.
@@ -140,7 +142,7 @@ func reinstalled(was *target.Unit) string {
 		return ""
 	}
 	identity := func(o *render.Object) [3]string {
-		name, namespace := render.ReleaseName(o.Object)
+		name, namespace := flux.ReleaseName(o.Object)
 		return [3]string{name, namespace, cmp.Or(o.Find("spec", "storageNamespace").Text(), o.Namespace)}
 	}
 	now := was.Peer

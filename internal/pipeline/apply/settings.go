@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -44,7 +45,7 @@ func syncOption(u *target.Unit, o *checks.Object, name string) string {
 
 // skipped names the setting that keeps a controller from updating an object, "" if none does.
 func skipped(m target.Member) string {
-	if deliveredBy(m, manifest.Application) && render.SyncRoleOf(m.Object.Object) == render.SyncSkips {
+	if deliveredBy(m, manifest.Application) && argocd.SyncRoleOf(m.Object.Object) == argocd.SyncSkips {
 		return "hook: Skip"
 	}
 	for _, setting := range [][2]string{{"reconcile", "disabled"}, {"ssa", "Ignore"}, {"ssa", "IfNotPresent"}} {
@@ -73,7 +74,7 @@ func replaced(m target.Member, updated bool) string {
 	if deliveredBy(m, manifest.HelmRelease) && strings.Contains(strings.ToLower(helmHook), "upgrade") {
 		return "it is a Helm hook, which every upgrade deletes and creates again"
 	}
-	if deliveredBy(m, manifest.Application) && render.SyncRoleOf(m.Object.Object) == render.SyncRecreates {
+	if deliveredBy(m, manifest.Application) && argocd.SyncRoleOf(m.Object.Object) == argocd.SyncRecreates {
 		return "it is an Argo CD hook, which every sync deletes and creates again"
 	}
 	set := func(name string) bool { return syncOption(m.Unit, m.Object.Object, name) == "true" }

@@ -20,7 +20,7 @@ func Transitions(u *target.Unit) []render.Gap {
 	}
 	var gaps []render.Gap
 	add := func(reason, how, digest string) {
-		gaps = append(gaps, render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: digest, Latent: true, Excluded: u.Excluded})
+		gaps = append(gaps, render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: digest, Cause: render.Latent, Excluded: u.Excluded})
 	}
 	var changed, digests []string
 	for _, field := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(u.Unmodeled)), maps.Keys(u.Peer.Unmodeled))) {

@@ -22,6 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
@@ -64,7 +65,7 @@ func (o *Options) LookupAt(ctx context.Context, ref string) ([]render.File, erro
 	}
 	for _, f := range files {
 		// A change that repairs a file must be able to pass.
-		if err := render.CheckLookup(f); err != nil && ref == "" {
+		if err := chart.CheckLookup(f); err != nil && ref == "" {
 			return nil, err
 		}
 	}

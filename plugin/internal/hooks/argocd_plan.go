@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -52,6 +53,6 @@ func (s *Sync) objects(app *checks.Object, parse manifest.Parser) ([]*checks.Obj
 	}
 	return slices.DeleteFunc(objects, func(o *checks.Object) bool {
 		// The API masks the data of Secrets.
-		return last[o.Reference()] != o || o.GroupKind() == manifest.Secret || render.SyncRoleOf(o) == render.SyncIgnores
+		return last[o.Reference()] != o || o.GroupKind() == manifest.Secret || argocd.SyncRoleOf(o) == argocd.SyncIgnores
 	}), nil
 }

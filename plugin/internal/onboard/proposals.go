@@ -51,7 +51,7 @@ var plainName = regexp.MustCompile(`^[\w.-]+$`)
 // unrelatedGlob names what is missing as narrowly as one entry can. It is "" if the setting is not
 // the remedy, or if there is a sign that the unit makes machines.
 func unrelatedGlob(u *render.Unit, gap render.Gap) string {
-	if gap.Latent || !strings.Contains(gap.How, "--unrelated") || machineName.MatchString(u.Name+" "+gap.Name) {
+	if gap.Cause == render.Latent || !strings.Contains(gap.How, "--unrelated") || machineName.MatchString(u.Name+" "+gap.Name) {
 		return ""
 	}
 	if u.Definition != nil {

@@ -110,7 +110,7 @@ func obstacles(u *render.Unit) []render.Gap {
 	for _, gap := range u.Gaps {
 		switch {
 		case gap.Excluded:
-		case gap.Latent && !u.Idle: // nothing is missing until what it covers changes
+		case gap.Cause == render.Latent && !u.Idle: // nothing is missing until what it covers changes
 		case errors.Is(gap.Err, fetch.ErrDisabled):
 			downloads = append(downloads, gap)
 		default:

@@ -1,0 +1,199 @@
+package argocd
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// ApplicationSet is the unit kind of the ApplicationSet controller.
+var ApplicationSet = render.Kind{Plan: planApplicationSet, Paths: sourcePaths, Supplement: supplementSet}
+
+// planApplicationSet plans an ApplicationSet. Its objects are the Applications that it generates.
+func planApplicationSet(r *render.Recipe) {
+	g, def := r.Graph, r.Definition()
+	spec := def.Find("spec")
+	r.RecordField(spec, "syncPolicy", "strategy")
+	r.NoteUnmodeled(def, spec, applicationSetFields)
+	r.Content = manifest.Definitions
+	text, err := manifest.JSON(def.Value)
+	if err != nil {
+		r.AddGap(render.BrokenGap(manifest.Errorf(def.At(spec), "the ApplicationSet cannot be read as JSON")))
+		return
+	}
+	set := &applicationSet{Recipe: r, json: text, globs: appset.Paths(text)}
+	if usesClusters(spec) {
+		set.clusters = knownClusters(r)
+	}
+	if spec.Find("syncPolicy", "applicationsSync").Exists() {
+		r.OwnPolicy = honorsOwnPolicy(r)
+	}
+	applications, globbing, err := set.generate()
+	set.recordRest(applications, err)
+	for _, a := range applications {
+		r.Record(render.InDigest, string(a.JSON), globbing[a.Name])
+	}
+	file := def.At(spec).File
+	r.AddStep(func(out *render.Output) {
+		for _, a := range applications {
+			for _, o := range g.Parse("application.json", a.JSON, 0).Objects {
+				// The template has the same shape as the Application, so it gives the positions.
+				o.Origin.File, o.Namespace = file, def.Namespace
+				o.Sources = append(lists.Map(a.Files, func(name string) checks.Source { return checks.Source{File: name} }), checks.Source{File: file, Value: spec.Find("template")})
+				out.Objects = append(out.Objects, &render.Object{Object: o, Globbing: globbing[a.Name]})
+			}
+		}
+	})
+}
+
+// applicationSet is an ApplicationSet with what its generators read.
+type applicationSet struct {
+	*render.Recipe
+	json []byte
+	// globs match the files that it and its Applications may read.
+	globs    []string
+	clusters []appset.Cluster
+	// eitherGlobbing is true if the file globbing matters, and the input does not say which is on.
+	eitherGlobbing bool
+}
+
+// env gives the generators their data. Reader records the files that they read.
+func (set *applicationSet) env(reader *render.Recipe, newGlobbing bool) appset.Env {
+	g := set.Graph
+	return appset.Env{
+		Clusters: set.clusters,
+		Repository: func(url, ref string) (appset.Repository, error) {
+			probe := probe(g, set.globs)
+			if _, found := g.RootOf(probe); !found && g.IsOwnURL(url) {
+				probe = "." // the generator finds nothing yet
+			}
+			s, err := reader.Open(render.GitSource{URL: url, Ref: ref}, probe)
+			return generatorSource{reader, s}, err
+		},
+		NewGlobbing: sync.OnceValue(func() bool {
+			params, _ := controllerParams(set.Recipe)
+			if value, given := params[controllerPrefix+"enable.new.git.file.globbing"]; given {
+				return isTrue(value)
+			}
+			set.eitherGlobbing = true
+			return newGlobbing
+		}),
+	}
+}
+
+// generate expands the set. If it is not known which file globbing is on, it returns the
+// Applications of both, and names the globbing of those that only one of them generates.
+func (set *applicationSet) generate() (applications []appset.Application, globbing map[string]string, err error) {
+	applications, err = appset.Generate(set.json, set.env(set.Recipe, false))
+	if !set.eitherGlobbing {
+		return applications, nil, err
+	}
+	reader := set.Trial(set.Definition())
+	newer, _ := appset.Generate(set.json, set.env(reader, true)) // a set that fails changes nothing
+	set.Include(reader)
+	globbing = map[string]string{}
+	for _, a := range applications {
+		globbing[a.Name] = "default"
+	}
+	for _, a := range newer {
+		if globbing[a.Name] == "" {
+			applications = append(applications, a)
+			globbing[a.Name] = "newer"
+		} else {
+			delete(globbing, a.Name)
+		}
+	}
+	return applications, globbing, err
+}
+
+const controllerPrefix = "applicationsetcontroller."
+
+// controllerParams returns the settings of the ApplicationSet controller, if they are in the input.
+func controllerParams(r *render.Recipe) (params map[string]string, found bool) {
+	ref := checks.Reference{GroupKind: manifest.ConfigMap, Namespace: r.Definition().Namespace, Name: "argocd-cmd-params-cm"}
+	objects := r.Find(ref)
+	if len(objects) != 1 {
+		return nil, false
+	}
+	return manifest.Data(objects[0].Object), true
+}
+
+// honorsOwnPolicy reports whether the controller is known to follow the applicationsSync of a set.
+func honorsOwnPolicy(r *render.Recipe) bool {
+	params, found := controllerParams(r)
+	if !found {
+		return false
+	}
+	if override, given := params[controllerPrefix+"enable.policy.override"]; given {
+		return isTrue(override)
+	}
+	return params[controllerPrefix+"policy"] == ""
+}
+
+func isTrue(setting string) bool { return strings.EqualFold(setting, "true") }
+
+func usesClusters(v checks.Value) bool {
+	return slices.ContainsFunc(v.Find("generators").Items(), func(generator checks.Value) bool {
+		return generator.Find("clusters").Present() || usesClusters(generator.Find("matrix")) || usesClusters(generator.Find("merge"))
+	})
+}
+
+// probe picks a folder that shows whether an ApplicationSet reads this repository.
+func probe(g *render.Graph, globs []string) string {
+	probe := "."
+	for _, pattern := range globs {
+		if top, _, _ := strings.Cut(pattern, "/"); !strings.ContainsAny(top, "*?[{") {
+			if _, found := g.RootOf(top); found {
+				return top
+			}
+			probe = top
+		}
+	}
+	return probe
+}
+
+func knownClusters(r *render.Recipe) []appset.Cluster {
+	return lists.Map(r.Find(render.ClusterSecrets), clusterIn)
+}
+
+// clusterIn reads a cluster Secret. The name of the Secret stands in for an encrypted field.
+func clusterIn(secret *render.Object) appset.Cluster {
+	data := manifest.Data(secret.Object)
+	field := func(name string) string {
+		if render.WhyHidden(data[name]) != "" {
+			return secret.Name
+		}
+		return data[name]
+	}
+	texts := func(name string) map[string]string {
+		out := map[string]string{}
+		for key, v := range secret.Find("metadata", name).Fields() {
+			out[key] = v.Text()
+		}
+		return out
+	}
+	return appset.Cluster{Name: field("name"), Server: field("server"), Project: field("project"), Labels: texts("labels"), Annotations: texts("annotations")}
+}
+
+// generatorSource shows a git source to the generators, and records what they read.
+type generatorSource struct {
+	recipe *render.Recipe
+	*render.Source
+}
+
+func (s generatorSource) Files() []string {
+	return lists.Set(lists.Map(s.Tree.Files(s.Root), func(name string) string { return strings.TrimPrefix(name, s.Root+"/") }))
+}
+
+func (s generatorSource) ReadFile(name string) ([]byte, error) {
+	unclaimed := *s.Source
+	unclaimed.Own = false // reading parameters from a file does not deliver it
+	s.recipe.Read(&unclaimed, s.Path(name))
+	return s.Tree.ReadFile(s.Path(name))
+}

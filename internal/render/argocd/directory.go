@@ -1,0 +1,107 @@
+package argocd
+
+import (
+	"bytes"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gobwas/glob"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+func planDirectory(r *render.Recipe, s *render.Source, dir string, options checks.Value) {
+	if resolved, err := s.Tree.Resolve(dir); err == nil {
+		dir = resolved
+	}
+	var files []*manifest.File
+	jsonnet := ""
+	for _, name := range s.Tree.Files(dir) {
+		if !takesFile(options, strings.TrimPrefix(name, dir+"/")) || !s.Tree.IsFile(name) {
+			continue
+		}
+		resolved, _ := s.Tree.Resolve(name) // it is a file
+		r.Read(s, slices.Compact([]string{name, resolved})...)
+		if f := r.Graph.Store().File(s.Tree, resolved); path.Ext(name) == ".jsonnet" {
+			jsonnet = name
+		} else if !f.SkipRendering {
+			files = append(files, f)
+			r.Content |= f.Content
+			checkSyntax(r, s, resolved, f)
+		}
+	}
+	if jsonnet != "" {
+		// Imports may lead anywhere, so all Jsonnet of the repository counts.
+		r.Read(s, lists.Filter(s.Tree.Files(s.Root), func(name string) bool { return strings.HasSuffix(name, "sonnet") })...)
+		r.Read(s, jsonnetData(s, dir)...)
+		r.AddGap(render.Gap{Position: checks.Position{File: s.Show(jsonnet), Line: 1}, Reason: "Jsonnet is not evaluated", How: render.RenderIt})
+	}
+	r.AddStep(func(out *render.Output) {
+		part := new(render.Output)
+		for _, f := range files {
+			part.Add(f.Objects)
+			if f.Relevant || f.Unsafe {
+				part.Gaps = append(part.Gaps, render.BrokenGap(f.Err))
+			}
+		}
+		out.Merge(part, s)
+	})
+}
+
+// takesFile applies the options of a directory source to a path inside it.
+func takesFile(options checks.Value, name string) bool {
+	include, exclude := options.Find("include").Text(), options.Find("exclude").Text()
+	isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name))
+	switch {
+	case !isManifest && !manifest.True(options.Find("disableExtensionFilter")):
+		return false
+	case strings.Contains(name, "/") && !manifest.True(options.Find("recurse")):
+		return false
+	case exclude != "" && matchesGlob(exclude, name):
+		return false
+	}
+	return include == "" || matchesGlob(include, name)
+}
+
+func matchesGlob(pattern, name string) bool {
+	compiled, err := glob.Compile(pattern)
+	return err == nil && compiled.Match(name)
+}
+
+// checkSyntax records a manifest of another kind that does not parse. Argo CD refuses the
+// whole Application for it, but skips broken files that do not look like manifests.
+func checkSyntax(r *render.Recipe, s *render.Source, name string, f *manifest.File) {
+	if f.Err == nil || f.Relevant || f.Unsafe {
+		return
+	}
+	text, _ := s.Tree.ReadFile(name) // it was just parsed
+	if bytes.Contains(text, []byte("apiVersion:")) && bytes.Contains(text, []byte("kind:")) && bytes.Contains(text, []byte("metadata:")) {
+		gap := render.BrokenGap(f.Err)
+		gap.File, gap.Digest = s.Show(gap.File), s.Tree.ID(name)
+		if r.Graph.Other == nil || f.Template {
+			gap.Cause = render.Unavailable
+		}
+		r.AddGap(gap)
+	}
+}
+
+var jsonnetImport = regexp.MustCompile(`import(?:str|bin)?\s*['"]([^'"]+)['"]`)
+
+// jsonnetData lists the files that the Jsonnet of a folder imports, directly or not.
+func jsonnetData(s *render.Source, dir string) []string {
+	files := lists.Filter(s.Tree.Files(dir), func(name string) bool { return strings.HasSuffix(name, "sonnet") })
+	for i := 0; i < len(files); i++ {
+		text, _ := s.Tree.ReadFile(files[i]) // a missing file imports nothing
+		for _, m := range jsonnetImport.FindAllSubmatch(text, -1) {
+			if name := path.Join(path.Dir(files[i]), string(m[1])); s.Tree.IsFile(name) && !slices.Contains(files, name) {
+				files = append(files, name)
+			}
+		}
+	}
+	return files
+}

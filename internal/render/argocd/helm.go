@@ -1,0 +1,207 @@
+package argocd
+
+import (
+	"cmp"
+	"path"
+	"strings"
+
+	"helm.sh/helm/v4/pkg/strvals"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// planHelm plans a Helm source of an Application. Dir is the chart's folder in its git source.
+func (r *sourceBuild) planHelm(from checks.Value, rel *chart.Release, dir string) {
+	def, options := r.Definition(), from.Find("helm")
+	rel.Name = cmp.Or(options.Find("releaseName").Text(), def.Name)
+	rel.Namespace = cmp.Or(options.Find("namespace").Text(), def.Find("spec", "destination", "namespace").Text())
+	rel.KubeVersion, rel.APIVersions = options.Find("kubeVersion").Text(), manifest.Texts(options.Find("apiVersions"))
+	rel.IncludeCRDs, rel.SkipSchema = !manifest.True(options.Find("skipCrds")), manifest.True(options.Find("skipSchemaValidation"))
+	rel.TemplateOnly, rel.SkipTests = true, manifest.True(options.Find("skipTests"))
+	r.Content |= chart.Mentioned(options)
+	files, hidden := r.readValuesFiles(from, rel, dir)
+	if options.Mentions("ARGOCD_APP_") {
+		// Approvals hold the variables of the first source.
+		r.Record(render.InApproval, newBuildEnv(def, sourcesOf(def.Find("spec"))[0], "").expand(manifest.Canonical(options)))
+	}
+	r.values = append(r.values, manifest.Canonical(options))
+	for _, f := range files {
+		r.values = append(r.values, string(f.Text))
+	}
+	r.hasRepeats = r.hasRepeats || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
+	env := r.env
+	rel.Incomplete = rel.Incomplete || hidden != "" || len(def.Opaque) > 0
+	r.hidesValues = r.hidesValues || rel.Incomplete || appset.IsOpaque(manifest.Canonical(options, "valueFiles"))
+	rel.ReadValues = func(c *helm.Chart) (chart.Values, error) {
+		return r.mergeValues(options, env, withoutRepeats(unpack(files, c), r.repeatValues))
+	}
+	for i, f := range files {
+		if f.unreadable {
+			rel.ReadOverrides = func(c *helm.Chart) (chart.Values, error) {
+				return r.mergeValues(options, env, withoutRepeats(unpack(files[i:], c), r.repeatValues))
+			}
+		}
+	}
+	r.lastChart = rel.Chart
+	chart.Plan(r.Recipe, rel)
+	if hidden != "" {
+		r.HiddenInput("it takes values that are encrypted or not in the repository", hidden)
+	}
+}
+
+// helmFile is an entry of valueFiles, or of fileParameters if it has a parameter.
+type helmFile struct {
+	render.File
+	parameter string
+	// packaged is true for a file in a published chart, which is read when that is loaded.
+	packaged, missing bool
+	// matched is true if a glob selects the file.
+	matched bool
+	// unreadable is true for values of which not even the keys are known.
+	unreadable bool
+}
+
+// hiddenFile takes the place of a file that cannot be read.
+func hiddenFile(name, parameter, token string) helmFile {
+	if parameter == "" {
+		return helmFile{File: render.File{Name: name}, unreadable: true}
+	}
+	return helmFile{File: render.File{Name: name, Text: []byte(chart.HiddenValue(token))}, parameter: parameter}
+}
+
+// readValuesFiles reads the files that a Helm source names. It returns a token for those
+// that are remote, or encrypted as a whole.
+func (r *sourceBuild) readValuesFiles(from checks.Value, rel *chart.Release, dir string) (files []helmFile, hidden string) {
+	options := from.Find("helm")
+	for _, entry := range append(options.Find("valueFiles").Items(), options.Find("fileParameters").Items()...) {
+		name, parameter := cmp.Or(entry.Find("path").Text(), entry.Text()), entry.Find("name").Text()
+		if scheme, rest, ok := strings.Cut(name, "://"); ok && strings.HasPrefix(scheme, "secrets") {
+			name = rest[strings.LastIndex(rest, "?")+1:] // the helm-secrets plugin
+		} else if ok {
+			files, hidden = append(files, hiddenFile(name, parameter, name)), hidden+name
+			continue
+		}
+		s, name, err := r.resolvePath(rel.Source, dir, name)
+		switch {
+		case err != nil:
+			r.AddGap(render.UnavailableGap(err))
+			files, hidden = append(files, hiddenFile(name, parameter, name)), hidden+name
+			continue
+		case s == nil:
+			files = append(files, helmFile{File: render.File{Name: name}, parameter: parameter, packaged: true})
+			continue
+		}
+		names := []string{name}
+		matched := isGlob(name) && parameter == ""
+		if appset.IsOpaque(name) {
+			matched = true
+		}
+		if matched {
+			names = r.matchFiles(s, name)
+		}
+		if parameter == "" {
+			chart.ReadValues(r.Recipe, s, names)
+		} else {
+			r.Read(s, names...)
+		}
+		if len(names) == 0 && !appset.IsOpaque(name) {
+			files = append(files, helmFile{File: render.File{Name: s.Show(name)}, missing: true})
+		}
+		for _, name := range inGlobOrder(name, names) {
+			text, err := s.Tree.ReadFile(name)
+			r.Content |= manifest.Mentioned(string(text))
+			encrypted := render.WhyHidden(string(text)) != ""
+			rel.Incomplete = rel.Incomplete || encrypted
+			needsAll := parameter != "" || !chart.ReadableValues(string(text))
+			if encrypted && needsAll {
+				files, hidden = append(files, hiddenFile(s.Show(name), parameter, s.Tree.ID(name))), hidden+s.Tree.ID(name)
+			} else {
+				files = append(files, helmFile{File: render.File{Name: s.Show(name), Text: text}, parameter: parameter, missing: err != nil, matched: matched})
+			}
+		}
+	}
+	return files, hidden
+}
+
+// resolvePath resolves a path from the chart, from the root, or from the source that $name refers to.
+func (r *sourceBuild) resolvePath(s *render.Source, dir, name string) (*render.Source, string, error) {
+	first, rest, _ := strings.Cut(name, "/")
+	for _, other := range sourcesOf(r.Definition().Find("spec")) {
+		if first == "$"+other.Find("ref").Text() {
+			rest = r.env.expand(rest)
+			top, _, _ := strings.Cut(path.Join("/", rest)[1:], "/") // the file itself may be optional
+			if appset.IsOpaque(top) {
+				top = "."
+			}
+			s, err := r.Open(gitSourceOf(other), top)
+			if err != nil {
+				return nil, name, err
+			}
+			return s, s.Path(rest), nil
+		}
+	}
+	name = r.env.expand(name)
+	switch {
+	case s == nil:
+		return nil, path.Join("/", name)[1:], nil
+	case path.IsAbs(name):
+		return s, s.Path(name), nil
+	}
+	return s, s.Path(strings.TrimPrefix(dir+"/", s.Root+"/"), name), nil
+}
+
+// mergeValues merges values files, inline values, parameters and file parameters, in that order.
+func (r *sourceBuild) mergeValues(options checks.Value, env buildEnv, files []helmFile) (chart.Values, error) {
+	def := r.Definition()
+	var layers, parameters []render.File
+	for _, f := range files {
+		switch {
+		case f.missing && f.parameter == "" && manifest.True(options.Find("ignoreMissingValueFiles")):
+		case f.missing:
+			return nil, manifest.Errorf(def.At(options), "the values file %s does not exist", strings.TrimPrefix(f.Name, render.External))
+		case f.parameter != "":
+			parameters = append(parameters, render.File{Name: f.parameter, Text: f.Text})
+		default:
+			layers = append(layers, f.File)
+		}
+	}
+	merged, err := chart.MergeFiles(layers)
+	if err != nil {
+		return nil, err
+	}
+	text := []byte(options.Find("values").Text())
+	if object := options.Find("valuesObject"); object.Exists() {
+		text, err = manifest.JSON(object)
+	}
+	inline, invalid := helm.ParseValues(text)
+	if err != nil || invalid != nil {
+		return nil, manifest.Errorf(def.At(options), "the inline values are not valid YAML, or not a map")
+	}
+	merged = helm.MergeValues(merged, inline)
+	for forceString, set := range []func(string, chart.Values) error{strvals.ParseInto, strvals.ParseIntoString} {
+		for _, p := range options.Find("parameters").Items() {
+			if manifest.True(p.Find("forceString")) == (forceString == 1) {
+				err = cmp.Or(err, set(p.Find("name").Text()+"="+escapeCommas(env.expand(p.Find("value").Written())), merged))
+			}
+		}
+	}
+	for _, p := range parameters {
+		err = cmp.Or(err, strvals.ParseIntoFile(p.Name+"=-", merged, func([]rune) (any, error) { return string(p.Text), nil }))
+	}
+	if err != nil {
+		return nil, manifest.Errorf(def.At(options.Get("parameters")), "a Helm parameter does not fit the values, or its name is not valid")
+	}
+	return merged, nil
+}
+
+func escapeCommas(value string) string {
+	if strings.HasPrefix(value, "{") && strings.HasSuffix(value, "}") {
+		return value // a list
+	}
+	return strings.NewReplacer(`\,`, `\,`, ",", `\,`).Replace(value)
+}

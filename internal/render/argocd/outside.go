@@ -1,0 +1,324 @@
+package argocd
+
+import (
+	"errors"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// maxCandidates limits the sources that are tried for one ApplicationSet.
+const maxCandidates = 2000
+
+// candidate is a source that an Application with opaque parameters may have.
+type candidate struct {
+	*sourceBuild
+	// settings identify the Application and its parameters.
+	settings string
+	// opaque is true if an option of the source is not known.
+	opaque bool
+}
+
+// recordRest records the Applications that were not generated: because of err, or because
+// Argo CD may know more clusters than the input has.
+func (set *applicationSet) recordRest(generated []appset.Application, err error) {
+	external, needsData := errors.AsType[*appset.ExternalError](err)
+	var gap render.Gap
+	switch {
+	case err == nil && len(set.clusters) == 0:
+		return
+	case err == nil:
+		gap = render.Gap{
+			Reason: "the clusters generator may also find clusters whose Secrets are not in the input",
+			How:    "review the change and approve it, or name the set with --unrelated if the input has the Secrets of all its clusters",
+		}
+		if len(generated) > 0 { // those stand for the rest
+			gap.Cause, gap.Extent = render.Latent, render.OnlyFields
+		}
+	case needsData && external.Generator == "clusters":
+		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials, or name the set with --unrelated if it makes no machines"}
+	default:
+		gap = render.UnavailableGap(err)
+	}
+	if needsData {
+		set.dependOnFixedSource()
+	}
+	if err == nil || needsData {
+		if candidates, ok := set.candidates(); ok {
+			if err == nil { // released approvals of the other sets do not cover their files
+				set.Record(render.InApproval, lists.Map(candidates, func(c candidate) string { return c.Approval() })...)
+			}
+			set.gapForMachines(gap, candidates, len(generated) == 0)
+			return
+		}
+	}
+	_, elsewhere := errors.AsType[*render.RemoteError](err)
+	set.readGlobs(elsewhere)
+	set.AddGap(gap)
+}
+
+// dependOnFixedSource makes an approval cover a source that is the same for all Applications.
+func (set *applicationSet) dependOnFixedSource() {
+	spec := set.Definition().Find("spec")
+	from := sourcesOf(spec.Find("template", "spec"))
+	text := manifest.Canonical(from[0])
+	switch {
+	case len(from) > 1, !from[0].Find("path").Exists(), strings.Contains(text, "{{"), strings.Contains(text, "$"):
+	case spec.Find("templatePatch").Exists(), strings.Contains(manifest.Canonical(spec.Find("generators")), "template"):
+	default:
+		fixed := &sourceBuild{Recipe: set.Trial(set.Definition())}
+		fixed.source(from[0])
+		set.Record(render.InApproval, fixed.Recorded(render.InApproval)...)
+	}
+}
+
+// readGlobs makes the set depend on every file that its Applications may read.
+func (set *applicationSet) readGlobs(elsewhere bool) {
+	s := set.Graph.WorkTree()
+	s.Root, _ = set.Graph.RootOf(probe(set.Graph, set.globs))
+	s.Own = false // those files are still checked as the layout has them
+	for _, pattern := range set.globs {
+		pattern = s.Path(pattern)
+		base, _ := doublestar.SplitPattern(pattern)
+		if elsewhere && base == s.Root {
+			continue
+		}
+		if !s.Tree.Confines(base) {
+			continue
+		}
+		set.Read(s, lists.Filter(s.Tree.Files(base), func(name string) bool {
+			// A pattern without a fixed folder would take in the whole repository.
+			if base == s.Root && !discover.IsManifest(name) {
+				return false
+			}
+			return render.Configures(name) && doublestar.MatchUnvalidated(pattern, name)
+		})...)
+	}
+}
+
+// candidates plans every source that the Applications with opaque parameters may have. It
+// is not ok if those cannot be listed.
+func (set *applicationSet) candidates() (found []candidate, ok bool) {
+	reader := set.Trial(set.Definition())
+	applications, err := appset.GenerateOpaque(set.json, set.env(reader, false))
+	if set.eitherGlobbing {
+		newer, _ := appset.GenerateOpaque(set.json, set.env(reader, true)) // a set that fails changes nothing
+		applications = append(applications, newer...)
+	}
+	set.Include(reader)
+	if err != nil {
+		return nil, false
+	}
+	for _, a := range applications {
+		objects := set.Graph.Parse("application.json", a.JSON, 0).Objects
+		if len(objects) != 1 {
+			return nil, false
+		}
+		app := &render.Object{Object: objects[0]}
+		app.Origin.File, app.Namespace = set.Definition().Origin.File, set.Definition().Namespace
+		for _, from := range sourcesOf(app.Find("spec")) {
+			sources, ok := set.possibleSources(app, from)
+			if !ok || len(found)+len(sources) > maxCandidates {
+				return nil, false
+			}
+			for _, source := range sources {
+				found = append(found, set.candidate(app, source, string(a.JSON)+a.Parameters))
+			}
+		}
+	}
+	return found, true
+}
+
+func (set *applicationSet) candidate(app *render.Object, from checks.Value, settings string) candidate {
+	build := &sourceBuild{Recipe: set.Trial(app), revision: someRevision, clusters: set.clusters}
+	build.Record(render.InApproval, app.Name, app.Find("spec", "destination", "namespace").Text())
+	build.RecordField(from)
+	build.source(from)
+	set.Include(build.Recipe)
+	build.Seal()
+	text := manifest.Canonical(from)
+	return candidate{sourceBuild: build, settings: settings, opaque: appset.IsOpaque(text) || strings.Contains(text, "ARGOCD_APP_")}
+}
+
+// possibleSources returns a source once for each folder that its path can match. It is not
+// ok if outside data decides in another way which files are read.
+func (set *applicationSet) possibleSources(app *render.Object, from checks.Value) (sources []checks.Value, ok bool) {
+	for _, selects := range []checks.Value{
+		from.Find("repoURL"), from.Find("targetRevision"), from.Find("chart"), from.Find("plugin"), from.Find("directory"), from.Find("kustomize", "components"),
+	} {
+		if appset.IsOpaque(manifest.Canonical(selects)) {
+			return nil, false
+		}
+	}
+	name := from.Find("path").Text()
+	onlyValues := name == "" && from.Find("ref").Exists()
+	if onlyValues || from.Find("chart").Text() != "" {
+		return []checks.Value{from}, true
+	}
+	probe := name
+	if appset.IsOpaque(name) {
+		probe = appset.FixedFolder(name)
+	}
+	reader := set.Trial(app)
+	s, err := reader.Open(gitSourceOf(from), probe)
+	set.Include(reader)
+	if err != nil {
+		// Without a fixed folder, nothing shows whether the source is this repository.
+		return []checks.Value{from}, probe != "."
+	}
+	for _, dir := range set.possibleFolders(s, name) {
+		if slices.ContainsFunc(s.Tree.Files(dir), func(file string) bool { return strings.HasPrefix(path.Base(file), ".argocd-source-") }) {
+			return nil, false // the name of the Application selects such a file
+		}
+		root := from.Node()
+		manifest.Set(root, []string{"path"}, manifest.String(strings.TrimPrefix(dir+"/", s.Root+"/")))
+		sources = append(sources, checks.NewValue(root))
+	}
+	return sources, true
+}
+
+// possibleFolders lists the folders of a source that a path with opaque parameters can match.
+func (set *applicationSet) possibleFolders(s *render.Source, name string) []string {
+	pattern := s.Path(name)
+	folders := lists.Filter([]string{pattern}, s.Tree.Exists)
+	if appset.IsOpaque(pattern) {
+		for _, file := range s.Tree.Files(appset.FixedFolder(pattern)) {
+			folders = slices.AppendSeq(folders, revision.Ancestors(file))
+		}
+		folders = lists.Filter(lists.Set(folders), func(dir string) bool {
+			return s.Tree.IsDir(dir) && appset.MayName(pattern, dir, set.clusters)
+		})
+	}
+	return lists.Filter(folders, func(dir string) bool { return !inTemplates(s.Tree, dir) })
+}
+
+// inTemplates reports whether a folder holds templates of a chart, and so is no source.
+func inTemplates(t *revision.Tree, dir string) bool {
+	for above := range revision.Ancestors(dir) {
+		if path.Base(above) == "templates" && t.IsFile(path.Join(path.Dir(above), discover.ChartFile)) {
+			return true
+		}
+	}
+	return false
+}
+
+// gapForMachines records the gap if a candidate can deliver machines. Its digest changes
+// with the set's spec and with what those candidates may do to machines, and nothing else.
+func (set *applicationSet) gapForMachines(gap render.Gap, candidates []candidate, childless bool) {
+	def := set.Definition()
+	spec := manifest.Canonical(def.Find("spec"), "syncPolicy", "strategy") + def.Tokens()
+	// A download can wait unless other units are found through this one.
+	set.Remote = childless && slices.ContainsFunc(candidates, func(c candidate) bool { return c.Remote })
+	set.Record(render.InCacheKey, gap.Reason)
+	set.AddStep(func(out *render.Output) {
+		var unbounded []string
+		planned, gap := gap, gap
+		for _, c := range candidates {
+			part := c.reach(planned)
+			part.Digest = manifest.Hash(part.Digest, c.settings, spec)
+			switch {
+			case part.Extent != render.OnlyListed:
+				unbounded = append(unbounded, part.Digest)
+				if missing, found := c.missingDownload(); found && gap.Err == nil {
+					// Once it is read, it may turn out to make no machines for any cluster.
+					gap.Reason, gap.How, gap.Err = gap.Reason+", and "+missing.Reason, missing.How, missing.Err
+				}
+			case len(part.Holds) > 0:
+				part.Cause = render.Latent
+				out.Gaps = append(out.Gaps, part)
+			}
+		}
+		if len(unbounded) > 0 {
+			gap.Digest = manifest.Hash(lists.Set(unbounded)...)
+			out.Gaps = append(out.Gaps, gap)
+		}
+	})
+}
+
+// reach completes a gap with what a candidate may hold, and a digest of that.
+func (c candidate) reach(gap render.Gap) render.Gap {
+	gap.Digest = c.Digest() + c.Recorded(render.Incidental)[0]
+	if c.lastChart != nil {
+		// The name of the release is never known, so a render proves little.
+		gap = c.boundChart(gap)
+		if gap.Extent == render.OnlyListed || c.opaque || c.Content&^manifest.Values != 0 {
+			return gap
+		}
+	}
+	c.Run()
+	if len(c.Output().Gaps) > 0 {
+		return gap
+	}
+	var related []string
+	var holds []kinds.Link
+	machines := false
+	for _, o := range c.Output().Objects {
+		switch gk := o.GroupKind(); {
+		case kinds.MachineRelated(o.Object), manifest.ContentOf(gk) == manifest.Definitions:
+			machines = true
+		case gk == manifest.CRD && kinds.InAPI(o.Find("spec", "group").Text()):
+			machines = true
+		case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace:
+			holds = append(holds, heldAs(o))
+		default:
+			continue
+		}
+		related = append(related, manifest.Canonical(o.Value))
+	}
+	if c.lastChart == nil {
+		gap.Digest = manifest.Hash(related...)
+	}
+	if !machines {
+		gap.Extent, gap.Holds = render.OnlyListed, holds
+	}
+	return gap
+}
+
+// missingDownload is the gap of a chart or source of the candidate that was not downloaded.
+func (c candidate) missingDownload() (render.Gap, bool) {
+	var gaps []render.Gap
+	if c.Output() != nil {
+		gaps = slices.Clip(c.Output().Gaps)
+	}
+	if c.lastChart != nil {
+		if _, err := c.lastChart.Load(); err != nil {
+			gaps = append(gaps, render.UnavailableGap(err))
+		}
+	}
+	for _, gap := range gaps {
+		if errors.Is(gap.Err, fetch.ErrDisabled) {
+			return gap, true
+		}
+	}
+	return render.Gap{}, false
+}
+
+// heldAs names the object that a pool would refer to.
+func heldAs(o *render.Object) kinds.Link {
+	link := o.Link()
+	if appset.IsOpaque(link.Name) {
+		link.Name = ""
+	}
+	return link
+}
+
+func (c candidate) boundChart(gap render.Gap) render.Gap {
+	loaded, err := c.lastChart.Load()
+	if err != nil {
+		return gap
+	}
+	return chart.Bound(c.sourceBuild.Recipe, gap, loaded, c.hidesValues, c.values...)
+}

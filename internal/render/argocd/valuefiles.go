@@ -1,0 +1,87 @@
+package argocd
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/bmatcuk/doublestar/v4"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+func isGlob(name string) bool { return strings.ContainsAny(name, "*?[") }
+
+// matchFiles lists the files that a glob or a path with opaque parameters names, sorted.
+func (r *sourceBuild) matchFiles(s *render.Source, pattern string) []string {
+	base, _ := doublestar.SplitPattern(pattern)
+	match := func(name string) bool { return doublestar.MatchUnvalidated(pattern, name) }
+	if appset.IsOpaque(pattern) {
+		match = func(name string) bool { return appset.MayName(pattern, name, r.clusters) }
+	}
+	if appset.IsOpaque(base) {
+		base = appset.FixedFolder(base)
+	}
+	return lists.Set(lists.Filter(s.Tree.Files(base), match))
+}
+
+// inGlobOrder sorts the matches of a pattern as Argo CD applies them. It uses the same
+// library, which lists the files of a folder before those of its subfolders.
+func inGlobOrder(pattern string, names []string) []string {
+	if len(names) < 2 || appset.IsOpaque(pattern) {
+		return names
+	}
+	files := map[string][]byte{}
+	for _, name := range names {
+		files[name] = nil
+	}
+	ordered, _ := doublestar.Glob(revision.FromFiles(files), pattern, doublestar.WithFilesOnly()) // it has matched before
+	return ordered
+}
+
+// unpack reads the files that are in a published chart.
+func unpack(files []helmFile, c *helm.Chart) []helmFile {
+	var out []helmFile
+	for _, f := range files {
+		if !f.packaged {
+			out = append(out, f)
+			continue
+		}
+		names := []string{f.Name}
+		if isGlob(f.Name) && f.parameter == "" {
+			matches := lists.Filter(c.FileNames(), func(name string) bool { return doublestar.MatchUnvalidated(f.Name, name) })
+			f.matched = len(matches) > 0
+			if f.matched {
+				names = inGlobOrder(f.Name, matches)
+			}
+		}
+		for _, name := range names {
+			text, found := c.File(name)
+			out = append(out, helmFile{File: render.File{Name: name, Text: text}, parameter: f.parameter, missing: !found, matched: f.matched})
+		}
+	}
+	return out
+}
+
+// withoutRepeats leaves each values file at one place: where it is first named, else where
+// a glob first matches it. With repeatNamed, it stays wherever it is named.
+func withoutRepeats(files []helmFile, repeatNamed bool) []helmFile {
+	var out []helmFile
+	for _, f := range files {
+		same := func(other helmFile) bool { return other.Name == f.Name && other.parameter == "" }
+		named := func(other helmFile) bool { return same(other) && !other.matched }
+		switch {
+		case f.parameter != "":
+		case f.matched && slices.ContainsFunc(files, named):
+			continue
+		case !f.matched && repeatNamed:
+		case slices.ContainsFunc(out, same):
+			continue
+		}
+		out = append(out, f)
+	}
+	return out
+}

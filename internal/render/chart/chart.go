@@ -1,0 +1,202 @@
+// Package chart plans and renders Helm releases for Flux, Argo CD, kustomize, and charts that
+// no unit names. It turns what depends on hidden inputs into opaque fields and gaps.
+package chart
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io/fs"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// Values are those of a chart, whose shape only the chart knows.
+type Values = map[string]any
+
+// Chart is a Helm chart that is loaded when it is first rendered.
+type Chart struct {
+	Load func() (*helm.Chart, error)
+	// The rest is known only of a chart in a git source.
+	// loadLocked, if set, follows a Chart.lock that is out of date, as Flux does.
+	loadLocked func() (*helm.Chart, error)
+	name       string
+	files      []string
+	// Digest covers the files that may change the output, and exact all of them.
+	Digest, exact string
+	content       manifest.Content
+	// remote is true if a dependency has to be downloaded.
+	remote     bool
+	usesLookup bool
+	// keys are the top-level values that the templates use.
+	keys map[string]bool
+	// readsFiles is true if a template may read any file of the chart.
+	readsFiles bool
+}
+
+// Prefetch implements render.Chart.
+func (c *Chart) Prefetch() { _, _ = c.Load() }
+
+// Files implements render.Chart.
+func (c *Chart) Files() []string { return c.files }
+
+// chartKey identifies a chart in all revisions, and folderKey a chart of one.
+type chartKey string
+
+type folderKey struct {
+	tree *revision.Tree
+	dir  string
+}
+
+// Local records a chart in a git source as an input.
+func Local(r *render.Recipe, s *render.Source, dir string) *Chart {
+	g := r.Graph
+	c := render.OncePerGraph(g, folderKey{s.Tree, dir}, func() *Chart { return inspect(g, s.Tree, dir) })
+	r.Record(s.Coverage(), c.Digest)
+	r.Record(render.InCacheKey, c.exact)
+	r.Names = append(r.Names, c.name)
+	r.Content |= c.content
+	if c.readsFiles {
+		r.Record(render.Incidental, c.exact)
+	}
+	if c.usesLookup { // any file may deliver what it looks up
+		r.Record(render.Incidental, g.EveryManifest())
+	}
+	r.Remote = r.Remote || c.remote
+	r.ListFiles(s, c.files, lists.Filter(c.files, func(name string) bool { return name == dir || path.Base(name) == discover.ChartFile }))
+	return c
+}
+
+// inspect finds the files of a chart and of its local dependencies.
+func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
+	c := &Chart{name: g.Store().File(t, path.Join(dir, discover.ChartFile)).Document().Find("name").Text()}
+	var digest, exact []string
+	seen := map[string]bool{}
+	for queue := t.Files(dir); len(queue) > 0; queue = queue[1:] {
+		name := queue[0]
+		if seen[name] {
+			continue
+		}
+		seen[name] = true
+		resolved, _ := t.Resolve(name) // a broken link has no content
+		if resolved != name && resolved != "" {
+			queue = append(queue, t.Files(resolved)...)
+		}
+		exact = append(exact, name, resolved, t.ID(name))
+		if !render.Configures(name) {
+			continue
+		}
+		c.files = append(c.files, name)
+		// A unit that uses a values file records it.
+		if !isValuesFile(dir, name) && !g.IsApproval(t, name) {
+			digest = append(digest, strings.TrimPrefix(name, dir+"/"), contentID(g, t, name))
+		}
+		if base := path.Base(name); base != discover.ChartFile && base != "requirements.yaml" {
+			continue
+		}
+		for _, dependency := range g.Store().File(t, name).Document().Find("dependencies").Items() {
+			url := dependency.Find("repository").Text()
+			if local, ok := strings.CutPrefix(url, "file://"); ok {
+				queue = append(queue, t.Files(path.Join(path.Dir(name), local))...)
+			} else if url != "" && !t.IsDir(path.Join(path.Dir(name), "charts")) {
+				c.remote, c.content = true, render.AnyContent
+			}
+			g.NoteURL(url)
+		}
+	}
+	c.Digest, c.exact = manifest.Hash(digest...), manifest.Hash(exact...)
+	return render.OncePerRenderer(g, chartKey(c.exact), func() *Chart {
+		c.keys = map[string]bool{}
+		for _, name := range c.files {
+			text, _ := t.ReadFile(name) // loading the chart reports it
+			c.content |= manifest.Mentioned(string(text))
+			if revision.IsArchive(name) {
+				c.content = render.AnyContent
+			}
+			for _, m := range valuesKey.FindAllSubmatch(text, -1) {
+				c.keys[string(m[1])] = true
+			}
+			c.readsFiles = c.readsFiles || bytes.Contains(text, []byte(".Files")) || revision.IsArchive(name)
+			c.usesLookup = c.usesLookup || lookupCall.Match(text)
+		}
+		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.Load, t, dir) })
+		if t.IsFile(path.Join(dir, "Chart.lock")) || t.IsFile(path.Join(dir, "requirements.lock")) {
+			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.LoadLocked, t, dir) })
+		}
+		return c
+	})
+}
+
+type chartLoader func(context.Context, fs.FS, string, helm.Resolver) (*helm.Chart, error)
+
+// loadFolder loads a chart with its remote dependencies. --unrelated excuses the chart only if it
+// names every missing one, so the error is about one that it does not name.
+func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string) (*helm.Chart, error) {
+	var mu sync.Mutex
+	missing := map[string]error{}
+	loaded, err := load(g.Context(), t, dir, func(_ context.Context, d helm.Dependency) ([]byte, error) {
+		archive, err := download(g, "its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
+		if err != nil && !g.IsUnrelated(d.Name) {
+			mu.Lock()
+			defer mu.Unlock()
+			missing[d.Name+" "+d.Version] = err
+		}
+		return archive, err
+	})
+	if first, ok := errors.AsType[*render.RemoteError](err); ok && g.IsUnrelated(first.Name) && len(missing) > 0 {
+		return nil, missing[slices.Min(slices.Collect(maps.Keys(missing)))]
+	}
+	return loaded, err
+}
+
+var (
+	valuesKey  = regexp.MustCompile(`\.Values\.(\w+)`)
+	lookupCall = regexp.MustCompile(`[\s({]lookup\s+["($.]`)
+)
+
+// contentID identifies a file of a chart. Comments and layout of values.yaml do not count.
+func contentID(g *render.Graph, t *revision.Tree, name string) string {
+	if path.Base(name) != "values.yaml" || !t.IsFile(path.Join(path.Dir(name), discover.ChartFile)) {
+		return t.ID(name)
+	}
+	return valuesID(g, t, name)
+}
+
+// valuesID identifies the values in a file, however they are written.
+func valuesID(g *render.Graph, t *revision.Tree, name string) string {
+	if f := g.Store().File(t, name); f.Err == nil && f.Stats.Documents == 0 && len(f.Other) == 1 {
+		if text, err := manifest.JSON(f.Document()); err == nil {
+			return manifest.Hash(string(text))
+		}
+	}
+	return t.ID(name)
+}
+
+// isValuesFile reports whether a file in a chart is named like an additional values file.
+func isValuesFile(dir, name string) bool {
+	relative := strings.TrimPrefix(name, dir+"/")
+	first, _, _ := strings.Cut(relative, "/")
+	switch {
+	case !revision.Within(name, dir), relative == "values.yaml":
+		return false
+	case !strings.HasPrefix(path.Ext(name), ".y"):
+		return false
+	}
+	return first == "ci" || strings.Contains(first, "values")
+}
+
+// ReadValues records values files. Their comments and layout do not count.
+func ReadValues(r *render.Recipe, s *render.Source, names []string) {
+	r.ReadAs(func(t *revision.Tree, name string) string { return valuesID(r.Graph, t, name) }, s, names)
+}

@@ -1,0 +1,53 @@
+package chart
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+)
+
+// HookKey is the annotation that makes an object a hook of Helm.
+const HookKey = "helm.sh/hook"
+
+var (
+	// ApplyEvents are the events of Helm's hooks that an install or upgrade runs.
+	ApplyEvents = []string{"pre-install", "post-install", "pre-upgrade", "post-upgrade"}
+	testEvents  = []string{"test", "test-success"}
+	helmEvents  = slices.Concat(ApplyEvents, testEvents, []string{"pre-delete", "post-delete", "pre-rollback", "post-rollback"})
+)
+
+// HookTypes splits the value of a hook annotation.
+func HookTypes(annotation string) []string {
+	return lists.Map(strings.Split(annotation, ","), strings.TrimSpace)
+}
+
+func containsAny(list []string, wanted ...string) bool {
+	return slices.ContainsFunc(list, func(item string) bool { return slices.Contains(wanted, item) })
+}
+
+// keeps reports whether an object of a chart's output reaches the controller that applies it.
+func (rel *Release) keeps(o *checks.Object) bool {
+	annotation, isHook := o.Annotation(HookKey)
+	if !isHook {
+		return true
+	}
+	events := HookTypes(strings.ToLower(annotation))
+	for _, event := range events {
+		if !slices.Contains(helmEvents, event) {
+			return false // Helm drops a hook that it does not know
+		}
+	}
+	if rel.TemplateOnly {
+		return !rel.SkipTests || !containsAny(events, testEvents...)
+	}
+	// The other hooks wait for a test, a rollback or the removal of the release.
+	return containsAny(events, ApplyEvents...)
+}
+
+// IsHelmHook reports whether Helm leaves an object out of the manifest of its release.
+func IsHelmHook(o *checks.Object) bool {
+	_, isHook := o.Annotation(HookKey)
+	return isHook
+}

@@ -1,0 +1,174 @@
+package chart
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// What a chart looks up shows only when it is rendered, so the answers enter the digest of its
+// unit afterwards. Revisions share a render only if they give the same answers.
+
+// maxLookups bounds the calls of one unit that get an answer.
+const maxLookups = 200
+
+// answers are the results of the calls of `lookup` that a release makes.
+type answers struct {
+	recipe *render.Recipe
+	found  map[partial.Call]partial.Answer
+}
+
+// lookupFunction answers calls, and notes them.
+func (a *answers) lookupFunction(out *render.Output) func(partial.Call) partial.Answer {
+	return func(call partial.Call) partial.Answer {
+		if !slices.Contains(out.Asked, call) {
+			if len(out.Asked) == maxLookups {
+				return partial.Answer{}
+			}
+			out.Asked = append(out.Asked, call)
+		}
+		return a.get(call)
+	}
+}
+
+func (a *answers) get(call partial.Call) partial.Answer {
+	found, asked := a.found[call]
+	if !asked {
+		found = answer(a.recipe, call)
+		a.found[call] = found
+	}
+	return found
+}
+
+// record makes the answers to some calls an input of the unit, and returns their digest.
+func (a *answers) record(calls []partial.Call) (answered string) {
+	for _, call := range calls {
+		if found := a.get(call); found.Known {
+			text, _ := json.Marshal(found) // it was decoded from JSON
+			answered = manifest.Hash(answered, fmt.Sprint(call), string(text))
+		}
+	}
+	a.recipe.RecordAnswers(answered)
+	return answered
+}
+
+// setByServer are the fields that a manifest does not show.
+var setByServer = [][]string{
+	{"status"},
+	{"metadata", "uid"},
+	{"metadata", "resourceVersion"},
+	{"metadata", "generation"},
+	{"metadata", "creationTimestamp"},
+	{"metadata", "deletionTimestamp"},
+	{"metadata", "finalizers"},
+	{"metadata", "ownerReferences"},
+	{"metadata", "managedFields"},
+}
+
+// answer asks the dumps, then the live cluster. What the repository delivers goes on top of
+// that, since it is what the object will be.
+func answer(r *render.Recipe, call partial.Call) partial.Answer {
+	g := r.Graph
+	if isSecret(call) {
+		return partial.Answer{}
+	}
+	stored := dumpOf(g).answer(call)
+	if get := clusterOf(g).Get; !stored.Known && get != nil && r.Destination() == "" {
+		stored = get(call)
+	}
+	kind := checks.GroupKind{Group: checks.GroupOf(call.APIVersion), Kind: call.Kind}
+	delivered := r.DeliveredObject(checks.Reference{GroupKind: kind, Namespace: call.Namespace, Name: call.Name})
+	switch {
+	case delivered == nil:
+		return stored
+	case len(delivered.Opaque) > 0:
+		return partial.Answer{}
+	}
+	var object map[string]any
+	text, err := manifest.JSON(delivered.Value)
+	if err != nil || yaml.Unmarshal(text, &object) != nil || object["apiVersion"] != call.APIVersion {
+		return partial.Answer{}
+	}
+	delete(object, "status")
+	if call.Namespace != "" {
+		object = helm.MergeValues(object, Values{"metadata": Values{"namespace": call.Namespace}})
+	}
+	if len(stored.Object) == 0 {
+		return partial.Answer{Known: true, Object: object, Unknown: setByServer}
+	}
+	// Merging the spec too would hide a field that the change removes.
+	metadata, _ := stored.Object["metadata"].(Values)
+	object = helm.MergeValues(Values{"metadata": metadata}, object)
+	if status := stored.Object["status"]; status != nil {
+		object["status"] = status
+	}
+	return partial.Answer{Known: true, Object: object}
+}
+
+func isSecret(call partial.Call) bool {
+	return checks.GroupOf(call.APIVersion) == "" && strings.EqualFold(call.Kind, manifest.Secret.Kind)
+}
+
+type dumpKey string
+
+func dumpOf(g *render.Graph) *dump {
+	texts := lists.Map(g.Lookup, func(f render.File) string { return string(f.Text) })
+	return render.OncePerRenderer(g, dumpKey(manifest.Hash(texts...)), func() *dump {
+		d := new(dump)
+		for _, f := range g.Lookup {
+			_ = d.read(f) // the command has checked it
+		}
+		return d
+	})
+}
+
+// wantsChart is false for the charts that a catalog leaves out: those that would have to be
+// downloaded, or that may wait for an answer themselves.
+func wantsChart(g *render.Graph, c *Chart) bool {
+	if !g.IsCatalog() {
+		return true
+	}
+	return c.files != nil && !c.remote && !c.usesLookup
+}
+
+func describeCall(call partial.Call) string {
+	switch {
+	case call.Indirect:
+		return "a " + call.Kind + " whose name is not known"
+	case call.Name == "":
+		return "the list of " + call.Kind + " objects"
+	}
+	return call.Kind + " " + strings.TrimPrefix(call.Namespace+"/", "/") + call.Name
+}
+
+// supplyingCommand prints the object that answers a call.
+func supplyingCommand(call partial.Call) (string, bool) {
+	words := []string{"kubectl", "get", call.Kind}
+	if group, version, ok := strings.Cut(call.APIVersion, "/"); ok {
+		words[2] += "." + version + "." + group
+	}
+	if call.Name != "" {
+		words = append(words, call.Name)
+	}
+	if call.Namespace != "" {
+		words = append(words, "-n", call.Namespace)
+	} else if call.Name == "" {
+		words = append(words, "-A")
+	}
+	// A chart chooses the words, and the user pastes them into a shell.
+	plain := !slices.ContainsFunc(words[2:], func(word string) bool { return word != "-n" && word != "-A" && !plainName.MatchString(word) })
+	return strings.Join(append(words, "-o", "yaml"), " "), plain && !call.Indirect && !isSecret(call)
+}
+
+var plainName = regexp.MustCompile(`^\w[\w.:-]*$`)

@@ -1,0 +1,296 @@
+package chart
+
+import (
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	sigsyaml "sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Release is a chart with what one unit renders it with.
+type Release struct {
+	helm.Release
+	Chart *Chart
+	// Source is nil for a published chart.
+	Source     *render.Source
+	ReadValues func(*helm.Chart) (Values, error)
+	// ReadOverrides is set if a source of values cannot be read. It returns those that take
+	// precedence over that source.
+	ReadOverrides func(*helm.Chart) (Values, error)
+	// DefaultFiles replace the chart's values.yaml.
+	DefaultFiles     []string
+	OptionalDefaults bool
+	// FollowsLock is true if a Chart.lock counts even when it is out of date, as it does under Flux.
+	FollowsLock bool
+	// CanLookUp is true if `lookup` reaches a cluster, as it does under Flux.
+	CanLookUp bool
+	// TemplateOnly is true under Argo CD, which takes the output of helm template and runs
+	// hooks in its own way. SkipTests is the option of that command.
+	TemplateOnly, SkipTests bool
+	// Incomplete is true if some values are not known, so that a failure proves nothing.
+	Incomplete bool
+	// Substituted are secrets among the values that are masked as variables already.
+	Substituted []string
+	// PostRender, if set, edits the objects. PostRenderers are the texts that say how.
+	PostRender    func([]*checks.Object) ([]*checks.Object, error)
+	PostRenderers []string
+	// VersionMark, if set, says how the controller changes the build metadata of the chart's version, if it does.
+	VersionMark func(*helm.Chart) (mark render.Opaque, changes bool)
+
+	answers *answers
+	// rendered, if set, is given the chart and its output.
+	rendered func(*helm.Chart, *helm.Output, *render.Output)
+}
+
+// Plan adds the step that renders a release.
+func Plan(r *render.Recipe, rel *Release) {
+	r.Chart = rel.Chart
+	if def := r.Definition(); def != nil {
+		rel.Substituted = append(rel.Substituted, def.Secrets...)
+	}
+	rel.Sensitive = append(rel.Sensitive, rel.Substituted...)
+	if rel.CanLookUp {
+		rel.answers = &answers{recipe: r, found: map[partial.Call]partial.Answer{}}
+		r.Answer = rel.answers.record
+	}
+	r.AddStep(func(out *render.Output) {
+		if !wantsChart(r.Graph, rel.Chart) {
+			return
+		}
+		part := new(render.Output)
+		if err := renderRelease(r, rel, part); err != nil {
+			part = &render.Output{Asked: part.Asked, Gaps: []render.Gap{releaseGap(r, rel, err)}}
+			boundRelease(r, rel, part)
+		}
+		out.Unbounded = out.Unbounded || part.Unbounded
+		out.Chart, out.ChartVersion = part.Chart, part.ChartVersion
+		if rel.CanLookUp {
+			out.Asked = append(out.Asked, part.Asked...)
+			out.Answered = rel.answers.record(out.Asked)
+			part.DefaultNamespace(rel.Namespace)
+		}
+		concealValues(r, rel, part)
+		if rel.Source != nil {
+			out.Merge(part, rel.Source)
+			return
+		}
+		// The files of a published chart are not at hand, so positions name the definition.
+		file := r.Definition().At(r.Definition().Value).File
+		for _, o := range part.Objects {
+			o.Origin.File = file
+		}
+		out.Objects, out.Gaps = append(out.Objects, part.Objects...), append(out.Gaps, part.Gaps...)
+	})
+}
+
+// concealValues masks the secrets that a chart copies out of Secrets, also where it
+// encodes them or changes their case.
+func concealValues(r *render.Recipe, rel *Release, out *render.Output) {
+	for _, value := range rel.Sensitive {
+		for _, form := range lists.Distinct([]string{value, strings.ToLower(value), strings.ToUpper(value), base64.StdEncoding.EncodeToString([]byte(value))}) {
+			copied := slices.ContainsFunc(out.Objects, func(o *render.Object) bool { return o.Kind != manifest.Secret.Kind && o.Mentions(form) })
+			if copied && !slices.Contains(rel.Substituted, form) {
+				r.Graph.ConcealValue("SECRET", form)
+			}
+		}
+	}
+}
+
+func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
+	if _, remote := errors.AsType[*render.RemoteError](err); remote {
+		return render.UnavailableGap(err)
+	}
+	gap := render.UnavailableGap(err)
+	if failed, ok := helm.AsFault(err); ok {
+		gap = render.Gap{Position: failed.Position, Reason: failed.Problem, How: "repair the chart or its values"}
+		switch {
+		case !errors.Is(failed, helm.ErrMissingValues):
+			gap.Cause = render.Broken
+		case rel.Incomplete:
+			gap.Cause = render.LacksValues
+		default:
+			gap.Cause = render.RejectsValues
+		}
+		if errors.Is(failed, helm.ErrLimit) {
+			gap.Err = tree.ErrLimit
+		}
+		if rel.Source == nil {
+			gap.Position, gap.Reason = checks.Position{}, failed.Error()
+		}
+	} else if invalid, ok := errors.AsType[*manifest.Error](err); ok {
+		gap = render.BrokenGap(invalid)
+		if rel.Incomplete {
+			gap.Cause = render.RejectsValues
+		}
+	}
+	needsValues := gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
+	if needsValues && r.Definition() == nil {
+		gap.How = giveValues
+	}
+	return gap
+}
+
+// boundRelease says what a release that does not render could hold, if its chart is at hand.
+func boundRelease(r *render.Recipe, rel *Release, out *render.Output) {
+	c, err := rel.loadChart()
+	if err != nil {
+		return
+	}
+	var options helm.Release
+	if setValues(r, rel, c, &options) != nil {
+		// A values file is missing or broken. The content of the unit covers the text of all of them.
+		if r.Content&^manifest.Values == 0 {
+			out.Gaps[0] = Bound(r, out.Gaps[0], c, rel.Incomplete)
+		}
+		return
+	}
+	text, err := sigsyaml.Marshal([]Values{options.Values, options.Defaults})
+	if err != nil {
+		return
+	}
+	texts := append(slices.Clone(rel.PostRenderers), string(text))
+	hidden := r.Definition() != nil && rel.Incomplete
+	if render.WhyHidden(string(text)) != "" {
+		hidden = true
+	}
+	out.Gaps[0] = Bound(r, out.Gaps[0], c, hidden, texts...)
+	out.Unbounded = out.Gaps[0].Extent != render.OnlyListed
+}
+
+func (rel *Release) loadChart() (*helm.Chart, error) {
+	if rel.FollowsLock && rel.Chart.loadLocked != nil {
+		return rel.Chart.loadLocked()
+	}
+	return rel.Chart.Load()
+}
+
+func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
+	c, err := rel.loadChart()
+	if err != nil {
+		return err
+	}
+	if c.Library() {
+		return errors.New("it is a library chart, and no chart in the repository uses it")
+	}
+	options := rel.Release
+	if err := setValues(r, rel, c, &options); err != nil {
+		return err
+	}
+	setCapabilities(r, rel, &options, surveyOf(r.Graph, c))
+	if rel.CanLookUp {
+		options.Lookup = rel.answers.lookupFunction(out)
+	}
+	rendered, err := renderBothWays(r, c, &options)
+	if err != nil {
+		return err
+	}
+	for _, value := range rendered.Credentials {
+		r.Graph.ConcealValue("", value)
+	}
+	out.Chart, out.ChartVersion = c.Name(), c.Version()
+	if rel.CanLookUp {
+		rel.answers.record(out.Asked) // the tokens below hold the digest
+	}
+	dropUnparsed(r, rendered)
+	objects, err := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
+	out.Add(objects)
+	if err != nil {
+		return err
+	}
+	markUnstable(r, rel, rendered, out)
+	if err := markVersion(r, rel, c, options, out); err != nil {
+		return err
+	}
+	if rel.rendered != nil {
+		rel.rendered(c, rendered, out)
+	}
+	markUnknown(r, rel, options.Values, rendered, out)
+	if rendered.Undetermined != "" {
+		gap := render.Gap{Reason: "it is not known what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, Cause: render.Latent}
+		gap = Bound(r, gap, c, true, fmt.Sprint(options.Values))
+		out.Gaps = append(out.Gaps, gap)
+		out.Unbounded = out.Unbounded || gap.Extent != render.OnlyListed
+	}
+	return nil
+}
+
+// dropUnparsed leaves out the documents that are no YAML with their stand-ins. Each becomes a
+// gap of its template.
+func dropUnparsed(r *render.Recipe, rendered *helm.Output) {
+	for i, m := range rendered.Manifests {
+		if m.Documents == nil || r.Graph.Parse(m.Template, m.Text, 0).Err == nil {
+			continue
+		}
+		var text []byte
+		for j, d := range m.Documents {
+			if f := r.Graph.Parse(m.Template, []byte(d.Text), 0); f.Err != nil && !f.Unsafe && d.Uncertain() {
+				m.Documents[j].Text = ""
+			} else {
+				text = append(append(text, "---\n"...), d.Text...)
+			}
+		}
+		rendered.Manifests[i].Text = text
+	}
+}
+
+func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
+	var files []render.File
+	for _, name := range rel.DefaultFiles {
+		text, found := c.File(path.Clean(name))
+		if rel.Source != nil {
+			var err error
+			text, err = rel.Source.Tree.ReadFile(name)
+			found = err == nil
+		}
+		if found {
+			files = append(files, render.File{Name: name, Text: text})
+		} else if !rel.OptionalDefaults {
+			return nil, manifest.Errorf(checks.Position{}, "the values file %s does not exist", name)
+		}
+	}
+	if files == nil {
+		return nil, nil
+	}
+	return MergeFiles(files)
+}
+
+// parseRelease reads one text of every template and runs the post-renderers.
+func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text func(helm.Manifest) []byte) ([]*checks.Object, error) {
+	var objects []*checks.Object
+	for _, m := range rendered.Manifests {
+		f := r.Graph.Parse(m.Template, text(m), 0)
+		if f.Err != nil {
+			fault := helm.NewFault(m.Template, "its output is "+f.Err.Problem)
+			if rel.Incomplete && !f.Unsafe {
+				fault.Err = helm.ErrMissingValues
+			}
+			return nil, fault
+		}
+		for _, o := range f.Objects {
+			if !rel.keeps(o) {
+				continue
+			}
+			if len(o.Duplicates) > 0 {
+				o = checks.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin)
+			}
+			o.Origin.Template = m.Template
+			objects = append(objects, o)
+		}
+	}
+	if rel.PostRender != nil {
+		return rel.PostRender(objects)
+	}
+	return objects, nil
+}

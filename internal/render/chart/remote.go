@@ -1,0 +1,73 @@
+package chart
+
+import (
+	"cmp"
+	"path"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Remote records a published chart as an input.
+func Remote(r *render.Recipe, url, name, version string) *Chart {
+	r.Record(render.InApproval, name, version)
+	return published(r, url, name, version)
+}
+
+// RemoteByURL is Remote for a URL that names the chart itself. Label is the name in approvals.
+func RemoteByURL(r *render.Recipe, url, label, version string) *Chart {
+	r.Record(render.InApproval, label, version)
+	return published(r, url, "", version)
+}
+
+func published(r *render.Recipe, url, name, version string) *Chart {
+	g := r.Graph
+	r.Record(render.InDigest, url)
+	r.Names = append(r.Names, cmp.Or(name, path.Base(url)))
+	r.Content, r.Remote = render.AnyContent, true
+	g.NoteURL(url)
+	return fromArchive(g, manifest.Hash(url, name, version), func() ([]byte, error) {
+		return download(g, "its chart is remote", url, name, version)
+	})
+}
+
+// FromArtifact is the chart of an OCIRepository, whose tags and layers Flux selects by other
+// rules than Helm. The caller has recorded it with Remote.
+func FromArtifact(r *render.Recipe, a fetch.Artifact) *Chart {
+	g := r.Graph
+	a.Chart = true
+	r.Record(render.InDigest, manifest.Hash(cmp.Or(a.Version, "latest"), a.TagFilter, a.MediaType))
+	return fromArchive(g, manifest.Hash("artifact", a.URL, a.Version, a.TagFilter, a.MediaType), func() ([]byte, error) {
+		archive, err := g.DownloadArtifact(a)
+		if err != nil {
+			return nil, &render.RemoteError{What: "its chart is remote", Name: "", Err: err}
+		}
+		return archive, nil
+	})
+}
+
+// fromArchive returns the chart with an id, which is downloaded when it is first loaded.
+func fromArchive(g *render.Graph, id string, get func() ([]byte, error)) *Chart {
+	load := func() (*helm.Chart, error) {
+		archive, err := get()
+		if err != nil {
+			return nil, err
+		}
+		return helm.LoadArchive(archive)
+	}
+	return render.OncePerRenderer(g, chartKey(id), func() *Chart { return &Chart{Load: sync.OnceValues(load)} })
+}
+
+func download(g *render.Graph, what, url, name, version string) ([]byte, error) {
+	if g.Remote == nil {
+		return nil, &render.RemoteError{What: what, Name: name, Err: fetch.ErrDisabled}
+	}
+	archive, err := g.Remote.Chart(g.Context(), url, name, version)
+	if err != nil {
+		return nil, &render.RemoteError{What: what, Name: name, Err: err}
+	}
+	return archive, nil
+}

@@ -1,0 +1,339 @@
+package chart
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file turns what depends on hidden values, on `lookup` and on capabilities into opaque
+// fields of the objects that are rendered, and into gaps for those that are not.
+
+// unsettled are the causes that make a field unknown whenever anything in the release changes.
+// The cluster may have changed since the last upgrade, and the next one applies that.
+const unsettled = partial.Lookup | partial.EncryptedBranch
+
+type unknownMarker struct {
+	*render.Recipe
+	rel      *Release
+	rendered *helm.Output
+	out      *render.Output
+	// reaching are the unsettled causes that can reach a field that rolls.
+	reaching partial.Causes
+	// encrypted is true if an encrypted value can reach such a field.
+	encrypted bool
+	// alternatives are the pools that hidden values may give in another form; see alternatives.go.
+	alternatives map[string]*render.Object
+}
+
+func markUnknown(r *render.Recipe, rel *Release, given Values, rendered *helm.Output, out *render.Output) {
+	u := &unknownMarker{Recipe: r, rel: rel, rendered: rendered, out: out}
+	u.findAlternatives()
+	for _, m := range rendered.Manifests {
+		for _, d := range m.Documents {
+			u.document(m.Template, d)
+		}
+	}
+	if u.reaching.Has(unsettled) {
+		out.Gaps = append(out.Gaps, render.Gap{Reason: "a field that can replace machines " + u.reason(u.reaching), How: u.advice(u.reaching), Cause: render.Latent, Extent: render.OnlyFields})
+	}
+	// The approval of a pool holds only stand-ins, so it must not cover new ciphertext.
+	if u.encrypted {
+		digest := manifest.Hash(lists.Set(ciphertext.FindAllString(fmt.Sprint(given), -1))...)
+		out.Gaps = append(out.Gaps, render.Gap{Reason: "a field that can replace machines takes encrypted values", How: render.ReviewIt, Digest: digest, Cause: render.Latent, Extent: render.OnlyFields})
+	}
+}
+
+var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
+
+func (u *unknownMarker) document(template string, d partial.Document) {
+	if !d.Uncertain() {
+		return
+	}
+	objects := u.objectsOf(template, d)
+	for _, o := range objects {
+		u.object(o, d)
+	}
+	if pool := u.poolOf(d); pool != nil {
+		u.markAlternative(pool, template, d)
+		return
+	}
+	if d.Text == "" || len(objects) == 0 || len(lists.Distinct(kindsOf(d))) > 1 {
+		u.missing(template, d, allFields(d))
+	}
+}
+
+func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render.Object {
+	if d.Text == "" {
+		return nil
+	}
+	ofKind := lists.Filter(u.out.Objects, func(o *render.Object) bool {
+		return o.Origin.Template == template && slices.ContainsFunc(d.Kinds, func(kind partial.Scalar) bool { return kind.Text == o.Kind })
+	})
+	if named := lists.Filter(ofKind, func(o *render.Object) bool { return o.Name == d.Name.Text }); len(named) > 0 {
+		return named
+	}
+	return ofKind
+}
+
+func (u *unknownMarker) object(o *render.Object, d partial.Document) {
+	u.out.Unbounded = u.out.Unbounded || kinds.MachineRelated(o.Object)
+	var standIns [][]string
+	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
+		at := manifest.Get(o.Value, field.Path)
+		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
+		if field.Causes.Has(partial.Lookup) { // a chart keeps a random value by looking it up
+			o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })
+		} else if field.Causes.Sources == partial.Random {
+			continue // markUnstable has seen that
+		}
+		if field.Causes.Sources == 0 {
+			continue
+		}
+		// Pausing replaces nothing, and a chart may let hidden values tie it to any other value.
+		if field.Causes.Sources == partial.Assumed && mark.Field == "spec.paused" {
+			continue
+		}
+		// A name that differs between two stand-ins differs because of what is known.
+		mark.Masked = field.StandIn && at.Present() && !at.IsMap() && !at.IsList() && !identifies(field.Path)
+		mark.Assumed = !field.Causes.Has(^(partial.Assumed | partial.Capability)) && !mark.Masked
+		if mark.Masked && kinds.Describes(o.GroupKind()) {
+			standIns = append(standIns, field.Path)
+		}
+		if field.Causes.Has(unsettled|partial.Encrypted) && render.AffectsMachines(field.Path) && u.reachesMachines(o) {
+			u.encrypted = u.encrypted || field.Causes.Has(partial.Encrypted)
+			if field.Causes.Has(unsettled) {
+				mark.Token, u.reaching = u.Digest(), u.reaching.With(field.Causes)
+			}
+		}
+		if field.Causes.Has(unsettled) && render.AffectsMachines(field.Path) && render.MayBeInHouse(o.GroupKind()) {
+			mark.Token = u.Digest()
+		}
+		o.Opaque = append(o.Opaque, mark)
+	}
+	if len(standIns) > 0 {
+		o.Object = manifest.Edited(o.Object, func(root *yaml.Node) {
+			for _, keys := range standIns {
+				manifest.Set(root, keys, manifest.String(notKnown))
+			}
+		})
+	}
+	// The rules parse a version unless it is a variable.
+	for _, keys := range standIns {
+		if v := manifest.Get(o.Value, keys); keys[len(keys)-1] == "version" {
+			o.Placeholders = append(slices.Clip(o.Placeholders), checks.Placeholder{Use: checks.Open, Text: notKnown, Field: v.Path(), Position: o.At(v)})
+		}
+	}
+}
+
+// notKnown replaces a stand-in before the rules see it. They do not validate ciphertext.
+const notKnown = "ENC[not known]"
+
+func identifies(field []string) bool {
+	return len(field) > 0 && slices.Contains([]string{"apiVersion", "apiGroup", "kind", "name", "namespace", "clusterName"}, field[len(field)-1])
+}
+
+// reachesMachines reports whether a change of an object that a chart renders can replace machines.
+func (u *unknownMarker) reachesMachines(o *render.Object) bool {
+	switch gk := o.GroupKind(); {
+	case manifest.DefinesUnit(gk):
+		return render.DestinationOf(o.Object) == ""
+	case manifest.ContentOf(gk) == manifest.Values:
+		return u.readByMachines(o.Name)
+	}
+	return kinds.MachineRelated(o.Object) && kinds.RoleOf(o.GroupKind()) != kinds.Auxiliary
+}
+
+// readByMachines reports whether the content of a ConfigMap or Secret can replace machines.
+// Cluster API never replaces any for that, but HyperShift and units may.
+func (u *unknownMarker) readByMachines(name string) bool {
+	showsClusterAPI := false
+	for _, o := range u.out.Objects {
+		localUnit := manifest.DefinesUnit(o.GroupKind()) && render.DestinationOf(o.Object) == ""
+		reads := localUnit || o.Group() == kinds.HyperShift
+		if reads && o.Mentions(name) {
+			return true
+		}
+		showsClusterAPI = showsClusterAPI || kinds.Describes(o.GroupKind())
+	}
+	// A chart without machines may hold the configuration of another one's pool.
+	return !showsClusterAPI && slices.ContainsFunc(u.out.Objects, func(o *render.Object) bool { return o.Name == name && holdsNodeConfig(o) })
+}
+
+func holdsNodeConfig(o *render.Object) bool {
+	if o.GroupKind() != manifest.ConfigMap {
+		return false
+	}
+	return o.Find("data", "config").Exists() || o.Find("data", "tuning").Exists()
+}
+
+// allFields joins the fields of a document that can replace machines.
+func allFields(d partial.Document) partial.Field {
+	all, tokens := d.Guard, []string{d.Guard.Token}
+	for _, field := range d.Fields {
+		if render.AffectsMachines(field.Path) {
+			tokens, all.Causes = append(tokens, field.Token), all.Causes.With(field.Causes)
+		}
+	}
+	all.Token = manifest.Hash(tokens...)
+	return all
+}
+
+// missing records a document that other values may give, or give as another kind.
+func (u *unknownMarker) missing(template string, d partial.Document, content partial.Field) {
+	gap := render.Gap{Digest: content.Token, How: u.advice(content.Causes), Cause: render.Latent}
+	if u.rel.Source != nil {
+		gap.Position = checks.Position{File: template, Line: 1}
+	}
+	what, reach := "an object", reachOf(d)
+	if len(d.Kinds) > 0 && !d.Kinds[0].Computed {
+		what = "a " + d.Kinds[0].Text
+	}
+	gap.Reason = path.Base(template) + " may give " + what + " that is not rendered: it " + u.reason(content.Causes)
+	switch reach {
+	case reachesNothing:
+		return
+	case reachesByName:
+		gap.Extent, gap.Holds = render.OnlyListed, linksOf(d)
+		if content.Causes.Has(unsettled) && slices.ContainsFunc(kindsOf(d), render.MayBeInHouse) {
+			gap.Digest = u.Digest()
+		}
+	case reachesMachines:
+		if content.Causes.Has(unsettled) {
+			u.reaching = u.reaching.With(content.Causes)
+		}
+	}
+	u.out.Unbounded = u.out.Unbounded || gap.Extent != render.OnlyListed
+	u.out.Gaps = append(u.out.Gaps, gap)
+}
+
+// reach says how a document can affect machines.
+type reach int
+
+const (
+	reachesNothing reach = iota
+	// reachesByName is for what matters only if a pool refers to it, or machineKinds names it.
+	reachesByName
+	// reachesIfEdited is for what replaces no machines by merely existing.
+	reachesIfEdited
+	reachesMachines
+)
+
+func reachOf(d partial.Document) reach {
+	if len(d.Kinds) == 0 || len(d.APIVersions) == 0 {
+		return reachesMachines
+	}
+	most := reachesNothing
+	computed := func(s partial.Scalar) bool { return s.Computed }
+	for _, kind := range d.Kinds {
+		switch {
+		case slices.ContainsFunc(d.APIVersions, computed) && !render.BuiltInKind(kind.Text):
+			return reachesMachines
+		case kind.Computed && !slices.ContainsFunc(d.APIVersions, isBuiltInAPI):
+			return reachesMachines
+		case strings.HasSuffix(kind.Text, "List"):
+			return reachesMachines
+		}
+	}
+	for _, gk := range kindsOf(d) {
+		most = max(most, reachOfKind(gk))
+	}
+	return most
+}
+
+func reachOfKind(gk checks.GroupKind) reach {
+	switch role := kinds.RoleOf(gk); {
+	case role == kinds.Template, manifest.ContentOf(gk) == manifest.Definitions:
+		return reachesIfEdited
+	case role == kinds.Auxiliary:
+		return reachesNothing
+	case kinds.InAPI(gk.Group), role == kinds.Product:
+		return reachesMachines
+	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, render.MayBeInHouse(gk):
+		return reachesByName
+	}
+	return reachesNothing
+}
+
+func isBuiltInAPI(apiVersion partial.Scalar) bool {
+	return render.BuiltInGroup(checks.GroupOf(apiVersion.Text))
+}
+
+// kindsOf lists the kinds that the branches of a document give it.
+func kindsOf(d partial.Document) (all []checks.GroupKind) {
+	for _, apiVersion := range d.APIVersions {
+		for _, kind := range d.Kinds {
+			all = append(all, checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text})
+		}
+	}
+	return all
+}
+
+func linksOf(d partial.Document) []kinds.Link {
+	return lists.Distinct(lists.Map(kindsOf(d), func(gk checks.GroupKind) kinds.Link {
+		switch {
+		case manifest.MakesSecret(gk):
+			return kinds.Link{Kind: manifest.Secret.Kind}
+		case d.Name.Computed:
+			return kinds.Link{Group: gk.Group, Kind: gk.Kind}
+		}
+		return kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: d.Name.Text}
+	}))
+}
+
+// fieldName writes a path as checks.Value does. The whole document counts as its spec.
+func fieldName(keys []string) string {
+	var name strings.Builder
+	for _, key := range keys {
+		_, err := strconv.Atoi(key)
+		switch {
+		case err == nil, key == "-":
+			name.WriteString("[" + key + "]")
+		case key == "" || strings.ContainsAny(key, `.[]"`):
+			name.WriteString("[" + strconv.Quote(key) + "]")
+		default:
+			name.WriteString("." + key)
+		}
+	}
+	return cmp.Or(strings.TrimPrefix(name.String(), "."), "spec")
+}
+
+// reason completes a sentence about what has the causes.
+func (u *unknownMarker) reason(causes partial.Causes) string {
+	switch {
+	case causes.Has(partial.Lookup):
+		return "depends on a `lookup` of " + lists.Few(lists.Distinct(lists.Map(causes.Among(u.rendered.Unanswered), describeCall)), 3)
+	case causes.Has(partial.Encrypted):
+		return "depends on a value that is encrypted or not in the repository"
+	case causes.Has(partial.Assumed):
+		return "depends on values that an encrypted or missing source may override"
+	case causes.Has(partial.Capability):
+		return "depends on the version or the APIs of the cluster"
+	}
+	return "depends on a random value or the clock"
+}
+
+func (u *unknownMarker) advice(causes partial.Causes) string {
+	commands := lists.Distinct(lists.Pick(causes.Among(u.rendered.Unanswered), supplyingCommand))
+	switch {
+	case len(commands) > 0:
+		return "save the output of `" + strings.Join(commands, "` and `") + "`, and name it with --lookup"
+	case causes.Sources == partial.Capability:
+		return "describe the cluster with --kube-version and --api-versions, or use --base live"
+	}
+	return render.ReviewIt
+}

@@ -1,0 +1,31 @@
+package chart
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+)
+
+// markUnstable finds the fields that depend on random functions or the clock. Their token is
+// the unit's digest, so they count as changed whenever its inputs do.
+func markUnstable(r *render.Recipe, rel *Release, rendered *helm.Output, out *render.Output) {
+	mark := render.Opaque{Token: r.Digest(), Reason: "depends on a random value or the clock", Random: true}
+	if slices.ContainsFunc(rendered.Manifests, func(m helm.Manifest) bool { return m.RandomVariant != nil }) {
+		// If the variant does not parse, every object lacks its counterpart.
+		others, _ := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte {
+			if m.RandomVariant != nil {
+				return m.RandomVariant
+			}
+			return m.Text
+		})
+		out.MarkDifferences(others, mark)
+	}
+	for _, m := range rendered.Manifests {
+		for _, o := range out.Objects {
+			if m.Uncertain && o.Origin.Template == m.Template {
+				o.Opaque = append(o.Opaque, render.Opaque{Field: "spec", Token: mark.Token, Reason: mark.Reason})
+			}
+		}
+	}
+}

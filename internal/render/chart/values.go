@@ -1,0 +1,141 @@
+package chart
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// sopsKey holds the metadata of a file that SOPS encrypted.
+const sopsKey = "sops"
+
+// ReadableValues reports whether the text of a values file shows its keys. SOPS leaves those
+// of YAML and JSON readable, but encrypts any other file as one value.
+func ReadableValues(text string) bool {
+	if render.WhyHidden(text) == "" {
+		return true
+	}
+	parsed, err := helm.ParseValues([]byte(text))
+	if err != nil || !isSOPSMetadata(parsed[sopsKey]) {
+		return false
+	}
+	_, binary := parsed["data"].(string)
+	return !binary || len(parsed) > 2
+}
+
+func isSOPSMetadata(v any) bool {
+	metadata, _ := v.(Values)
+	if metadata["mac"] != nil {
+		return true
+	}
+	return metadata["version"] != nil && len(metadata) == 1
+}
+
+// HiddenValue takes the place of a single value that cannot be read.
+func HiddenValue(token string) string { return helm.HiddenValue(manifest.Hash(token)) }
+
+// setValues gives a release its values, and says which of them are not known.
+func setValues(r *render.Recipe, rel *Release, c *helm.Chart, options *helm.Release) (err error) {
+	options.Values, err = rel.ReadValues(c)
+	if err != nil {
+		return err
+	}
+	options.Defaults, err = rel.readDefaults(c)
+	if err != nil {
+		return err
+	}
+	if rel.ReadOverrides != nil {
+		options.Overrides, err = rel.ReadOverrides(c)
+		if err != nil {
+			return err
+		}
+		options.Overrides = helm.MergeValues(Values{}, options.Overrides) // not nil
+	}
+	if isSOPSMetadata(options.Values[sopsKey]) {
+		options.Values = maps.Clone(options.Values)
+		delete(options.Values, sopsKey)
+	}
+	options.Decrypted = true
+	if def := r.Definition(); def != nil && rel.Incomplete {
+		options.Assumed = withPlaceholders(options.Values, nil)
+		assumeOpaque(def, options)
+	}
+	return nil
+}
+
+// withPlaceholders lists the paths of the values that hold a variable.
+func withPlaceholders(v any, path []string) (paths [][]string) {
+	path = slices.Clip(path)
+	switch v := v.(type) {
+	case Values:
+		for _, key := range slices.Sorted(maps.Keys(v)) {
+			paths = append(paths, withPlaceholders(v[key], append(path, key))...)
+		}
+	case []any:
+		for i, item := range v {
+			paths = append(paths, withPlaceholders(item, append(path, strconv.Itoa(i)))...)
+		}
+	case string:
+		if checks.HoldsPlaceholder(v) {
+			return [][]string{path}
+		}
+	}
+	return paths
+}
+
+// assumeOpaque passes on what is not known of a definition that another unit renders.
+func assumeOpaque(def *render.Object, options *helm.Release) {
+	for _, field := range def.Opaque {
+		keys := manifest.Keys(field.Field)
+		at := manifest.Get(def.Value, keys)
+		start := slices.IndexFunc(keys, func(key string) bool { return key == "values" || key == "valuesObject" })
+		switch {
+		case start < 0, render.WhyHidden(at.Text()) != "", checks.HoldsPlaceholder(at.Text()):
+		case start+1 < len(keys) && at.Present() && !at.IsMap():
+			options.Assumed = append(options.Assumed, keys[start+1:])
+		case at.IsScalar(): // the values are one text
+			options.Overrides = Values{}
+		case options.Overrides == nil: // there may be further values
+			options.Overrides = helm.MergeValues(Values{}, options.Values)
+		}
+	}
+}
+
+// IsSOPSField reports whether a path is in the metadata of SOPS.
+func IsSOPSField(path string) bool { return strings.HasPrefix(path, sopsKey+".") }
+
+// Mentioned classifies the objects that values may carry into a chart's output.
+func Mentioned(v checks.Value) (c manifest.Content) {
+	manifest.Leaves(v, func(leaf checks.Value) {
+		if text := leaf.Text(); strings.ContainsAny(text, "/CS") {
+			c |= manifest.Mentioned(text)
+		}
+	})
+	return c
+}
+
+// MergeFiles merges values files in order.
+func MergeFiles(files []render.File) (Values, error) {
+	merged := Values{}
+	for _, f := range files {
+		parsed, err := helm.ParseValues(f.Text)
+		if err != nil {
+			line := 1
+			if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
+				line, _ = strconv.Atoi(m[1]) // the pattern has only digits
+			}
+			return nil, manifest.Errorf(checks.Position{File: f.Name, Line: line}, "not valid YAML, or not a map of values")
+		}
+		merged = helm.MergeValues(merged, parsed)
+	}
+	return merged, nil
+}
+
+var errorLine = regexp.MustCompile(`line (\d{1,9}):`)

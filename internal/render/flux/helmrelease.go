@@ -1,0 +1,201 @@
+package flux
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// ReleaseName returns the name and namespace of the Helm release that a HelmRelease makes.
+func ReleaseName(o *checks.Object) (name, namespace string) {
+	namespace = o.Find("spec", "targetNamespace").Text()
+	name = cmp.Or(o.Find("spec", "releaseName").Text(), strings.TrimPrefix(namespace+"-", "-")+o.Name)
+	if len(name) > 53 {
+		sum := sha256.Sum256([]byte(name))
+		name = name[:40] + "-" + hex.EncodeToString(sum[:6])
+	}
+	return name, cmp.Or(namespace, o.Namespace)
+}
+
+// HelmRelease is the unit kind of helm-controller.
+var HelmRelease = render.Kind{Plan: planHelmRelease, Supplement: supplementSources}
+
+// helmRelease is a HelmRelease that is being planned.
+type helmRelease struct {
+	chart.Release
+	r *render.Recipe
+	// helmChartSpec is a digest of the spec of a HelmChart with valuesFiles. Any edit of that
+	// raises its generation, which is a part of the chart's version.
+	helmChartSpec string
+	// perRevision is true if every commit gives the chart another version.
+	perRevision bool
+}
+
+func planHelmRelease(r *render.Recipe) {
+	def := r.Definition()
+	spec := def.Find("spec")
+	r.RecordField(spec, append([]string{"chart", "chartRef"}, render.Scheduling...)...)
+	r.NoteUnmodeled(def, spec, helmReleaseFields)
+	rel := &helmRelease{r: r, Release: chart.Release{CanLookUp: true, FollowsLock: true}}
+	rel.Name, rel.Namespace = ReleaseName(def.Object)
+	rel.Upgrade, rel.IncludeCRDs = true, true
+	rel.SkipSchema = manifest.True(spec.Find("upgrade", "disableSchemaValidation"))
+	r.Record(render.InCacheKey, fmt.Sprint(rel.SkipSchema))
+	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p checks.Placeholder) bool { return p.Use >= checks.Open })
+	rel.VersionMark = rel.versionMark
+	renderers := spec.Find("postRenderers").Items()
+	rel.PostRenderers = lists.Map(renderers, func(v checks.Value) string { return manifest.Canonical(v) })
+	rel.PostRender = func(objects []*checks.Object) ([]*checks.Object, error) { return postRenderAll(r, objects, renderers) }
+
+	hidden := planValues(r, &rel.Release, spec)
+	if err := rel.findChart(spec); err != nil {
+		r.AddGap(render.UnavailableGap(err))
+		return
+	}
+	if rel.Chart != nil {
+		chart.Plan(r, &rel.Release)
+		preserveValues(r, &rel.Release)
+		commonMetadata(r, spec.Find("commonMetadata"))
+	}
+	if hidden != "" {
+		r.HiddenInput("it takes values that are encrypted or not in the repository", hidden)
+	}
+}
+
+func (rel *helmRelease) findChart(spec checks.Value) error {
+	r, chartSpec := rel.r, spec.Find("chart", "spec")
+	ref := sourceRef(r.Definition(), cmp.Or(spec.Find("chartRef"), chartSpec.Find("sourceRef")))
+	source := r.LookUp(ref)
+	direct := source.Object
+	if ref.Kind == "HelmChart" && direct != nil {
+		chartSpec = direct.Find("spec")
+		r.NoteUnmodeled(direct, chartSpec, helmChartFields)
+		ref = sourceRef(direct, chartSpec.Find("sourceRef"))
+		source = r.LookUp(ref)
+	}
+	rel.setDefaults(spec, chartSpec)
+	name := chartSpec.Find("chart").Text()
+	r.Names = append(r.Names, path.Base(cmp.Or(name, ref.Name)))
+	if ref.Kind == "GitRepository" || ref.Kind == "Bucket" {
+		return rel.chartInSource(ref, chartSpec)
+	}
+	url := rel.chartInRepository(ref, source, chartSpec)
+	if live := r.Graph.Live; live != nil {
+		held, err := live.Chart(r.Definition().Object, cmp.Or(direct, new(render.Object)).Object)
+		if err != nil {
+			return err
+		}
+		if held != nil {
+			rel.Chart = &chart.Chart{Load: func() (*helm.Chart, error) { return helm.LoadArchive(held.Archive) }}
+			rel.Version = held.Version
+			return nil
+		}
+	}
+	if url == "" {
+		return &render.RemoteError{What: "its chart is remote, and " + ref.Kind + " " + ref.Name + " is not in the repository", Name: name, Err: errNoSource}
+	}
+	return nil
+}
+
+// setDefaults reads which files replace the chart's values.yaml.
+func (rel *helmRelease) setDefaults(spec, chartSpec checks.Value) {
+	rel.DefaultFiles = manifest.Texts(chartSpec.Find("valuesFiles"))
+	rel.OptionalDefaults = manifest.True(chartSpec.Find("ignoreMissingValuesFiles"))
+	if file := chartSpec.Find("valuesFile").Text(); file != "" {
+		rel.DefaultFiles = append([]string{file}, rel.DefaultFiles...)
+	}
+	rel.r.Record(render.InApproval, rel.DefaultFiles...)
+	if len(rel.DefaultFiles) > 0 {
+		// A HelmChart that a release makes inherits its interval.
+		interval := cmp.Or(chartSpec.Find("interval").Text(), spec.Find("interval").Text())
+		rel.helmChartSpec = manifest.Hash(manifest.Canonical(chartSpec, "interval"), interval)
+		rel.r.Record(render.InDigest, rel.helmChartSpec)
+	}
+}
+
+// chartInSource finds a chart in a GitRepository or Bucket.
+func (rel *helmRelease) chartInSource(ref checks.Reference, chartSpec checks.Value) error {
+	r, name := rel.r, chartSpec.Find("chart").Text()
+	rel.perRevision = chartSpec.Find("reconcileStrategy").Text() == "Revision"
+	r.Record(render.InApproval, fmt.Sprint(rel.perRevision))
+	s, err := openSource(r, ref, path.Join(name, chartProbe(name)))
+	if err != nil {
+		return err
+	}
+	if dir, ok := r.Folder(s, name); ok {
+		rel.Chart, rel.Source = chart.Local(r, s, dir), s
+		rel.DefaultFiles = lists.Map(rel.DefaultFiles, func(file string) string { return s.Path(file) })
+		r.Read(s, rel.DefaultFiles...)
+	}
+	return nil
+}
+
+// chartInRepository finds a published chart. It returns the URL, "" if that is not known.
+func (rel *helmRelease) chartInRepository(ref checks.Reference, source render.Found, chartSpec checks.Value) (url string) {
+	r, version := rel.r, cmp.Or(chartSpec.Find("version").Text(), "*")
+	var oci *fetch.Artifact
+	if repository := source.Object; repository != nil {
+		spec := repository.Find("spec")
+		url = spec.Find("url").Text()
+		r.NoteUnmodeled(repository, spec, chartSourceFields)
+		r.Record(render.InDigest, repository.Tokens())
+		if ref.Kind == "OCIRepository" {
+			selected, _ := revisionOf(spec)
+			oci = new(layerSelectionOf(spec).Artifact(url, selected))
+			version = cmp.Or(strings.TrimPrefix(selected, "semver:"), "latest")
+		}
+	}
+	r.Record(render.InApproval, ref.Kind, ref.Name)
+	dependOnCopies(r, artifactCopies(r, ref))
+	for _, delivered := range source.Delivered {
+		r.Record(render.InApproval, delivered.Public(delivered.Find("spec", "url")))
+	}
+	rel.Chart = chart.Remote(r, url, chartSpec.Find("chart").Text(), version)
+	if oci != nil {
+		rel.Chart = chart.FromArtifact(r, *oci)
+	}
+	return url
+}
+
+// versionMark says how Flux changes the build metadata of a chart's version, if it does.
+func (rel *helmRelease) versionMark(c *helm.Chart) (mark render.Opaque, changes bool) {
+	r := rel.r
+	switch {
+	case rel.Version != "":
+		return render.Opaque{}, false // the cluster shows it
+	case rel.perRevision:
+		return render.Opaque{Token: r.Digest(), Random: true, Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit"}, true
+	case r.Definition().Find("spec", "chartRef", "kind").Text() == "OCIRepository":
+		return render.Opaque{Token: manifest.Hash("digest", c.Digest()), Reason: "depends on the chart version, to which Flux adds the digest of the OCIRepository"}, true
+	case len(rel.DefaultFiles) == 0:
+		return render.Opaque{}, false
+	case r.Graph.Live != nil && rel.Source == nil:
+		return render.Opaque{}, false // a hook gets a published chart from Flux
+	}
+	return render.Opaque{Token: manifest.Hash("generation", rel.helmChartSpec, c.Version()), Reason: "depends on the chart version, to which valuesFiles adds the generation of the HelmChart"}, true
+}
+
+var errNoSource = errors.New("add that object to the input, so that --fetch knows the URL")
+
+// chartProbe is what shows that a path of a source is a chart.
+func chartProbe(name string) string {
+	if revision.IsArchive(name) {
+		return ""
+	}
+	return discover.ChartFile
+}

@@ -1,0 +1,124 @@
+// Package flux plans the units of Flux: Kustomizations, HelmReleases and FluxInstances, with
+// their sources.
+package flux
+
+import (
+	"path"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// Kustomization is the unit kind of kustomize-controller.
+var Kustomization = render.Kind{Plan: planKustomization, Paths: kustomizationPaths, Supplement: supplementSources}
+
+func kustomizationPaths(g *render.Graph, def *render.Object) []render.SourcePath {
+	spec := def.Find("spec")
+	var paths []render.SourcePath
+	for _, source := range g.Provided(sourceRef(def, spec.Find("sourceRef"))) {
+		paths = append(paths, render.SourcePath{URL: source.Find("spec", "url").Text(), Path: spec.Find("path").Text()})
+	}
+	return paths
+}
+
+// planKustomization plans a Flux Kustomization: build, substitute, add common metadata.
+//
+// Flux's generator works only on a folder on disk, so its rules are repeated here. A test
+// in hack/gitops compares the result with what kustomize-controller applies.
+func planKustomization(r *render.Recipe) {
+	def := r.Definition()
+	spec := def.Find("spec")
+	r.RecordField(spec, append([]string{"path", "sourceRef"}, render.Scheduling...)...)
+	r.NoteUnmodeled(def, spec, kustomizationFields)
+	substitute := planPostBuild(r, spec.Find("postBuild"))
+	s, err := openSource(r, sourceRef(def, spec.Find("sourceRef")), spec.Find("path").Text())
+	if err != nil {
+		r.AddGap(render.UnavailableGap(err))
+		return
+	}
+	dir, ok := r.Folder(s, spec.Find("path").Text())
+	if !ok {
+		return
+	}
+	r.ClaimFolder(s, dir)
+	var k kustomization.Overlay
+	if file := kustomize.File(s.Tree, dir); file != "" {
+		k.Base = r.Graph.Store().File(s.Tree, file).Document()
+	} else {
+		k.SetList("resources", lists.Map(scan(r, s, dir, "."), manifest.String))
+	}
+	k.Replace("namespace", spec.Find("targetNamespace"))
+	addPatches(&k, spec, s.Tree, dir)
+	kustomization.Plan(r, s, dir, kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), DisableHelm: true})
+	if substitute != nil {
+		r.AddStep(substitute)
+	} else {
+		r.FillVariables()
+	}
+	commonMetadata(r, spec.Find("commonMetadata"))
+}
+
+// addPatches adds the patches and images of a Kustomization or of a post-renderer.
+func addPatches(k *kustomization.Overlay, from checks.Value, t *revision.Tree, dir string) {
+	k.Common(from, t, dir)
+	k.Images(from.Find("images").Items())
+	k.Extend("patchesStrategicMerge", lists.Map(from.Find("patchesStrategicMerge").Items(), inlinePatch))
+	var patches []*yaml.Node
+	for _, v := range from.Find("patchesJson6902").Items() {
+		patch := v.Node()
+		manifest.Set(patch, []string{"patch"}, inlinePatch(v.Get("patch")))
+		patches = append(patches, patch)
+	}
+	k.Extend("patchesJson6902", patches)
+}
+
+func inlinePatch(v checks.Value) *yaml.Node {
+	text, _ := manifest.JSON(v) // kustomize refuses the empty patch
+	return manifest.String(string(text) + "\n")
+}
+
+// scan lists the resources of a folder that has no kustomization.
+func scan(r *render.Recipe, s *render.Source, dir, below string) []string {
+	entries, _ := s.Tree.ReadDir(path.Join(dir, below)) // discovery reports a folder that cannot be read
+	var out []string
+	for _, e := range entries {
+		relative := below + "/" + e.Name()
+		switch name := path.Join(dir, relative); {
+		case e.IsDir() && kustomize.File(s.Tree, name) != "":
+			out = append(out, relative)
+		case e.IsDir():
+			out = append(out, scan(r, s, dir, relative)...)
+		case path.Ext(name) == ".yaml" || path.Ext(name) == ".yml":
+			// Flux fails on YAML that is no object. Since the repository is in use, a source
+			// that is not in it must ignore such a file.
+			if f := r.Graph.Store().File(s.Tree, name); f.Stats.Documents > 0 || f.Err != nil {
+				out = append(out, relative)
+			}
+		}
+	}
+	return out
+}
+
+func commonMetadata(r *render.Recipe, metadata checks.Value) {
+	if metadata.Blank() {
+		return
+	}
+	r.AddStep(func(out *render.Output) {
+		for _, o := range out.Objects {
+			o.Object = manifest.Edited(o.Object, func(root *yaml.Node) {
+				for _, field := range []string{"labels", "annotations"} {
+					for key, value := range metadata.Find(field).Fields() {
+						manifest.Set(root, []string{"metadata", field, key}, manifest.String(value.Text()))
+					}
+				}
+			})
+		}
+	})
+}

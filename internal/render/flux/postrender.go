@@ -1,0 +1,83 @@
+package flux
+
+import (
+	"cmp"
+	"maps"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// templateKey carries an object's template through a post-renderer.
+var templateKey = []string{"metadata", "annotations", "rollout-pin.dev/template"}
+
+// postRenderAll runs the post-renderers of a HelmRelease.
+func postRenderAll(r *render.Recipe, objects []*checks.Object, renderers []checks.Value) ([]*checks.Object, error) {
+	for _, renderer := range renderers {
+		var err *manifest.Error
+		objects, err = postRender(r, objects, renderer.Find("kustomize"))
+		if err != nil {
+			err.Position = r.Definition().At(renderer)
+			return nil, err
+		}
+	}
+	return objects, nil
+}
+
+// postRender applies the patches and images of one post-renderer.
+func postRender(r *render.Recipe, objects []*checks.Object, spec checks.Value) ([]*checks.Object, *manifest.Error) {
+	if len(objects) == 0 {
+		return nil, nil
+	}
+	var text []byte
+	for _, o := range objects {
+		marked := manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, templateKey, manifest.String(o.Origin.Template)) })
+		document, err := yaml.Marshal(marked.Node())
+		if err != nil {
+			return nil, &manifest.Error{Problem: "the chart's output cannot be written as YAML", Err: err}
+		}
+		text = append(append(text, "---\n"...), document...)
+	}
+	kept := kustomization.Overlay{Base: spec}
+	for _, field := range []string{"patches", "patchesStrategicMerge"} {
+		patches := lists.Filter(spec.Find(field).Items(), func(patch checks.Value) bool { return mayMatch(r, patch) })
+		kept.SetList(field, lists.Map(patches, checks.Value.Node))
+	}
+	t := revision.FromFiles(map[string][]byte{"chart.yaml": text})
+	var k kustomization.Overlay
+	k.Extend("resources", []*yaml.Node{manifest.String("chart.yaml")})
+	addPatches(&k, kept.Value(), t, ".")
+	built, err := kustomize.Load(t, &manifest.Store{Parse: r.Graph.Parse}, ".", k.Value()).YAML()
+	var out []*checks.Object
+	for _, o := range r.Graph.Parse("", built, 0).Objects {
+		out = append(out, unmarked(o, objects[0].Origin.Template))
+	}
+	return out, err
+}
+
+// mayMatch is false for a patch of a kind that the parser drops: it would find no target.
+func mayMatch(r *render.Recipe, patch checks.Value) bool {
+	if patch.Find("target").Exists() {
+		return true
+	}
+	whole, _ := manifest.JSON(patch) // a patch that cannot be read matches nothing
+	text := cmp.Or(patch.Find("patch").Text(), string(whole))
+	return len(r.Graph.Parse("patch.yaml", []byte(text), 0).Objects) > 0
+}
+
+// unmarked moves templateKey back into the origin of an object.
+func unmarked(o *checks.Object, fallback string) *checks.Object {
+	template, mark := cmp.Or(o.Find(templateKey...).Text(), fallback), templateKey
+	if len(maps.Collect(o.Find(mark[:2]...).Fields())) == 1 && o.Find(mark...).Exists() {
+		mark = mark[:2]
+	}
+	o.Origin = checks.Origin{File: template, Template: template}
+	return manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, mark, nil) })
+}

@@ -1,0 +1,169 @@
+package flux
+
+import (
+	"bytes"
+	"cmp"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/fluxcd/pkg/sourceignore"
+	"github.com/fluxcd/pkg/sourceignore/gitignore"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+func sourceRef(def *render.Object, ref checks.Value) checks.Reference {
+	return checks.Reference{
+		GroupKind: checks.GroupKind{Group: manifest.FluxSource, Kind: cmp.Or(ref.Find("kind").Text(), "GitRepository")},
+		Namespace: cmp.Or(ref.Find("namespace").Text(), def.Namespace), Name: cmp.Or(ref.Find("name").Text(), "flux-system"),
+	}
+}
+
+// revisionOf reads spec.ref of a GitRepository or OCIRepository, in Flux's order of precedence.
+func revisionOf(spec checks.Value) (ref string, branch bool) {
+	for _, field := range []string{"commit", "digest", "name", "semver", "tag"} {
+		switch ref := spec.Find("ref", field).Text(); {
+		case ref == "":
+		case field == "semver":
+			return "semver:" + ref, false
+		default:
+			return strings.CutPrefix(ref, "refs/heads/")
+		}
+	}
+	return spec.Find("ref", "branch").Text(), true
+}
+
+// openSource finds the files that source-controller would publish for a source.
+func openSource(r *render.Recipe, ref checks.Reference, probe string) (*render.Source, error) {
+	g, found := r.Graph, r.LookUp(ref)
+	object := cmp.Or(found.Object, new(render.Object)).Object
+	src, spec := render.GitSource{Name: ref.Name}, checks.Value{}
+	if object != nil {
+		spec = object.Find("spec")
+		src.URL = cmp.Or(spec.Find("url").Text(), spec.Find("bucketName").Text())
+		src.Ref, src.Branch = revisionOf(spec)
+		src.Layer = layerSelectionOf(spec)
+	}
+	if g.Live != nil {
+		t, err := g.Live.Artifact(ref, object)
+		if t == g.Tree {
+			return g.WorkTree(), err
+		}
+		r.RecordRemote(src, probe)
+		r.Record(render.InApproval, spec.Find("ignore").Text())
+		return &render.Source{Tree: t, Root: ".", Label: ref.Kind + "/" + ref.Name + ":"}, err
+	}
+	copies := artifactCopies(r, ref)
+	if root, ok := commonRoot(copies); ok {
+		return partOfSource(r, copies, root, probe)
+	}
+	s, err := r.Open(src, probe)
+	if err == nil && render.IsOCI(src.URL) && s.Exact() {
+		r.NoteUnmodeled(found.Object, spec, downloadedSourceFields)
+	} else {
+		r.NoteUnmodeled(found.Object, spec, sourceFields)
+	}
+	if err != nil || !s.Own {
+		r.Record(render.InApproval, spec.Find("ignore").Text())
+	}
+	if len(copies) > 0 {
+		dependOnCopies(r, copies)
+		return nil, errRearranged
+	}
+	if err != nil {
+		if include := spec.Find("include"); !include.Blank() {
+			r.UnmodeledField(found.Object, include)
+		}
+		return nil, err
+	}
+	for _, include := range spec.Find("include").Items() {
+		token := r.LookUp(sourceRef(found.Object, include.Find("repository"))).Token + manifest.Canonical(include)
+		r.Record(render.InDigest, token)
+		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, Digest: manifest.Hash(token), Cause: render.Latent})
+		s.Partial = true
+	}
+	key := artifactKey{s.Tree, s.Root, spec.Find("ignore").Text(), strings.Join(manifest.Texts(spec.Find("sparseCheckout")), "\n")}
+	s.Tree = render.OncePerGraph(g, key, key.filter)
+	return s, nil
+}
+
+type artifactKey struct {
+	tree                 *revision.Tree
+	root, ignore, sparse string
+}
+
+// filter hides what an artifact omits: symbolic links and ignored files.
+func (k artifactKey) filter() *revision.Tree {
+	split := func(name string) []string {
+		return lists.Filter(strings.Split(name, "/"), func(part string) bool { return part != "." })
+	}
+	files := lists.Filter(k.tree.Files(k.root), func(name string) bool { return path.Base(name) == sourceignore.IgnoreFile })
+	slices.SortStableFunc(files, func(a, b string) int { return len(a) - len(b) }) // inner files win
+	var patterns []gitignore.Pattern
+	for _, name := range files {
+		text, _ := k.tree.ReadFile(name) // a file that cannot be read hides nothing
+		patterns = append(patterns, sourceignore.ReadPatterns(bytes.NewReader(text), split(path.Dir(name)))...)
+	}
+	domain := split(k.root)
+	patterns = append(patterns, sourceignore.ReadPatterns(strings.NewReader(k.ignore), domain)...)
+	match := func(name string) bool { return ignoredByDefault(strings.TrimPrefix(name, k.root+"/")) }
+	if len(patterns) > 0 {
+		matcher, known := sourceignore.NewMatcher(append(sourceignore.VCSPatterns(domain), patterns...)), new(manifest.Memo[string, bool])
+		match = func(name string) bool {
+			return known.Get(name, func() bool { return matcher.Match(strings.Split(name, "/"), false) })
+		}
+	}
+	sparse := lists.Map(strings.Fields(k.sparse), func(dir string) string { return path.Join(k.root, dir) })
+	return k.tree.Hide(func(name string, mode fs.FileMode) bool {
+		if sparse != nil && !revision.WithinAny(name, sparse) {
+			return true
+		}
+		return mode == fs.ModeSymlink || match(name)
+	})
+}
+
+var (
+	defaultMatcher = sync.OnceValue(func() gitignore.Matcher { return sourceignore.NewDefaultMatcher(nil, nil) })
+	defaultMatches manifest.Memo[string, bool]
+)
+
+// ignoredByDefault applies Flux's default patterns. Each of them is about one path element
+// with a dot in it, and few such elements are distinct.
+func ignoredByDefault(name string) bool {
+	for element := range strings.SplitAfterSeq(name, "/") {
+		base, isDir := strings.CutSuffix(element, "/")
+		if strings.Contains(base, ".") && defaultMatches.Get(element, func() bool { return defaultMatcher().Match([]string{base}, isDir) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// supplementSources covers how the OCIRepositories of a unit select their content.
+func supplementSources(r *render.Recipe, supplements map[string]string) {
+	for ref, sources := range r.Lookups() {
+		if ref.Kind != "OCIRepository" {
+			continue
+		}
+		// These are unmodeled only until the artifact is downloaded, so they replace those entries.
+		delete(supplements, "spec.ref.semverFilter of its OCIRepository")
+		delete(supplements, "spec.layerSelector of its OCIRepository")
+		for _, source := range sources {
+			filter, selector := source.Find("spec", "ref", "semverFilter"), source.Find("spec", "layerSelector")
+			if !filter.Blank() || !selector.Blank() {
+				supplements["the semverFilter or layerSelector of OCIRepository "+source.Name] += source.Public(filter) + source.Public(selector)
+			}
+		}
+	}
+}
+
+func layerSelectionOf(spec checks.Value) render.LayerSelection {
+	return render.LayerSelection{TagFilter: spec.Find("ref", "semverFilter").Text(), MediaType: spec.Find("layerSelector", "mediaType").Text()}
+}

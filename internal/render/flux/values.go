@@ -1,0 +1,176 @@
+package flux
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/fluxcd/pkg/apis/meta"
+	"github.com/fluxcd/pkg/chartutil"
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// valuesFrom are the sources of values of a HelmRelease.
+type valuesFrom struct {
+	r   *render.Recipe
+	rel *chart.Release
+	// invalid is the error in spec.valuesFrom.
+	invalid error
+	// refs are the references that can be merged, and objects has their data.
+	refs    []meta.ValuesReference
+	objects valuesClient
+	// overridesFrom is the first of refs that takes precedence over all that cannot be read, or -1.
+	overridesFrom int
+	// hidden is a token for what cannot be read.
+	hidden string
+}
+
+// planValues plans the values of a HelmRelease. It returns a token for those that are hidden.
+func planValues(r *render.Recipe, rel *chart.Release, spec checks.Value) (hidden string) {
+	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}, overridesFrom: -1}
+	var all []meta.ValuesReference
+	v.invalid = manifest.Decode(spec.Find("valuesFrom"), &all)
+	for _, from := range all {
+		v.lookUp(from)
+	}
+	rel.Incomplete = rel.Incomplete || v.hidden != ""
+	r.Content |= chart.Mentioned(spec.Find("values"))
+	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs) }
+	if v.overridesFrom >= 0 {
+		rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs[v.overridesFrom:]) }
+	}
+	return v.hidden
+}
+
+func (v *valuesFrom) lookUp(from meta.ValuesReference) {
+	key := from.GetValuesKey()
+	found := v.r.LookUp(checks.Reference{GroupKind: checks.GroupKind{Kind: from.Kind}, Namespace: v.r.Definition().Namespace, Name: from.Name}, key)
+	if found.Absent && from.Optional {
+		return
+	}
+	if found.Object == nil {
+		v.addHidden(from, found.Token)
+		return
+	}
+	data := manifest.Data(found.Object.Object)
+	text := data[key]
+	encrypted := render.WhyHidden(text) != ""
+	switch {
+	case encrypted && from.TargetPath != "", !chart.ReadableValues(text):
+		v.addHidden(from, text)
+		return
+	case encrypted: // only single values are
+		v.add(from, data)
+		v.rel.Incomplete = true
+	default:
+		v.add(from, data)
+		v.hidden += found.Object.Tokens()
+		if hasStandIns(found.Object, key) {
+			v.overridesFrom = len(v.refs)
+		}
+	}
+	v.r.Content |= manifest.Mentioned(text)
+	v.rel.Substituted = append(v.rel.Substituted, found.Object.Secrets...)
+	if from.Kind == manifest.Secret.Kind {
+		v.addSensitive(text)
+	}
+}
+
+func (v *valuesFrom) add(from meta.ValuesReference, data map[string]string) {
+	v.objects.data[from.Kind+"/"+from.Name] = data
+	v.refs = append(v.refs, from)
+}
+
+// addHidden notes a source that cannot be read. One that sets a single value gets a stand-in.
+func (v *valuesFrom) addHidden(from meta.ValuesReference, token string) {
+	v.hidden += token + fmt.Sprint(from)
+	if from.TargetPath == "" {
+		v.overridesFrom = len(v.refs)
+		return
+	}
+	from.Name = fmt.Sprint("hidden/", len(v.refs)) // its other keys may be readable
+	v.add(from, map[string]string{from.GetValuesKey(): chart.HiddenValue(token)})
+}
+
+// addSensitive notes the values in an entry of a Secret.
+func (v *valuesFrom) addSensitive(text string) {
+	v.rel.Sensitive = append(v.rel.Sensitive, strings.TrimSpace(text))
+	manifest.Leaves(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf checks.Value) {
+		if render.WhyHidden(leaf.Text()) == "" && !chart.IsSOPSField(leaf.Path()) {
+			v.rel.Sensitive = append(v.rel.Sensitive, leaf.Text())
+		}
+	})
+}
+
+// merge merges some of the references and the inline values with Flux's library.
+func (v *valuesFrom) merge(spec checks.Value, refs []meta.ValuesReference) (chart.Values, error) {
+	def := v.r.Definition()
+	var inline chart.Values
+	if v.invalid != nil || manifest.Decode(spec.Find("values"), &inline) != nil {
+		return nil, manifest.Errorf(def.At(spec), "spec.values must be a map, and spec.valuesFrom a list of references")
+	}
+	for _, from := range refs {
+		err := sandbox.CheckYAML(v.objects.data[from.Kind+"/"+from.Name][from.GetValuesKey()])
+		if err != nil && from.TargetPath == "" {
+			return nil, manifest.Errorf(def.At(spec.Find("valuesFrom")), "key %s of %s %s: %v", from.GetValuesKey(), from.Kind, from.Name, err)
+		}
+	}
+	merged, err := chartutil.ChartValuesFromReferences(v.r.Graph.Context(), logr.Discard(), v.objects, def.Namespace, inline, refs...)
+	if bad, ok := errors.AsType[*chartutil.ErrValuesReference](err); ok {
+		// The library's own message may quote a secret.
+		if fault := invalidValuesFile(v.r, v.objects.data[bad.Kind+"/"+bad.Name.Name][bad.Key]); fault != nil {
+			return nil, fault
+		}
+		return nil, manifest.Errorf(def.At(spec.Find("valuesFrom")), "key %s of %s %s: %v", bad.Key, bad.Kind, bad.Name.Name, bad.Reason)
+	}
+	return merged, err
+}
+
+// invalidValuesFile reports the file from which a generator took values that do not parse.
+func invalidValuesFile(r *render.Recipe, text string) *manifest.Error {
+	g := r.Graph
+	for _, name := range r.ProviderInputs() {
+		if content, _ := g.Tree.ReadFile(name); text != "" && string(content) == text {
+			return cmp.Or(g.Store().File(g.Tree, name).Err, manifest.Errorf(checks.Position{File: name, Line: 1}, "not a map of values"))
+		}
+	}
+	return nil
+}
+
+// hasStandIns reports whether a chart wrote an entry of a ConfigMap or Secret without knowing it.
+func hasStandIns(o *render.Object, key string) bool {
+	return slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool {
+		return o.Origin.Template != "" && slices.Contains(manifest.Keys(field.Field), key)
+	})
+}
+
+// valuesClient serves ConfigMaps and Secrets to Flux's library, which only calls Get.
+type valuesClient struct {
+	client.Client
+	data map[string]map[string]string
+}
+
+func (c valuesClient) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	switch o := into.(type) {
+	case *corev1.ConfigMap:
+		o.Data = c.data["ConfigMap/"+key.Name]
+	case *corev1.Secret:
+		o.Data = map[string][]byte{}
+		for name, value := range c.data["Secret/"+key.Name] {
+			o.Data[name] = []byte(value)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,126 @@
+package flux
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// postBuild is what a Kustomization substitutes.
+type postBuild struct {
+	values map[string]string
+	secret map[string]bool
+	// hidden says what is not known about a variable: it is encrypted, or a source that
+	// is not at hand may override it. Unknown says the same of all other variables.
+	hidden  map[string]render.Opaque
+	unknown render.Opaque
+}
+
+// planPostBuild returns the step that substitutes variables, nil if Flux does not.
+func planPostBuild(r *render.Recipe, spec checks.Value) func(*render.Output) {
+	if !spec.Exists() {
+		return nil
+	}
+	g, def := r.Graph, r.Definition()
+	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hidden: map[string]render.Opaque{}}
+	for _, from := range spec.Find("substituteFrom").Items() {
+		ref := checks.Reference{GroupKind: checks.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
+		p.read(ref, r.LookUp(ref))
+	}
+	for name, v := range spec.Find("substitute").Fields() {
+		p.set(name, v.Text(), def, v.Path())
+	}
+	if len(p.hidden)+len(g.Variables) == 0 && p.unknown.Token == "" && spec.Find("substituteStrategy").Text() != "Always" {
+		return func(*render.Output) {}
+	}
+	scope := variables.Scope{
+		Given: g.Variables, Flux: p.values, Complete: p.unknown.Token == "",
+		Secret: func(name, value string) bool {
+			if p.secret[name] {
+				return true
+			}
+			return g.Secret != nil && g.Secret(name, value)
+		},
+	}
+	return func(out *render.Output) {
+		for _, o := range out.Objects {
+			o.Object = scope.Fill(o.Object)
+			p.annotate(g, o)
+		}
+		for i, gap := range out.Gaps {
+			if gap.Digest != "" && gap.Cause != render.Latent { // an omitted part may use any variable
+				out.Gaps[i].Digest = manifest.Hash(gap.Digest, fmt.Sprint(p.values, p.hidden, p.unknown))
+			}
+		}
+	}
+}
+
+func (p *postBuild) read(ref checks.Reference, found render.Found) {
+	complete := found.Absent || found.Object != nil
+	if o := found.Object; o != nil {
+		for name, value := range manifest.Data(o.Object) {
+			complete = complete && !strings.HasPrefix(name, kustomize.UnknownKeys)
+			p.set(name, value, o, cmp.Or(o.Find("stringData", name), o.Find("data", name)).Path())
+		}
+	}
+	if complete {
+		return
+	}
+	reason := "may come from " + ref.Kind + " " + ref.Name + ", which is not in the repository"
+	p.unknown = render.Opaque{Token: p.unknown.Token + found.Token, Reason: reason}
+	for name, old := range p.hidden {
+		p.hidden[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason)}
+	}
+}
+
+// set takes a variable from a field of an object, with what is hidden about that field.
+func (p *postBuild) set(name, value string, from *render.Object, field string) {
+	p.values[name] = strings.ReplaceAll(value, "\n", "")
+	p.hidden[name] = render.Opaque{}
+	p.secret[name] = from.Kind == manifest.Secret.Kind
+	if reason := render.WhyHidden(value); reason != "" {
+		p.hidden[name] = render.Opaque{Token: value, Reason: reason}
+		delete(p.values, name)
+	}
+	for _, opaque := range from.Opaque {
+		if opaque.Field == field {
+			p.hidden[name] = render.Opaque{Token: p.hidden[name].Token + opaque.Token, Reason: opaque.Reason}
+		}
+	}
+	for _, used := range from.Placeholders {
+		if used.Field == field {
+			p.secret[name] = p.secret[name] || used.Secret
+			if used.Use >= checks.Open {
+				delete(p.values, name)
+			}
+		}
+	}
+}
+
+// annotate marks the fields that depend on hidden variables, and conceals secret values.
+func (p *postBuild) annotate(g *render.Graph, o *render.Object) {
+	for _, used := range o.Placeholders {
+		hidden, known := p.hidden[used.Name]
+		if !known {
+			hidden = p.unknown
+		}
+		if hidden.Token != "" {
+			// Where a value is at hand, the comparison itself shows that the text changed.
+			text := used.Text
+			if used.Use < checks.Open {
+				text = ""
+			}
+			o.Opaque = append(o.Opaque, render.Opaque{Field: used.Field, Token: manifest.Hash(used.Name, text, hidden.Token), Reason: "uses " + used.String() + ", which " + hidden.Reason})
+		}
+		if value, ok := p.values[used.Name]; ok && p.secret[used.Name] {
+			g.ConcealValue(used.Name, value)
+			o.Secrets = append(o.Secrets, value)
+		}
+	}
+}

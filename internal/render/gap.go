@@ -1,0 +1,135 @@
+package render
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Gap is a unit, or a part of one, that could not be rendered. A gap that states neither a
+// cause nor an extent fails the gate when it changes.
+type Gap struct {
+	checks.Position
+	Cause  Cause
+	Extent Extent
+	// Reason says why, and How what the user can do.
+	Reason, How string
+	// Name is the chart or URL, for --unrelated.
+	Name string
+	// Digest changes with everything that the missing part may depend on.
+	Digest string
+	// Excluded is true if --ignore or --unrelated names the part, whatever its cause and extent.
+	Excluded bool
+	// Holds is the list of OnlyListed: ConfigMaps, Secrets and Namespaces that a pool may refer
+	// to, and kinds that the setting machineKinds may name.
+	Holds []kinds.Link
+	// Uses are the objects that the part may read, beside those that Digest covers.
+	Uses []kinds.Link
+	// Err is the underlying error, for errors.Is.
+	Err error
+}
+
+// Cause says why a part is missing.
+type Cause int
+
+// The causes of a gap.
+const (
+	// Unavailable means that the real tool may render the part, but it cannot be done here.
+	Unavailable Cause = iota
+	// Broken means that the real tool would fail too.
+	Broken
+	// RejectsValues means that a chart fails with its values, also in the real tool. That is
+	// a fault only in a unit that rendered before.
+	RejectsValues
+	// LacksValues means that a chart fails with the values that are known, and has others.
+	LacksValues
+	// Nameless is an object without a name, such as a patch or a test assertion.
+	Nameless
+	// Latent means that nothing is missing unless the digest changes.
+	Latent
+)
+
+// FailsForReal reports whether the real tool would fail too.
+func (c Cause) FailsForReal() bool { return c == Broken || c == RejectsValues }
+
+// Fails reports whether rendering failed, whether or not the real tool would.
+func (c Cause) Fails() bool { return c.FailsForReal() || c == LacksValues }
+
+// Extent says what a missing part may contain.
+type Extent int
+
+// The extents of a gap.
+const (
+	// AnyObjects is assumed unless more is known.
+	AnyObjects Extent = iota
+	// OnlyFields means that the rendered objects stand for the part: it may change them, but
+	// removing their unit removes nothing else.
+	OnlyFields
+	// OnlyListed means nothing machine-related and no unit, except for what Holds lists.
+	OnlyListed
+	// NothingApplied means that the part reaches no cluster.
+	NothingApplied
+)
+
+// Advice that several gaps share.
+const (
+	ReviewIt = "review the change and approve it, or name the unit with --unrelated if it makes no machines"
+	RenderIt = "render it and pipe the result to -f -, or name it with --unrelated if it makes no machines"
+	repairIt = "repair the file, or leave it out with --ignore"
+)
+
+// BrokenGap describes input that the real tool would refuse too.
+func BrokenGap(err *manifest.Error) Gap {
+	return Gap{Position: err.Position, Reason: err.Problem, How: repairIt, Cause: Broken, Err: err.Err}
+}
+
+// RemoteError says that something from outside the repository is not available.
+type RemoteError struct {
+	// what is the reason of the gap, and name is for --unrelated.
+	What, Name string
+	Err        error
+}
+
+// UnavailableGap describes a source or chart that could not be had.
+func UnavailableGap(err error) Gap {
+	remote, ok := errors.AsType[*RemoteError](err)
+	if !ok {
+		return Gap{Reason: err.Error(), How: RenderIt}
+	}
+	how := "check its URL, version and credentials, give a local copy with --source"
+	switch {
+	case errors.Is(remote.Err, fetch.ErrDisabled):
+		how = "run with --fetch, give a local copy with --source"
+	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
+		how = "allow the host with --fetch-allow"
+	}
+	return Gap{Reason: remote.Error(), Name: remote.Name, Err: remote.Err, How: how + ", or name it with --unrelated if it makes no machines"}
+}
+
+// Malformed reports an object that no rule can look into, so that its content would pass unseen.
+func Malformed(o *checks.Object) (gap Gap, bad bool) {
+	switch {
+	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):
+		return Gap{Position: o.At(o.Value), Reason: "a template that is not rendered", How: "render it and pipe the result to -f -, or leave the file out with --ignore"}, true
+	case o.Name == "" && !o.Find("metadata", "generateName").Exists():
+		return Gap{Position: o.At(o.Value), Reason: "a " + o.Kind + " without metadata.name cannot be compared with anything", Cause: Nameless, How: "give it a name, or leave the file out with --ignore"}, true
+	case o.GroupKind() != manifest.Cluster:
+		return Gap{}, false
+	}
+	workers := o.Find("spec", "topology", "workers")
+	for _, v := range []checks.Value{o.Find("spec"), o.Find("spec", "topology"), workers} {
+		if v.Exists() && !v.IsMap() {
+			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a map", v.Path())), true
+		}
+	}
+	for _, v := range []checks.Value{workers.Find("machineDeployments"), workers.Find("machinePools")} {
+		if v.Exists() && !v.IsList() {
+			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a list", v.Path())), true
+		}
+	}
+	return Gap{}, false
+}

@@ -1,0 +1,91 @@
+package render
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"k8s.io/client-go/kubernetes/scheme"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// HiddenInput records values that are left out of a render. They matter if they change
+// and the unit can make machines, or something that a pool reads.
+func (r *Recipe) HiddenInput(reason, token string) {
+	r.AddStep(func(out *Output) {
+		content := out.Content()
+		if !r.Remote {
+			content |= r.Content
+		}
+		gap := Gap{Cause: Latent, Extent: OnlyFields, Reason: reason, How: ReviewIt, Digest: manifest.Hash(token)}
+		if out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) {
+			out.Gaps = append(out.Gaps, gap)
+			return
+		}
+		gap.Extent, gap.Holds = OnlyListed, out.templatedLinks()
+		if len(gap.Holds) > 0 {
+			out.Gaps = append(out.Gaps, gap)
+		}
+	})
+}
+
+// templatedLinks lists what the templates of a chart give that a pool or machineKinds may name.
+func (out *Output) templatedLinks() []kinds.Link {
+	var links []kinds.Link
+	for _, o := range out.Objects {
+		switch gk := o.GroupKind(); {
+		case o.Origin.Template == "":
+		case manifest.ContentOf(gk) == manifest.Values:
+			links = append(links, o.Link())
+		case MayBeInHouse(gk):
+			links = append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: o.Name})
+		}
+	}
+	for _, unrendered := range out.Gaps {
+		links = append(links, lists.Filter(unrendered.Holds, func(l kinds.Link) bool { return l.Group != "" })...)
+	}
+	return links
+}
+
+// Link names a ConfigMap, Secret or Namespace as a pool would refer to it.
+func (o *Object) Link() kinds.Link {
+	if manifest.MakesSecret(o.GroupKind()) {
+		return kinds.Link{Kind: manifest.Secret.Kind, Name: cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)}
+	}
+	return kinds.Link{Kind: o.Kind, Name: o.Name}
+}
+
+// MayBeInHouse reports whether only the setting machineKinds can relate a kind to machines.
+func MayBeInHouse(gk checks.GroupKind) bool {
+	switch {
+	case kinds.RoleOf(gk) != kinds.Unrelated, manifest.ContentOf(gk) != 0:
+		return false
+	case gk == manifest.CRD, BuiltInGroup(gk.Group), BuiltInKind(gk.Kind):
+		return false
+	}
+	return true
+}
+
+// builtIn are the kinds of Kubernetes itself.
+var builtIn = sync.OnceValue(func() (all []checks.GroupKind) {
+	for gvk := range scheme.Scheme.AllKnownTypes() {
+		if !kinds.InAPI(gvk.Group) {
+			all = append(all, checks.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
+		}
+	}
+	return all
+})
+
+// BuiltInKind reports whether Kubernetes itself has a kind of that name.
+func BuiltInKind(kind string) bool {
+	return slices.ContainsFunc(builtIn(), func(gk checks.GroupKind) bool { return gk.Kind == kind })
+}
+
+// BuiltInGroup reports whether an API group is one of Kubernetes itself.
+func BuiltInGroup(group string) bool {
+	return slices.ContainsFunc(builtIn(), func(gk checks.GroupKind) bool { return gk.Group == group })
+}

@@ -1,0 +1,128 @@
+// Package kustomization plans the build of a folder with kustomize, together with its remote
+// parts and charts. Package kustomize does the build.
+package kustomization
+
+import (
+	"errors"
+	"path"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Options say what a controller changes about a build.
+type Options struct {
+	// Root, if present, replaces the folder's kustomization.
+	Root checks.Value
+	// Patches are those of the definition that went into Root.
+	Patches []checks.Value
+	// DisableHelm leaves helmCharts out, as Flux does.
+	DisableHelm bool
+}
+
+// folderBuild is the planned build of a folder.
+type folderBuild struct {
+	recipe  *render.Recipe
+	source  *render.Source
+	options Options
+	plan    *kustomize.Plan
+	// settings are those of the definition, which apply to omitted parts too.
+	settings []string
+	// suppliers has an entry for each omitted part, nil if that cannot be supplied.
+	suppliers []supplier
+}
+
+// Plan plans the build of a folder.
+func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
+	plan := kustomize.Load(s.Tree, r.Graph.Store(), dir, options.Root)
+	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, settings: r.Recorded(render.InApproval)}
+	r.Read(s, plan.Inputs...)
+	r.Content |= plan.Content
+	r.Cyclic = plan.Cyclic
+	for _, o := range plan.Omitted {
+		r.Record(render.InDigest, o.Digest)
+		b.suppliers = append(b.suppliers, supplierOf(r, s, o, options))
+	}
+	remotePatches(r, plan)
+	remoteGeneratorFiles(r, s, plan)
+	r.AddStep(b.run)
+}
+
+func (b *folderBuild) run(out *render.Output) {
+	part := new(render.Output)
+	for i, o := range b.plan.Omitted {
+		if gap, missing := b.supply(o, b.suppliers[i]); missing {
+			part.Gaps = append(part.Gaps, gap)
+		}
+	}
+	g := b.recipe.Graph
+	var patches []checks.Source
+	for _, patch := range b.options.Patches {
+		text := patch.Get("patch")
+		patches = append(patches, kustomize.InlinePatch(g.Tree, g.Store(), b.recipe.Definition().At(text), text.Text())...)
+	}
+	objects, err := b.plan.Objects(patches)
+	part.Add(objects)
+	if err != nil {
+		part.Gaps = append(part.Gaps, b.failure(err, part.Gaps))
+	}
+	out.Merge(part, b.source)
+}
+
+// supply gives the plan an omitted part, or returns the gap in its place.
+func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
+	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, Name: o.Name}
+	if o.Missing {
+		gap.How = "commit that file, remove the entry, or name it with --unrelated if it makes no machines"
+	}
+	if supply != nil && !b.recipe.Graph.IsUnrelated(o.Name) {
+		err := supply(b.plan)
+		if err == nil {
+			return render.Gap{}, false
+		}
+		gap = render.UnavailableGap(err)
+	}
+	if o.Component {
+		gap.Err = errors.Join(ErrComponentOmitted, gap.Err)
+	}
+	gap.Position = o.Position
+	gap.Digest = manifest.Hash(append(b.settings, o.Digest)...)
+	if b.reallyLacks(o) {
+		gap.Cause = render.Broken
+	}
+	return gap, true
+}
+
+// reallyLacks reports whether the real build lacks a file too. Without a controller or a base
+// revision that has it, the file may be one that is kept out of git.
+func (b *folderBuild) reallyLacks(o kustomize.Omission) bool {
+	other := b.recipe.Graph.Other
+	switch {
+	case !o.Missing, b.source.Partial, other == nil:
+		return false
+	case b.recipe.Definition() != nil:
+		return true
+	}
+	return other.Exists(path.Join(path.Dir(o.File), o.Name))
+}
+
+// failure is the gap of a build that fails, perhaps because of the omitted parts.
+func (b *folderBuild) failure(err *manifest.Error, omitted []render.Gap) render.Gap {
+	gap := render.BrokenGap(err)
+	switch {
+	case b.plan.Err == nil && len(b.plan.Omitted) > 0, b.plan.Remote:
+		gap.Cause = render.Unavailable // it may build together with what was omitted
+	case b.recipe.Definition() == nil && b.recipe.Graph.Store().File(b.source.Tree, err.File).Template:
+		gap.Cause = render.Unavailable // it may build after a templating step
+	}
+	if b.plan.Err == nil && len(omitted) > 0 && omitted[0].Cause != render.Broken {
+		gap.Reason = omitted[0].Reason + ", and without that " + gap.Reason
+		gap.How, gap.Err = omitted[0].How, omitted[0].Err
+	}
+	return gap
+}
+
+// ErrComponentOmitted is in the gap of a component. It may change any object of its unit.
+var ErrComponentOmitted = errors.New("a component is not applied")

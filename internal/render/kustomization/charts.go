@@ -1,0 +1,121 @@
+package kustomization
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+
+	"sigs.k8s.io/kustomize/api/konfig"
+	"sigs.k8s.io/kustomize/kyaml/kio"
+	"sigs.k8s.io/kustomize/kyaml/yaml"
+	"sigs.k8s.io/kustomize/kyaml/yaml/merge2"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// inflation plans a chart as `kustomize build --enable-helm` renders it.
+func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplier {
+	entry := o.Chart
+	spec, names, remote := entry.Spec, r.Names, r.Remote
+	var c *chart.Chart
+	if entry.Dir != "" {
+		c = chart.Local(r, s, entry.Dir)
+	} else {
+		content := r.Content
+		c = chart.Remote(r, spec.Find("repo").Text(), spec.Find("name").Text(), cmp.Or(spec.Find("version").Text(), "*"))
+		r.Content = content
+		r.WillDownload(o.Name, c.Prefetch)
+	}
+	// The chart is only a part of the unit: the rest is rendered even if it is unrelated.
+	r.Names, r.Remote = names, remote
+	options := helm.Release{
+		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
+		APIVersions: manifest.Texts(spec.Find("apiVersions")), IncludeCRDs: manifest.True(spec.Find("includeCRDs")),
+	}
+	return func(plan *kustomize.Plan) error {
+		loaded, err := c.Load()
+		if err != nil {
+			return err
+		}
+		options.Values, err = inflationValues(s.Tree, entry, loaded)
+		if err != nil {
+			return err
+		}
+		if len(options.APIVersions) == 0 {
+			options.APIVersions = chart.MachineAPIs(r.Graph, loaded)
+		}
+		rendered, err := loaded.Render(r.Graph.Context(), options)
+		if err != nil {
+			return err
+		}
+		text, err := inflated(r, rendered, manifest.True(spec.Find("skipHooks")))
+		if err == nil {
+			plan.Supply(o, text)
+		}
+		return err
+	}
+}
+
+func inflationValues(t *revision.Tree, entry *kustomize.Chart, c *helm.Chart) (chart.Values, error) {
+	files := lists.Map(append([]string{entry.ValuesFile}, entry.AdditionalValues...), func(name string) render.File {
+		text, _ := t.ReadFile(name) // the plan found it
+		if name == "" {
+			text, _ = c.File("values.yaml")
+		}
+		return render.File{Name: name, Text: text}
+	})
+	merged, err := chart.MergeFiles(files)
+	inline := entry.Spec.Find("valuesInline")
+	if err != nil || inline.Blank() {
+		return merged, err
+	}
+	top, below := yaml.NewRNode(inline.Node()), yaml.NewMapRNode(nil)
+	if parsed, invalid := yaml.Parse(string(files[0].Text)); invalid == nil {
+		below = parsed
+	}
+	switch entry.Spec.Find("valuesMerge").Text() {
+	case "replace":
+	case "merge":
+		top, err = merge2.Merge(below, top, yaml.MergeOptions{})
+	default:
+		top, err = merge2.Merge(top, below, yaml.MergeOptions{})
+	}
+	if err == nil {
+		files[0].Text, err = top.MarshalJSON()
+	}
+	if err != nil {
+		return nil, errors.New("valuesInline cannot be merged with the values file")
+	}
+	return chart.MergeFiles(files)
+}
+
+// inflated joins a chart's output, marked so that kustomize leaves its namespaces alone.
+func inflated(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([]byte, error) {
+	var out bytes.Buffer
+	encoder := yaml.NewEncoder(&out)
+	for _, m := range rendered.Manifests {
+		f := r.Graph.Parse(m.Template, m.Text, 0)
+		if f.Err != nil {
+			return nil, helm.NewFault(m.Template, "its output is "+f.Err.Problem)
+		}
+		if m.RandomVariant != nil && f.Content&^manifest.Values != 0 {
+			return nil, helm.NewFault(m.Template, "its output depends on a random value or the clock")
+		}
+		documents, err := (&kio.ByteReader{Reader: bytes.NewReader(m.Text), OmitReaderAnnotations: true}).Read()
+		for _, d := range documents {
+			if !skipHooks || d.GetAnnotations()["helm.sh/hook"] == "" {
+				err = cmp.Or(err, d.PipeE(yaml.SetAnnotation(konfig.HelmGeneratedAnnotation, "true")), encoder.Encode(d.YNode()))
+			}
+		}
+		if err != nil {
+			return nil, helm.NewFault(m.Template, "its output is not a list of Kubernetes objects")
+		}
+	}
+	return out.Bytes(), nil
+}

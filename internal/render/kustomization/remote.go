@@ -1,0 +1,189 @@
+package kustomization
+
+import (
+	"cmp"
+	"errors"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// supplier gives a plan a part that kustomize may not read itself.
+type supplier func(*kustomize.Plan) error
+
+// supplierOf plans a chart in helmCharts, or a remote resource or component. It returns nil for other parts.
+func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, options Options) supplier {
+	g := r.Graph
+	switch {
+	case o.Chart != nil && !options.DisableHelm:
+		return inflation(r, s, o)
+	case o.Base != nil:
+		g.NoteURL(o.Base.URL)
+		r.WillDownload(o.Name, func() { _, _ = g.DownloadCommit(o.Base.URL, o.Base.Ref) })
+	case o.URL != "":
+		g.NoteURL(o.URL)
+		r.WillDownload(o.Name, func() { _, _, _ = downloadFile(g, o.URL) })
+	default:
+		return nil
+	}
+	return func(plan *kustomize.Plan) error { return supplyRemote(g, plan, o, 0) }
+}
+
+// remotePatches plans the patches that a kustomization names by their URLs.
+func remotePatches(r *render.Recipe, plan *kustomize.Plan) {
+	g := r.Graph
+	for _, patch := range plan.RemotePatches {
+		g.NoteURL(patch.URL)
+		r.WillDownload(patch.URL, func() { _, _, _ = downloadFile(g, patch.URL) })
+	}
+	r.AddStep(func(*render.Output) { supplyPatches(g, plan) })
+}
+
+func supplyPatches(g *render.Graph, plan *kustomize.Plan) {
+	plan.SupplyPatches(func(url string) ([]byte, error) {
+		text, _, err := downloadFile(g, url)
+		if err != nil {
+			return nil, &render.RemoteError{What: kustomize.NotFetched(url), Name: url, Err: err}
+		}
+		return text, nil
+	})
+}
+
+// remoteGeneratorFiles plans the files of ConfigMaps that a kustomization names by their URLs.
+// One that is not available keeps its stand-in, which makes the users of its key unknown.
+func remoteGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan) {
+	g := r.Graph
+	for _, f := range plan.GeneratorFiles {
+		g.NoteURL(f.URL)
+		if g.IsUnrelated(f.URL) {
+			continue
+		}
+		r.WillDownload(f.URL, func() { _, _ = g.DownloadText(f.URL) })
+		r.AddStep(func(out *render.Output) {
+			if err := supplyGeneratorFile(g, plan, f); err != nil && !errors.Is(err, fetch.ErrDisabled) {
+				gap := render.UnavailableGap(&render.RemoteError{What: kustomize.NotFetched(f.URL), Name: f.URL, Err: err})
+				gap.Cause, gap.Extent = render.Latent, render.OnlyListed
+				gap.Position, gap.Digest = f.Position, manifest.Hash(f.URL)
+				out.Merge(&render.Output{Gaps: []render.Gap{gap}}, s)
+			}
+		})
+	}
+}
+
+func supplyGeneratorFile(g *render.Graph, plan *kustomize.Plan, f kustomize.GeneratorFile) error {
+	text, err := g.DownloadText(f.URL)
+	if err == nil {
+		plan.SupplyGeneratorFile(f, text)
+	}
+	return err
+}
+
+// maxRemoteDepth bounds remote bases that name further ones.
+const maxRemoteDepth = 4
+
+// supplyRemote gives a plan an entry of its resources or components.
+func supplyRemote(g *render.Graph, plan *kustomize.Plan, o kustomize.Omission, depth int) error {
+	if !o.Component {
+		text, err := remoteResource(g, o, depth)
+		if err == nil {
+			plan.Supply(o, text)
+		}
+		return err
+	}
+	t, err := g.DownloadCommit(o.Base.URL, o.Base.Ref)
+	if err != nil {
+		return remoteBaseError(o, err)
+	}
+	component, err := remotePlan(g, t, o, depth)
+	if err == nil {
+		plan.Mount(o, component)
+	}
+	return err
+}
+
+// remoteResource gets an entry of resources that is a git folder or a file. Some URLs may be either.
+func remoteResource(g *render.Graph, o kustomize.Omission, depth int) ([]byte, error) {
+	if o.Base == nil {
+		return remoteFile(g, o)
+	}
+	t, err := g.DownloadCommit(o.Base.URL, o.Base.Ref)
+	if err == nil {
+		return remoteBase(g, t, o, depth)
+	}
+	if o.URL != "" && o.Base.Ref == "" {
+		if text, notAFile := remoteFile(g, o); notAFile == nil {
+			return text, nil
+		}
+	}
+	return nil, remoteBaseError(o, err)
+}
+
+func remoteFile(g *render.Graph, o kustomize.Omission) ([]byte, error) {
+	text, f, err := downloadFile(g, o.URL)
+	if err == nil && f.Stats.Documents == 0 {
+		err = errors.New("it holds no Kubernetes objects")
+	}
+	if err != nil {
+		return nil, &render.RemoteError{What: o.Reason, Name: o.Name, Err: err}
+	}
+	return text, nil
+}
+
+func remoteBaseError(o kustomize.Omission, cause error) error {
+	url, what := fetch.NormalizeURL(o.Base.URL), "base"
+	if o.Component {
+		what = "component"
+	}
+	return &render.RemoteError{What: "its " + what + " " + url + " is remote", Name: url, Err: cause}
+}
+
+func remoteBase(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) ([]byte, error) {
+	plan, err := remotePlan(g, t, base, depth)
+	if err != nil {
+		return nil, err
+	}
+	text, fault := plan.YAML()
+	if fault != nil {
+		return nil, remoteBaseError(base, fault)
+	}
+	return text, nil
+}
+
+// remotePlan plans a folder of another repository, with all that is remote to that.
+func remotePlan(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) (*kustomize.Plan, error) {
+	plan := kustomize.Load(t, g.Store(), (&render.Source{Root: "."}).Path(base.Base.Dir), checks.Value{})
+	supplyPatches(g, plan)
+	for _, f := range plan.GeneratorFiles {
+		_ = supplyGeneratorFile(g, plan, f) // it keeps its stand-in
+	}
+	var failed error
+	for _, o := range plan.Omitted {
+		isRemote := o.Base != nil || o.URL != ""
+		if !isRemote || depth == maxRemoteDepth {
+			return nil, remoteBaseError(base, errors.New(o.Reason))
+		}
+		// The others are tried too, so that one run names every refused host.
+		failed = cmp.Or(failed, supplyRemote(g, plan, o, depth+1))
+	}
+	if failed == nil && plan.Err != nil {
+		failed = remoteBaseError(base, plan.Err)
+	}
+	return plan, failed
+}
+
+// downloadFile gets YAML for kustomize, which must not see text past the limits of our parser.
+func downloadFile(g *render.Graph, url string) ([]byte, *manifest.File, error) {
+	text, err := g.DownloadText(url)
+	if err != nil {
+		return nil, nil, err
+	}
+	f := g.Parse("remote.yaml", text, 0)
+	if f.Err != nil {
+		return nil, nil, errors.New(f.Err.Problem)
+	}
+	return text, f, nil
+}

@@ -1,0 +1,160 @@
+package render
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Object is a rendered object.
+type Object struct {
+	*checks.Object
+	// Opaque lists the fields whose real value is not known, or is secret.
+	Opaque []Opaque
+	// Secrets are the values of Secrets that Flux substituted into it.
+	Secrets []string
+	// Globbing names the only file globbing of Argo CD with which an Application is generated.
+	Globbing string
+}
+
+// Opaque is such a field.
+type Opaque struct {
+	Field string
+	// Token is the same on both sides if the real value is.
+	Token string
+	// Reason completes a sentence that begins with the field.
+	Reason string
+	// Masked is true if the field holds a stand-in, which must not be compared.
+	Masked bool
+	// Random is true if every render gives another value.
+	Random bool
+	// Assumed is true if the field holds its probable value. Where that changes, the rules judge it.
+	Assumed bool
+	// Computed is true if the token stands for how a chart computes the field.
+	Computed bool
+	// Guard is true if the token stands for the conditions under which the object exists.
+	Guard bool
+}
+
+// Relabel returns a copy of the object with other file names in its positions.
+func (o *Object) Relabel(name func(string) string) *Object {
+	out := *o.Object
+	out.Origin.File = name(out.Origin.File)
+	out.Sources = lists.Map(o.Sources, func(s checks.Source) checks.Source {
+		s.File = name(s.File)
+		return s
+	})
+	out.Placeholders = lists.Map(o.Placeholders, func(p checks.Placeholder) checks.Placeholder {
+		p.File = name(p.File)
+		return p
+	})
+	out.Duplicates = lists.Map(o.Duplicates, func(d checks.DuplicateKey) checks.DuplicateKey {
+		d.First.File, d.Second.File = name(d.First.File), name(d.Second.File)
+		return d
+	})
+	relabeled := *o
+	relabeled.Object = &out
+	return &relabeled
+}
+
+// Files lists the files that the object was made from.
+func (o *Object) Files() []string {
+	return append(lists.Map(o.Sources, func(s checks.Source) string { return s.File }), o.Origin.File)
+}
+
+// markEncrypted finds the values that SOPS encrypted or that a generator could not read.
+func (o *Object) markEncrypted() {
+	if o.Find("sops").Exists() {
+		o.Object = manifest.Edited(o.Object, func(root *yaml.Node) { manifest.Set(root, []string{"sops"}, nil) })
+	}
+	if !o.Mentions(manifest.Ciphertext) && !o.Mentions(kustomize.Unavailable) {
+		return
+	}
+	manifest.Leaves(o.Value, func(v checks.Value) {
+		if reason := WhyHidden(v.Text()); reason != "" {
+			o.Opaque = append(o.Opaque, Opaque{Field: v.Path(), Token: manifest.Hash(v.Text()), Reason: reason, Masked: true})
+		}
+	})
+}
+
+// WhyHidden says why a text is not the real value, "" if it is.
+func WhyHidden(text string) string {
+	switch {
+	case strings.Contains(text, manifest.Ciphertext):
+		return "is encrypted with SOPS"
+	case strings.HasPrefix(text, kustomize.Unavailable):
+		return "comes from a file that is not in the repository"
+	}
+	return ""
+}
+
+// Tokens joins the tokens of the opaque fields outside the metadata.
+func (o *Object) Tokens() string {
+	return strings.Join(lists.Pick(o.Opaque, func(field Opaque) (string, bool) {
+		return field.Token, !strings.HasPrefix(field.Field, "metadata.")
+	}), "")
+}
+
+// Public writes a part of the object with placeholders instead of secret or unknown values.
+// A hook, which knows those values, and CI, which does not, get the same text.
+func (o *Object) Public(v checks.Value, except ...string) string {
+	hidden := lists.Filter(o.Placeholders, func(p checks.Placeholder) bool { return p.Secret || p.Use >= checks.Open })
+	if len(hidden) == 0 || !v.Present() {
+		return manifest.Canonical(v, except...)
+	}
+	restored := manifest.Edited(o.Object, func(root *yaml.Node) {
+		for _, p := range lists.Filter(hidden, func(p checks.Placeholder) bool { return p.Field != "" }) {
+			manifest.Set(root, manifest.Keys(p.Field), manifest.String(p.Text))
+		}
+	})
+	return manifest.Canonical(restored.Follow(v.Path()), except...)
+}
+
+// PublicSpec is the object's spec without the values of secret variables.
+func (o *Object) PublicSpec() string { return o.Public(o.Find("spec")) }
+
+// PublicContent is all of the object but its metadata and status, without the values of
+// Secrets and of secret variables.
+func (o *Object) PublicContent() string {
+	if o.GroupKind() == manifest.Secret {
+		return strings.Join(slices.Sorted(maps.Keys(manifest.Data(o.Object))), ",")
+	}
+	return o.Public(o.Value, "metadata", "status")
+}
+
+// AffectsMachines reports whether a field can replace machines. Labels, annotations and
+// sizes are updated in place.
+func AffectsMachines(field []string) bool {
+	if len(field) == 0 {
+		return true
+	}
+	if i := slices.Index(field, "metadata"); i >= 0 && i+1 < len(field) {
+		if field[i+1] == "labels" || field[i+1] == "annotations" {
+			return false
+		}
+	}
+	sizes := []string{"spec.minSize", "spec.maxSize", "spec.scaling.minSize", "spec.scaling.maxSize"}
+	return field[0] != "status" && field[len(field)-1] != "replicas" && !slices.Contains(sizes, strings.Join(field, "."))
+}
+
+// DestinationOf names the cluster to which a definition sends its objects, "" for its own.
+func DestinationOf(o *checks.Object) string {
+	spec := o.Find("spec")
+	to := cmp.Or(spec.Find("destination", "name").Text(), spec.Find("destination", "server").Text())
+	if to == "in-cluster" || strings.HasPrefix(to, "https://kubernetes.default.svc") {
+		return ""
+	}
+	config := spec.Find("kubeConfig")
+	if name := cmp.Or(config.Find("secretRef", "name").Text(), config.Find("configMapRef", "name").Text()); name != "" {
+		return "kubeConfig " + o.Namespace + "/" + name
+	}
+	return to
+}

@@ -1,0 +1,127 @@
+package render
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Output is the result of a recipe, which revisions share.
+type Output struct {
+	Objects []*Object
+	Gaps    []Gap
+	// Complete, Chart and ChartVersion are those of Unit.
+	Complete            []checks.Reference
+	Chart, ChartVersion string
+	// Asked are the calls of Helm's `lookup`, and Answered is the digest of their results.
+	Asked    []partial.Call
+	Answered string
+	// Unbounded is true if other values may give something machine-related.
+	Unbounded bool
+}
+
+// Add adds copies of parsed objects.
+func (out *Output) Add(objects []*checks.Object) {
+	for _, o := range objects {
+		own := *o // parsed files are shared
+		out.Objects = append(out.Objects, &Object{Object: &own})
+	}
+}
+
+// Content classifies the objects.
+func (out *Output) Content() (c manifest.Content) {
+	for _, o := range out.Objects {
+		c |= manifest.ContentOf(o.GroupKind())
+	}
+	return c
+}
+
+// DefaultNamespace gives a namespace to the namespaced objects that have none.
+func (out *Output) DefaultNamespace(namespace string) {
+	for _, o := range out.Objects {
+		o.Namespace = cmp.Or(o.Namespace, namespace)
+		if manifest.ClusterScoped(o.GroupKind()) {
+			o.Namespace = ""
+		}
+	}
+}
+
+func (out *Output) finish(namespace, digest string) {
+	out.DefaultNamespace(namespace)
+	out.Objects = slices.DeleteFunc(out.Objects, func(o *Object) bool {
+		gap, bad := Malformed(o.Object)
+		if bad && o.Group() != "" && kinds.RoleOf(o.GroupKind()) != kinds.NodeManager {
+			gap.Digest = manifest.Hash(manifest.Canonical(o.Value))
+			out.Gaps = append(out.Gaps, gap)
+		}
+		return bad
+	})
+	for _, o := range out.Objects {
+		o.markEncrypted()
+	}
+	for i := range out.Gaps {
+		out.Gaps[i].Digest = cmp.Or(out.Gaps[i].Digest, digest)
+	}
+}
+
+// Merge adds what was rendered from a source.
+func (out *Output) Merge(part *Output, s *Source) {
+	for _, o := range part.Objects {
+		if s.Label != "" {
+			o = o.Relabel(s.Show)
+		}
+		out.Objects = append(out.Objects, o)
+	}
+	for _, gap := range part.Gaps {
+		gap.File = s.Show(gap.File)
+		out.Gaps = append(out.Gaps, gap)
+	}
+}
+
+// MarkDifferences marks the fields in which another render of the same inputs differs.
+// Names may differ too, so objects are paired by template, kind and order.
+func (out *Output) MarkDifferences(others []*checks.Object, mark Opaque) {
+	others = slices.Clone(others)
+	for _, o := range out.Objects {
+		i := slices.IndexFunc(others, func(other *checks.Object) bool {
+			return other.Kind == o.Kind && other.Origin.Template == o.Origin.Template
+		})
+		if i < 0 {
+			o.Opaque = append(o.Opaque, Opaque{Field: "spec", Token: mark.Token, Reason: mark.Reason})
+			continue
+		}
+		differences(o.Value, others[i].Value, func(v checks.Value) {
+			mark.Field, mark.Masked = v.Path(), v.IsScalar()
+			o.Opaque = append(o.Opaque, mark)
+		})
+		others = slices.Delete(others, i, i+1)
+	}
+	if i := slices.IndexFunc(others, func(o *checks.Object) bool { return kinds.Describes(o.GroupKind()) }); i >= 0 {
+		out.Gaps = append(out.Gaps, Gap{Reason: "whether it makes a " + others[i].Kind + " " + mark.Reason, How: ReviewIt, Cause: Latent})
+	}
+}
+
+func differences(a, b checks.Value, visit func(checks.Value)) {
+	switch {
+	case a.IsMap() && b.IsMap():
+		for key, field := range a.Fields() {
+			differences(field, b.Get(key), visit)
+		}
+		for key := range b.Fields() {
+			if !a.Get(key).Present() {
+				visit(a.Get(key))
+			}
+		}
+	case a.IsList() && len(a.Items()) == len(b.Items()):
+		others := b.Items()
+		for i, item := range a.Items() {
+			differences(item, others[i], visit)
+		}
+	case manifest.Canonical(a) != manifest.Canonical(b):
+		visit(a)
+	}
+}

@@ -1,0 +1,146 @@
+package render
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// pool holds the ConfigMaps, Secrets and Flux sources that units have rendered so far.
+type pool map[checks.Reference][]provided
+
+// provided is an object with the unit that rendered it.
+type provided struct {
+	*Object
+	by *node
+}
+
+// ClusterSecrets is the key of all cluster Secrets of Argo CD.
+var ClusterSecrets = checks.Reference{GroupKind: manifest.Secret}
+
+func newPool(g *Graph) pool {
+	p := pool{}
+	for _, n := range slices.Concat(g.delivered, g.layout) {
+		for _, o := range n.objects() {
+			if o.Group() == manifest.FluxSource || manifest.ContentOf(o.GroupKind()) == manifest.Values {
+				ref := o.Reference()
+				if manifest.MakesSecret(ref.GroupKind) {
+					ref.GroupKind, ref.Name = manifest.Secret, cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)
+				}
+				p[ref] = append(p[ref], provided{o, n})
+			}
+			if o.GroupKind() == manifest.ArtifactGenerator {
+				for _, key := range generatorKeys(o) {
+					p[key] = append(p[key], provided{o, n})
+				}
+			}
+			if o.Group() == manifest.FluxSource {
+				g.NoteURL(o.Find("spec", "url").Text())
+			}
+			if kind, _ := o.Label("argocd.argoproj.io/secret-type"); kind == "cluster" && o.GroupKind() == manifest.Secret {
+				p[ClusterSecrets] = append(p[ClusterSecrets], provided{o, n})
+			}
+		}
+	}
+	return p
+}
+
+// lookup is what a unit found under a name.
+type lookup struct {
+	ref   checks.Reference
+	found []provided
+}
+
+func (n *node) looksUpValues() bool {
+	return slices.ContainsFunc(n.lookups, func(l lookup) bool { return l.ref.Group == "" })
+}
+
+// stale reports whether a unit has to be planned: it is new, or it would find other objects.
+func (g *Graph) stale(n *node) bool {
+	return n.Recipe == nil || slices.ContainsFunc(n.lookups, func(l lookup) bool {
+		return !slices.EqualFunc(l.found, g.find(n, l.ref), func(a, b provided) bool { return manifest.Equal(a.Object.Object, b.Object.Object) })
+	})
+}
+
+// find returns the objects that a unit may mean by a name. There are several if they
+// differ and none is nearer to the unit than the others.
+func (g *Graph) find(n *node, ref checks.Reference) []provided {
+	var best []provided
+	most := 0
+	for _, p := range g.pool[ref] {
+		score := g.nearness(n, p)
+		if ref == ClusterSecrets {
+			score = min(score, 1)
+		}
+		if score > most {
+			best, most = nil, score
+		}
+		if score == 0 || score < most {
+			continue
+		}
+		same := func(b provided) bool { return b.Name == p.Name && manifest.Equal(b.Object.Object, p.Object.Object) }
+		if !slices.ContainsFunc(best, same) {
+			best = append(best, p)
+		}
+	}
+	return best
+}
+
+// nearness ranks the provider of an object for a unit; 0 rules it out.
+func (g *Graph) nearness(n *node, p provided) int {
+	const (
+		delivered = 1 << (iota + 10)
+		sameSeed
+		sameCluster
+		sameFile
+	)
+	score := 1
+	switch {
+	case p.by == n.parent && n.seed == n:
+		return sameFile // a bootstrap source exists before anything is delivered
+	case p.by.def == nil && len(g.claims.readers[p.by.candidate.File]) > 0:
+		return 0 // it counts as it is delivered
+	case p.by.seed == n.seed:
+		score += sameSeed
+	case g.claims.bootstrap(p.by.seed) && g.claims.bootstrap(n.seed) && p.by.seed.id == n.seed.id:
+		return 0 // it is in another management cluster
+	}
+	if p.by.destination == n.parent.destination {
+		score += sameCluster
+	}
+	if p.by.def != nil {
+		score += delivered
+	}
+	for dir := range revision.Ancestors(n.root.candidate.File) {
+		if revision.Within(p.by.root.candidate.File, dir) {
+			score++
+		}
+	}
+	return score
+}
+
+// GeneratorKey is the key in the pool for the generator of an artifact. Generators whose
+// artifacts have templates as names are found under "".
+func GeneratorKey(namespace, artifact string) checks.Reference {
+	return checks.Reference{GroupKind: manifest.ArtifactGenerator, Namespace: namespace, Name: artifact}
+}
+
+func generatorKeys(generator *Object) []checks.Reference {
+	if generator.Find("spec", "pathPattern").Exists() {
+		return []checks.Reference{GeneratorKey(generator.Namespace, "")}
+	}
+	return lists.Map(generator.Find("spec", "artifacts").Items(), func(artifact checks.Value) checks.Reference {
+		return GeneratorKey(generator.Namespace, artifact.Find("name").Text())
+	})
+}
+
+// Provided lists all objects of a name that have been rendered so far, by whichever unit.
+func (g *Graph) Provided(ref checks.Reference) []*Object { return objectsIn(g.pool[ref]) }
+
+func objectsIn(found []provided) []*Object {
+	return lists.Map(found, func(p provided) *Object { return p.Object })
+}

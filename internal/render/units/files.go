@@ -1,0 +1,51 @@
+package units
+
+import (
+	"path"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// looseFile plans a file of plain manifests.
+func looseFile(r *render.Recipe, file string) {
+	g := r.Graph
+	f := g.Store().File(g.Tree, file)
+	r.Read(g.WorkTree(), file)
+	r.Content, r.Immediate = f.Content, true
+	if f.Relevant || f.Unsafe {
+		gap := render.BrokenGap(f.Err)
+		mayBeNoManifest := f.Template || revision.IsArchive(file)
+		if mayBeNoManifest && !slices.Contains(g.Paths, file) {
+			gap.Cause = render.Unavailable
+		}
+		r.AddGap(gap)
+	}
+	r.AddStep(func(out *render.Output) {
+		out.Add(f.Objects)
+		out.Complete = f.Complete
+	})
+	r.FillVariables()
+}
+
+func kustomizeFolder(r *render.Recipe, file string) {
+	kustomization.Plan(r, r.Graph.WorkTree(), path.Dir(file), kustomization.Options{})
+	r.FillVariables()
+}
+
+func symlink(r *render.Recipe, file string) {
+	r.AddGap(render.Gap{Position: checks.Position{File: file}, Reason: "a symlink that points outside the folder is not followed", How: "add its target with another -f"})
+}
+
+func templateFile(r *render.Recipe, file string) {
+	r.Read(r.Graph.WorkTree(), file)
+	r.AddGap(render.Gap{Cause: render.Latent, Reason: "another tool generates pools from it", How: render.RenderIt})
+}
+
+func submodule(r *render.Recipe, file string) {
+	r.Read(r.Graph.WorkTree(), file)
+	r.AddGap(render.Gap{Reason: "the commit of this submodule is not available", How: "run `git submodule update --init` with enough history, or leave it out with --ignore"})
+}

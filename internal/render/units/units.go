@@ -1,0 +1,57 @@
+// Package units says how each kind of unit is planned. A new kind is one file with its
+// planner, and one entry in a table here.
+package units
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// definitions are the kinds of objects that define a unit which can be rendered.
+var definitions = map[checks.GroupKind]render.Kind{
+	manifest.Kustomization:  flux.Kustomization,
+	manifest.HelmRelease:    flux.HelmRelease,
+	manifest.FluxInstance:   flux.Instance,
+	manifest.Application:    argocd.Application,
+	manifest.ApplicationSet: argocd.ApplicationSet,
+}
+
+// layout has the planners of what discovery finds, except for charts.
+var layout = map[discover.Kind]func(r *render.Recipe, file string){
+	discover.Manifests: looseFile,
+	discover.Kustomize: kustomizeFolder,
+	discover.Link:      symlink,
+	discover.Template:  templateFile,
+	discover.Submodule: submodule,
+	discover.Fleet:     fleetBundle,
+	discover.Helmfile:  unrenderedBundle,
+}
+
+// Planner is the render.Planner of all supported tools.
+type Planner struct{}
+
+// Kind implements render.Planner.
+func (Planner) Kind(gk checks.GroupKind) render.Kind {
+	if kind, ok := definitions[gk]; ok {
+		return kind
+	}
+	if manifest.IsWrapper(gk) {
+		return render.Kind{Plan: wrapper}
+	}
+	return render.Kind{Plan: foreign}
+}
+
+// Layout implements render.Planner.
+func (Planner) Layout(g *render.Graph, c discover.Candidate) []*render.Recipe {
+	if chart.IsCandidate(g, c) {
+		return chart.Standalone(g, c)
+	}
+	r := g.NewRecipe(c)
+	layout[c.Kind](r, c.File)
+	return []*render.Recipe{r}
+}

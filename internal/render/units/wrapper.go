@@ -1,0 +1,65 @@
+package units
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// wrapper plans an object such as a ManifestWork. Its output is the units that it carries, with
+// their sources and values, so that they are rendered like any others.
+func wrapper(r *render.Recipe) {
+	def := r.Definition()
+	carried, ok := manifest.Unwrap(def.Object)
+	if !ok {
+		foreign(r)
+		return
+	}
+	r.Immediate, r.Unwrapped = true, true
+	if r.Graph.Live != nil {
+		return // a hook cannot read the sources and values of another cluster
+	}
+	for _, v := range carried {
+		r.Record(render.InDigest, manifest.Canonical(v))
+		r.Record(render.InCacheKey, fmt.Sprint(def.At(v)))
+		r.AddStep(func(out *render.Output) { unwrap(r, v, out) })
+	}
+}
+
+// unwrap adds a manifest inside the definition, with what is known of its positions and variables.
+func unwrap(r *render.Recipe, v checks.Value, out *render.Output) {
+	def := r.Definition()
+	text, err := manifest.JSON(v)
+	if err != nil {
+		out.Gaps = append(out.Gaps, render.BrokenGap(manifest.Errorf(def.At(v), "a manifest in the %s cannot be read as JSON", def.Kind)))
+		return
+	}
+	prefix := v.Path() + "."
+	for _, o := range r.Graph.Parse("manifest.json", text, 0).Objects {
+		o.Origin.File, o.Origin.Template = def.Origin.File, def.Origin.Template
+		for _, source := range def.Sources {
+			o.Sources = append(o.Sources, checks.Source{File: source.File, Value: source.Value.Follow(v.Path())})
+		}
+		if len(def.Sources) == 0 {
+			o.Sources = []checks.Source{{File: def.Origin.File, Value: v}}
+		}
+		for _, p := range def.Placeholders {
+			if field, inside := strings.CutPrefix(p.Field, prefix); inside {
+				p.Field = field
+				o.Placeholders = append(o.Placeholders, p)
+			}
+		}
+		object := &render.Object{Object: o, Secrets: def.Secrets}
+		for _, opaque := range def.Opaque {
+			// Ciphertext is found again in the output.
+			if field, inside := strings.CutPrefix(opaque.Field, prefix); inside && render.WhyHidden(o.Follow(field).Text()) == "" {
+				opaque.Field = field
+				object.Opaque = append(object.Opaque, opaque)
+			}
+		}
+		out.Objects = append(out.Objects, object)
+	}
+}
