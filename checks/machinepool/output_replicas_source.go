@@ -1,6 +1,8 @@
 package machinepool
 
 import (
+	"slices"
+
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -15,7 +17,7 @@ func outputReplicasSource() Rule {
 			Title: "The replicas output is not the group's desired capacity",
 			Why: "replicas must be the desired capacity in the cloud. An input or a literal never reflects the autoscaler's decisions, and an " +
 				"instance count is not the target size, so writing it back works against the autoscaler.",
-			Fix:    "Report the desired count of the group resource.",
+			Fix:    "Report the desired count of the group resource. A pool without a scaling group may report var.replicas.",
 			Source: "CAPTF MachinePool role, replicas (output)",
 			Fails:  checks.Example{Args: lint, Files: outputReplicasSourceFails},
 			Passes: checks.Example{Args: lint, Files: outputReplicasSourcePasses},
@@ -52,6 +54,8 @@ func (in *Input) replicasSource(n shape.Node) string {
 	switch {
 	case s.Unknown:
 		return ""
+	case len(s.Nodes) == 0 && slices.Equal(s.Inputs, []string{contract.Replicas}) && !slices.ContainsFunc(in.sinks(), isGroup):
+		return "" // without a scaling group, the input is the desired capacity
 	case len(s.Nodes) == 0 && len(s.Inputs) > 0:
 		return "repeats an input"
 	case len(s.Nodes) == 0:

@@ -9,6 +9,7 @@ var poolRules = sync.OnceValue(func() []Rule {
 		poolBootstrapRolls(),
 		poolBootstrapStale(),
 		poolBootstrapEncoding(),
+		poolBootstrapReplaced(),
 		poolBootstrapParsed(),
 		poolBootstrapGzip(),
 		poolVersionNoRoll(),

@@ -1,0 +1,77 @@
+package machinepool
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
+)
+
+const mergeHeader = "Merge-Type: " + cloudinit.Append + "\n"
+
+func poolBootstrapReplaced() Rule {
+	return Rule{
+		Meta: checks.Meta{
+			ID: "pool/bootstrap-replaced", Severity: checks.Warning,
+			Title: "A cloud-config part replaces the files or commands of the payload",
+			Why: "By default, cloud-init replaces a list of an earlier cloud-config part with that of a later one. The payload has its join " +
+				"configuration in write_files and its join command in runcmd, so the node never joins. If it is the module's own list that " +
+				"is lost, the finding is an info.",
+			Fix: "Give the later part the merge type `" + cloudinit.Append + "`: as merge_type in cloudinit_config, as a Merge-Type header, " +
+				"or as merge_how in its content.",
+			Source: "cloud-init, Merging user data sections",
+			Fails:  checks.Example{Args: lint, Files: awsPool(mergeHeader, "")},
+		},
+		Check: func(in *Input, out *checks.Sink) {
+			result := cloudinit.Analyze(in.Module)
+			for _, conflict := range result.Conflicts {
+				out.Report(in.mergeConflict(conflict))
+			}
+			if result.Undecided {
+				out.Skip(checks.NotEvaluated{
+					ID: "unknown-value", Because: "the content or merge type of a cloud-config part is unknown, so it may replace the payload's write_files or runcmd",
+					How: "give the part the merge type " + cloudinit.Append,
+				})
+			}
+		},
+	}
+}
+
+func (in *Input) mergeConflict(c cloudinit.Conflict) checks.Finding {
+	f := found(c.At, c.Key, "cloud-init keeps the %s of this part instead of the payload's, so the node never joins", c.Key)
+	if !c.PayloadLost {
+		f = rated(found(c.At, c.Key, "cloud-init keeps the payload's %s, so the %s of this part has no effect", c.Key, c.Key), checks.Info)
+	}
+	switch {
+	case c.HasMergeType:
+		return cure(f, "change the merge type of the later part to "+cloudinit.Append, nil)
+	case c.Later.ContentTypeAt.Filename != "":
+		return cure(f, "add this header to the later part: "+strings.TrimSpace(mergeHeader), in.insertMergeHeader(c.Later.ContentTypeAt))
+	}
+	var edits []checks.Edit
+	if block := c.Later.Block; block != nil && block.Body.Attributes["merge_type"] == nil {
+		edits = fix.AddArgument(in.fileOf(block.DefRange()), block, "merge_type", strconv.Quote(cloudinit.Append))
+	}
+	return cure(f, "set merge_type = "+strconv.Quote(cloudinit.Append)+" in the later part", edits)
+}
+
+// insertMergeHeader writes the header above a Content-Type header that has a line of the file to itself.
+func (in *Input) insertMergeHeader(contentType hcl.Range) []checks.Edit {
+	for name, source := range in.Module.Tree.Files {
+		if in.Module.Tree.DisplayPath(name) != contentType.Filename {
+			continue
+		}
+		lines := strings.Split(string(source), "\n")
+		line := lines[min(contentType.Start.Line, len(lines))-1]
+		indentation, _, isHeader := strings.Cut(strings.ToLower(line), "content-type:")
+		if isHeader && strings.TrimSpace(indentation) == "" {
+			start := hcl.Pos{Line: contentType.Start.Line, Column: 1}
+			return []checks.Edit{fix.Replace(hcl.Range{Filename: contentType.Filename, Start: start, End: start}, indentation+mergeHeader)}
+		}
+	}
+	return nil
+}

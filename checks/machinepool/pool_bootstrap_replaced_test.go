@@ -1,0 +1,122 @@
+package machinepool
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+const (
+	payloadPart = "part {\n content_type = \"text/cloud-config\"\n content = base64decode(var.bootstrap_data)\n}\n"
+	ownFiles    = `yamlencode({ write_files = [{ path = "/a", content = var.other }] })`
+	appending   = "list(append)+dict(no_replace,recurse_list)"
+)
+
+func cloudConfigPart(content string, arguments ...string) string {
+	return "part {\n content_type = \"text/cloud-config\"\n content = " + content + "\n" + strings.Join(append(arguments, "}\n"), "\n")
+}
+
+func cloudInitConfig(parts ...string) string {
+	return "data \"cloudinit_config\" \"node\" {\n" + strings.Join(parts, "") + "}\n"
+}
+
+func handBuilt(headers, body string) string {
+	return "locals {\n user_data = <<-EOT\n  Content-Type: multipart/mixed; boundary=\"//\"\n\n  --//\n  Content-Type: text/cloud-config\n\n" +
+		"  ${join(\"\\n\", regexall(\".{1,76}\", var.bootstrap_data))}\n  --//\n" + headers + "\n" + body + "  --//--\n EOT\n}\n"
+}
+
+func mergeResult(t *testing.T, main string) (checks.Result, *Input) {
+	t.Helper()
+	in := input(t, "-- module/main.tf --\nvariable \"bootstrap_data\" {}\nvariable \"other\" {}\n"+main, module.Terraform)
+	return checks.Run([]Rule{poolBootstrapReplaced()}, in), in
+}
+
+func TestBootstrapReplaced(t *testing.T) {
+	const (
+		replaced    = "warning write_files"
+		dropped     = "info write_files"
+		cloudConfig = "  Content-Type: text/cloud-config\n"
+		files       = "  write_files:\n  - path: ${var.other}\n"
+	)
+	mergedBy := func(mergeType string) string {
+		return cloudInitConfig(payloadPart, cloudConfigPart(ownFiles, "merge_type = "+mergeType))
+	}
+	for _, c := range []struct{ name, main, want string }{
+		{"default merge", cloudInitConfig(payloadPart, cloudConfigPart(ownFiles)), replaced},
+		{"commands", cloudInitConfig(payloadPart, cloudConfigPart(`"runcmd: [a]"`)), "warning runcmd"},
+		{"other keys", cloudInitConfig(payloadPart, cloudConfigPart(`yamlencode({ bootcmd = [], ntp = { runcmd = [] } })`)), ""},
+		{"no payload", cloudInitConfig(cloudConfigPart(ownFiles), cloudConfigPart(ownFiles)), ""},
+		{"before the payload", cloudInitConfig(cloudConfigPart(ownFiles), payloadPart), dropped},
+		{"append", mergedBy(`"` + appending + `"`), ""},
+		{"prepend", mergedBy(`"dict(recurse_array)+list(prepend)"`), ""},
+		{"append in a default", mergedBy("var.merge") + `variable "merge" { default = "` + appending + `" }`, ""},
+		{"replace wins over append", mergedBy(`"list(append)+dict(replace,recurse_list)"`), replaced},
+		{"item by item", mergedBy(`"list()+dict(recurse_list)"`), replaced},
+		{"lists are not entered", mergedBy(`"list(append)+dict(no_replace)"`), dropped},
+		{"unknown merge type", mergedBy("var.other"), "not evaluated"},
+		{"unknown content", cloudInitConfig(payloadPart, cloudConfigPart("var.other")), "not evaluated"},
+		{"unknown content that appends", cloudInitConfig(payloadPart, cloudConfigPart("var.other", `merge_type = "`+appending+`"`)), ""},
+		{"one branch", cloudInitConfig(payloadPart, cloudConfigPart(`var.other ? "" : `+ownFiles)), replaced},
+		{"type from the first line", cloudInitConfig(payloadPart, "part {\n content = \"#cloud-config\\n${"+ownFiles+"}\"\n}\n"), replaced},
+		{"formatted", cloudInitConfig(payloadPart, cloudConfigPart(`format("#cloud-config\n%s", `+ownFiles+")")), replaced},
+		{
+			"merge_how in an object",
+			cloudInitConfig(payloadPart, cloudConfigPart(`jsonencode({ runcmd = [], merge_how = [{ name = "list", settings = ["append"] }, { name = "dict", settings = ["recurse_list"] }] })`)),
+			"",
+		},
+		{
+			"dynamic parts",
+			cloudInitConfig("dynamic \"part\" {\n for_each = [{ text = var.bootstrap_data }, { text = " + ownFiles + " }]\n content {\n content_type = \"text/cloud-config\"\n content = part.value.text\n}\n}\n"),
+			replaced,
+		},
+		{"file", cloudInitConfig(payloadPart, cloudConfigPart(`file("${path.module}/a.yaml")`)) + "-- module/a.yaml --\n#cloud-config\nwrite_files: []\n", replaced},
+		{
+			"called module",
+			"module \"m\" {\n source = \"./m\"\n bootstrap_data = var.bootstrap_data\n}\n-- module/m/main.tf --\nvariable \"bootstrap_data\" {}\n" + cloudInitConfig(payloadPart, cloudConfigPart(ownFiles)),
+			replaced,
+		},
+		{"text", handBuilt(cloudConfig, files), replaced},
+		{"text with a header", handBuilt(cloudConfig+"  X-Merge-Type: "+appending+"\n", files), ""},
+		{"text with merge_how", handBuilt(cloudConfig, "  merge_how: '"+appending+"'\n"+files), ""},
+		{"text with a list of mergers", handBuilt(cloudConfig, files+"  merge_how:\n  - name: list\n    settings: [append]\n  - name: dict\n    settings: [no_replace, recurse_list]\n"), ""},
+		{"script", handBuilt("  Content-Type: text/x-shellscript\n", "  cat <<EOF\n"+files), ""},
+		{"template that renders itself", "locals {\n a = templatefile(\"${path.module}/a\", {})\n}\n-- module/a --\nmultipart/${templatefile(\"a\", {})}\n", "not evaluated"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			result, _ := mergeResult(t, c.main)
+			var got []string
+			for _, f := range result.Findings {
+				got = append(got, fmt.Sprint(f.Severity, " ", f.Subject))
+			}
+			for range result.NotEvaluated {
+				got = append(got, "not evaluated")
+			}
+			assert.Equal(t, c.want, strings.Join(got, ", "))
+		})
+	}
+}
+
+func TestBootstrapReplacedIsFixed(t *testing.T) {
+	for name, main := range map[string]string{
+		"block": cloudInitConfig(payloadPart, cloudConfigPart(ownFiles)),
+		"text":  handBuilt("  Content-Type: text/cloud-config\n", "  write_files: []\n"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			result, in := mergeResult(t, main)
+			require.Len(t, result.Findings, 1)
+			source := in.Module.Files[0].Source
+			assert.Contains(t, strings.Split(string(source), "\n")[result.Findings[0].Line-1], "write_files")
+			fixed, err := fix.Apply(source, result.Findings[0].Fix.Edits)
+			require.NoError(t, err)
+			after := input(t, "-- module/main.tf --\n"+string(fixed), module.Terraform)
+			assert.Empty(t, checks.Run([]Rule{poolBootstrapReplaced()}, after).Findings, "%s", fixed)
+		})
+	}
+}
