@@ -27,6 +27,9 @@ type Case struct {
 	// SameOrder matches the documents of renders of equal length by position, so that
 	// their names may be random too.
 	SameOrder bool
+	// Files has, for each render, its files that are no manifests. It is nil if no
+	// render can have any, as with a chart.
+	Files [][]File
 }
 
 // Output is what a case renders, secrets left out.
@@ -38,6 +41,11 @@ type Output struct {
 	Documents []Content
 	// Unequal names documents that only some of the renders have.
 	Unequal []string
+
+	// hasFiles is true if the renders were searched for other files.
+	hasFiles bool
+	// unread names the files that are not compared whole, each with the reason.
+	unread []string
 }
 
 // Content is one document of an output.
@@ -52,6 +60,8 @@ type Content struct {
 
 	identity string
 	root     checks.Value
+	// file is set for a file that is no manifest.
+	file bool
 }
 
 // Merge reads the renders of a case as one output: documents are matched by
@@ -76,6 +86,7 @@ func (c Case) Merge(o Options) Output {
 		}
 		out.Documents = append(out.Documents, agree(same))
 	}
+	out.addFiles(c.Files, o)
 	slices.Sort(out.Unequal)
 	slices.SortFunc(out.Documents, func(a, b Content) int { return cmp.Compare(a.identity, b.identity) })
 	return out

@@ -89,6 +89,10 @@ func diffEntries(name string, base, head Content) []Change {
 				c.FromKind, c.ToKind = x.Kind, y.Kind
 			}
 		}
+		if head.file && c.Path == "" {
+			out = append(out, c) // a text, which is not shown
+			return
+		}
 		c.values(x, y)
 		out = append(out, c)
 	})

@@ -2,6 +2,7 @@ package render
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 )
@@ -48,6 +49,14 @@ func pinExample(version, pinned int, fingerprint string) checks.Example {
 // bundlesExample checks two bundles of which the second has the given kind.
 func bundlesExample(second string) checks.Example {
 	return checks.Example{Args: "render-version check -c renderpin.yaml", Files: pinFile(7, "") + bundle("a", "kind: NodeConfig") + bundle("b", second)}
+}
+
+// folderExample checks two folders, with further files, against a pin of their manifests.
+func folderExample(files string) checks.Example {
+	example := pinExample(7, 7, exampleFingerprint)
+	inFolders := strings.NewReplacer("[a.yaml, b.yaml]", "[a, b]", "-- a.yaml", "-- a/node.yaml", "-- b.yaml", "-- b/node.yaml")
+	example.Files = inFolders.Replace(example.Files) + files
+	return example
 }
 
 func pinFile(version int, pinned string) string {

@@ -55,6 +55,9 @@ func escapeGlob(pointer string) string {
 
 // Of reads the version of an object.
 func (k VersionKey) Of(doc Content) (Version, error) {
+	if doc.file {
+		return Version{}, fmt.Errorf("%s is no object and carries no version: give --base-version and --head-version, or leave it out with --ignore-path", doc.Label)
+	}
 	v := k.path.In(doc.root)
 	version, err := VersionOf(doc.File, v)
 	if err != nil {
@@ -63,13 +66,18 @@ func (k VersionKey) Of(doc Content) (Version, error) {
 	return version, nil
 }
 
-// Objects pairs the objects of two outputs by identity and judges each by its
-// own version. An unchanged object without a version is fine; a changed one is
+// Objects pairs the objects of two outputs by identity, or by names that differ only
+// in a hash, and judges each by its own version.
+// An unchanged object without a version is fine; a changed one is
 // not. An object that is only on one side has nothing to be compared with.
 func Objects(base, head Output, key VersionKey) []*Comparison {
 	var out []*Comparison
-	for _, p := range pairDocuments(base.Documents, head.Documents) {
-		if p.base != nil && p.head != nil {
+	for _, p := range pairHashedNames(pairDocuments(base.Documents, head.Documents)) {
+		if p.base == nil || p.head == nil {
+			continue
+		}
+		// Similar names are a guess, which must not make an object need a version.
+		if p.base.identity == p.head.identity || key.path.In(p.base.root).Exists() {
 			out = append(out, compareObject(*p.base, *p.head, key))
 		}
 	}

@@ -46,6 +46,9 @@ type Side struct {
 	VersionErr error
 	Outputs    []Output
 	Digests    Digests
+
+	// withoutFiles is set for a pin that covers only manifests.
+	withoutFiles bool
 }
 
 // NewSide digests outputs.
@@ -90,10 +93,22 @@ func (c *Comparison) Verdict() Verdict {
 }
 
 func (c *Comparison) againstBase() Verdict {
-	same := c.Base.Digests.Fingerprint == c.Head.Digests.Fingerprint
-	v := judge(c.Base.Version, c.Head.Version, same)
+	v := c.against(c.Base)
 	if v == MissingBump && c.accepted() {
 		return OK
+	}
+	return v
+}
+
+// sameOutput reports whether the head renders what base does.
+func (c *Comparison) sameOutput(base *Side) bool {
+	return base.Digests.Fingerprint == c.HeadAgainst(base).Digests.Fingerprint
+}
+
+func (c *Comparison) against(base *Side) Verdict {
+	v := judge(base.Version, c.Head.Version, c.sameOutput(base))
+	if v == NeedlessBump && c.HeadAgainst(base) != c.Head {
+		return OK // a file that cannot be compared may need the bump
 	}
 	return v
 }
@@ -101,16 +116,15 @@ func (c *Comparison) againstBase() Verdict {
 // accepted reports whether the pin says, with a reason, that this very output
 // was accepted without a new version.
 func (c *Comparison) accepted() bool {
-	return c.Pinned != nil && c.Pinned.Unbumped != "" && c.Pinned.Fingerprint == c.Head.Digests.Fingerprint
+	return c.Pinned != nil && c.Pinned.Unbumped != "" && c.sameOutput(c.Pinned.Side())
 }
 
 func (c *Comparison) againstPin() Verdict {
 	if c.Pinned == nil {
 		return Unpinned
 	}
-	same := c.Pinned.Fingerprint == c.Head.Digests.Fingerprint
-	v := judge(c.Pinned.Side().Version, c.Head.Version, same)
-	if v == OK && !same {
+	v := c.against(c.Pinned.Side())
+	if v == OK && !c.sameOutput(c.Pinned.Side()) {
 		return StalePin
 	}
 	return v
@@ -136,9 +150,9 @@ func (c *Comparison) Skipped() int64 {
 	switch {
 	case c.Head.VersionErr != nil:
 		return 0
-	case c.Base != nil && c.Base.VersionErr == nil && c.Base.Digests.Fingerprint != c.Head.Digests.Fingerprint:
+	case c.Base != nil && c.Base.VersionErr == nil && !c.sameOutput(c.Base):
 		from = c.Base.Version
-	case c.Base == nil && c.Pinned != nil && c.Pinned.Fingerprint != c.Head.Digests.Fingerprint:
+	case c.Base == nil && c.Pinned != nil && !c.sameOutput(c.Pinned.Side()):
 		from = c.Pinned.Side().Version
 	default:
 		return 0
@@ -177,7 +191,7 @@ func (c *Comparison) Moved() []Change {
 	if c.Pinned == nil {
 		return nil
 	}
-	return c.Head.ChangesSince(c.Pinned.Side())
+	return c.HeadAgainst(c.Pinned.Side()).ChangesSince(c.Pinned.Side())
 }
 
 // ChangesSince lists the changed paths, or only the changed documents if base is a pin.

@@ -33,7 +33,7 @@ func byKindAndName(documents []Content) []Content {
 	seen := map[string]int{}
 	for i := range documents {
 		doc := &documents[i]
-		if doc.Object != nil {
+		if doc.Object != nil || doc.file {
 			continue
 		}
 		name := doc.kindAndName()
@@ -107,7 +107,7 @@ func realign(pinned, head map[string]string, documents []Content) (map[string]st
 	unmatched, after := maps.Clone(pinned), maps.Clone(head)
 	var changed []Content
 	shift := 0
-	for _, doc := range lists.Filter(documents, func(doc Content) bool { return doc.Object == nil }) {
+	for _, doc := range lists.Filter(documents, func(doc Content) bool { return doc.Object == nil && !doc.file }) {
 		index, _ := strconv.Atoi(strings.TrimPrefix(doc.Label, "#"))
 		if was, found := findPinned(unmatched, doc, index+shift); found {
 			shift = was - index

@@ -2,6 +2,7 @@ package render
 
 import (
 	"fmt"
+	"slices"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -15,29 +16,39 @@ type Pinned struct {
 	Unbumped string `yaml:"unbumped,omitempty"`
 	// SemanticVersion, if set, takes the place of Version, also in the file.
 	SemanticVersion string `yaml:"-" json:",omitempty"`
+
+	// allFiles says that the files beside the manifests are pinned too. Earlier releases left them out.
+	allFiles bool
 }
 
 // Side returns the pinned state as a side that has digests but no outputs.
 func (p Pinned) Side() *Side {
-	return &Side{Version: Version{Number: p.Version, Semantic: p.SemanticVersion}, Digests: Digests{p.Fingerprint, p.Documents}}
+	return &Side{
+		Version: Version{Number: p.Version, Semantic: p.SemanticVersion},
+		Digests: Digests{p.Fingerprint, p.Documents}, withoutFiles: !p.allFiles,
+	}
 }
 
 // Pinned returns the state to store in a pin.
 func (s *Side) Pinned() Pinned {
-	return Pinned{Version: s.Version.Number, SemanticVersion: s.Version.Semantic, Fingerprint: s.Digests.Fingerprint, Documents: s.Digests.Documents}
+	return Pinned{
+		Version: s.Version.Number, SemanticVersion: s.Version.Semantic, Fingerprint: s.Digests.Fingerprint, Documents: s.Digests.Documents,
+		allFiles: slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasFiles }),
+	}
 }
 
 // storedPinned has one field for both kinds of version.
 type storedPinned struct {
 	Version     yaml.Node                    `yaml:"version"`
 	Fingerprint string                       `yaml:"fingerprint"`
+	AllFiles    bool                         `yaml:"allFiles,omitempty"`
 	Documents   map[string]map[string]string `yaml:"documents,omitempty"`
 	Unbumped    string                       `yaml:"unbumped,omitempty"`
 }
 
 // MarshalYAML implements yaml.Marshaler.
 func (p Pinned) MarshalYAML() (any, error) {
-	return storedPinned{yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()}, p.Fingerprint, p.Documents, p.Unbumped}, nil
+	return storedPinned{yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()}, p.Fingerprint, p.allFiles, p.Documents, p.Unbumped}, nil
 }
 
 // UnmarshalYAML has the older signature because only that one keeps unknown keys an error.
@@ -46,7 +57,7 @@ func (p *Pinned) UnmarshalYAML(decode func(any) error) error {
 	if err := decode(&stored); err != nil {
 		return err
 	}
-	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped}
+	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped, allFiles: stored.AllFiles}
 	// Decoding would cut a version such as 1.10 down to the integer 1.
 	if stored.Version.ShortTag() != "!!float" && stored.Version.Decode(&p.Version) == nil {
 		return nil

@@ -149,6 +149,18 @@ var rules = []checks.Rule[*Comparison]{
 	},
 	{
 		Meta: checks.Meta{
+			ID: "render/files-unpinned", Severity: checks.Warning,
+			Title:  "The pin does not cover every file of the renders",
+			Why:    "A pin of an earlier release covers only YAML and JSON files. A change of a script or an Ignition file beside them goes unnoticed.",
+			Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file. The version can stay.",
+			Source: source,
+			Fails:  folderExample("-- a/user-data.sh --\necho\n-- b/user-data.sh --\necho\n"),
+			Passes: folderExample(""),
+		},
+		Check: checkFilesUnpinned,
+	},
+	{
+		Meta: checks.Meta{
 			ID: "render/single-bundle", Severity: checks.Warning,
 			Title:  "There is only one render, so secrets are part of the fingerprint",
 			Why:    "Secrets are found by rendering the same inputs twice with different secrets. With one render a new secret looks like a changed output, and the fingerprint depends on secret values.",
@@ -157,7 +169,10 @@ var rules = []checks.Rule[*Comparison]{
 			Fails:  diffExample("3", "3", "hostname: pool-a"),
 			Passes: bundlesExample("kind: NodeConfig"),
 		},
-		Check: checkSingleBundle,
+		Check: func(c *Comparison, out *checks.Sink) {
+			checkSingleBundle(c, out)
+			skipUnread(c, out)
+		},
 	},
 }
 
@@ -179,7 +194,7 @@ const fewMoved = 3
 
 // moved names the documents that differ from others, for a message about all of them.
 func (c *Comparison) moved(base *Side) string {
-	changes := c.Head.ChangesSince(base)
+	changes := c.HeadAgainst(base).ChangesSince(base)
 	if c.Object != nil || len(changes) == 0 {
 		return ""
 	}

@@ -73,6 +73,7 @@ var allRules = sync.OnceValue(func() []checks.Meta {
 
 // NotInFunction lists the rules that the function cannot report, each with its reason.
 var NotInFunction = map[string]string{
+	"render/files-unpinned":   "it is about the files of a folder, and the items are objects",
 	"render/single-bundle":    "the items are always one render, so the warning would be in every build",
 	"render/unequal-bundles":  "it compares several renders of one case, and the items are one",
 	"rollout/gate-weakened":   "it compares the settings of two git revisions, and a function has one configuration",

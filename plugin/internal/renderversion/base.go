@@ -66,7 +66,8 @@ func checkCommitted(base *render.Side, pinned *render.Pinned) error {
 	if pinned == nil || base.Version.Text() != pinned.Side().Version.Text() {
 		return nil
 	}
-	for _, output := range base.Outputs {
+	covered := (&render.Comparison{Head: base}).HeadAgainst(pinned.Side())
+	for _, output := range covered.Outputs {
 		if len(output.Documents) < len(pinned.Documents[output.Case]) {
 			return fmt.Errorf("case %s: some pinned documents are %w", output.Case, errNotCommitted)
 		}

@@ -151,7 +151,9 @@ func renderDocument(command string, c *render.Comparison) *report.Render {
 		SemanticVersion: semanticVersions(base, c.Head), HeadFingerprint: c.Head.Digests.Fingerprint,
 	}
 	if base != nil {
-		doc.BaseFingerprint, doc.Changes = base.Digests.Fingerprint, c.Head.ChangesSince(base)
+		head := c.HeadAgainst(base)
+		doc.BaseFingerprint, doc.HeadFingerprint = base.Digests.Fingerprint, head.Digests.Fingerprint
+		doc.Changes = head.ChangesSince(base)
 	}
 	doc.Name, doc.Chart = command, c.Chart
 	doc.Result = checks.Run(render.Rules(), c)

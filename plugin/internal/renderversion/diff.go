@@ -163,7 +163,11 @@ func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.
 	if !o.explicit {
 		opts = o.key.Options(opts)
 	}
-	return []render.Output{render.Case{Renders: []render.Render{docs}}.Merge(opts)}, nil, nil
+	var only render.Case
+	if err := reader.addRender(ctx, &only, name, docs); err != nil {
+		return nil, nil, err
+	}
+	return []render.Output{only.Merge(opts)}, nil, nil
 }
 
 // whole judges two outputs under one version each.

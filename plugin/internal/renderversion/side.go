@@ -89,7 +89,9 @@ func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) ([]r
 			if err != nil {
 				return nil, fmt.Errorf("case %s: %w", c.Name, err)
 			}
-			one.Renders = append(one.Renders, docs)
+			if err := r.addRender(ctx, &one, filepath.Join(dir, file), docs); err != nil {
+				return nil, fmt.Errorf("case %s: %w", c.Name, err)
+			}
 		}
 		cases = append(cases, one)
 	}

@@ -1,0 +1,130 @@
+package renderversion
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// maxFileSize bounds one file that is no manifest.
+const maxFileSize = 16 << 20
+
+// noOutput names what tools put into any folder.
+var noOutput = []string{".git", ".gitignore", ".gitkeep", ".gitattributes", ".DS_Store"}
+
+// addRender adds the documents of a render to a case, and the files that they do not cover.
+func (r Reader) addRender(ctx context.Context, c *render.Case, name string, docs render.Render) error {
+	files, searched, err := r.otherFiles(ctx, name, docs)
+	if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	if searched && c.Files == nil {
+		c.Files = make([][]render.File, len(c.Renders))
+	}
+	if c.Files != nil {
+		c.Files = append(c.Files, files)
+	}
+	c.Renders = append(c.Renders, docs)
+	return nil
+}
+
+// otherFiles searches a folder, or a single file that is no manifest.
+func (r Reader) otherFiles(ctx context.Context, name string, docs render.Render) (files []render.File, searched bool, err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel() // ends git
+	tree, root, err := r.locate(ctx, name)
+	if err != nil {
+		return nil, false, err
+	}
+	// The documents were read, so what cannot be found is a glob or standard input.
+	info, missing := fs.Stat(tree, root)
+	if missing == nil && info.IsDir() {
+		files, err = filesBelow(tree, root)
+		return files, true, err
+	}
+	// Read as YAML, a script is one string without its comments and line breaks.
+	structured := slices.ContainsFunc(docs, func(d render.Document) bool { return !d.Root.IsScalar() })
+	if missing == nil && info.Mode().IsRegular() && !structured && !isManifest(name) && !isArchive(name) {
+		data, err := source.ReadFile(ctx, r.revision, name)
+		return []render.File{{Name: "text", Data: data}}, true, err
+	}
+	return nil, false, nil
+}
+
+// locate returns a file system that holds the render, and the render's path in it.
+func (r Reader) locate(ctx context.Context, name string) (fs.FS, string, error) {
+	if r.revision == "" {
+		absolute, err := filepath.Abs(name)
+		return os.DirFS(filepath.Dir(absolute)), filepath.Base(absolute), err
+	}
+	// The working tree may have lost the folder that the revision has.
+	dir, rest := filepath.Dir(name), filepath.Base(name)
+	for dir != filepath.Dir(dir) {
+		if _, err := os.Stat(dir); err == nil {
+			break
+		}
+		dir, rest = filepath.Dir(dir), filepath.Join(filepath.Base(dir), rest)
+	}
+	tree, err := r.chartTree(ctx, dir)
+	return tree.files, filepath.ToSlash(filepath.Join(tree.prefix, rest)), err
+}
+
+func filesBelow(tree fs.FS, root string) ([]render.File, error) {
+	folder, err := fs.Sub(tree, root)
+	if err != nil {
+		return nil, err
+	}
+	var files []render.File
+	err = fs.WalkDir(folder, ".", func(name string, entry fs.DirEntry, err error) error {
+		skipped := slices.Contains(noOutput, path.Base(name))
+		hidden := slices.ContainsFunc(strings.Split(name, "/"), discover.Hidden)
+		switch {
+		case err != nil:
+			return err
+		case skipped && entry.IsDir():
+			return fs.SkipDir
+		case skipped, entry.IsDir(), isManifest(name) && !hidden:
+			return nil
+		}
+		files = append(files, readOtherFile(folder, name, entry))
+		return nil
+	})
+	return files, err
+}
+
+func readOtherFile(folder fs.FS, name string, entry fs.DirEntry) render.File {
+	info, err := entry.Info()
+	switch {
+	case err != nil:
+		return render.File{Name: name, Unread: "it cannot be read"}
+	case !info.Mode().IsRegular():
+		return render.File{Name: name, Unread: "it is a link or a special file"}
+	case isArchive(name):
+		return render.File{Name: name, Unread: "only the YAML and JSON files of an archive are read"}
+	case info.Size() > maxFileSize:
+		return render.File{Name: name, Unread: "it is larger than 16 MiB"}
+	}
+	data, err := fs.ReadFile(folder, name)
+	if err != nil {
+		return render.File{Name: name, Unread: "it cannot be read"}
+	}
+	return render.File{Name: name, Data: data}
+}
+
+// isManifest reports the names that source.Documents reads as documents.
+func isManifest(name string) bool {
+	return slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl", ".ndjson"}, path.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz")))
+}
+
+func isArchive(name string) bool {
+	return slices.Contains([]string{".tar", ".tgz", ".zip"}, path.Ext(strings.TrimSuffix(strings.ToLower(name), ".gz")))
+}
