@@ -41,8 +41,9 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 		Use:   "fn",
 		Short: "Run the checks as a KRM function (ResourceList on stdin and stdout)",
 		Long: `Run the checks as a KRM function: read a ResourceList from standard input and write one
-to standard output. Findings are returned as results and also printed on standard
-error, because kustomize hides results. Exits with 1 if a finding is an error.
+to standard output. Findings are returned as results. Standard error has the verdict,
+the findings and their fixes, because kustomize hides results.
+Exits with 1 if a finding is an error.
 
 By default the function evaluates what check and render-version do. List explain or lint
 under checks in the functionConfig to add the state of pools, or Terraform modules.

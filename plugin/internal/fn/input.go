@@ -29,7 +29,12 @@ type fnCall struct {
 	items []checks.Value
 	nodes []*kyaml.RNode
 	rw    *kio.ByteReadWriter
-	// manifests are the items as one List, without what the orchestrator added to them.
+	// built are the items as the build will print them: with their final names, and
+	// without local configuration.
+	built []builtItem
+	// assumedReferences is set if the final names rest on the usual references.
+	assumedReferences bool
+	// manifests are the built items as one List, without what the orchestrator added to them.
 	manifests []byte
 	// modules maps the name of each module tree to the ConfigMap that holds it.
 	modules map[string]*checks.Object
@@ -69,6 +74,9 @@ func (o *fnOptions) read() (*fnCall, error) {
 	call.rw = &kio.ByteReadWriter{Reader: bytes.NewReader(data), OmitReaderAnnotations: true, KeepReaderAnnotations: true}
 	if call.nodes, err = call.rw.Read(); err != nil {
 		return nil, errors.New("<stdin>: not a valid ResourceList")
+	}
+	if data, err = call.finishBuild(data); err != nil {
+		return nil, err
 	}
 	call.manifests, err = manifestList(data)
 	return call, err

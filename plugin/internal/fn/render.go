@@ -55,7 +55,7 @@ func (o *fnOptions) judgeRender(ctx context.Context, checker *check.Options, cal
 	if len(doc.Result.Findings) == 0 {
 		return doc.Result, nil
 	}
-	items := source.Memory(lists.Map(call.items, checks.Value.Node), checker.Namespace(), nil)
+	items := source.Memory(lists.Map(call.built, builtItem.Node), checker.Namespace(), nil)
 	err = checker.Suppress(doc, cli.Judged{Clock: checker.Clock, Snapshots: []*checks.Snapshot{items}})
 	return doc.Result, err
 }
@@ -154,8 +154,8 @@ func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name strin
 
 // rendered are the items without the pin.
 func (c *fnCall) rendered() render.Render {
-	items := lists.Filter(c.items, func(item checks.Value) bool { return !render.IsPin(item) })
-	return lists.Map(items, func(item checks.Value) render.Document { return render.Document{Root: item} })
+	items := lists.Filter(c.built, func(item builtItem) bool { return !render.IsPin(item.Value) })
+	return lists.Map(items, func(item builtItem) render.Document { return render.Document{Root: item.Value} })
 }
 
 func (o *fnOptions) renderPin(ctx context.Context, call *fnCall) (pin *render.Pin, name string, err error) {

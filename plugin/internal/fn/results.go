@@ -103,12 +103,12 @@ func resourceRef(o *checks.ObjectRef) *kyaml.ResourceIdentifier {
 // file is where the orchestrator says that an object came from: kustomize does
 // with buildMetadata originAnnotations, kpt always.
 func (c *fnCall) file(ref *checks.ObjectRef) *framework.File {
-	for _, item := range c.items {
+	for _, item := range c.built {
 		o := checks.NewObject(item.Node(), checks.Origin{})
 		if o.Kind != ref.Kind || o.Name != ref.Name || o.APIVersion != ref.APIVersion || cmp.Or(o.Namespace, ref.Namespace) != ref.Namespace {
 			continue
 		}
-		return itemFile(o)
+		return itemFile(checks.NewObject(item.given.Node(), checks.Origin{}))
 	}
 	return nil
 }
@@ -128,40 +128,6 @@ func itemFile(o *checks.Object) *framework.File {
 		}
 	}
 	return nil
-}
-
-// lines are the findings for people, one a line, worst first: the only thing of
-// a function that kustomize shows.
-func (c *fnCall) lines(doc *report.Check) string {
-	var b strings.Builder
-	for _, f := range doc.Findings() {
-		if f.Suppressed != nil {
-			continue
-		}
-		parts := []string{string(f.Severity), f.Rule}
-		if f.Object != nil {
-			parts = append(parts, f.Object.Kind, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/"))
-			if file := c.file(f.Object); file != nil {
-				parts = append(parts, "("+file.Path+")")
-			}
-		}
-		for _, part := range []string{modulePosition(f), f.Subject, f.Field} {
-			if part != "" {
-				parts = append(parts, part)
-			}
-		}
-		b.WriteString(report.Clean(strings.Join(parts, " ")+": "+f.Message) + "\n")
-	}
-	for _, s := range c.states {
-		b.WriteString(report.Clean(s.line()) + "\n")
-	}
-	for _, n := range doc.NotEvaluated() {
-		b.WriteString(report.Clean("not evaluated "+n.ID+": "+n.Because) + "\n")
-	}
-	if n := len(doc.Approve); n > 0 {
-		b.WriteString(report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]) + "\n")
-	}
-	return b.String()
 }
 
 // inputMissing says that a group had nothing, or not everything, to evaluate.

@@ -1,0 +1,146 @@
+package fn
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/api/resmap"
+	"sigs.k8s.io/kustomize/api/types"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
+	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// The annotations in which kustomize keeps its state while functions run.
+const (
+	previousNamesKey = "internal.config.kubernetes.io/previousNames"
+	needsHashKey     = "internal.config.kubernetes.io/needsHashSuffix"
+	kustomizeIDKey   = "kustomize.config.k8s.io/id"
+	localConfigKey   = "config.kubernetes.io/local-config"
+)
+
+// indexKey carries an item's position through the rest of the build.
+const indexKey = "config.k8s.io/rollout-pin-index"
+
+// builtItem is an object as the build will print it, and the item that it comes from.
+type builtItem struct {
+	checks.Value
+	given checks.Value
+}
+
+// unfinished reports whether kustomize will still rename or drop an item, or update references to it.
+func unfinished(item checks.Value) bool {
+	annotations := item.Get("metadata", "annotations")
+	if annotations.Get(previousNamesKey).Exists() || annotations.Get(needsHashKey).Exists() {
+		return true
+	}
+	return annotations.Get(kustomizeIDKey).Exists() && annotations.Get(localConfigKey).Exists()
+}
+
+// finishBuild does what kustomize does only after the last function: it adds hash suffixes,
+// updates name references and drops local configuration. The items carry kustomize's
+// state, so its own code can take over. It returns the ResourceList with the built items.
+func (c *fnCall) finishBuild(resourceList []byte) ([]byte, error) {
+	if !slices.ContainsFunc(c.items, unfinished) {
+		for _, item := range c.items {
+			c.built = append(c.built, builtItem{item, item})
+		}
+		return resourceList, nil
+	}
+	config := readBuildConfig(".")
+	if config.incomplete {
+		c.assumedReferences = slices.ContainsFunc(c.items, renamed)
+		config.configurations = append(config.configurations, usualReferences(c.items))
+	}
+	built, err := runKustomize(c.nodes, config)
+	if err != nil && len(config.vars) > 0 {
+		// A variable that is unique in its own base may be ambiguous in the whole build.
+		config.vars = nil
+		built, err = runKustomize(c.nodes, config)
+	}
+	if err != nil {
+		// The message of kustomize quotes whole objects, and those may be Secrets.
+		return nil, errors.New("kustomize cannot resolve the names of the items: build without the function to see why")
+	}
+	items := make([]*yaml.Node, 0, built.Size())
+	for _, r := range built.Resources() {
+		items = append(items, r.YNode())
+	}
+	resourceList, err = yaml.Marshal(map[string][]*yaml.Node{"items": items})
+	if err != nil {
+		return nil, fmt.Errorf("encode the built items: %w", err)
+	}
+	return resourceList, c.readBuilt(resourceList)
+}
+
+func renamed(item checks.Value) bool {
+	annotations := item.Get("metadata", "annotations")
+	if annotations.Get(needsHashKey).Exists() {
+		return true
+	}
+	original, _, _ := strings.Cut(annotations.Get(previousNamesKey).Text(), ",")
+	return original != "" && original != item.Get("metadata", "name").Text()
+}
+
+func (c *fnCall) readBuilt(resourceList []byte) error {
+	docs, err := source.ParseDocuments("<stdin>", resourceList, source.Limits{})
+	if err != nil {
+		return err
+	}
+	for _, item := range docs[0].Get("items").Items() {
+		index, err := strconv.Atoi(item.Get("metadata", "annotations", indexKey).Text())
+		if err != nil || index >= len(c.items) {
+			return errors.New("<stdin>: an item of the ResourceList is a list of objects")
+		}
+		c.built = append(c.built, builtItem{item, c.items[index]})
+	}
+	return nil
+}
+
+// runKustomize builds a kustomization in memory that has the items as its resources.
+func runKustomize(items []*kyaml.RNode, config buildConfig) (resmap.ResMap, error) {
+	var stream []byte
+	for index, item := range items {
+		item = item.Copy()
+		if err := item.PipeE(kyaml.SetAnnotation(indexKey, strconv.Itoa(index))); err != nil {
+			return nil, err
+		}
+		text, err := item.String()
+		if err != nil {
+			return nil, err
+		}
+		stream = append(stream, "---\n"+text...)
+	}
+	files := map[string][]byte{"items.yaml": stream}
+	kustomization := types.Kustomization{Resources: []string{"items.yaml"}, Vars: config.vars}
+	for n, content := range config.configurations {
+		name := fmt.Sprintf("configuration-%d.yaml", n)
+		files[name] = content
+		kustomization.Configurations = append(kustomization.Configurations, name)
+	}
+	for n, content := range config.crds {
+		name := fmt.Sprintf("crd-%d.json", n)
+		files[name] = content
+		kustomization.Crds = append(kustomization.Crds, name)
+	}
+	text, err := json.Marshal(kustomization)
+	if err != nil {
+		return nil, err
+	}
+	files["kustomization.yaml"] = text
+	memory := filesys.MakeFsInMemory()
+	for name, content := range files {
+		if err := memory.WriteFile("/"+name, content); err != nil {
+			return nil, err
+		}
+	}
+	return krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(memory, "/")
+}

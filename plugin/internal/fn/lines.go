@@ -1,0 +1,71 @@
+package fn
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// lines are the report for people: the verdict, then the findings with their fixes, worst
+// first. It is all that kustomize shows of a function.
+func (c *fnCall) lines(doc *report.Check) string {
+	var lines []string
+	// Without a base everything looks new, which says nothing about running machines.
+	if verdict := doc.Verdict(); verdict != "" && c.hasBase() {
+		lines = append(lines, report.Clean("Verdict: "+verdict))
+	}
+	for _, f := range doc.Findings() {
+		if f.Suppressed != nil {
+			continue
+		}
+		lines = append(lines, report.Clean(c.findingLine(f)))
+		if fix := fixOf(f); fix != "" {
+			lines = append(lines, "  fix: "+report.Clean(fix))
+		}
+	}
+	for _, s := range c.states {
+		lines = append(lines, report.Clean(s.line()))
+	}
+	for _, n := range doc.NotEvaluated() {
+		lines = append(lines, report.Clean("not evaluated "+n.ID+": "+n.Because))
+	}
+	if c.assumedReferences {
+		lines = append(lines, "note: not every kustomization of the build can be read, so references between "+
+			"Cluster API and HyperShift objects are assumed to follow renamed objects")
+	}
+	if n := len(doc.Approve); n > 0 {
+		lines = append(lines, report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]))
+	}
+	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
+}
+
+func (c *fnCall) findingLine(f *checks.Finding) string {
+	parts := []string{string(f.Severity), f.Rule}
+	if f.Object != nil {
+		parts = append(parts, f.Object.Kind, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/"))
+		if file := c.file(f.Object); file != nil {
+			parts = append(parts, "("+file.Path+")")
+		}
+	}
+	for _, part := range []string{modulePosition(f), f.Subject, f.Field} {
+		if part != "" {
+			parts = append(parts, part)
+		}
+	}
+	return strings.Join(parts, " ") + ": " + f.Message
+}
+
+// fixOf is the finding's own fix. An error or warning without one gets that of its rule.
+func fixOf(f *checks.Finding) string {
+	if f.Fix != nil && f.Fix.Description != "" {
+		return f.Fix.Description
+	}
+	if f.Severity == checks.Info {
+		return ""
+	}
+	rule, _ := catalog.Named(f.Rule)
+	return rule.Fix
+}

@@ -1,0 +1,150 @@
+package fn
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/kustomize/api/konfig"
+	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// buildConfig is what the kustomizations of a build say about references. Kustomize does
+// not pass it to a function, but runs an exec function in the kustomization's folder.
+type buildConfig struct {
+	// configurations and crds are the contents of the files that those fields name.
+	configurations, crds [][]byte
+	vars                 []types.Var
+	// incomplete is set if a kustomization cannot be read: it is remote, or the function
+	// runs in a container.
+	incomplete bool
+}
+
+func readBuildConfig(dir string) buildConfig {
+	var config buildConfig
+	config.read(dir, map[string]bool{})
+	return config
+}
+
+func (c *buildConfig) read(dir string, visited map[string]bool) {
+	resolved, err := filepath.EvalSymlinks(dir)
+	if err != nil {
+		c.incomplete = true
+		return
+	}
+	if visited[resolved] {
+		return
+	}
+	visited[resolved] = true
+	k, ok := readKustomization(resolved)
+	if !ok {
+		c.incomplete = true
+		return
+	}
+	for _, entry := range slices.Concat(k.Resources, k.Components) {
+		name := filepath.Join(resolved, entry)
+		info, err := os.Stat(name)
+		switch {
+		case err == nil && info.IsDir():
+			c.read(name, visited)
+		case err != nil && !slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(entry)):
+			c.incomplete = true // a remote base
+		}
+	}
+	c.configurations = append(c.configurations, c.readFiles(resolved, k.Configurations)...)
+	c.crds = append(c.crds, c.readFiles(resolved, k.Crds)...)
+	c.vars = append(c.vars, k.Vars...) //nolint:staticcheck // deprecated, and still applied by kustomize
+}
+
+func (c *buildConfig) readFiles(dir string, names []string) [][]byte {
+	var contents [][]byte
+	for _, name := range names {
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
+			c.incomplete = true
+			continue
+		}
+		contents = append(contents, content)
+	}
+	return contents
+}
+
+func readKustomization(dir string) (k types.Kustomization, ok bool) {
+	for _, name := range konfig.RecognizedKustomizationFileNames() {
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		if err == nil && k.Unmarshal(content) == nil {
+			k.FixKustomization()
+			return k, true
+		}
+	}
+	return k, false
+}
+
+// untypedReferences gives the kind behind the references of Cluster API and HyperShift
+// that do not state it, by the end of their path.
+var untypedReferences = []struct{ suffix, kind string }{
+	{"/clusterName", "Cluster"},
+	{"/clusterName", "HostedCluster"},
+	{"/topology/class", "ClusterClass"},
+	{"/classRef/name", "ClusterClass"},
+	{"/dataSecretName", "Secret"},
+	{"/secret/name", "Secret"},
+	{"/secretRef/name", "Secret"},
+	{"/pullSecret/name", "Secret"},
+	{"/sshKey/name", "Secret"},
+	{"spec/config/name", "ConfigMap"},
+	{"/tuningConfig/name", "ConfigMap"},
+	{"/additionalTrustBundle/name", "ConfigMap"},
+}
+
+// nameReference is an entry of a kustomize configuration.
+type nameReference struct {
+	Kind       string            `json:"kind"`
+	FieldSpecs []types.FieldSpec `json:"fieldSpecs"`
+}
+
+// usualReferences is a kustomize configuration under which every reference of the Cluster
+// API and HyperShift objects among the items follows its target.
+func usualReferences(items []checks.Value) []byte {
+	var references []nameReference
+	for _, item := range items {
+		group := checks.GroupOf(item.Get("apiVersion").Text())
+		if !strings.HasSuffix(group, "cluster.x-k8s.io") && group != "hypershift.openshift.io" {
+			continue
+		}
+		for _, r := range referencesIn(item.Get("spec"), "spec") {
+			r.FieldSpecs[0].Group, r.FieldSpecs[0].Kind = group, item.Get("kind").Text()
+			known := slices.ContainsFunc(references, func(other nameReference) bool {
+				return other.Kind == r.Kind && other.FieldSpecs[0] == r.FieldSpecs[0]
+			})
+			if !known {
+				references = append(references, r)
+			}
+		}
+	}
+	text, _ := json.Marshal(map[string][]nameReference{"nameReference": references}) // strings always encode
+	return text
+}
+
+func referencesIn(v checks.Value, path string) []nameReference {
+	var out []nameReference
+	if kind := v.Get("kind").Text(); kind != "" && v.Get("name").IsScalar() {
+		out = append(out, nameReference{kind, []types.FieldSpec{{Path: path + "/name"}}})
+	}
+	for _, r := range untypedReferences {
+		if v.IsScalar() && strings.HasSuffix(path, r.suffix) {
+			out = append(out, nameReference{r.kind, []types.FieldSpec{{Path: path}}})
+		}
+	}
+	for _, item := range v.Items() {
+		out = append(out, referencesIn(item, path)...)
+	}
+	for name, field := range v.Fields() {
+		out = append(out, referencesIn(field, path+"/"+strings.ReplaceAll(name, "/", `\/`))...)
+	}
+	return out
+}
