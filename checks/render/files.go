@@ -81,7 +81,7 @@ func mergeJSON(contents [][]byte, o Options) (doc Content, ok bool) {
 		}
 		root := parsed[0].Root
 		entries := Flatten(root, o)
-		mask(entries, root.Find("apiVersion").Text(), root.Find("kind").Text(), o.SecretPaths)
+		mask(entries, root, o.SecretPaths)
 		same = append(same, Content{Entries: entries, root: root})
 	}
 	return agree(same), true
