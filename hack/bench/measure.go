@@ -32,6 +32,8 @@ type command struct {
 	args []string
 	// exits are the acceptable exit codes.
 	exits []int
+	// warm is true if a run that is not measured fills the cache first.
+	warm bool
 	// prepare writes the inputs.
 	prepare func() error
 }
@@ -43,10 +45,19 @@ func (c command) measure() (_ sample, err error) {
 		return sample{}, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(cache)) }()
+	if c.warm {
+		if _, err := c.run(cache); err != nil {
+			return sample{}, err
+		}
+	}
+	return c.run(cache)
+}
+
+func (c command) run(cache string) (sample, error) {
 	var stderr strings.Builder
 	cmd := exec.Command(c.args[0], c.args[1:]...)
 	cmd.Dir, cmd.Stderr = c.dir, &stderr
-	cmd.Env = append(cmd.Environ(), "XDG_CACHE_HOME="+cache)
+	cmd.Env = append(cmd.Environ(), "XDG_CACHE_HOME="+cache, "ROLLOUT_PIN_CACHE="+cache)
 	start := time.Now()
 	if err := cmd.Run(); cmd.ProcessState == nil {
 		return sample{}, err

@@ -38,7 +38,11 @@ var pullRequests = []pullRequest{
 
 // writeRepository commits Clusters that all differ, and as many unrelated applications.
 func writeRepository(dir string, l layout, clusters int) error {
-	files := l.files(clusters)
+	return commitBranches(dir, l.files(clusters), pullRequests)
+}
+
+// commitBranches commits files to main, and each pull request to a branch of its own.
+func commitBranches(dir string, files map[string]string, requests []pullRequest) error {
 	for name, text := range files {
 		if err := writeFile(filepath.Join(dir, name), text); err != nil {
 			return err
@@ -47,7 +51,7 @@ func writeRepository(dir string, l layout, clusters int) error {
 	if err := git(dir, "init -b main", "add -A", "commit -m base"); err != nil {
 		return err
 	}
-	for _, pr := range pullRequests {
+	for _, pr := range requests {
 		if err := writeFile(filepath.Join(dir, pr.file), strings.ReplaceAll(files[pr.file], pr.from, pr.to)); err != nil {
 			return err
 		}

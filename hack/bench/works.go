@@ -54,7 +54,7 @@ func (s suite) gate(l layout, clusters int, branch string, flags ...string) comm
 }
 
 func (s suite) works() []work {
-	return slices.Concat(s.repositoryWorks(), s.scriptWorks(), []work{s.historyWork()}, s.fileWorks())
+	return slices.Concat(s.repositoryWorks(), s.addOnWorks(), s.scriptWorks(), []work{s.historyWork()}, s.fileWorks())
 }
 
 func (s suite) repositoryWorks() []work {

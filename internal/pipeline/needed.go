@@ -33,51 +33,87 @@ func (r *Revisions) evidentlyNeeded() func(*render.Unit) bool {
 // little at first, and is called again with the result.
 func (c *Change) needed() []*render.Unit {
 	units := slices.Concat(c.Units.Head, c.Units.Base)
-	pending := func(wanted func(*target.Unit) bool) []*render.Unit {
-		return lists.Pick(units, func(u *target.Unit) (*render.Unit, bool) { return u.Unit, u.Pending && wanted(u) })
-	}
-	if changed := pending(func(u *target.Unit) bool { return u.InScope() && touched(u) || u.Peer != nil && !u.Peer.Pending }); len(changed) > 0 {
+	if changed := pending(units, changedInScope); len(changed) > 0 {
 		return changed
 	}
-	if changed := pending(func(u *target.Unit) bool { return touched(u) && u.Content != 0 }); len(changed) > 0 {
+	if changed := pending(units, func(u *target.Unit) bool { return touched(u) && u.Content != 0 }); len(changed) > 0 {
 		return changed
 	}
-	if postponed := pending(func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
+	if postponed := pending(units, func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
 		return postponed
 	}
-	if parents := pending(func(u *target.Unit) bool { return u.Content.Has(manifest.Definitions) }); len(parents) > 0 && c.changesInputWithoutReader(units) {
-		return parents
+	if parents := pending(units, holding(manifest.Definitions)); len(parents) > 0 && c.changesInputWithoutReader(units) {
+		if parents := c.withoutAddOns(parents); len(parents) > 0 {
+			return parents
+		}
 	}
 	if slices.ContainsFunc(c.outcomes, changesController) {
-		return pending(func(u *target.Unit) bool { return u.Content != 0 })
+		return c.withoutAddOns(pending(units, holding(render.AnyContent)))
 	}
-	changes := lists.Filter(c.outcomes, func(o *apply.Outcome) bool {
-		switch {
-		case !o.Changes():
-			return false
-		case manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0, o.GroupKind == manifest.Namespace, o.GroupKind == manifest.CRD:
-			return true
-		}
-		return isWrapper(o)
-	})
+	changes := lists.Filter(c.outcomes, mayConcernOthers)
 	if len(changes) == 0 {
 		return nil
 	}
 	// An update of a Cluster needs its class and its pools, but no other Cluster.
-	if shared := pending(func(u *target.Unit) bool { return u.Content.Has(manifest.Machines) }); len(shared) > 0 {
+	if shared := c.context(pending(units, holding(manifest.Machines)), changes); len(shared) > 0 {
 		return shared
 	}
-	isolated := !slices.ContainsFunc(changes, func(o *apply.Outcome) bool {
-		return (o.GroupKind != manifest.Cluster || o.Action != apply.Update) && manifest.ContentOf(o.GroupKind) != manifest.Values
-	})
-	hyperShift := slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == manifest.HyperShift })
-	// In several homes, other Clusters of the same name decide what the environments are.
-	homes := lists.Distinct(lists.Pick(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
-	if isolated && !hyperShift && len(homes) < 2 && !slices.ContainsFunc(changes, isWrapper) {
+	if c.isolated(changes, units) {
 		return nil
 	}
 	classChanged := len(c.ClassEdits()) > 0
-	return pending(func(u *target.Unit) bool { return u.Content != 0 || classChanged && u.InScope() })
+	return c.context(pending(units, func(u *target.Unit) bool {
+		if u.Content != 0 {
+			return true
+		}
+		return classChanged && u.InScope()
+	}), changes)
+}
+
+func pending(units []*target.Unit, wanted func(*target.Unit) bool) []*render.Unit {
+	return lists.Pick(units, func(u *target.Unit) (*render.Unit, bool) { return u.Unit, u.Pending && wanted(u) })
+}
+
+func holding(content manifest.Content) func(*target.Unit) bool {
+	return func(u *target.Unit) bool { return u.Content.Has(content) }
+}
+
+// changedInScope is also true for a unit whose other side is rendered: its objects would look deleted or new.
+func changedInScope(u *target.Unit) bool {
+	if u.Peer != nil && !u.Peer.Pending {
+		return true
+	}
+	return u.InScope() && touched(u)
+}
+
+// mayConcernOthers reports whether an object changes that those of unchanged units may depend on.
+func mayConcernOthers(o *apply.Outcome) bool {
+	switch {
+	case !o.Changes():
+		return false
+	case manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0, o.GroupKind == manifest.Namespace, o.GroupKind == manifest.CRD:
+		return true
+	}
+	return isWrapper(o)
+}
+
+// isolated reports whether the changes are updates of Clusters and of values that no other Cluster bears on.
+func (c *Change) isolated(changes []*apply.Outcome, units []*target.Unit) bool {
+	for _, o := range changes {
+		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
+		if !updatesCluster && manifest.ContentOf(o.GroupKind) != manifest.Values {
+			return false
+		}
+		if isWrapper(o) {
+			return false
+		}
+	}
+	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == manifest.HyperShift }) {
+		return false
+	}
+	// In several homes, other Clusters of the same name decide what the environments are.
+	homes := lists.Distinct(lists.Pick(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
+	return len(homes) < 2
 }
 
 // isWrapper reports whether an object embeds manifests, whose users may be in any unit.
@@ -92,11 +128,17 @@ func changesController(o *apply.Outcome) bool {
 
 // touched reports whether a unit, or the way in which it is applied, differs between the sides.
 func touched(u *target.Unit) bool {
-	if u.Changed() || u.Endangered != "" || u.Home != u.Peer.Home || u.Incidental != u.Peer.Incidental {
+	switch {
+	case u.Changed(), u.Endangered != "":
+		return true
+	case u.Home != u.Peer.Home, u.Incidental != u.Peer.Incidental:
 		return true
 	}
 	for ; u != nil && u.Definition != nil; u = u.Owner {
-		if u.Peer == nil || !manifest.Equal(u.Definition.Object, u.Peer.Definition.Object) || u.Owner != nil && u.Owner.Peer != u.Peer.Owner {
+		switch {
+		case u.Peer == nil, !manifest.Equal(u.Definition.Object, u.Peer.Definition.Object):
+			return true
+		case u.Owner != nil && u.Owner.Peer != u.Peer.Owner:
 			return true
 		}
 	}

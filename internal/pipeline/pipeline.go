@@ -42,11 +42,13 @@ type Options struct {
 	Unrelated []string
 	Remote    *render.Remote
 	Conceal   func(name, value string)
+	// Summaries serves a comparison of revisions with ChangedOnly, and must be nil for any other.
+	Summaries *render.Summaries
 }
 
 // Renderer makes a renderer for one repository.
 func (o Options) Renderer() *render.Renderer {
-	return &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal}
+	return &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
 }
 
 // Side is one side of a change.

@@ -17,7 +17,7 @@ func TestFolderOfAnOCISource(t *testing.T) {
 	pool := pipelinetest.Object(pipelinetest.Pool, "name: a", "replicas: 2")
 	options := withRemote(render.Remote{Artifact: func(_ context.Context, a fetch.Artifact) ([]byte, error) {
 		assert.Equal(t, fetch.Artifact{URL: url, Version: "1.0.0"}, a)
-		return packed(t, "-- plain/a.yaml --\n"+pool+
+		return pipelinetest.Archive(t, "-- plain/a.yaml --\n"+pool+
 			"-- overlay/kustomization.yaml --\n{namePrefix: x-, resources: [a.yaml]}\n-- overlay/a.yaml --\n"+pool+
 			"-- chart/Chart.yaml --\n{apiVersion: v2, name: pool, version: 1.0.0}\n-- chart/templates/a.yaml --\n"+
 			pipelinetest.Object(pipelinetest.Pool, "name: '{{ .Values.name }}'", "replicas: 1")), nil

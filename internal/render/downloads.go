@@ -19,8 +19,8 @@ func (g *Graph) prefetch(nodes []*node) {
 	}
 	var downloads []func()
 	for _, n := range nodes {
-		if n.Remote && n.Chart != nil {
-			downloads = append(downloads, n.Chart.Prefetch)
+		if n.Remote && n.lastChart() != nil {
+			downloads = append(downloads, n.lastChart().Prefetch)
 		}
 		downloads = append(downloads, n.downloads...)
 	}

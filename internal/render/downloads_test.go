@@ -1,9 +1,6 @@
 package render_test
 
 import (
-	"archive/tar"
-	"bytes"
-	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
@@ -22,22 +19,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
-
-func packed(t *testing.T, files string) []byte {
-	var data bytes.Buffer
-	zipped := gzip.NewWriter(&data)
-	archive := tar.NewWriter(zipped)
-	tree := pipelinetest.Tree(files)
-	for _, name := range tree.Files(".") {
-		text, err := tree.ReadFile(name)
-		require.NoError(t, err)
-		require.NoError(t, archive.WriteHeader(&tar.Header{Name: name, Size: int64(len(text)), Mode: 0o644}))
-		_, err = archive.Write(text)
-		require.NoError(t, err)
-	}
-	require.NoError(t, errors.Join(archive.Close(), zipped.Close()))
-	return data.Bytes()
-}
 
 func withRemote(remote render.Remote) pipeline.Options {
 	options := pipelinetest.Options()
@@ -96,10 +77,10 @@ func TestFluxArtifacts(t *testing.T) {
 		a.Chart = false
 		assert.Equal(t, want, a)
 		if isChart {
-			return packed(t, "-- pool/Chart.yaml --\n{apiVersion: v2, name: pool, version: 1.0.0}\n-- pool/templates/a.yaml --\n"+
+			return pipelinetest.Archive(t, "-- pool/Chart.yaml --\n{apiVersion: v2, name: pool, version: 1.0.0}\n-- pool/templates/a.yaml --\n"+
 				pipelinetest.Object(pipelinetest.Pool, "name: chart", "replicas: 1")), nil
 		}
-		return packed(t, "-- pools/a.yaml --\n"+pipelinetest.Object(pipelinetest.Pool, "name: files", "replicas: 2")), nil
+		return pipelinetest.Archive(t, "-- pools/a.yaml --\n"+pipelinetest.Object(pipelinetest.Pool, "name: files", "replicas: 2")), nil
 	}})
 	source := "-- flux.yaml --\n" + pipelinetest.Object(checks.GroupKind{Group: manifest.FluxSource, Kind: "OCIRepository"}, "name: s",
 		"url: '"+url+"', ref: {semver: 1.x, semverFilter: rc}, layerSelector: {mediaType: layer}")

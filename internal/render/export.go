@@ -195,11 +195,11 @@ func (g *Graph) madeFromSelection(p provided) bool {
 func (g *Graph) Approvals() []*checks.Object {
 	objects, charts := lists.Concat(g.layout, (*node).objects), map[Chart]bool{nil: true}
 	for _, n := range slices.Concat(g.layout, g.delivered) { // a chart may not render
-		if charts[n.Chart] {
+		if charts[n.lastChart()] {
 			continue
 		}
-		charts[n.Chart] = true
-		for _, name := range n.Chart.Files() {
+		charts[n.lastChart()] = true
+		for _, name := range n.lastChart().Files() {
 			if g.IsApproval(g.Tree, name) {
 				objects = append(objects, lists.Map(g.store.File(g.Tree, name).Objects, func(o *checks.Object) *Object { return &Object{Object: o} })...)
 			}

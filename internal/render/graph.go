@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -124,7 +125,7 @@ func (n *node) defines() bool {
 	if n.Immediate {
 		return true
 	}
-	return n.Content.Has(manifest.Definitions) && !n.Remote
+	return n.Content.Has(manifest.Definitions) && !n.Remote && n.recall() == nil
 }
 
 // trialReleases is how many releases of a chart are rendered before the others. If all of
@@ -137,11 +138,11 @@ func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
 	for _, n := range nodes {
 		switch {
 		case n.output != nil, n.isPostponed(), !wanted(n):
-		case n.Chart == nil:
+		case n.lastChart() == nil:
 			first = append(first, n)
-		case len(trials[n.Chart]) < trialReleases:
+		case len(trials[n.lastChart()]) < trialReleases:
 			first = append(first, n)
-			trials[n.Chart] = append(trials[n.Chart], n)
+			trials[n.lastChart()] = append(trials[n.lastChart()], n)
 		default:
 			rest = append(rest, n)
 		}
@@ -154,7 +155,7 @@ func (g *Graph) run(nodes []*node, wanted func(*node) bool) {
 	g.prefetch(first)
 	parallel.Each(parallel.Processors, first, func(_ int, n *node) { build(n) })
 	parallel.Each(parallel.Processors, rest, func(_ int, n *node) {
-		if gaps := lists.Pick(trials[n.Chart], (*node).exceededLimit); len(gaps) == trialReleases {
+		if gaps := lists.Pick(trials[n.lastChart()], (*node).exceededLimit); len(gaps) == trialReleases {
 			gaps[0].Digest = n.digest
 			n.output = &Output{Gaps: gaps[:1]}
 		} else {
@@ -178,7 +179,7 @@ func (g *Graph) settle() error {
 		}
 		g.claims = newClaims(g.delivered)
 		if slices.ContainsFunc(g.delivered, (*node).looksUpValues) {
-			g.run(g.active(), func(n *node) bool { return n.Content.Has(manifest.Values) && !n.Remote })
+			g.runProviders()
 		}
 		g.pool = newPool(g)
 		seeds := g.claims.seeds(g.children(g.layout))
@@ -188,6 +189,26 @@ func (g *Graph) settle() error {
 		g.seeds = seeds
 	}
 	return fmt.Errorf("the Flux and Argo CD objects still change each other after %d rounds: leave a part of the repository out with --ignore", maxRounds)
+}
+
+// runProviders renders the units that may deliver the ConfigMaps and Secrets of others.
+func (g *Graph) runProviders() {
+	lookedUp := sync.OnceValue(func() Names {
+		var refs []checks.Reference
+		for _, n := range g.delivered {
+			for _, l := range n.lookups {
+				refs = append(refs, l.ref)
+			}
+		}
+		return NamesOf(refs)
+	})
+	g.run(g.active(), func(n *node) bool {
+		if n.Remote || !n.Content.Has(manifest.Values) {
+			return false
+		}
+		s := n.recall()
+		return s == nil || s.holdsAny(lookedUp())
+	})
 }
 
 func (g *Graph) expand() error {

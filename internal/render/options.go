@@ -29,6 +29,8 @@ type Renderer struct {
 	// with a name to show in its place. It is not called concurrently.
 	// Without a name it is given the values of charts that are credentials.
 	Conceal func(name, value string)
+	// Summaries, if set, lets add-on releases stay pending until they are asked for.
+	Summaries *Summaries
 	// GitDir is the repository, for sources that are pinned to a tag or commit of it.
 	// RemoteURLs are the URLs of its remotes.
 	GitDir     string

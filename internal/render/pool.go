@@ -22,6 +22,11 @@ type provided struct {
 // ClusterSecrets is the key of all cluster Secrets of Argo CD.
 var ClusterSecrets = checks.Reference{GroupKind: manifest.Secret}
 
+func isClusterSecret(o *checks.Object) bool {
+	kind, _ := o.Label("argocd.argoproj.io/secret-type")
+	return kind == "cluster" && o.GroupKind() == manifest.Secret
+}
+
 func newPool(g *Graph) pool {
 	p := pool{}
 	for _, n := range slices.Concat(g.delivered, g.layout) {
@@ -41,7 +46,7 @@ func newPool(g *Graph) pool {
 			if o.Group() == manifest.FluxSource {
 				g.NoteURL(o.Find("spec", "url").Text())
 			}
-			if kind, _ := o.Label("argocd.argoproj.io/secret-type"); kind == "cluster" && o.GroupKind() == manifest.Secret {
+			if isClusterSecret(o.Object) {
 				p[ClusterSecrets] = append(p[ClusterSecrets], provided{o, n})
 			}
 		}

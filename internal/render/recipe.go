@@ -17,8 +17,6 @@ type Recipe struct {
 	Content manifest.Content
 	// Names are charts and paths, for --unrelated.
 	Names []string
-	// Chart is nil unless the unit renders one.
-	Chart Chart
 	// Immediate is true if the steps cost nothing, Remote if they may download.
 	Immediate, Remote bool
 	// OwnPolicy is that of Unit.
@@ -31,7 +29,11 @@ type Recipe struct {
 	// of this revision's answers, since revisions share an output only if those are equal.
 	Answer func(asked []partial.Call) string
 
-	node *node
+	node   *node
+	charts []Chart
+	// summary is nil unless an earlier run has stored one. Recalled is true once that is known.
+	summary  *summary
+	recalled bool
 	// inputs are the files read. Claims are those that are then no manifests of their
 	// own, and folders those that the definition names.
 	inputs, claims, folders []string
@@ -61,6 +63,19 @@ type Chart interface {
 	Prefetch()
 	// Files lists its files in a git source.
 	Files() []string
+	// Downloads is a digest of what the chart takes from outside git. It is not ok if that is not known.
+	Downloads() (digest string, ok bool)
+}
+
+// UseChart records that the steps render a chart.
+func (r *Recipe) UseChart(c Chart) { r.charts = append(r.charts, c) }
+
+// lastChart is nil unless the unit renders a chart.
+func (r *Recipe) lastChart() Chart {
+	if len(r.charts) == 0 {
+		return nil
+	}
+	return r.charts[len(r.charts)-1]
 }
 
 // Definition is the object that defines the unit. It is nil for a unit of the layout.
@@ -92,7 +107,8 @@ func (r *Recipe) Seal() {
 
 // Run renders the recipe, unless an equal one has been rendered.
 func (r *Recipe) Run() {
-	r.build()
+	planned := r.cacheKey()
+	r.build(planned)
 	for r.Answer != nil {
 		answered := r.Answer(r.output.Asked)
 		if answered == r.output.Answered {
@@ -100,14 +116,19 @@ func (r *Recipe) Run() {
 		}
 		// The output is that of a revision with other answers.
 		r.Record(InCacheKey, "answers", answered)
-		r.build()
+		r.build(r.cacheKey())
 	}
+	r.remember(planned)
 	r.steps, r.inCacheKey = nil, nil
 }
 
-func (r *Recipe) build() {
+// cacheKey is the same for recipes with the same output.
+func (r *Recipe) cacheKey() string {
+	return manifest.Hash(slices.Concat(r.inCacheKey, r.inputs, []string{r.digest, r.Graph.given})...)
+}
+
+func (r *Recipe) build(key string) {
 	g := r.Graph
-	key := manifest.Hash(slices.Concat(r.inCacheKey, r.inputs, []string{r.digest, g.given})...)
 	r.output = g.builds.Get(key, func() *Output {
 		out := r.RunSteps()
 		out.finish(g.Namespace, r.digest)

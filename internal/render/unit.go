@@ -123,3 +123,14 @@ func (u *Unit) Position() checks.Position {
 	}
 	return u.Definition.At(u.Definition.Get("spec"))
 }
+
+// Remote reports whether rendering the unit may download a chart.
+func (u *Unit) Remote() bool { return u.node != nil && u.node.Remote }
+
+// SharesChart reports whether two units name the same chart or folder, in whichever version.
+func (u *Unit) SharesChart(other *Unit) bool {
+	if u.node == nil || other.node == nil {
+		return false
+	}
+	return slices.ContainsFunc(u.node.Names, func(name string) bool { return slices.Contains(other.node.Names, name) })
+}

@@ -18,7 +18,7 @@ import (
 var repositories = flag.Int("repositories", 60, "how many random repositories TestGateOnRandomRepositories edits")
 
 // The gate fails if a random edit rolls or removes a pool, and only then. --changed-only
-// gives the same answers.
+// gives the same answers, with a cold cache and with a warm one.
 func TestGateOnRandomRepositories(t *testing.T) {
 	sample, err := os.ReadFile(filepath.Join(root, "rollouts/c01-variable-in-worker-patch/base/all.yaml"))
 	require.NoError(t, err)
@@ -27,17 +27,17 @@ func TestGateOnRandomRepositories(t *testing.T) {
 		t.Run(fmt.Sprint("seed-", *seed+i), func(t *testing.T) {
 			t.Parallel()
 			r := rand.New(rand.NewPCG(*seed+i, 0))
-			before := gitops{registry: "docker.io"}
-			for i := range 3 + r.IntN(4) {
-				before.apps = append(before.apps, newApp(r, i))
-			}
+			before := newGitops(r)
 			after := before.edit(r)
 			if r.IntN(2) == 0 {
 				after = after.edit(r)
 			}
 			t.Logf("before %v\nafter  %v", before, after)
 			dir := commitAndEdit(t, before.files(class), after.files(class))
-			full, narrow := runGate(t, dir), runGate(t, dir, "--changed-only")
+			source := "--source=" + chartsURL + "=" + writeFiles(t, publishedCharts(class))
+			full := runGate(t, dir, source)
+			narrow := runGate(t, dir, source, "--changed-only")
+			require.Equal(t, narrow, runGate(t, dir, source, "--changed-only"), "with a warm cache")
 
 			want, got := before.disrupted(after), full.disrupted()
 			blocked := len(got) > 0
@@ -54,15 +54,24 @@ func TestGateOnRandomRepositories(t *testing.T) {
 }
 
 func commitAndEdit(t *testing.T, before, after map[string]string) string {
-	sides, dir := t.TempDir(), t.TempDir()
+	sides, dir := map[string]string{}, t.TempDir()
 	for side, files := range map[string]map[string]string{"before": before, "after": after} {
 		for name, text := range files {
-			name = filepath.Join(sides, side, name)
-			require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o755))
-			require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
+			sides[side+"/"+name] = text
 		}
 	}
-	makeRepository(t, sides, dir, nil)
+	makeRepository(t, writeFiles(t, sides), dir, nil)
+	return dir
+}
+
+// writeFiles returns a new folder with the files.
+func writeFiles(t *testing.T, files map[string]string) string {
+	dir := t.TempDir()
+	for name, text := range files {
+		name = filepath.Join(dir, name)
+		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o755))
+		require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
+	}
 	return dir
 }
 

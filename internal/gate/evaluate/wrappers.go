@@ -106,7 +106,7 @@ func (s *scope) templateUse() *templateUse {
 		}
 	}
 	for _, unit := range s.change.Units.Head {
-		if unit.Pending && unit.Content.Has(manifest.Clusters|manifest.Machines) {
+		if unit.Pending && !unit.IsAddOn() && unit.Content.Has(manifest.Clusters|manifest.Machines) {
 			u.unseenClass = true
 		}
 	}

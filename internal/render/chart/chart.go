@@ -28,6 +28,8 @@ type Values = map[string]any
 // Chart is a Helm chart that is loaded when it is first rendered.
 type Chart struct {
 	Load func() (*helm.Chart, error)
+	// downloads is nil if they are not known.
+	downloads func() (digest string, ok bool)
 	// The rest is known only of a chart in a git source.
 	// loadLocked, if set, follows a Chart.lock that is out of date, as Flux does.
 	loadLocked func() (*helm.Chart, error)
@@ -50,6 +52,14 @@ func (c *Chart) Prefetch() { _, _ = c.Load() }
 
 // Files implements render.Chart.
 func (c *Chart) Files() []string { return c.files }
+
+// Downloads implements render.Chart.
+func (c *Chart) Downloads() (digest string, ok bool) {
+	if c.downloads == nil {
+		return "", false
+	}
+	return c.downloads()
+}
 
 // chartKey identifies a chart in all revisions, and folderKey a chart of one.
 type chartKey string
@@ -120,32 +130,55 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 		c.keys = map[string]bool{}
 		for _, name := range c.files {
 			text, _ := t.ReadFile(name) // loading the chart reports it
-			c.content |= manifest.Mentioned(string(text))
-			if revision.IsArchive(name) {
-				c.content = render.AnyContent
-			}
+			c.content |= contentOf(name, text, 0)
 			for _, m := range valuesKey.FindAllSubmatch(text, -1) {
 				c.keys[string(m[1])] = true
 			}
 			c.readsFiles = c.readsFiles || bytes.Contains(text, []byte(".Files")) || revision.IsArchive(name)
 			c.usesLookup = c.usesLookup || lookupCall.Match(text)
 		}
-		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.Load, t, dir) })
+		declared := dependenciesOf(g, t, dir)
+		c.downloads = func() (string, bool) { return declared.digest(g) }
+		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.Load, t, dir, declared) })
 		if t.IsFile(path.Join(dir, "Chart.lock")) || t.IsFile(path.Join(dir, "requirements.lock")) {
-			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.LoadLocked, t, dir) })
+			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.LoadLocked, t, dir, declared) })
 		}
 		return c
 	})
+}
+
+// maxArchiveDepth bounds archives inside archives.
+const maxArchiveDepth = 2
+
+// contentOf classifies a file of a chart by the names in it. A packaged chart counts as its files would.
+func contentOf(name string, text []byte, depth int) manifest.Content {
+	if !revision.IsArchive(name) {
+		return manifest.Mentioned(string(text))
+	}
+	if depth == maxArchiveDepth {
+		return render.AnyContent
+	}
+	t, err := revision.Archive(text)
+	if err != nil {
+		return render.AnyContent
+	}
+	var content manifest.Content
+	for _, inside := range lists.Filter(t.Files("."), render.Configures) {
+		data, _ := t.ReadFile(inside) // loading the chart reports it
+		content |= contentOf(inside, data, depth+1)
+	}
+	return content
 }
 
 type chartLoader func(context.Context, fs.FS, string, helm.Resolver) (*helm.Chart, error)
 
 // loadFolder loads a chart with its remote dependencies. --unrelated excuses the chart only if it
 // names every missing one, so the error is about one that it does not name.
-func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string) (*helm.Chart, error) {
+func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string, declared *declaredDependencies) (*helm.Chart, error) {
 	var mu sync.Mutex
 	missing := map[string]error{}
 	loaded, err := load(g.Context(), t, dir, func(_ context.Context, d helm.Dependency) ([]byte, error) {
+		declared.note(d)
 		archive, err := download(g, "its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
 		if err != nil && !g.IsUnrelated(d.Name) {
 			mu.Lock()

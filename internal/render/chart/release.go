@@ -56,7 +56,7 @@ type Release struct {
 
 // Plan adds the step that renders a release.
 func Plan(r *render.Recipe, rel *Release) {
-	r.Chart = rel.Chart
+	r.UseChart(rel.Chart)
 	if def := r.Definition(); def != nil {
 		rel.Substituted = append(rel.Substituted, def.Secrets...)
 	}

@@ -3,12 +3,17 @@ package chart
 import (
 	"cmp"
 	"path"
+	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // Remote records a published chart as an input.
@@ -58,7 +63,13 @@ func fromArchive(g *render.Graph, id string, get func() ([]byte, error)) *Chart 
 		}
 		return helm.LoadArchive(archive)
 	}
-	return render.OncePerRenderer(g, chartKey(id), func() *Chart { return &Chart{Load: sync.OnceValues(load)} })
+	downloads := func() (string, bool) {
+		archive, err := get()
+		return manifest.Hash(string(archive)), err == nil
+	}
+	return render.OncePerRenderer(g, chartKey(id), func() *Chart {
+		return &Chart{Load: sync.OnceValues(load), downloads: sync.OnceValues(downloads)}
+	})
 }
 
 func download(g *render.Graph, what, url, name, version string) ([]byte, error) {
@@ -70,4 +81,50 @@ func download(g *render.Graph, what, url, name, version string) ([]byte, error) 
 		return nil, &render.RemoteError{What: what, Name: name, Err: err}
 	}
 	return archive, nil
+}
+
+// declaredDependencies are the remote charts that a chart in a git source asks for.
+type declaredDependencies struct {
+	list []dependency
+	// exceeded is set once loading the chart has asked for another one.
+	exceeded atomic.Bool
+}
+
+type dependency struct{ repository, name, version string }
+
+// dependenciesOf reads those of a chart that has not vendored them. A lock has the exact versions.
+func dependenciesOf(g *render.Graph, t *revision.Tree, dir string) *declaredDependencies {
+	declared := new(declaredDependencies)
+	if t.IsDir(path.Join(dir, "charts")) {
+		return declared
+	}
+	file := path.Join(dir, "Chart.lock")
+	if !t.IsFile(file) {
+		file = path.Join(dir, discover.ChartFile)
+	}
+	text, _ := t.ReadFile(file) // then none is declared
+	for _, v := range g.Parse(discover.ChartFile, text, 0).Document().Find("dependencies").Items() {
+		d := dependency{repository: v.Find("repository").Text(), name: v.Find("name").Text(), version: v.Find("version").Text()}
+		if d.repository != "" && !strings.HasPrefix(d.repository, "file://") {
+			declared.list = append(declared.list, d)
+		}
+	}
+	return declared
+}
+
+func (declared *declaredDependencies) note(d helm.Dependency) {
+	if !slices.Contains(declared.list, dependency{repository: d.Repository, name: d.Name, version: d.Version}) {
+		declared.exceeded.Store(true)
+	}
+}
+
+func (declared *declaredDependencies) digest(g *render.Graph) (digest string, ok bool) {
+	for _, d := range declared.list {
+		archive, err := download(g, "", d.repository, d.name, d.version)
+		if err != nil {
+			return "", false
+		}
+		digest = manifest.Hash(digest, string(archive))
+	}
+	return digest, !declared.exceeded.Load()
 }

@@ -16,6 +16,7 @@ import (
 //	charts/SHA256    a chart, an artifact or a file
 //	git/COMMIT/      a bare repository with that commit
 //	requests/SHA256  the entry of a request
+//	releases/SHA256  what a release was found to hold
 //	tmp/             downloads in progress
 type cache struct{ dir string }
 

@@ -66,6 +66,7 @@ type Client struct {
 	contents  memo[request, []byte]
 	revisions memo[request, gitRevision]
 	indexes   memo[string, *repo.IndexFile]
+	copies    memo[string, *repo.IndexFile]
 	tags      memo[string, []string]
 	refs      memo[string, gitRefs]
 

@@ -1,10 +1,13 @@
 package fetch
 
 import (
+	"archive/tar"
 	"bytes"
+	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path"
 	"path/filepath"
@@ -34,23 +37,26 @@ func (c *Client) localChartPath(ref chartRef) (string, bool) {
 // localChart insists on the requested version: if one copy stood for both sides of a
 // version bump, the bump would seem to change nothing.
 func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]byte, error) {
-	index := repo.NewIndexFile()
-	if err := indexCharts(index, local, 2); err != nil {
+	all, err := c.copies.get(local, func() (*repo.IndexFile, error) {
+		index := repo.NewIndexFile()
+		err := indexCharts(index, local, 2)
+		index.SortEntries()
+		return index, err
+	})
+	if err != nil {
 		return nil, fmt.Errorf("--source: %w", err)
 	}
-	index.SortEntries()
 	filter, err := regexp.Compile(ref.tagFilter)
 	if err != nil {
 		return nil, fmt.Errorf("invalid semverFilter: %w", err)
 	}
-	for name, versions := range index.Entries {
-		index.Entries[name] = slices.DeleteFunc(versions, func(v *repo.ChartVersion) bool { return !filter.MatchString(v.Version) })
-	}
+	name, index := path.Base(ref.name), repo.NewIndexFile()
+	index.Entries[name] = slices.DeleteFunc(slices.Clone(all.Entries[name]), func(v *repo.ChartVersion) bool { return !filter.MatchString(v.Version) })
 	version := strings.ReplaceAll(strings.TrimPrefix(ref.version, semverPrefix), "_", "+")
 	if version == "latest" {
 		version = "*"
 	}
-	found, err := index.Get(path.Base(ref.name), version)
+	found, err := index.Get(name, version)
 	if err != nil {
 		return nil, fmt.Errorf("%w %s", errNotInCopy, local)
 	}
@@ -96,7 +102,36 @@ func readMetadata(name string) (*chart.Metadata, error) {
 	if err != nil {
 		return nil, err
 	}
+	if metadata := leadingMetadata(data); metadata != nil {
+		return metadata, nil
+	}
 	return archiveMetadata(data)
+}
+
+// maxMetadataBytes bounds what leadingMetadata unpacks.
+const maxMetadataBytes = 1 << 20
+
+// leadingMetadata reads Chart.yaml without unpacking the rest, if it is the first file, as it
+// is in what Helm packages. Otherwise it returns nil.
+func leadingMetadata(data []byte) *chart.Metadata {
+	unzipped, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return nil
+	}
+	files := tar.NewReader(io.LimitReader(unzipped, maxMetadataBytes))
+	first, err := files.Next()
+	if err != nil {
+		return nil
+	}
+	if _, name, _ := strings.Cut(first.Name, "/"); name != "Chart.yaml" {
+		return nil
+	}
+	text, err := io.ReadAll(files)
+	metadata := new(chart.Metadata)
+	if err != nil || yaml.Unmarshal(text, metadata) != nil {
+		return nil
+	}
+	return metadata
 }
 
 func archiveMetadata(data []byte) (*chart.Metadata, error) {

@@ -114,6 +114,9 @@ func (o *Options) compare(ctx context.Context, files source.Options) (*pipeline.
 		OnlySelected: !o.Affected, Strict: o.Kustomize != "", Named: o.Names,
 	}
 	if o.Kind() == cli.BaseRef {
+		if mode.ChangedOnly {
+			options.Summaries = o.summaries()
+		}
 		revisions, err := pipeline.LoadRevisions(ctx, options, head, base, o.Ref)
 		if err != nil {
 			return nil, err

@@ -1,0 +1,235 @@
+package pipeline_test
+
+import (
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+const (
+	infrastructure = "infrastructure.cluster.x-k8s.io"
+	toTemplate     = "{apiGroup: " + infrastructure + ", kind: DockerMachineTemplate, name: small}"
+)
+
+var (
+	template     = pipelinetest.Object(checks.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"}, "name: small", "image: one")
+	cluster      = pipelinetest.Object(manifest.Cluster, "name: prod", "")
+	workers      = pool("workers", "clusterName: prod, replicas: 1, infrastructureRef: "+toTemplate)
+	class        = pipelinetest.Object(manifest.ClusterClass, "name: general", "workers: {templateRef: "+toTemplate+"}")
+	classCluster = pipelinetest.Object(manifest.Cluster, "name: prod", "topology: {classRef: {name: general}, version: v1.33.0, workers: {machineDeployments: [{replicas: 1}]}}")
+
+	addReplica = [2]string{"replicas: 1", "replicas: 2"}
+	editBanner = [2]string{"text: hello", "text: welcome"}
+)
+
+func configMap(name string) string {
+	return "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + "}\ndata: {text: hello}\n"
+}
+
+func source(kind, name, url string) string {
+	return pipelinetest.Object(checks.GroupKind{Group: manifest.FluxSource, Kind: kind}, "name: "+name, "url: '"+url+"'")
+}
+
+func release(name, chart, spec string) string {
+	return pipelinetest.Object(manifest.HelmRelease, "name: "+name, "chart: {spec: {chart: "+chart+", version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}, "+spec)
+}
+
+// fleet is a Flux repository that delivers the objects, and the release "other" of the published chart "other".
+func fleet(objects string) string {
+	return "-- README.md --\nour fleet\n-- fleet/sync.yaml --\n" +
+		pipelinetest.Object(manifest.Kustomization, "name: flux-system", "path: ./fleet, sourceRef: {kind: GitRepository, name: flux-system}") +
+		source("GitRepository", "flux-system", "https://git.example.com/fleet") + source("HelmRepository", "charts", "https://charts.example.com") +
+		release("other", "other", "") + "-- fleet/objects.yaml --\n" + objects
+}
+
+// rendersOther compares a repository with its edit as --changed-only does, and reports whether the release "other" is rendered.
+func rendersOther(t *testing.T, options pipeline.Options, base, head *revision.Tree) bool {
+	t.Helper()
+	revisions, err := pipeline.RevisionsOf(t.Context(), options, head, base)
+	require.NoError(t, err)
+	change, err := revisions.Compare(pipeline.Mode{ChangedOnly: true})
+	require.NoError(t, err)
+	for _, u := range change.Units.Head {
+		if u.Name == "other" {
+			return !u.Pending
+		}
+	}
+	require.Fail(t, "the release is not found")
+	return false
+}
+
+func edited(t *testing.T, files string, edit [2]string) (base, head *revision.Tree) {
+	t.Helper()
+	require.Contains(t, files, edit[0])
+	return pipelinetest.Tree(files), pipelinetest.Tree(strings.Replace(files, edit[0], edit[1], 1))
+}
+
+func TestWhenAnUnchangedChartIsNeeded(t *testing.T) {
+	nodePool := pipelinetest.Object(manifest.NodePool, "name: workers", "clusterName: prod, replicas: 1, config: [{name: chrony}]") +
+		pipelinetest.Object(manifest.HostedCluster, "name: prod", "pullSecret: {name: absent}")
+	for name, tc := range map[string]struct {
+		files  string
+		edit   [2]string
+		needed bool
+	}{
+		"not for documentation":                       {fleet(workers), [2]string{"our fleet", "the fleet"}, false},
+		"not for a pool whose references resolve":     {fleet(workers + template + cluster), addReplica, false},
+		"not for the workers of a topology":           {fleet(classCluster + class + template), addReplica, false},
+		"not for a NodePool whose references resolve": {fleet(nodePool + configMap("chrony")), addReplica, false},
+		"not for a pool of another chart":             {fleet(template + cluster + release("own", "pool", "values: {replicas: 1}")), addReplica, false},
+
+		"it may hold the template of the pool":         {fleet(workers + cluster), addReplica, true},
+		"it may hold the Cluster of the pool":          {fleet(workers + template), addReplica, true},
+		"it may hold the class of the topology":        {fleet(classCluster + template), addReplica, true},
+		"it may hold a template of the class":          {fleet(classCluster + class), addReplica, true},
+		"it may hold the configuration of a NodePool":  {fleet(nodePool), addReplica, true},
+		"it may hold pools of a Cluster that upgrades": {fleet(classCluster + class + template), [2]string{"v1.33.0", "v1.34.0"}, true},
+		"it may hold users of an edited template":      {fleet(workers + template + cluster), [2]string{"image: one", "image: two"}, true},
+		"it may hold users of an edited ConfigMap":     {fleet(configMap("banner")), editBanner, true},
+		"it may hold the successor of a deleted pool":  {fleet(workers + template + cluster), [2]string{workers, ""}, true},
+		"it may define the unit of a loose file":       {fleet("") + "-- loose.yaml --\n" + workers + template + cluster, addReplica, true},
+		"it may hold values of the pool's release": {
+			fleet(template + cluster + release("own", "pool", "values: {replicas: 1}, valuesFrom: [{kind: ConfigMap, name: absent}]")), addReplica, true,
+		},
+		"it is a release of the pool's chart": {
+			strings.Replace(fleet(template+cluster+release("own", "pool", "values: {replicas: 1}")), "chart: other", "chart: pool", 1), addReplica, true,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			options := pipelinetest.Options()
+			options.Remote = pipelinetest.Published(t, map[string]string{
+				"other": configMap("settings"),
+				"pool":  pool("'{{ .Release.Name }}'", "clusterName: prod, infrastructureRef: "+toTemplate+", replicas: {{ .Values.replicas | default 0 }} "),
+			})
+			base, head := edited(t, tc.files, tc.edit)
+			assert.Equal(t, tc.needed, rendersOther(t, options, base, head))
+		})
+	}
+}
+
+// memory is a cache of summaries.
+type memory struct{ entries sync.Map }
+
+func (m *memory) options(t *testing.T, setup, otherTemplate string) pipeline.Options {
+	options := pipelinetest.Options()
+	options.Remote = pipelinetest.Published(t, map[string]string{"other": otherTemplate, "pool": workers})
+	options.Summaries = &render.Summaries{
+		Setup: setup,
+		Store: func(key string, entry []byte) { m.entries.Store(key, entry) },
+		Load: func(key string) []byte {
+			stored, _ := m.entries.Load(key)
+			entry, _ := stored.([]byte)
+			return entry
+		},
+	}
+	return options
+}
+
+func TestWhatAWarmCacheLeavesOut(t *testing.T) {
+	const lookup = `{{ $found := lookup "v1" "ConfigMap" "default" "cluster-facts" }}` + "\n"
+	labeled := func(kind, label string) string {
+		return "{apiVersion: v1, kind: " + kind + ", metadata: {name: a, labels: {" + label + "}}}"
+	}
+	for name, tc := range map[string]struct {
+		// holds is the template of the chart, and objects are in the repository beside the edited ConfigMap.
+		holds, objects string
+		needed         bool
+	}{
+		"another ConfigMap":        {holds: configMap("settings")},
+		"a Deployment":             {holds: pipelinetest.Object(checks.GroupKind{Group: "apps", Kind: "Deployment"}, "name: web", "")},
+		"a CRD of its own":         {holds: pipelinetest.Object(manifest.CRD, "name: widgets.example.com", "")},
+		"a lookup for a ConfigMap": {holds: lookup + "{{ if $found }}\n" + configMap("settings") + "{{ end }}"},
+
+		"a pool":                      {holds: workers, needed: true},
+		"a unit":                      {holds: release("child", "pool", ""), needed: true},
+		"a pool behind a lookup":      {holds: lookup + "{{ if $found }}\n" + workers + "{{ end }}", needed: true},
+		"a pool inside a ConfigMap":   {holds: fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {pool: %q}}", workers), needed: true},
+		"a CRD of Cluster API":        {holds: pipelinetest.Object(manifest.CRD, "name: dockerclusters."+infrastructure, ""), needed: true},
+		"a kind of machineKinds":      {holds: pipelinetest.Object(checks.GroupKind{Group: "example.com", Kind: "Widget"}, "name: a", ""), needed: true},
+		"an approval":                 {holds: labeled("ConfigMap", manifest.ApprovalLabel+": a"), needed: true},
+		"a cluster Secret of Argo CD": {holds: labeled("Secret", "argocd.argoproj.io/secret-type: cluster"), needed: true},
+		"an error":                    {holds: `{{ fail "no" }}`, needed: true},
+		"the edited ConfigMap":        {holds: configMap("banner"), needed: true},
+		"a ConfigMap of unknown name": {holds: lookup + configMap(`'{{ dig "data" "name" "none" $found }}'`), needed: true},
+		"the values of another unit": {
+			holds: configMap("settings"), objects: release("own", "pool", "valuesFrom: [{kind: ConfigMap, name: settings}]"), needed: true,
+		},
+		"the configuration of a NodePool": {
+			holds: configMap("chrony"), objects: pipelinetest.Object(manifest.NodePool, "name: a", "config: [{name: chrony}]"), needed: true,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cache := new(memory)
+			base, head := edited(t, fleet(configMap("banner")+tc.objects), editBanner)
+			require.True(t, rendersOther(t, cache.options(t, "v1", tc.holds), base, head), "with a cold cache")
+			assert.Equal(t, tc.needed, rendersOther(t, cache.options(t, "v1", tc.holds), base, head))
+		})
+	}
+}
+
+func TestWhatOutdatesASummary(t *testing.T) {
+	files, addOn := fleet(configMap("banner")), configMap("settings")
+	for name, tc := range map[string]struct{ setup, holds, files string }{
+		"another version of this program":      {"v2", addOn, files},
+		"another chart under the same version": {"v1", workers, files},
+		"other values":                         {"v1", addOn, strings.Replace(files, "name: charts}}}, ", "name: charts}}}, values: {a: b}", 1)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cache := new(memory)
+			base, head := edited(t, files, editBanner)
+			rendersOther(t, cache.options(t, "v1", addOn), base, head)
+			base, head = edited(t, tc.files, editBanner)
+			assert.True(t, rendersOther(t, cache.options(t, tc.setup, tc.holds), base, head))
+		})
+	}
+}
+
+func TestASummaryHasNoValueAndNoPlainName(t *testing.T) {
+	cache := new(memory)
+	base, head := edited(t, fleet(configMap("banner")), editBanner)
+	rendersOther(t, cache.options(t, "v1", "{apiVersion: v1, kind: Secret, metadata: {name: hunter1}, stringData: {password: hunter2}}"), base, head)
+	var stored string
+	for key, entry := range cache.entries.Range {
+		stored += fmt.Sprintf("%s %s", key, entry)
+	}
+	assert.Contains(t, stored, "Secret")
+	assert.NotContains(t, stored, "hunter")
+}
+
+func TestAChartWithDependencies(t *testing.T) {
+	const umbrella = "-- umbrella/Chart.yaml --\n{apiVersion: v2, name: umbrella, version: 1.0.0, dependencies: [{name: other, version: 1.0.0, repository: 'https://charts.example.com'}]}\n"
+	files := strings.Replace(fleet(configMap("banner")), "chart: other, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}", "chart: ./umbrella", 1) + umbrella
+	base, head := edited(t, files, editBanner)
+
+	t.Run("it is an add-on for as long as its downloads stay the same", func(t *testing.T) {
+		cache := new(memory)
+		require.True(t, rendersOther(t, cache.options(t, "v1", configMap("settings")), base, head))
+		assert.False(t, rendersOther(t, cache.options(t, "v1", configMap("settings")), base, head))
+		assert.True(t, rendersOther(t, cache.options(t, "v1", workers), base, head))
+	})
+
+	for holds, needed := range map[string]bool{configMap("settings"): false, release("child", "pool", ""): true} {
+		t.Run(fmt.Sprint("a vendored one is rendered at once if it may define units: ", needed), func(t *testing.T) {
+			vendored := func(text *revision.Tree) *revision.Tree {
+				all := map[string][]byte{"umbrella/charts/other-1.0.0.tgz": pipelinetest.Archive(t, pipelinetest.Chart("other", holds))}
+				for _, name := range text.Files(".") {
+					all[name], _ = text.ReadFile(name)
+				}
+				return revision.FromFiles(all)
+			}
+			base, head := edited(t, files, [2]string{"our fleet", "the fleet"})
+			assert.Equal(t, needed, rendersOther(t, pipelinetest.Options(), vendored(base), vendored(head)))
+		})
+	}
+}
