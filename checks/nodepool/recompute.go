@@ -7,7 +7,7 @@ import (
 )
 
 // recomputeRollout finds the rollout hash wanted now where that follows from
-// payloads. Only generation B's formula is published, and builds may differ from it,
+// payloads. Builds of the operator differ in their formula,
 // so the completed payload calibrates it: a formula counts only when it gives the
 // recorded baseline.
 func recomputeRollout(p *Pool) {

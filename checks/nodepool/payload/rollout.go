@@ -2,7 +2,7 @@ package payload
 
 import (
 	"cmp"
-	"strings"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
 )
 
 // RolloutInputs are what rollout hashes of dual-hash operators are made of
@@ -32,43 +32,21 @@ func (c Cluster) Rollout(version, stream string) (RolloutInputs, error) {
 	}, nil
 }
 
-// RolloutFormula is one way an operator build may compute rollout hashes. Generation
-// B's is "1-none": RolloutHash in config.go of openshift/hypershift b137169b4a. Generation
-// C's is not published, so a formula counts only after Calibrate has found it.
+// RolloutFormula is one way an operator build computes rollout hashes. Builds differ, so a
+// formula counts only after Calibrate has found it.
 type RolloutFormula struct {
 	// ID names the formula in reports.
 	ID string
-	// order lists what follows the MachineConfig text: version, pull secret,
-	// trust bundle, global configuration, stream and endpoint by their initials.
-	order string
-	// endpoint writes the endpoint down.
+	// endpoint is the text that ends the hashed input.
 	endpoint func(RolloutInputs) string
 }
 
-// RolloutFormulas lists the candidates: each order of elements that public
-// descriptions use, with each plausible text form of the endpoint. New builds
-// add rows.
+// RolloutFormulas lists the candidates. The first is that of openshift/hypershift f5e967b312.
+// The others are that of 1a91907c4a, which appends the endpoint, in each published form.
 func RolloutFormulas() []RolloutFormula {
-	orders := []struct{ id, order string }{
-		{"1", "vptgse"}, // the full hash's order, endpoint last
-		{"2", "vptges"},
-		{"3", "gptvse"}, // the order in which the inputs are described
-		{"4", "evptgs"},
-	}
-	forms := []struct {
-		id    string
-		write func(RolloutInputs) string
-	}{
-		{"none", func(RolloutInputs) string { return "" }},
-		{"plain", func(in RolloutInputs) string { return in.Access + in.Address + in.Port }},
-		{"colon", func(in RolloutInputs) string { return strings.Join([]string{in.Access, in.Address, in.Port}, ":") }},
-		{"port-first", func(in RolloutInputs) string { return in.Access + in.Port + in.Address }},
-	}
-	var out []RolloutFormula
-	for _, o := range orders {
-		for _, f := range forms {
-			out = append(out, RolloutFormula{ID: o.id + "-" + f.id, order: o.order, endpoint: f.write})
-		}
+	out := []RolloutFormula{{ID: "1-none", endpoint: func(RolloutInputs) string { return "" }}}
+	for i, form := range hosted.HashedEndpoints("PORT") {
+		out = append(out, RolloutFormula{ID: "1-" + form, endpoint: func(in RolloutInputs) string { return hosted.HashedEndpoints(in.Port)[i] }})
 	}
 	return out
 }
@@ -84,21 +62,14 @@ func (f RolloutFormula) HashWithoutVersion(config Hash, in RolloutInputs) Hash {
 
 func (f RolloutFormula) sum(config Hash, in RolloutInputs, version bool) Hash {
 	s := in.Suffix
-	parts := map[rune]string{
-		'p': s.PullSecret, 't': s.TrustBundle, 'g': s.GlobalConfig, 's': s.Stream, 'e': f.endpoint(in),
-	}
 	if version {
-		parts['v'] = s.Version
+		config = config.Append(s.Version)
 	}
-	for _, element := range f.order {
-		config = config.Append(parts[element])
-	}
-	return config
+	return config.Append(s.PullSecret + s.TrustBundle + s.GlobalConfig + s.Stream + f.endpoint(in))
 }
 
 // Calibration holds the formulas that explain what a settled pool recorded.
-// Formulas can coincide on the inputs of one pool, above all in where the
-// version stands; what they do not agree on stays unknown.
+// What they do not agree on stays unknown.
 type Calibration []RolloutFormula
 
 // Calibrate finds the formulas that turn the deployed payload of a settled pool

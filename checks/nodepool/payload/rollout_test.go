@@ -39,20 +39,24 @@ func TestCalibrateFindsTheFormulaAndPredicts(t *testing.T) {
 	assert.False(t, ok, "no formula fits")
 }
 
-func TestCalibrationKeepsDisagreementUnknown(t *testing.T) {
-	in, err := payload.NewCluster(object(t, "spec: {pullSecret: {name: pull}}")).Rollout("4.18.5", "")
+// The pairs are the baselines of two production pools, and the hashes that an operator with
+// the endpoint in its formula computed for them.
+func TestMergedFormulaGivesThePublishedHashes(t *testing.T) {
+	in, err := payload.NewCluster(object(t, "spec: {pullSecret: {name: pull}}")).Rollout("4.20.8", "")
 	require.NoError(t, err)
-	config := payload.Sum("text")
-	baseline := payload.RolloutFormulas()[0].HashWithoutVersion(config, in)
-	found := payload.Calibrate(config, in, baseline, nil)
-	require.Greater(t, len(found), 1, "without an endpoint text two orders differ in the version only")
-	got, ok := found.HashWithoutVersion(config, in)
-	require.True(t, ok)
-	assert.Equal(t, baseline, got)
+	for _, pair := range [][2]string{{"2862414f", "a9ac72f5"}, {"321ab288", "f907c476"}} {
+		before, _ := payload.ParseHash(pair[0])
+		after, _ := payload.ParseHash(pair[1])
+		config := before.Strip(in.Suffix.PullSecret + in.Suffix.GlobalConfig)
+		for hash, want := range map[payload.Hash]string{before: "1-none", after: "1-private=true"} {
+			found := payload.Calibrate(config, in, hash, nil)
+			require.Len(t, found, 1, hash)
+			assert.Equal(t, want, found[0].ID)
+		}
+	}
+}
 
-	target := found[0].Hash(config, in)
-	found = payload.Calibrate(config, in, baseline, &target)
-	got, ok = found.Hash(payload.Sum("other"), in)
-	require.True(t, ok)
-	assert.Equal(t, found[0].Hash(payload.Sum("other"), in), got)
+func TestCalibrationKeepsDisagreementUnknown(t *testing.T) {
+	_, ok := payload.Calibration(payload.RolloutFormulas()).Hash(payload.Sum("text"), payload.RolloutInputs{})
+	assert.False(t, ok)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
 )
 
 // cluster is a HostedCluster with both sides of the change.
@@ -142,10 +143,10 @@ func (c *cluster) compareNetwork() {
 			c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: c.reason(before.Get("spec").Get(path...), now.Get("spec").Get(path...))})
 		}
 	}
-	rollsIf(apiPort(before) != apiPort(now), "networking", "apiServer", "port")
-	rollsIf(apiAddress(before) != apiAddress(now), "networking", "apiServer", "advertiseAddress")
+	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), "networking", "apiServer", "port")
+	rollsIf(hosted.APIAddress(before) != hosted.APIAddress(now), "networking", "apiServer", "advertiseAddress")
 	for _, path := range accessFields {
-		rollsIf(private(before.Find("spec").Find(path...)) != private(now.Find("spec").Find(path...)), path...)
+		rollsIf(hosted.Private(before.Find("spec").Find(path...)) != hosted.Private(now.Find("spec").Find(path...)), path...)
 	}
 	if same(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy")) && !slices.Equal(noProxy(before), noProxy(now)) {
 		c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: "HostedCluster " + c.object.Name + ": its networks or region change, and with them the no-proxy list of the nodes"})

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
 )
 
 // effect is what one change does to the nodes of a pool.
@@ -272,7 +273,7 @@ func (p *pool) managementEffects() []effect {
 	if sharedIngress(before) != sharedIngress(now) {
 		what = append(what, "HostedCluster "+p.cluster.object.Name+" joins or leaves the shared ingress, which changes the HAProxy image")
 	}
-	if controlPlaneImage(before) != controlPlaneImage(now) && proxiesAPI(before) && proxiesAPI(now) {
+	if controlPlaneImage(before) != controlPlaneImage(now) && hosted.ProxiesAPI(before) && hosted.ProxiesAPI(now) {
 		what = append(what, "the release of HostedCluster "+p.cluster.object.Name+" changes, whose control plane operator image is in the payload behind an HTTPS proxy")
 	}
 	return lists.Map(what, p.managementEffect)

@@ -78,9 +78,20 @@ const (
 	withTimeout   = "kubeadmConfigSpec: {clusterConfiguration: {apiServer: {timeoutForControlPlane: 20m}}}"
 )
 
-func hosted(platform, annotations string) string {
+func hostedPool(platform, annotations string) string {
 	return object("hypershift.openshift.io/v1beta1", "HostedCluster", "shop", "spec: {platform: {"+platform+"}}") +
 		object("hypershift.openshift.io/v1beta1", "NodePool", "pool", "annotations: {"+annotations+"}| spec: {clusterName: shop, replicas: 2}")
+}
+
+func onPlatform(platform string) string {
+	return strings.Replace(hostedPool(platform, ""), "replicas: 2", "replicas: 2, platform: {"+platform+"}", 1)
+}
+
+// noProxy upgrades the operator of a cluster behind a proxy.
+func noProxy(entries, host string, want rollout.Answer) trial {
+	spec := "spec: {configuration: {proxy: {httpsProxy: 'http://proxy', noProxy: '" + entries + "'}}, " +
+		"services: [{service: APIServer, servicePublishingStrategy: {route: {hostname: '" + host + "'}}}], "
+	return trial{hypershift(":v0.1.75", ""), hypershift(":v0.1.76", ""), strings.Replace(hostedPool("type: AWS", ""), "spec: {", spec, 1), want}
 }
 
 func assess(t *testing.T, from, to, pools string, generation nodepool.Generation) Assessment {
@@ -141,6 +152,28 @@ func trials() map[string][]trial {
 			aws("v2.8.4", "v2.10.3", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {}}"), no),
 			aws("v2.8.4", "v2.10.3", plane("Kubeadm", "machineTemplate: {infrastructureRef: {kind: AWSMachineTemplate, name: a}}"), no),
 		},
+		"aws-empty-spot-price": {
+			aws("v2.8.4", "v2.11.1", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {spotMarketOptions: {maxPrice: ''}}}"), yes),
+			aws("v2.8.4", "v2.11.1", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {spotMarketOptions: {}}}"), no),
+			aws("v2.8.4", "v2.11.1", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {spotMarketOptions: {maxPrice: '0.1'}}}"), no),
+			aws("v2.9.0", "v2.11.1", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {spotMarketOptions: {maxPrice: ''}}}"), no),
+		},
+		"k0smotron-comparison": {k0s("v1.5.2", "v1.5.3", plane("K0s", ""), unknown), k0s("v1.5.3", "v1.6.0", plane("K0s", ""), no)},
+		"hypershift-no-proxy": {
+			noProxy(".example.com", "api.example.com", yes),
+			noProxy("172.16.0.0/12", "api.example.com", yes),
+			noProxy("172.20.0.10", "api.example.com", yes), // the old matching found 172.20.0.1 in it
+			noProxy(".example.com,api.example.com", "api.example.com", no),
+			noProxy(".example.com,172.31.0.0/16", "", no),
+			noProxy(".example.org", "api.example.com", no),
+			noProxy(".example.com", "", unknown),
+			noProxy("localhost,.svc,.cluster.local", "", no),
+		},
+		"hypershift-ibm-health-check": {
+			{hypershift(":v0.1.62", ""), hypershift(":v0.1.63", ""), onPlatform("type: IBMCloud"), unknown},
+			{hypershift(":v0.1.62", ""), hypershift(":v0.1.63", ""), onPlatform("type: IBMCloud, ibmcloud: {providerType: UPI}"), no},
+			{hypershift(":v0.1.62", ""), hypershift(":v0.1.63", ""), onPlatform("type: AWS"), no},
+		},
 		"azure-default-image": {
 			azure("v1.17.2", "v1.18.0", machinePool("AzureMachinePool", "v1.30.4", "spec: {template: {}}"), unknown),
 			azure("v1.17.2", "v1.18.0", machinePool("AzureMachinePool", "v1.30.3", "spec: {template: {}}"), no),
@@ -151,21 +184,21 @@ func trials() map[string][]trial {
 			azure("v1.24.2", "v1.25.0", machinePool("AzureMachinePool", "v1.32.1", "annotations: {windowsServerVersion: windows-2019}|"+windows), no),
 		},
 		"hypershift-haproxy": {
-			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hosted(sharedIngress, ""), yes},
-			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hosted("type: AWS", ""), no},
-			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hosted(sharedIngress, nodepool.AnnotationProxyImage+": a"), no},
+			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hostedPool(sharedIngress, ""), yes},
+			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hostedPool("type: AWS", ""), no},
+			{hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hostedPool(sharedIngress, nodepool.AnnotationProxyImage+": a"), no},
 		},
 		"hypershift-haproxy-build": {
-			{hypershift("@sha256:a", ""), hypershift("@sha256:b", ""), hosted(sharedIngress, ""), unknown},
-			{hypershift("@sha256:a", image("a")), hypershift("@sha256:b", image("a")), hosted(sharedIngress, ""), no},
+			{hypershift("@sha256:a", ""), hypershift("@sha256:b", ""), hostedPool(sharedIngress, ""), unknown},
+			{hypershift("@sha256:a", image("a")), hypershift("@sha256:b", image("a")), hostedPool(sharedIngress, ""), no},
 		},
 		"hypershift-haproxy-variable": {
-			{hypershift("", image("a")), hypershift("", image("b")), hosted(sharedIngress, ""), unknown},
-			{hypershift("", image("a")), hypershift("", image("b")), hosted("type: AWS", ""), no},
+			{hypershift("", image("a")), hypershift("", image("b")), hostedPool(sharedIngress, ""), unknown},
+			{hypershift("", image("a")), hypershift("", image("b")), hostedPool("type: AWS", ""), no},
 		},
 		"hypershift-registry-overrides": {
-			{hypershift("", "args: [run]"), hypershift("", "args: [run, --registry-overrides, a=b]"), hosted("type: AWS", ""), unknown},
-			{hypershift("", "args: [run]"), hypershift("", "args: [run, --namespace=a]"), hosted("type: AWS", ""), no},
+			{hypershift("", "args: [run]"), hypershift("", "args: [run, --registry-overrides, a=b]"), hostedPool("type: AWS", ""), unknown},
+			{hypershift("", "args: [run]"), hypershift("", "args: [run, --namespace=a]"), hostedPool("type: AWS", ""), no},
 		},
 	}
 }

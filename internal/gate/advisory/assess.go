@@ -17,6 +17,8 @@ type Input struct {
 	Changes []Change
 	// Existing holds the pools as they are before the changes.
 	Existing *checks.Snapshot
+	// Desired holds the manifests that come with the changes. It may be nil.
+	Desired *checks.Snapshot
 	// Complete is true if no other pools exist.
 	Complete bool
 	// Selects limits the pools; nil selects all.
@@ -36,6 +38,7 @@ type upgrade struct {
 	// advisories are those about the change, also if they match no pool.
 	advisories []*provider.Advisory
 	matches    []match
+	stranded   []stranded
 	// mayLackPools is true if the input shows no pool at all, although some may exist.
 	mayLackPools bool
 }
@@ -48,6 +51,8 @@ type match struct {
 	rolls rollout.Answer
 	// lacks says which evidence would make an unknown answer certain, if any would.
 	lacks evidence
+	// needsTwoSteps is true if the pool's baseline may meet another hash formula.
+	needsTwoSteps bool
 }
 
 // evidence is something that the input does not show, with the way to supply it.
@@ -56,7 +61,8 @@ type evidence struct{ what, how string }
 var (
 	runningVersion = evidence{"the running version is not known", "add the controller's Deployment to the input, or give --controllers"}
 	poolObjects    = evidence{"the input lacks the objects that tell", "use the live cluster, or a dump with the pool's Machines and the objects that they refer to"}
-	generation     = evidence{"the input does not show the operator's generation", "use the live cluster or a dump"}
+	generation     = evidence{"the input does not show whether the operator defers management-side changes", "use the live cluster or a dump"}
+	formula        = evidence{"the pool's rollout baseline may be left over from an operator with another hash formula", twoSteps}
 )
 
 // Assess applies the advisories.
@@ -67,7 +73,7 @@ func Assess(in Input) Assessment {
 	}
 	existing := existingPools(in)
 	for _, c := range in.Changes {
-		u := upgrade{Change: c, mayLackPools: !in.Complete && len(existing) == 0}
+		u := upgrade{Change: c, stranded: strandedBy(c, in), mayLackPools: !in.Complete && len(existing) == 0}
 		for _, a := range c.Controller.Advisories {
 			if c.relevance(a) != irrelevant {
 				u.advisories = append(u.advisories, a)
@@ -86,6 +92,9 @@ func Assess(in Input) Assessment {
 // add records a pool, with the advisory that is most certain about it.
 func (u *upgrade) add(p *pool) {
 	u.pools = append(u.pools, p)
+	if p.manual {
+		return
+	}
 	var found []match
 	for _, a := range u.advisories {
 		if m, ok := u.match(a, p); ok {
@@ -108,9 +117,14 @@ func (u *upgrade) match(a *provider.Advisory, p *pool) (match, bool) {
 		return match{}, false
 	}
 	m := match{Advisory: a, pool: p, rolls: rollout.Unknown}
+	// No release that the advisories cover has a rollout hash.
+	mayDefer := a.ManagementSide && !u.toReviewedRelease()
+	m.needsTwoSteps = mayDefer && p.baseline == unprovenBaseline
 	switch {
-	case a.ManagementSide && p.operator.DualHash():
+	case mayDefer && p.baseline == currentBaseline:
 		m.rolls = rollout.No
+	case m.needsTwoSteps && p.operator.Value != nodepool.GenerationA:
+		m.lacks = formula
 	case err != nil:
 		m.lacks = poolObjects
 	case u.relevance(a) == ifRunningIsOld:

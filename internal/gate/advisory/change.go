@@ -197,6 +197,12 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 	return irrelevant
 }
 
+// toReviewedRelease reports whether the new build is a release whose history was read.
+func (c Change) toReviewedRelease() bool {
+	reviewed := version.Read(c.Controller.Reviewed)
+	return !c.To.IsZero() && !reviewed.IsZero() && !version.Newer(c.To, reviewed, version.CoreOnly)
+}
+
 // unchecked says why the advisories cannot speak about the new build. It is empty if they can.
 func (c Change) unchecked() string {
 	reviewed := version.Read(c.Controller.Reviewed)

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
@@ -56,16 +55,6 @@ func TestChanges(t *testing.T) {
 	assert.Empty(t, Changes(nil, snapshot(t, operator("Core", "cluster-api", "v1.11.3")).All()), "a first installation")
 }
 
-func TestGenerationDecidesAboutHyperShift(t *testing.T) {
-	for generation, want := range map[nodepool.Generation]string{
-		nodepool.GenerationA: "which rolls 1 pool with 2 machines", nodepool.GenerationC: "the operator defers", "": "which may roll",
-	} {
-		a := assess(t, hypershift(":v0.1.60", ""), hypershift(":v0.1.70", ""), hosted(sharedIngress, ""), generation)
-		assert.Contains(t, fmt.Sprint(a.Result().Findings), want)
-		assert.Equal(t, generation == nodepool.GenerationC, len(a.Verdicts()) == 0)
-	}
-}
-
 func TestConditionsSeeWhatATopologyGenerates(t *testing.T) {
 	ref := func(group, kind string) string {
 		return "ref: {apiVersion: " + group + ".cluster.x-k8s.io/v1beta1, kind: " + kind + ", name: a}"
@@ -92,7 +81,7 @@ func TestVersionsBeyondTheAdvisoriesAreNotCalledSafe(t *testing.T) {
 }
 
 func TestSettingsAreNotPrinted(t *testing.T) {
-	a := assess(t, hypershift("", "args: [run]"), hypershift("", "args: [run, --registry-overrides=hunter2, --token, hunter2]"), hosted("type: AWS", ""), "")
+	a := assess(t, hypershift("", "args: [run]"), hypershift("", "args: [run, --registry-overrides=hunter2, --token, hunter2]"), hostedPool("type: AWS", ""), "")
 	require.Len(t, a.Verdicts(), 1)
 	assert.NotContains(t, fmt.Sprint(a.Result(), a.Verdicts()), "hunter2")
 }

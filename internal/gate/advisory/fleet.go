@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -21,6 +22,9 @@ type pool struct {
 	subject provider.Subject
 	// operator is the generation that a NodePool shows.
 	operator nodepool.Operator
+	baseline baselineState
+	// manual is true for a NodePool whose machines the operator does not manage.
+	manual bool
 }
 
 // existingPools lists the selected pools that have machines.
@@ -35,7 +39,7 @@ func clusterPools(in Input) []*pool {
 	outdated := outdatedPlanes(in)
 	var out []*pool
 	for _, m := range rollout.Inventory(in.Existing, in.Gates) {
-		if _, hosted := nodepool.Owner(m.Source); hosted {
+		if _, owned := nodepool.Owner(m.Source); owned {
 			continue // each hosted control plane runs its own Cluster API
 		}
 		out = append(out, &pool{verdict: m.Rollout, object: m.Source, subject: provider.Subject{
@@ -79,9 +83,27 @@ func nodePools(in Input) []*pool {
 			verdict.How = rollout.InPlace
 		}
 		self := manifest.Map(o) // if it cannot be read, conditions on it are unknown
-		out = append(out, &pool{verdict: verdict, object: o, operator: p.JudgeOperator(), subject: provider.Subject{
-			Kinds: []string{o.Kind}, Self: self, HAProxy: nodepools.HAProxySource(o, p.HostedCluster),
-		}})
+		operator := p.JudgeOperator()
+		out = append(out, &pool{
+			verdict: verdict, object: o, operator: operator, baseline: baselineOf(p, operator), manual: !p.Automated,
+			subject: provider.Subject{
+				Kinds: []string{o.Kind}, Self: self, HAProxy: nodepools.HAProxySource(o, p.HostedCluster), ProxyRoute: proxyRoute(p.HostedCluster),
+			},
+		})
 	}
 	return out
+}
+
+// proxyRoute is empty if the input does not tell.
+func proxyRoute(hostedCluster *checks.Object) string {
+	if hostedCluster == nil {
+		return ""
+	}
+	switch changes, known := hosted.ProxyRouteChanges(hostedCluster.Value); {
+	case !known:
+		return ""
+	case changes:
+		return "changes"
+	}
+	return "stays"
 }

@@ -18,7 +18,7 @@ const procedure = "pause the clusters, upgrade, run `kubectl rollout-pin explain
 const namedPools = 5
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []checks.Rule[Assessment] { return []checks.Rule[Assessment]{changed, advised} }
+func Rules() []checks.Rule[Assessment] { return []checks.Rule[Assessment]{changed, advised, unserved} }
 
 // Result holds the findings, and the evidence that is missing.
 func (a Assessment) Result() checks.Result { return checks.Run(Rules(), a) }
@@ -83,7 +83,7 @@ var advised = checks.Rule[Assessment]{Meta: checks.Meta{
 			u.report(same, out)
 		}
 		for _, advisory := range u.unseen() {
-			out.Report(u.advisoryFinding(advisory, ", which may roll pools that the input lacks"))
+			out.Report(u.advisoryFinding(advisory, ", which may roll pools that the input lacks", advisory.Remedy(u.To)))
 		}
 	}
 }}
@@ -96,7 +96,11 @@ var outcomes = map[rollout.Answer]string{
 func (u upgrade) report(same []match, out *checks.Sink) {
 	m := same[0]
 	pools := describe(lists.Map(same, func(m match) *pool { return m.pool }))
-	f := u.advisoryFinding(m.Advisory, outcomes[m.rolls]+pools)
+	remedy := m.Remedy(u.To)
+	if slices.ContainsFunc(same, func(m match) bool { return m.needsTwoSteps }) {
+		remedy = twoSteps + "; or " + remedy
+	}
+	f := u.advisoryFinding(m.Advisory, outcomes[m.rolls]+pools, remedy)
 	if m.rolls != rollout.Yes { // a report keeps one finding for each subject
 		f.Subject += "/" + string(m.rolls)
 	}
@@ -114,8 +118,7 @@ func (u upgrade) report(same []match, out *checks.Sink) {
 	out.Skip(n)
 }
 
-func (u upgrade) advisoryFinding(a *provider.Advisory, consequence string) checks.Finding {
-	remedy := a.Remedy(u.To)
+func (u upgrade) advisoryFinding(a *provider.Advisory, consequence, remedy string) checks.Finding {
 	message := fmt.Sprintf("%s%s: %s; %s", u, consequence, a.Summary, remedy)
 	f := u.finding(message, remedy+"; see "+a.Source)
 	f.Subject = "advisory/" + a.ID

@@ -29,7 +29,7 @@ type Advisory struct {
 	Note string `json:"note"`
 	// Effect is Replace or Unknown.
 	Effect Effect `json:"effect"`
-	// ManagementSide changes are deferred by HyperShift operators of the generations B and C.
+	// ManagementSide changes are deferred by HyperShift operators that have a rollout hash.
 	ManagementSide bool `json:"managementSide"`
 	// Fixed are the first good releases of each branch, in ascending order. Without any,
 	// Workaround says what to do.
@@ -83,6 +83,8 @@ type Subject struct {
 	Configs []Object
 	// HAProxy says who chooses the HAProxy image of a NodePool: annotation, operator, release or none.
 	HAProxy string
+	// ProxyRoute is "changes" if HyperShift v0.1.76 reads the cluster's noProxy differently, and else "stays".
+	ProxyRoute string
 	// Outdated is true if the linked Cluster API would replace Machines that the running one keeps.
 	Outdated bool
 	// Settings name the flags and variables of the new controller. They are never absent.
@@ -106,6 +108,9 @@ func (a *Advisory) Holds(s Subject) (bool, error) {
 	}
 	if s.HAProxy != "" {
 		vars["haproxy"] = s.HAProxy
+	}
+	if s.ProxyRoute != "" {
+		vars["proxyRoute"] = s.ProxyRoute
 	}
 	return a.When.eval(vars)
 }

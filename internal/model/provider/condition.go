@@ -74,7 +74,7 @@ var environment = sync.OnceValues(func() (*cel.Env, error) {
 		cel.OptionalTypes(), cel.Variable("self", object), cel.Variable("oldSelf", object), cel.Variable("cluster", object),
 		cel.Variable("name", cel.StringType),
 		cel.Variable("infrastructure", object), cel.Variable("configs", cel.ListType(object)), cel.Variable("haproxy", cel.StringType),
-		cel.Variable("outdated", cel.BoolType), cel.Variable("settings", cel.ListType(cel.StringType)),
+		cel.Variable("proxyRoute", cel.StringType), cel.Variable("outdated", cel.BoolType), cel.Variable("settings", cel.ListType(cel.StringType)),
 		versionFunction("minor", []*cel.Type{cel.StringType}, cel.IntType, func(v []version.Version) ref.Val {
 			return types.Int(v[0].Minor())
 		}),

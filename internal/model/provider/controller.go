@@ -30,7 +30,22 @@ type Controller struct {
 	// Reviewed is the newest release whose history was read; empty if none was.
 	Reviewed   string      `json:"reviewed"`
 	Advisories []*Advisory `json:"advisories"`
+	// Removals are the API versions that later releases no longer serve.
+	Removals []*Removal `json:"removals"`
 }
+
+// Removal is the end of an API version.
+type Removal struct {
+	APIVersion string `json:"apiVersion"`
+	// Kinds are patterns, for a group that providers share. Without any, all kinds are meant.
+	Kinds []string `json:"kinds"`
+	// In is the first release without it, and Use the version to migrate to.
+	In  string `json:"in"`
+	Use string `json:"use"`
+}
+
+// Covers reports whether a kind of the group is affected.
+func (r *Removal) Covers(kind string) bool { return len(r.Kinds) == 0 || matchesAny(r.Kinds, kind) }
 
 // Controllers lists the described controllers by name. Callers must not modify them.
 func Controllers() []*Controller { return builtinControllers() }

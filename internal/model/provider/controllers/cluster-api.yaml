@@ -4,6 +4,9 @@
   deployment: capi-system/capi-controller-manager
   manages: [MachineDeployment, MachinePool, ClusterClass]
   reviewed: v1.14.2
+  removals:
+  - {apiVersion: cluster.x-k8s.io/v1beta1, in: v1.16.0, use: v1beta2}
+  - {apiVersion: addons.cluster.x-k8s.io/v1beta1, kinds: [ClusterResourceSet*], in: v1.16.0, use: v1beta2}
 
 - name: bootstrap-kubeadm
   aliases: [kubeadm, cluster-api, capi]
@@ -11,6 +14,8 @@
   deployment: capi-kubeadm-bootstrap-system/capi-kubeadm-bootstrap-controller-manager
   manages: [Kubeadm*]
   reviewed: v1.14.2
+  removals:
+  - {apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kinds: [Kubeadm*], in: v1.16.0, use: v1beta2}
 
 - name: control-plane-kubeadm
   aliases: [kubeadm, kubeadm-control-plane, cluster-api, capi]
@@ -18,6 +23,8 @@
   deployment: capi-kubeadm-control-plane-system/capi-kubeadm-control-plane-controller-manager
   manages: [KubeadmControlPlane]
   reviewed: v1.14.2
+  removals:
+  - {apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kinds: [Kubeadm*], in: v1.16.0, use: v1beta2}
   advisories:
   - id: kubeadm-format
     summary: the control plane gets a default `format`, which its Machines lack

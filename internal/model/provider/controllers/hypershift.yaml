@@ -47,3 +47,25 @@
     managementSide: true
     workaround: *pin
     source: https://github.com/openshift/hypershift/commit/b12120c8de
+
+  - id: hypershift-no-proxy
+    summary: "`noProxy` is matched by suffix and CIDR, which swaps the pod that connects nodes to the API server"
+    from: < 0.1.76
+    to: [">= 0.1.76"]
+    when: proxyRoute == "changes"
+    note: "`noProxy` covers the API server only under the old or only under the new matching"
+    effect: replace
+    managementSide: true
+    workaround: &pause pause the NodePools, and resume them one at a time
+    source: https://github.com/openshift/hypershift/commit/613a429115
+
+  - id: hypershift-ibm-health-check
+    summary: HAProxy gets another health check on IBM Cloud, and it is part of the nodes' configuration
+    from: < 0.1.63
+    to: [">= 0.1.63"]
+    when: self.spec.?platform.type == optional.of("IBMCloud") && haproxy != "none"
+    note: the platform is `IBMCloud`
+    effect: unknown
+    managementSide: true
+    workaround: *pause
+    source: https://github.com/openshift/hypershift/commit/5c5e49f97b

@@ -7,6 +7,14 @@
   manages: [K0sControlPlane]
   reviewed: v2.1.0
   advisories:
+  - id: k0smotron-comparison
+    summary: the controller starts to compare the configuration of Machines with that of the control plane
+    from: < 1.5.3
+    to: [">= 1.5.3"]
+    effect: unknown
+    workaround: pause the clusters, and resume one with several control plane machines first
+    source: https://github.com/k0sproject/k0smotron/commit/3df7a999
+
   - id: k0smotron-defaults
     summary: the control plane gets the defaults of v1beta2, and the configuration recorded on its Machines does not
     from: < 2.0.0

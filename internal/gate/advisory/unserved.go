@@ -1,0 +1,95 @@
+package advisory
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+)
+
+// stranded are the objects whose manifests use an API version that an upgrade stops serving.
+type stranded struct {
+	*provider.Removal
+	objects []*checks.Object
+}
+
+func strandedBy(c Change, in Input) []stranded {
+	var out []stranded
+	for _, removal := range c.Controller.Removals {
+		if !c.passes(version.Read(removal.In)) {
+			continue
+		}
+		objects := lists.Filter(afterChange(in), func(o *checks.Object) bool {
+			return removal.Covers(o.Kind) && appliedAs(o, removal.APIVersion)
+		})
+		if len(objects) > 0 {
+			out = append(out, stranded{removal, objects})
+		}
+	}
+	return out
+}
+
+// passes reports whether the change may be the first to install a release or a later one.
+func (c Change) passes(release version.Version) bool {
+	if c.build == "" || c.To.IsZero() || version.Older(c.To, release, version.CoreOnly) {
+		return false
+	}
+	return c.From.IsZero() || version.Older(c.From, release, version.CoreOnly)
+}
+
+// afterChange lists the objects as the change leaves them.
+func afterChange(in Input) []*checks.Object {
+	if in.Desired == nil {
+		return in.Existing.All()
+	}
+	return in.Existing.With(in.Desired.All()...).All()
+}
+
+// appliedAs reports whether the manifest of an object has an API version. The API server
+// returns a stored object in any version, so there the records of who applied it tell.
+func appliedAs(o *checks.Object, apiVersion string) bool {
+	if o.Rendered() {
+		return o.APIVersion == apiVersion
+	}
+	var applied struct {
+		APIVersion string `json:"apiVersion"`
+	}
+	text, _ := o.Annotation(checks.LastApplied)
+	if json.Unmarshal([]byte(text), &applied) == nil && applied.APIVersion == apiVersion {
+		return true
+	}
+	return slices.ContainsFunc(o.Get("metadata", "managedFields").Items(), func(m checks.Value) bool {
+		if strings.HasPrefix(m.Get("manager").Text(), "capi-") { // the controllers migrate themselves
+			return false
+		}
+		return m.Get("operation").Text() == "Apply" && m.Get("apiVersion").Text() == apiVersion
+	})
+}
+
+var unserved = checks.Rule[Assessment]{Meta: checks.Meta{
+	ID: "rollout/api-version-removed", Severity: checks.Warning,
+	Title: "An upgrade stops serving the API version of manifests",
+	Why: "Cluster API has announced that v1.16 stops serving v1beta1. Stored objects keep running, but a manifest of that version can no longer be applied, " +
+		"so every sync that contains one fails. For a stored object, its last-applied annotation and its field managers tell the version of the manifest.",
+	Fix:    "Migrate the manifests to v1beta2 in an earlier change, and use `check` to confirm that the migration rolls nothing.",
+	Source: "Cluster API book, Version Support; issue 11920",
+	Fails:  example("v1.15.0", "v1.16.0"),
+	Passes: example("v1.14.2", "v1.15.0"),
+}, Check: func(a Assessment, out *checks.Sink) {
+	for _, u := range a.upgrades {
+		for _, s := range u.stranded {
+			names := lists.Map(s.objects, func(o *checks.Object) string { return o.Kind + " " + o.Name })
+			message := fmt.Sprintf("%s, which is announced to stop serving %s, the version of %s (%s)",
+				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.Few(names, namedPools))
+			f := u.finding(message, "migrate them to "+s.Use+" first")
+			f.Subject = s.APIVersion
+			out.Report(f)
+		}
+	}
+}}

@@ -1,0 +1,55 @@
+// Package hosted tells how the nodes of a HyperShift HostedCluster reach its API server.
+// That is part of their ignition payload, and of the operator's rollout hash.
+package hosted
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// Private reads a field that says whether the API server is public, private or both.
+func Private(access checks.Value) bool { return cmp.Or(access.Text(), "Public") != "Public" }
+
+// APIPort is the port at which nodes reach the API server locally.
+func APIPort(hc checks.Value) string {
+	return cmp.Or(hc.Follow("spec.networking.apiServer.port").Text(), "6443")
+}
+
+// APIAddress is the address at which nodes reach the API server locally.
+func APIAddress(hc checks.Value) string {
+	def := "172.20.0.1"
+	if strings.Contains(hc.Follow("spec.networking.serviceNetwork[0].cidr").Text(), ":") {
+		def = "fd00::1"
+	}
+	return cmp.Or(hc.Follow("spec.networking.apiServer.advertiseAddress").Text(), def)
+}
+
+// externalEndpoint is where the API server is published. The host is "" until it is
+// assigned, unless the manifest chooses it.
+func externalEndpoint(hc checks.Value) (host, port string) {
+	endpoint := hc.Follow("status.controlPlaneEndpoint")
+	if host := endpoint.Find("host").Text(); host != "" {
+		return host, endpoint.Find("port").Text()
+	}
+	for _, service := range hc.Find("spec", "services").Items() {
+		if service.Find("service").Text() != "APIServer" {
+			continue
+		}
+		strategy := service.Find("servicePublishingStrategy")
+		if host := strategy.Find("route", "hostname").Text(); host != "" {
+			return host, "443"
+		}
+		host = cmp.Or(strategy.Find("loadBalancer", "hostname").Text(), strategy.Find("nodePort", "address").Text())
+		return host, cmp.Or(strategy.Find("nodePort", "port").Text(), APIPort(hc))
+	}
+	return "", ""
+}
+
+// HashedEndpoints lists the published forms of the text that operators append to the
+// rollout hash since openshift/hypershift 1a91907c4a. A form counts only if it reproduces a
+// recorded hash. Those with an advertised address or a public server are not published.
+func HashedEndpoints(port string) []string {
+	return []string{"private=true", "private=true,port=" + port, "private=false", "private=false,port=" + port}
+}
