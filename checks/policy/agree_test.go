@@ -187,6 +187,9 @@ func agree(t *testing.T, profile topology.Profile) {
 		}
 		want := map[checks.Severity][]string{checks.Error: {}, checks.Warning: {}}
 		for _, f := range evaluator.Evaluate(topology.Changes(in)[0]).Findings {
+			if strings.Contains(f.Message, "deferred at") {
+				continue // the policies are about pins
+			}
 			if s := severities[f.Rule]; s != "" && s == f.Severity {
 				want[s] = append(want[s], f.Rule+" "+f.Subject)
 			}

@@ -13,13 +13,16 @@ import (
 var plainSkew = Rule{Meta: checks.Meta{
 	ID: "rollout/plain-skew", Severity: checks.Error,
 	Title:  "A pool and its control plane violate the version skew policy",
-	Why:    "A kubelet must not be newer than the API server, or more than three minor versions older. Without a topology the webhooks accept this, but the MachineSet preflight checks block every new Machine. If the control plane's own change is refused, its old version counts.",
+	Why:    "A kubelet must not be newer than the API server, or more than three minor versions older. Without a topology the webhooks accept this, but the MachineSet preflight checks block every new Machine. If the control plane's own change is refused, its old version counts. AKS also refuses a pool that is only a patch ahead, which is a warning.",
 	Fix:    "Upgrade the control plane first, then the pool.",
 	Source: "Kubernetes version skew policy; preflight checks of Cluster API " + ClusterAPI,
 	Fails:  update([]string{workers{version: "v1.33.0"}.yaml(), plane{}.yaml()}, []string{workers{}.yaml(), plane{}.yaml()}),
 	Passes: update([]string{workers{version: "v1.32.4"}.yaml(), plane{}.yaml()}, []string{workers{}.yaml(), plane{}.yaml()}),
 }, Check: eachPlain(func(m *model, p *pool, out *checks.Sink) {
 	if f, ok := m.skewed(p); ok {
+		out.Report(f)
+	}
+	if f, ok := m.patchAboveAKS(p); ok {
 		out.Report(f)
 	}
 })}

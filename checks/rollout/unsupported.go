@@ -97,9 +97,13 @@ func (t *topology) compareInputs(n checks.NotEvaluated) {
 // unknownValues are the fields that the linked Cluster API does not have, by kind and path.
 type unknownValues map[[2]string]any
 
-// add collects the unknown fields in the spec of an object.
+// add collects the unknown fields in the spec of an object. Those of a health check go into
+// a MachineHealthCheck, and into no machine.
 func (u unknownValues) add(o *checks.Object, types names) unknownValues {
 	for _, v := range types.in(o) {
+		if o.Group() == clusterGroup && strings.Contains(v.Path(), ".healthCheck.") {
+			continue
+		}
 		if strings.HasPrefix(v.Path(), "spec.") && v.Exists() {
 			u[[2]string{o.Kind, v.Path()}], _ = v.Plain() // an unreadable object is reported elsewhere
 		}

@@ -43,20 +43,34 @@ func parse(v checks.Value) version.Version { return version.Read(v.Text()) }
 var raisedTogether = Rule{Meta: checks.Meta{
 	ID: "rollout/raised-together", Severity: checks.Warning,
 	Title:  "A control plane and its workers get a new version in one change",
-	Why:    "Without a topology nothing sequences the upgrade. The pool's new Machines wait until the control plane is stable. A pool that deletes old machines first (maxSurge 0) runs below capacity for all that time.",
+	Why:    "Without a topology nothing sequences the upgrade. A MachineDeployment's new Machines wait until the control plane is stable; with maxSurge 0 it runs below capacity for all that time. A MachinePool has no preflight checks and does not wait, so its nodes can be a minor version ahead of the API server.",
 	Fix:    "Split the change: upgrade the control plane first, and the workers once it is stable.",
 	Source: "preflight checks of MachineSets, Cluster API " + ClusterAPI,
 	Fails:  update([]string{workers{version: "v1.32.4"}.yaml(), plane{version: "v1.32.4"}.yaml()}, []string{workers{}.yaml(), plane{}.yaml()}),
 	Passes: update([]string{workers{version: "v1.32.4"}.yaml(), plane{version: "v1.32.4"}.yaml()}, []string{workers{}.yaml(), plane{version: "v1.32.4"}.yaml()}),
 }, Check: eachPlain(func(m *model, p *pool, out *checks.Sink) {
 	plane := m.planeOf(p)
-	if p.Kind != deploymentKind.Kind || p.Rolls != Yes || plane == nil || !m.moved(p.new) || !m.moved(plane) {
+	if plane == nil || !m.moved(p.new) || !m.moved(plane) {
 		return
 	}
+	var f checks.Finding
+	found := false
+	switch p.Kind {
+	case deploymentKind.Kind:
+		f, found = waitsFor(p, plane), p.Rolls == Yes
+	case machinePoolKind.Kind:
+		f, found = m.overtakes(p, plane)
+	}
+	if found {
+		f.Related = []checks.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(versionOf(plane)), Message: "changes too"}}
+		out.Report(f)
+	}
+})}
+
+func waitsFor(p *pool, plane *checks.Object) checks.Finding {
 	f := p.finding(versionOf(p.new), "the new machines of "+p.Name+" wait until the control plane is stable at "+versionOf(plane).Text())
 	if surge := p.new.Follow("spec.rollout.strategy.rollingUpdate.maxSurge"); surge.Text() == "0" || surge.Text() == "0%" {
 		f.Message += ", and with maxSurge 0 old machines are deleted before that"
 	}
-	f.Related = []checks.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(versionOf(plane)), Message: "changes too"}}
-	out.Report(f)
-})}
+	return f
+}

@@ -46,7 +46,7 @@ var cureFirst = map[string]bool{
 	"topology/pool-name-invalid": true, "topology/upgrade-concurrency-invalid": true,
 	"topology/added-to-existing": true, "topology/removed-from-existing": true,
 	"pin/syntax": true, "pin/not-in-class-versions": true, "pin/class-version-removed": true, "pin/feature-gate": true,
-	"pin/field-not-served": true, "pin/annotation-conflict": true, "pin/max-minor-skew": true, "pin/downgrade": true,
+	fieldNotServedID: true, "pin/annotation-conflict": true, "pin/max-minor-skew": true, "pin/downgrade": true,
 }
 
 // nextEdits is the way to what the user wanted, for a change that is refused:

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 )
 
 // Kind tells what a change does to its Cluster.
@@ -47,6 +48,8 @@ type Change struct {
 	crd          *checks.Object
 	inPlace      bool // an extension that updates Machines in place is registered
 	inventory    *inventory
+	// release is the oldest Cluster API that may see the change.
+	release install.Release
 
 	// first is a change that is the same but for names, and twins are its manifests with
 	// those of this one; nil for a change that is judged itself.

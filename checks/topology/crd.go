@@ -1,6 +1,9 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+)
 
 // crdName is the CRD that would hold pins.
 const crdName = "clusters.cluster.x-k8s.io"
@@ -13,6 +16,10 @@ const (
 	servedNo
 	servedYes
 )
+
+func (c *Change) servesPin(lane plan.Lane) served {
+	return servesPin(c.crd, c.New.Version(), lanes[lane].list)
+}
 
 // servesPin reads from the CRD whether the schema of an API version has the pin
 // of a lane. A schema that keeps unknown fields keeps pins too.

@@ -8,3 +8,14 @@ import (
 //
 // Deprecated: Read the fields with Get.
 func (c *Cluster) Strings() []checks.Value { return c.strings() }
+
+// IsCoreManager reports whether an object is the Deployment of the Cluster API controllers.
+//
+// Deprecated: the rules recognize the controller by its image as well.
+func IsCoreManager(o *checks.Object) bool {
+	if o.GroupKind() != (checks.GroupKind{Group: "apps", Kind: "Deployment"}) {
+		return false
+	}
+	label, _ := o.Label("cluster.x-k8s.io/provider")
+	return label == "cluster-api" || o.Name == "capi-controller-manager"
+}

@@ -2,6 +2,7 @@ package topology
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 )
 
 // state is a settled cluster with MachineDeployments md-0, md-1 and so on.
@@ -111,13 +113,13 @@ func readSnapshot(t *testing.T, text string) *checks.Snapshot {
 
 // TestNextEditsPassTheRules feeds each proposed edit back into the rules: none is
 // refused, and the last one leaves the topology version that was wanted, or the
-// one that the wanted pins need.
+// one that the wanted pins need. Only the pools whose wanted version differs roll.
 func TestNextEditsPassTheRules(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	versions := strings.Fields("v1.30.1 v1.31.4 v1.32.0 v1.33.2 v1.34.1 v1.35.0 v1.36.0")
 	pick := func() string { return versions[random.IntN(len(versions))] }
 	proposals := 0
-	for range 200 {
+	for range 300 {
 		from, to := state{version: pick()}, state{version: pick()}
 		if random.IntN(2) == 0 {
 			from.listed = versions
@@ -141,12 +143,23 @@ func TestNextEditsPassTheRules(t *testing.T) {
 			continue
 		}
 		proposals++
-		now := from
+		now, moved := from, map[string]bool{}
 		for _, e := range plan.NextEdits(change.planned(), true) {
 			next := now.apply(e)
-			_, step := judge(t, now, next)
+			stepChange, step := judge(t, now, next)
 			require.False(t, step.Refused, "from %v: %s\nof %v\n%v", now, e, out.NextEdits, step.Findings)
+			for _, name := range rolled(stepChange) {
+				moved[name] = true
+			}
 			now = next
+		}
+		for i := range to.pins {
+			name, was, wanted := fmt.Sprintf("md-%d", i), cmp.Or(from.pins[i], from.version), cmp.Or(to.pins[i], to.version)
+			if parse(now.version).Minor()-parse(wanted).Minor() > version.MaxSkew {
+				continue // it cannot stay that far behind
+			}
+			require.Equal(t, wanted, cmp.Or(now.pins[i], now.version), "%s, from %v to %v: %v", name, from, to, out.NextEdits)
+			require.Equal(t, was != wanted, moved[name], "%s, from %v to %v: %v", name, from, to, out.NextEdits)
 		}
 		require.GreaterOrEqual(t, now.version, to.version, "%v", out.NextEdits)
 	}

@@ -98,9 +98,12 @@ func (o *Outcome) Judge(findings []checks.Finding) {
 
 // Refused reports whether one of the findings about a Cluster stops its change.
 // Errors about the contract of MachinePools and those of the user's own limits do
-// not: the Cluster is accepted.
+// not: the Cluster is accepted. Nor does a pin that the API lacks, which may just be dropped.
 func Refused(findings []checks.Finding) bool { return slices.ContainsFunc(findings, refuses) }
 
 func refuses(f checks.Finding) bool {
-	return f.Severity == checks.Error && !strings.HasPrefix(f.Rule, "machinepool/") && !strings.HasPrefix(f.Rule, "rollout/")
+	if f.Severity != checks.Error || f.Rule == fieldNotServedID {
+		return false
+	}
+	return !strings.HasPrefix(f.Rule, "machinepool/") && !strings.HasPrefix(f.Rule, "rollout/")
 }

@@ -13,7 +13,6 @@ import (
 type inventory struct {
 	base    *checks.Snapshot
 	live    bool
-	release coreRelease
 	workers map[poolKey]*Worker
 	// holds says of which kinds the base has an object of the cluster.
 	holds map[ownedKind]bool
@@ -47,7 +46,6 @@ func newInventory(base *checks.Snapshot, live bool) *inventory {
 	for _, lane := range lanes {
 		inv.addWorkers(lane.Lane)
 	}
-	inv.release = findRelease(base)
 	inv.addMachines()
 	inv.addNodes()
 	for _, gk := range base.Kinds() {

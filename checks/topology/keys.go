@@ -21,6 +21,8 @@ var (
 	nodeKind      = checks.GroupKind{Kind: "Node"}
 	crdKind       = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 	extensionKind = checks.GroupKind{Group: "runtime.cluster.x-k8s.io", Kind: "ExtensionConfig"}
+
+	clusterctlProviderKind = checks.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
 )
 
 // Labels.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -15,6 +16,7 @@ import (
 type matcher struct {
 	Input
 	*inventory
+	release install.Release
 	// first are the changes that others can follow, by their marks.
 	first map[string]*Change
 	mark  []byte

@@ -5,36 +5,93 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 )
 
-func onlyObject(t *testing.T, manifest string) *checks.Snapshot {
-	t.Helper()
-	var node yaml.Node
-	require.NoError(t, yaml.Unmarshal([]byte(manifest), &node))
-	b := checks.NewBuilder()
-	b.Add(checks.NewObject(&node, checks.Origin{}))
-	return b.Snapshot()
+// rolled names the pools that the plan takes to another version.
+func rolled(c *Change) []string {
+	out := []string{}
+	for _, o := range c.Owners() {
+		if o.Rolls && o.Pool != "" {
+			out = append(out, o.Pool)
+		}
+	}
+	return out
 }
 
-func TestFindRelease(t *testing.T) {
-	deployment := func(name string) string {
-		return checks.ExampleObject("apps/v1", "Deployment", name, "spec: {template: {spec: {containers: [{name: manager, image: 'capi:v1.15.0-rc.0'}]}}}\n")
+func findingOf(t *testing.T, o Outcome, rule string) checks.Finding {
+	t.Helper()
+	for _, f := range o.Findings {
+		if f.Rule == rule {
+			return f
+		}
 	}
-	schema := "{}"
-	for _, key := range []string{"unhealthyExpressions", "checks", "healthCheck", "controlPlane", "topology", "spec"} {
-		schema = "{properties: {" + key + ": " + schema + "}}"
-	}
-	for _, v := range []struct{ manifest, want string }{
-		{deployment("capi-controller-manager"), "v1.15.0"},
-		{deployment("capv-controller-manager"), ""},
-		{coreProviderYAML("v1.14.2"), "v1.14.2"},
-		{checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "CoreProvider", "core", "spec: {version: v1.15.1}\n"), "v1.15.1"},
-		{checks.ExampleObject("apiextensions.k8s.io/v1", crdKind.Kind, crdName, "spec: {versions: [{schema: {openAPIV3Schema: "+schema+"}}]}\n"), "v1.15.0"},
-		{crdYAML("version: {type: string}"), ""},
+	require.Failf(t, "no finding", "%s is not among %v", rule, rules(o))
+	return checks.Finding{}
+}
+
+func TestEvidenceDecidesWhetherPinsHold(t *testing.T) {
+	const dropped, ignored = "e pin/field-not-served MachineDeployment/md-0", "w pin/not-implemented MachineDeployment/md-0"
+	withField, withoutField := crdYAML("version: {type: string}"), crdYAML("")
+	for name, v := range map[string]struct {
+		profile     Profile
+		base, input []string
+		finding     string
+		holds       bool
+	}{
+		"no evidence":                 {profile: CAEP, holds: true},
+		"CRD with the field":          {profile: CAEP, base: []string{withField}, holds: true},
+		"CRD without it":              {profile: CAEP, base: []string{withoutField}, finding: dropped},
+		"v1.14":                       {profile: DraftImpl, base: []string{coreProviderYAML("v1.14.4")}, finding: dropped},
+		"v1.14 in the input only":     {profile: CAEP, input: []string{coreProviderYAML("v1.14.4")}, finding: dropped},
+		"v1.14, whatever the CRD has": {profile: CAEP, base: []string{coreProviderYAML("v1.14.4"), withField}, finding: ignored},
+		"upgraded in the same change": {profile: CAEP, base: []string{coreProviderYAML("v1.14.4")}, input: []string{coreProviderYAML("v1.16.0")}, finding: dropped},
+		"the candidate":               {profile: CAEP, base: []string{coreProviderYAML("v1.15.0-rc.0"), withField}, finding: ignored},
+		"a later v1.15":               {profile: CAEP, base: []string{coreProviderYAML("v1.15.0")}, finding: ignored, holds: true},
+		"v1.16":                       {profile: CAEP, base: []string{coreProviderYAML("v1.16.0")}, holds: true},
+		"released":                    {profile: Released, finding: dropped},
+		"released, with the field":    {profile: Released, base: []string{withField}, finding: ignored},
 	} {
-		assert.Equal(t, v.want, findRelease(onlyObject(t, v.manifest)).version.String(), v.manifest)
+		t.Run(name, func(t *testing.T) {
+			base := scene{without: []string{"crd"}}.documents(cluster("v1.31.4", "md-0@v1.31.4", "md-1"))
+			input := append([]string{cluster("v1.32.1", "md-0@v1.31.4", "md-1").manifest()}, v.input...)
+			c, got := evaluate(t, Settings{Profile: v.profile, Gates: Gates{PinningGate: true}}, input, append(base, v.base...)...)
+
+			findings, pools := []string{}, []string{"md-0", "md-1"}
+			if v.finding != "" {
+				findings = append(findings, v.finding)
+			}
+			if v.holds {
+				pools = pools[1:]
+			}
+			assert.Equal(t, findings, found(got, false))
+			assert.Equal(t, pools, rolled(c))
+			assert.False(t, got.Refused, "a pin may be dropped silently")
+		})
+	}
+}
+
+// Without pins, the advice names annotations. Following it rolls the pool that was meant, and no other.
+func TestAdviceInsteadOfPinsHoldsTheSamePools(t *testing.T) {
+	base := append(scene{without: []string{"crd"}}.documents(cluster("v1.31.4", "md-0", "md-1")), coreProviderYAML("v1.14.4"))
+	for _, v := range []struct {
+		wanted   sample
+		advice   string
+		followed sample
+	}{
+		{
+			cluster("v1.31.4", "md-0@v1.32.1", "md-1"),
+			"annotate MachineDeployment/md-1 with " + deferAnnotation + " and set topology.version to v1.32.1",
+			cluster("v1.32.1", "md-0", "md-1+"+deferAnnotation),
+		},
+		{cluster("v1.32.1", "md-0", "md-1@v1.31.4"), "annotate its entry with " + deferAnnotation, cluster("v1.32.1", "md-0", "md-1+"+deferAnnotation)},
+	} {
+		_, got := evaluate(t, gateOn(), []string{v.wanted.manifest()}, base...)
+		assert.Contains(t, findingOf(t, got, fieldNotServedID).Fix.Description, v.advice)
+
+		c, got := evaluate(t, gateOn(), []string{v.followed.manifest()}, base...)
+		assert.False(t, got.Refused)
+		assert.Equal(t, []string{"md-0"}, rolled(c))
 	}
 }

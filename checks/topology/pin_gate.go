@@ -2,7 +2,6 @@ package topology
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 var featureGate = Rule{Meta: checks.Meta{
@@ -54,43 +53,6 @@ var gateOffWithPins = Rule{Meta: checks.Meta{
 	f := c.find(c.New.topology.Get("workers"), "the feature gate %s is off while pins exist (%s): whether they hold depends on the build", PinningGate, names(pinned))
 	out.Report(fix(f, "re-enable the feature gate, or unpin before disabling it"))
 }}
-
-var fieldNotServed = Rule{Meta: checks.Meta{
-	ID: "pin/field-not-served", Severity: checks.Error,
-	Title:  "The Cluster CRD has no field for the pin",
-	Why:    "Without the field in the CRD the API server drops the pin silently, or refuses it under strict validation: the pool is not pinned, whatever the manifest says.",
-	Fix:    "Install a version of Cluster API that has the field, or remove the pin.",
-	Source: "Cluster API proposal 20260706 (worker version pinning)",
-	Fails:  update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), crdYAML("")),
-	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), crdYAML("version: {type: string}")),
-}, Check: checkFieldServed}
-
-func checkFieldServed(c *Change, out *checks.Sink) {
-	for _, lane := range lanes {
-		pinned := lists.Filter(c.Pools, func(p *Pool) bool {
-			return p.Lane == lane.Lane && p.New != nil && p.New.pin.set() && (c.Profile == Released || p.New.pin.valid())
-		})
-		if len(pinned) > 0 {
-			c.reportServed(pinned, servesPin(c.crd, c.New.Version(), lane.list), out)
-		}
-	}
-}
-
-func (c *Change) reportServed(pinned []*Pool, state served, out *checks.Sink) {
-	switch {
-	case state == servedNo:
-		for _, p := range pinned {
-			f := c.findPin(p, "the CRD of %s does not have the field: the pin of %s would be dropped or refused, and the pool is not pinned", c.New.APIVersion, p)
-			out.Report(fix(f, "install a version of Cluster API that has the field, or remove the pin"))
-		}
-	case c.Kind == Unchanged:
-	case state == servedUnknown:
-		out.Skip(c.lacks(noSchema, "add the CRD "+crdName+" to --base, or use --base live",
-			"it is not known whether the CRD of %s keeps spec.topology.workers.*.version", c.New.APIVersion))
-	case c.Profile == Released:
-		out.Skip(c.lacks(noSchema, "use --profile caep or draft-impl", "the CRD supports pins, but --profile released does not check them"))
-	}
-}
 
 var pinSyntax = Rule{Meta: checks.Meta{
 	ID: "pin/syntax", Severity: checks.Error,

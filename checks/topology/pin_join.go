@@ -1,15 +1,15 @@
 package topology
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 )
 
 var kubeadmJoin = Rule{Meta: checks.Meta{
 	ID: "pin/kubeadm-join", Severity: checks.Warning,
-	Title: "New Machines of a pinned pool need the control plane's kubeadm version",
+	Title: "New Machines of a pinned or deferred pool need the control plane's kubeadm version",
 	Why: "kubeadm joins only a control plane of its own minor. For a pool of another minor, scaling up, remediation and autoscaling stop at the preflight check KubeadmVersionSkew, " +
 		"and without it the node cannot join unless its image has the kubeadm of the control plane.",
 	Fix:    "Install the control plane's kubeadm at bootstrap (a file with contentFormat Template and controlPlane.version), then skip the check for the pool.",
@@ -19,7 +19,7 @@ var kubeadmJoin = Rule{Meta: checks.Meta{
 }, Check: func(c *Change, out *checks.Sink) {
 	unknown := false
 	for _, p := range c.Pools {
-		if !c.behind(p) || p.pin.Minor() == c.To().Minor() {
+		if !c.behind(p) || c.heldAt(p).Minor() == c.To().Minor() {
 			continue
 		}
 		kind := c.bootstrapKind(p)
@@ -30,23 +30,19 @@ var kubeadmJoin = Rule{Meta: checks.Meta{
 	}
 	if unknown && c.Kind != Unchanged {
 		out.Skip(c.lacks(noBootstrap, "add the ClusterClass, or the MachineDeployments and MachinePools, to --base",
-			"the bootstrap configuration of the pinned pools is not known"))
+			"the bootstrap configuration of the pinned or deferred pools is not known"))
 	}
 }}
-
-// behind reports whether a pinned pool stays below, or at another build of, the
-// topology version.
-func (c *Change) behind(p *Pool) bool {
-	return !p.pin.IsZero() && !c.To().IsZero() && version.SameMajor(p.pin, c.To()) &&
-		!version.SameString(p.pin, c.To()) && !version.Newer(p.pin, c.To(), version.BuildTags)
-}
 
 func (c *Change) cannotJoin(p *Pool) checks.Finding {
 	until := "scaling up, remediation and autoscaling stop until then"
 	if p.Lane == MachinePool {
 		until = "no preflight check stops instances that lack it"
 	}
-	f := c.findPin(p, "new nodes of %s at %s need the kubeadm of the control plane at %s to join: %s", p, p.pin, c.To().MinorString(), until)
+	f := c.findHeld(p, "new nodes of %s at %s need the kubeadm of the control plane at %s to join: %s", p, c.heldAt(p), c.To().MinorString(), until)
+	if p.keptBack() {
+		return fix(f, "keep the deferral short; or, in a change before the upgrade, install the kubeadm of the control plane at bootstrap and skip the preflight check KubeadmVersionSkew for this pool")
+	}
 	return fix(f, "install the kubeadm of the control plane at bootstrap, and skip the preflight check KubeadmVersionSkew for this pool")
 }
 
@@ -70,15 +66,7 @@ func (c *Change) skips(p *Pool, check string) bool {
 	if c.Gates.off(PreflightGate) {
 		return true
 	}
-	texts := p.entry().annotation(skipPreflight).Text()
-	if p.worker != nil {
-		text, _ := p.worker.Annotation(skipPreflight)
-		texts += "," + text
-	}
-	if c.class != nil {
-		texts += "," + c.class.annotation(p.Lane, p.entry().class, skipPreflight)
-	}
-	for item := range strings.SplitSeq(texts, ",") {
+	for item := range strings.SplitSeq(c.skipped(p), ",") {
 		if item = strings.TrimSpace(item); item == check || item == "All" {
 			return true
 		}
@@ -86,12 +74,33 @@ func (c *Change) skips(p *Pool, check string) bool {
 	return false
 }
 
+// skipped joins the lists of skipped checks that reach the Machines of a pool. A deferred
+// pool keeps those that it had.
+func (c *Change) skipped(p *Pool) string {
+	var observed string
+	if p.worker != nil {
+		observed, _ = p.worker.Annotation(skipPreflight)
+	}
+	entry, class := p.entry(), c.class
+	if p.keptBack() {
+		if p.worker != nil {
+			return observed
+		}
+		entry, class = p.Old, cmp.Or(c.oldClass, c.class)
+	}
+	texts := observed + "," + entry.annotation(skipPreflight).Text()
+	if class != nil {
+		texts += "," + class.annotation(p.Lane, entry.class, skipPreflight)
+	}
+	return texts
+}
+
 var preflightBlocksScale = Rule{Meta: checks.Meta{
 	ID: "pin/preflight-blocks-scale", Severity: checks.Warning,
-	Title: "A preflight check stops new Machines of a pinned pool",
+	Title: "A preflight check stops new Machines of a pinned or deferred pool",
 	Why: "ControlPlaneVersionSkew compares a MachineSet with the control plane as text, so every pool that differs, even by a patch, gets no new Machine: no scaling up, no remediation. " +
 		"During an upgrade ControlPlaneIsStable stops it as well. A later Cluster API skips the first check for pins.",
-	Fix:    "Skip the check for this pool with the annotation " + skipPreflight + ".",
+	Fix:    "Skip the check for this pool with the annotation " + skipPreflight + ". A deferred pool gets no updates, so set it before the upgrade.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 	Passes: update(cluster("v1.31.4", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
@@ -103,8 +112,8 @@ var preflightBlocksScale = Rule{Meta: checks.Meta{
 	if p.raised() {
 		what = "the rollout to this pin stops as well, and so do scaling up and remediation"
 	}
-	f := c.findPin(p, "with a control plane at %s the preflight check ControlPlaneVersionSkew stops new Machines of %s at %s: %s", c.To(), p, p.pin, what)
-	out.Report(fix(f, "annotate the entry with %s: ControlPlaneVersionSkew", skipPreflight))
+	f := c.findHeld(p, "with a control plane at %s the preflight check ControlPlaneVersionSkew stops new Machines of %s at %s: %s", c.To(), p, c.heldAt(p), what)
+	out.Report(fix(f, "%s", p.howToSkip("ControlPlaneVersionSkew")))
 })}
 
 var machinePoolNoPreflight = Rule{Meta: checks.Meta{

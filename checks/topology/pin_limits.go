@@ -33,12 +33,12 @@ var pinAboveControlPlane = Rule{Meta: checks.Meta{
 	Title: "A pin is above the control plane",
 	Why: "A kubelet must never be newer than the API server. The limit is the lowest of the topology version before and after, and the control plane's " +
 		"desired and running versions: a pool that is raised together with the topology would start before the control plane does. The whole version counts, with patch and pre-release.",
-	Fix:    "Raise the topology version first, and the pin once the control plane runs it.",
+	Fix:    "Pin the pools that must not roll, raise the topology version, and raise this pin once the control plane runs it.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
 	Fails:  update(cluster("v1.32.0", "md-0@v1.33.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	Passes: update(cluster("v1.32.4", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	CEL: eachPinned("p.above",
-		"'the pin ' + p.pin + ' is above the control plane, which goes through ' + variables.ceilings.join(', ') + ': raise the topology version first, and the pin once the control plane runs it'"),
+		"'the pin ' + p.pin + ' is above the control plane, which goes through ' + variables.ceilings.join(', ') + ': pin the pools that must not roll, raise the topology version, and raise this pin once the control plane runs it'"),
 }, Check: func(c *Change, out *checks.Sink) {
 	if c.Kind == Update && c.pinned() {
 		c.skipControlPlane(out)
@@ -81,14 +81,18 @@ func (c *Change) above(p *Pool, limit version.Version) checks.Finding {
 	if c.git && !slices.ContainsFunc(observed, func(v version.Version) bool { return !v.IsZero() && version.Newer(p.pin, v, c.ceilingMode()) }) {
 		f = assume(f, "the cluster matches the base")
 	}
+	followers := c.named(func(other *Pool) bool { return other.kept() && other.pin.IsZero() })
+	if len(followers) > 0 && version.Newer(p.pin, c.To(), version.BuildTags) {
+		return fix(f, "pin %s first, or they roll too; then raise the topology version to at least %s, and this pin once the control plane runs it", names(followers), p.pin)
+	}
 	return fix(f, "raise the topology version to at least %s first, and the pin once the control plane runs it", p.pin)
 }
 
 var maxMinorSkew = Rule{Meta: checks.Meta{
 	ID: "pin/max-minor-skew", Severity: checks.Error,
-	Title:  "A pin is further behind than --max-minor-skew allows",
+	Title:  "A pinned or deferred pool is further behind than --max-minor-skew allows",
 	Why:    "--max-minor-skew sets a stricter limit than the three minor versions that Kubernetes allows. With 0, only the patch version may differ.",
-	Fix:    "Raise the pin, or leave the topology where it is.",
+	Fix:    "Raise the pin or remove the annotation, or leave the topology where it is.",
 	Source: "Cluster API issue 12466",
 	Fails:  flagged(update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.32.1", "md-0@v1.31.4")), "--max-minor-skew 0"),
 	Passes: flagged(update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.32.1", "md-0@v1.31.4")), "--max-minor-skew 1"),
@@ -96,11 +100,12 @@ var maxMinorSkew = Rule{Meta: checks.Meta{
 	if c.MaxMinorSkew == nil || c.To().IsZero() {
 		return
 	}
-	if p.pin.IsZero() || !version.SameMajor(p.pin, c.To()) || version.Skew(c.To(), p.pin) <= *c.MaxMinorSkew {
+	at := c.heldAt(p)
+	if !c.behind(p) || version.Skew(c.To(), at) <= *c.MaxMinorSkew {
 		return
 	}
-	f := c.findPin(p, "%s is pinned to %s, %d minors behind %s; --max-minor-skew allows %d", p, p.pin, version.Skew(c.To(), p.pin), c.To(), *c.MaxMinorSkew)
-	out.Report(fix(f, "raise the pin to at least %s", version.MinorOf(c.To().Major(), c.To().Minor()-*c.MaxMinorSkew)))
+	f := c.findHeld(p, "%s is held at %s, %d minors behind %s; --max-minor-skew allows %d", p, at, version.Skew(c.To(), at), c.To(), *c.MaxMinorSkew)
+	out.Report(fix(f, "%s", p.catchUp(version.MinorOf(c.To().Major(), c.To().Minor()-*c.MaxMinorSkew))))
 })}
 
 var annotationConflict = Rule{Meta: checks.Meta{

@@ -8,15 +8,23 @@ import (
 
 var headroom = Rule{Meta: checks.Meta{
 	ID: "pin/headroom", Severity: checks.Warning,
-	Title:  "A pin is close to the version skew limit",
-	Why:    "The topology can be three minors above a pin. At that limit, the next minor upgrade is refused until the pin is raised. One minor before the limit, the severity is info. A forgotten pin blocks the whole cluster.",
-	Fix:    "Raise the pin before the next minor upgrade.",
+	Title:  "A pin or a deferral blocks the next upgrade",
+	Why:    "The topology can be three minors above a pin. At that limit, the next minor upgrade is refused until the pin is raised. One minor before the limit, the severity is info. A deferred pool blocks every further version change until it has caught up.",
+	Fix:    "Raise the pin, or remove the annotation, before the next upgrade.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Risks and Mitigations",
 	Fails:  update(cluster("v1.34.0", "md-0@v1.31.0"), cluster("v1.33.0", "md-0@v1.31.0")),
 	Passes: update(cluster("v1.33.1", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
 	CEL: eachPinned("p.pin != '' && variables.toMinor - p.minor == 3 && !"+celLeftBehind+" && !"+celSkewed,
 		"'at ' + p.pin + ' it leaves no room above ' + variables.to + ': the next minor upgrade is refused until the pin is raised'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+	if p.keptBack() && c.behind(p) {
+		if c.bumps() && !version.SamePrinted(c.heldAt(p), c.From()) {
+			return // this is that next upgrade, and it is refused
+		}
+		f := c.findHeld(p, "%s, deferred at %s, leaves no room: any version after %s is refused until the pool has caught up", p, c.heldAt(p), c.To())
+		out.Report(fix(f, "%s before the next upgrade", p.catchUp(c.To().MinorString())))
+		return
+	}
 	if p.pin.IsZero() || c.To().IsZero() || !version.SameMajor(p.pin, c.To()) {
 		return
 	}

@@ -148,8 +148,11 @@ var legacyKubelet = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.27.6", "md-0@v1.24.9"), cluster("v1.26.9", "md-0@v1.24.9")),
 	Passes: update(cluster("v1.26.9", "md-0@v1.24.9"), cluster("v1.25.9", "md-0@v1.24.9")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if skew := version.Skew(c.To(), p.pin); version.SameMajor(p.pin, c.To()) && skew > version.PolicySkew(p.pin) && skew <= version.MaxSkew {
-		f := c.findPin(p, "%s is pinned to %s, %d minors behind %s: Cluster API accepts it, Kubernetes supports only %d for kubelets below 1.25", p, p.pin, skew, c.To(), version.PolicySkew(p.pin))
-		out.Report(fix(f, "raise the pin to at least %s", version.MinorOf(c.To().Major(), c.To().Minor()-version.PolicySkew(p.pin))))
+	at := c.heldAt(p)
+	skew, supported := version.Skew(c.To(), at), version.PolicySkew(at)
+	if !c.behind(p) || skew <= supported || skew > version.MaxSkew {
+		return
 	}
+	f := c.findHeld(p, "%s is held at %s, %d minors behind %s: Cluster API accepts it, Kubernetes supports only %d for kubelets below 1.25", p, at, skew, c.To(), supported)
+	out.Report(fix(f, "%s", p.catchUp(version.MinorOf(c.To().Major(), c.To().Minor()-supported))))
 })}

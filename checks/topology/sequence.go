@@ -67,7 +67,7 @@ var deferStalls = Rule{Meta: checks.Meta{
 	ID: "topology/defer-stalls-chained-upgrade", Severity: checks.Warning,
 	Title:  "A deferred pool blocks a chained upgrade",
 	Why:    "The control plane does not go more than three minors above a pool that follows the topology. It waits at that minor until the annotation is removed, and no webhook warns.",
-	Fix:    "Remove the annotation, pin the pool, or upgrade in two changes.",
+	Fix:    "Remove the annotation, or upgrade in two changes.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.34.1", "md-0+"+deferAnnotation), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
 	Passes: update(cluster("v1.34.1", "md-0"), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),

@@ -83,12 +83,16 @@ func TestVectorsWithoutPins(t *testing.T) {
 		},
 		{id: "V16", old: plain("v1.32.3"), new: plain("v1.33.0"), state: scene{hook: true}, want: []string{"e topology/after-cluster-upgrade-pending"}},
 		{
-			id: "V18", old: plain("v1.31.4"), new: three("v1.32.1", "md-0+"+deferAnnotation), want: []string{"i topology/deferred MachineDeployment/md-0"},
+			id: "V18", old: plain("v1.31.4"), new: three("v1.32.1", "md-0+"+deferAnnotation),
+			want:  []string{"i topology/deferred MachineDeployment/md-0", "w pin/headroom MachineDeployment/md-0"},
 			steps: []string{"control plane to v1.32.1", "workers to v1.32.1" + rest}, held: []string{"MachineDeployment/md-0"},
 		},
 		{
 			id: "V19", old: plain("v1.31.4"), new: three("v1.32.1", "md-0+"+holdAnnotation),
-			want:  []string{"i topology/deferred MachineDeployment/md-0", "i topology/deferred MachineDeployment/md-1"},
+			want: []string{
+				"i topology/deferred MachineDeployment/md-0", "i topology/deferred MachineDeployment/md-1",
+				"w pin/headroom MachineDeployment/md-0", "w pin/headroom MachineDeployment/md-1",
+			},
 			steps: []string{"control plane to v1.32.1", "workers to v1.32.1: mp-0"}, held: []string{"MachineDeployment/md-0", "MachineDeployment/md-1"},
 		},
 		{

@@ -50,6 +50,12 @@ func (c *Change) needed() []*render.Unit {
 	if slices.ContainsFunc(c.outcomes, changesController) {
 		return c.withoutAddOns(pending(units, holding(render.AnyContent)))
 	}
+	// Whether a pin holds depends on the controller's release, which any unit may install.
+	if slices.ContainsFunc(c.outcomes, changesPinnedCluster) {
+		if rest := c.withoutAddOns(pending(units, (*target.Unit).InScope)); len(rest) > 0 {
+			return rest
+		}
+	}
 	changes := lists.Filter(c.outcomes, mayConcernOthers)
 	if len(changes) == 0 {
 		return nil
@@ -124,6 +130,10 @@ func isWrapper(o *apply.Outcome) bool {
 // changesController reports whether a controller is updated, which can reach every pool.
 func changesController(o *apply.Outcome) bool {
 	return o.Action == apply.Update && o.Changes() && slices.ContainsFunc(o.Desired, install.Defines)
+}
+
+func changesPinnedCluster(o *apply.Outcome) bool {
+	return o.Changes() && slices.ContainsFunc(o.Desired, install.HasPins)
 }
 
 // touched reports whether a unit, or the way in which it is applied, differs between the sides.

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
@@ -29,6 +31,11 @@ func (d *Check) caveats() []string {
 	} else if len(names) > 1 {
 		parts = append(parts, "the controllers "+lists.Few(names, 2)+" change")
 	}
+	if pools := d.restingOnPins(); len(pools) == 1 {
+		parts = append(parts, "assumes that Cluster API honors the pin of "+pools[0])
+	} else if len(pools) > 1 {
+		parts = append(parts, "assumes that Cluster API honors the pins of "+count(len(pools), "pool"))
+	}
 	if list := d.disposed(evaluate.NotCovered); len(list) > 0 {
 		parts = append(parts, "not covered: "+someOf(list, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))
 	}
@@ -36,6 +43,31 @@ func (d *Check) caveats() []string {
 		parts = append(parts, count(len(list), "change")+" excluded")
 	}
 	return parts
+}
+
+// restingOnPins names the pools that a pin keeps from an upgrade, or upgrades by itself. No
+// release of Cluster API is known to do either.
+func (d *Check) restingOnPins() []string {
+	var out []string
+	for _, c := range d.Clusters {
+		if c.Refused || c.Headroom == nil {
+			continue
+		}
+		var pools []string
+		for _, stay := range c.Stays {
+			if stay.Why == "pinned" {
+				_, name, _ := strings.Cut(stay.Pool, "/")
+				pools = append(pools, name)
+			}
+		}
+		for _, owner := range c.Owners() {
+			if strings.HasPrefix(owner.Field, "spec.topology.workers.") {
+				pools = append(pools, owner.Pool)
+			}
+		}
+		out = append(out, lists.Distinct(pools)...)
+	}
+	return out
 }
 
 // disposed lists the changes with a disposition, without the files that their units stand for.

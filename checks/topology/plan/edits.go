@@ -50,7 +50,7 @@ type PinEdit struct {
 // has settled; settled tells whether the cluster is so now. Where the wanted
 // state is itself illegal, it leads to the nearest legal one: a pin that would be
 // too far behind is raised as little as possible, and a pin above the topology
-// version takes that version along. It returns nil where there is no way, for
+// version takes that version along, after the other pools were pinned. It returns nil where there is no way, for
 // example for a version to go down, and where the edit is legal as it is is not
 // its business.
 //
@@ -66,8 +66,8 @@ func NextEdits(in Input, settled bool) []Edit {
 		return nil
 	}
 	var out []Edit
-	if behind := w.behind(); len(behind) > 0 {
-		out = append(out, Edit{Release: behind})
+	if deferred := w.deferred(); len(deferred) > 0 {
+		out = append(out, Edit{Release: deferred})
 	} else if !settled {
 		out = append(out, Edit{Wait: true})
 	}

@@ -35,6 +35,15 @@ func TestNextEdits(t *testing.T) {
 			want:   []string{"set topology.version to v1.33.0, and wait until the cluster has settled", "raise MachineDeployment/md-0 from v1.32.0 to v1.33.0"},
 		},
 		{
+			vector: vector{id: "one pool first", from: "1.32.0", to: "1.32.0", pools: []string{"md-0 pin=1.33.0", "md-1", "md-2 back wasback"}},
+			want: []string{
+				"remove the annotations that defer MachineDeployment/md-2, and wait until the cluster has settled",
+				"pin MachineDeployment/md-1, MachineDeployment/md-2 at v1.32.0, and wait until the cluster has settled",
+				"set topology.version to v1.33.0, and wait until the cluster has settled",
+				"pin MachineDeployment/md-0 at v1.33.0",
+			},
+		},
+		{
 			vector: vector{id: "V03", from: "1.31.4", to: "1.33.0", pools: three},
 			want:   []string{"set topology.version to v1.32.x, and wait until the cluster has settled", "set topology.version to v1.33.0"},
 		},
@@ -237,7 +246,7 @@ func TestNextEditsAreLegalAndShortest(t *testing.T) {
 
 // between reports whether a first pin lies between the two topology versions.
 func between(in Input) bool {
-	in.To = goal(in)
+	in = target(in)
 	for _, p := range in.Pools {
 		if p.Pin.IsZero() || !p.OldPin.IsZero() {
 			continue
@@ -252,7 +261,7 @@ func between(in Input) bool {
 
 // wanted is the state to reach, with pins moved to where they are legal.
 func wanted(in Input) cluster {
-	in.To = goal(in)
+	in = target(in)
 	out := cluster{version: in.To}
 	for _, p := range in.Pools {
 		pin := p.Pin

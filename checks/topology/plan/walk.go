@@ -36,7 +36,7 @@ type walker struct {
 const farthest = 50
 
 func newWalk(in Input) (*walk, bool) {
-	in.To = goal(in)
+	in = target(in)
 	if in.To.Minor()-in.From.Minor() > farthest {
 		return nil, false
 	}
@@ -79,6 +79,23 @@ func (w *walk) gather() bool {
 		w.pools[k].names = append(w.pools[k].names, p.String())
 	}
 	return true
+}
+
+// target is the state to reach. A pin above the wanted topology version takes that version
+// along. Nobody asked for the pools that follow it to roll, so they get a pin.
+func target(in Input) Input {
+	to := goal(in)
+	if version.SameString(to, in.To) {
+		return in
+	}
+	in.Pools = slices.Clone(in.Pools)
+	for i := range in.Pools {
+		if p := &in.Pools[i]; p.follows() {
+			p.Pin = in.To
+		}
+	}
+	in.To = to
+	return in
 }
 
 // goal is the wanted topology version, or the highest pin where that is above it.
@@ -167,13 +184,17 @@ func (w *walk) pass() {
 	}
 }
 
-// behind names followers that an annotation keeps below the present version: as
-// long as they are, nothing is settled.
-func (w *walk) behind() []string {
+// deferred names the pools whose annotations must go first: followers that one keeps below
+// the present version, because until then nothing is settled, and pools that get a pin,
+// which cannot be combined with it.
+func (w *walk) deferred() []string {
 	var out []string
 	for i := range w.in.Pools {
 		p := &w.in.Pools[i]
-		if p.Presence == Kept && p.OldPin.IsZero() && p.WasBack && !version.SamePrinted(p.Running, w.in.From) {
+		if p.Presence != Kept || !p.OldPin.IsZero() || !p.WasBack {
+			continue
+		}
+		if p.pinned() || !version.SamePrinted(p.Running, w.in.From) {
 			out = append(out, p.String())
 		}
 	}

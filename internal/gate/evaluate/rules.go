@@ -65,12 +65,21 @@ func (s *scope) judgeRollouts() {
 	verdicts, found := rollout.Evaluate(rollout.Input{
 		New: s.desired, Base: s.base, Whole: s.whole, Rejected: s.rejected,
 		Removed: lists.Filter(s.Removed, s.reports), Gone: s.goneForGood(),
-		Now: s.Now, Gates: s.Settings.Gates, Pins: s.Settings.Profile != topology.Released,
+		Now: s.Now, Gates: s.Settings.Gates, Pins: s.pinsHold(),
 		Selects: s.judges, Renamed: s.renamed,
 		Refused: func(c *checks.Object) bool { return refused[c] },
 	})
 	s.Rollouts = verdicts
 	s.Merge(found)
+}
+
+// pinsHold follows the Clusters, whose profile the controller's release and the CRD override.
+// Where they differ, the upgrade plan still rolls the pools whose pins do not hold.
+func (s *scope) pinsHold() bool {
+	if len(s.Clusters) == 0 {
+		return s.Settings.Profile != topology.Released
+	}
+	return slices.ContainsFunc(s.Clusters, func(c upgrade.Judged) bool { return c.Profile != topology.Released })
 }
 
 func (s *scope) judgeNodePools() {

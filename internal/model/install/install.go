@@ -87,6 +87,19 @@ var controllerWords = sync.OnceValue(func() *[256][]string {
 // isDistinctive reports whether a Deployment's name identifies it in any namespace.
 func isDistinctive(name string) bool { return strings.Contains(name, "-") }
 
+// DefaultObjects show the release of a controller in a default installation: its
+// Deployment, and clusterctl's record of it.
+func DefaultObjects(c *provider.Controller) []checks.Reference {
+	namespace, name, known := strings.Cut(c.Deployment, "/")
+	if !known {
+		return nil
+	}
+	return []checks.Reference{
+		{GroupKind: DeploymentKind, Namespace: namespace, Name: name},
+		{GroupKind: inventoryKind, Namespace: namespace, Name: c.Name},
+	}
+}
+
 // Defines reports whether an object installs a controller of machines.
 func Defines(o *checks.Object) bool { return controllerOf(o) != nil }
 

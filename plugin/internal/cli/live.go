@@ -120,6 +120,12 @@ func (o *InputOptions) LiveBase(ctx context.Context, desired *checks.Snapshot) (
 		return nil, err
 	}
 	n.addFleet(advisory.Changes(running, installed))
+	if slices.ContainsFunc(desired.All(), install.HasPins) {
+		running, err = withCoreController(ctx, c, running)
+		if err != nil {
+			return nil, err
+		}
+	}
 	r, err := c.List(ctx, n.listings())
 	if err != nil {
 		return nil, err

@@ -3,11 +3,14 @@ package cli
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -23,6 +26,24 @@ func (o *InputOptions) liveControllers(ctx context.Context, c *source.Cluster, i
 		fmt.Fprintf(o.ErrOut, "Warning: upgrades of controllers are not checked: %s; %s.\n", p.Message, p.How)
 	}
 	return running.All(), nil
+}
+
+// withCoreController adds what shows the release of Cluster API, on which pins depend.
+// Without permission to read it, the CRD is the only evidence.
+func withCoreController(ctx context.Context, c *source.Cluster, running []*checks.Object) ([]*checks.Object, error) {
+	for _, ref := range install.DefaultObjects(provider.ControllerLabelled("cluster-api")) {
+		if slices.ContainsFunc(running, func(o *checks.Object) bool { return o.Reference() == ref }) {
+			continue
+		}
+		o, found, err := c.Follow(ctx, ref)
+		if err != nil {
+			return nil, err
+		}
+		if found {
+			running = append(running, o)
+		}
+	}
+	return running, nil
 }
 
 // addFleet asks for all pools that changed controllers manage, in whichever namespace.

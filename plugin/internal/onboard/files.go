@@ -68,6 +68,8 @@ type Setup struct {
 	// These settings were given as flags, so the replay had them too.
 	Unrelated, IgnorePaths, FetchAllow []string
 	Proposals                          []Proposal
+	// WithoutPins is the installed release of Cluster API, if it holds no pins.
+	WithoutPins string
 }
 
 // File is a file of the setup. Its path starts at the root of the repository.
@@ -174,6 +176,9 @@ noRollout: true
 # Download remote charts and sources, from the hosts that the base revision uses.
 fetch: true
 `)
+	if s.WithoutPins != "" {
+		fmt.Fprintf(&b, "\n# Cluster API %s does not support worker version pins. Remove this when you install a release that does.\nprofile: released\n", s.WithoutPins)
+	}
 	writeList(&b, "fetchAllow", s.FetchAllow)
 	writeList(&b, "ignorePaths", s.IgnorePaths)
 	writeList(&b, "unrelated", s.Unrelated)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -28,6 +29,10 @@ type ManagementCluster struct {
 	Name     string `json:"name"`
 	Clusters int    `json:"clusters"`
 	Pools    []Pool `json:"pools"`
+
+	// topologies is true if a Cluster has one. release is the oldest Cluster API that is installed.
+	topologies bool
+	release    install.Release
 }
 
 // Pool is a pool or a control plane, as an object or as a part of a Cluster's topology.
@@ -56,12 +61,21 @@ type Unreadable struct {
 func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
 	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}}
 	byName := map[string]*ManagementCluster{}
+	installed := map[string]*checks.Builder{}
 	for _, u := range target.Compare(side.Selected(), nil, false).Head {
 		for _, o := range u.Objects {
-			if !kinds.HasVerdict(o.GroupKind()) {
+			showsRelease := !install.CoreRelease(o.Object).Version.IsZero()
+			if !showsRelease && !kinds.HasVerdict(o.GroupKind()) {
 				continue
 			}
 			name := mask(u.Target.String())
+			if installed[name] == nil {
+				installed[name] = checks.NewBuilder()
+			}
+			if showsRelease {
+				installed[name].Add(o.Object)
+				continue
+			}
 			if byName[name] == nil {
 				byName[name] = &ManagementCluster{Name: name, Pools: []Pool{}}
 			}
@@ -77,6 +91,7 @@ func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
 			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind))
 		})
 		m.Pools = slices.Compact(m.Pools)
+		m.release, _ = install.CoreReleases(installed[name].Snapshot())
 		s.ManagementClusters = append(s.ManagementClusters, *m)
 	}
 	s.Unreadable = report.NonNil(lists.Distinct(s.Unreadable))
@@ -94,6 +109,7 @@ func (m *ManagementCluster) add(o *checks.Object, mask func(string) string) {
 	m.Clusters++
 	topology := o.Find("spec", "topology")
 	if topology.Exists() {
+		m.topologies = true
 		add("ControlPlane", o.Name, "control-plane")
 	}
 	for _, pool := range topology.Find("workers", "machineDeployments").Items() {
@@ -143,4 +159,20 @@ func (s Survey) Pools() int {
 		n += len(m.Pools)
 	}
 	return n
+}
+
+// withoutPins names a release of Cluster API that holds no worker version pin, if every
+// management cluster with a topology installs such a one. It is "" otherwise.
+func (s Survey) withoutPins() string {
+	release := ""
+	for _, m := range s.ManagementClusters {
+		if !m.topologies {
+			continue
+		}
+		if !m.release.HoldsNoPin() {
+			return ""
+		}
+		release = m.release.Version.String()
+	}
+	return release
 }

@@ -1,0 +1,55 @@
+package topology
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
+	const deferring = "md-0+" + deferAnnotation
+	all := []string{"pin/headroom", "pin/kubeadm-join", "pin/preflight-blocks-scale"}
+	skipping := func(s sample) string {
+		return strings.Replace(s.manifest(), deferAnnotation+`: ""`, deferAnnotation+": \"\"\n            "+skipPreflight+": All", 1)
+	}
+	before := scene{}.documents(cluster("v1.31.4", "md-0"))
+	for name, v := range map[string]struct {
+		input string
+		base  []string
+		want  []string
+	}{
+		"a minor behind": {cluster("v1.32.1", deferring).manifest(), before, all},
+		"a patch behind": {cluster("v1.31.5", deferring).manifest(), before, []string{"pin/headroom", "pin/preflight-blocks-scale"}},
+		"not behind":     {cluster("v1.31.4", deferring).manifest(), before, nil},
+		"a hold":         {cluster("v1.32.1", "md-0+"+holdAnnotation).manifest(), before, all},
+		"left behind earlier": {
+			cluster("v1.32.1", deferring).manifest(), scene{runs: map[string]string{"md-0": "v1.31.4"}}.documents(cluster("v1.32.1", deferring)), all,
+		},
+		"checks skipped too late to arrive": {skipping(cluster("v1.32.1", deferring)), before, all},
+		"checks skipped beforehand": {
+			skipping(cluster("v1.32.1", deferring)), []string{skipping(cluster("v1.31.4", deferring)), classYAML(sampleClass)}, []string{"pin/headroom"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, got := evaluate(t, Settings{Profile: Released}, []string{v.input}, v.base...)
+			var pinRules []string
+			for _, f := range got.Findings {
+				if isPinRule(f.Rule) {
+					pinRules = append(pinRules, f.Rule)
+					assert.Contains(t, f.Field, "annotations", "the finding is at the annotation")
+					assert.NotContains(t, f.Fix.Description, "raise the pin")
+				}
+			}
+			assert.ElementsMatch(t, v.want, pinRules)
+		})
+	}
+}
+
+func TestMaxMinorSkewLimitsDeferrals(t *testing.T) {
+	for limit, refused := range []bool{true, false} {
+		input := cluster("v1.32.1", "md-0+"+deferAnnotation).manifest()
+		_, got := evaluate(t, Settings{MaxMinorSkew: &limit}, []string{input}, scene{}.documents(cluster("v1.31.4", "md-0"))...)
+		assert.Equal(t, refused, bad(got, "pin/max-minor-skew"), limit)
+	}
+}
