@@ -71,6 +71,8 @@ func TestExplainText(t *testing.T) {
 		{"fleet-wide", nil, report.Style{Wide: true}},
 		{"drained-80", []string{"drained"}, report.Style{Width: 80}},
 		{"drained-160-color", []string{"drained"}, report.Style{Width: 160, Color: true}},
+		{"drained-wide", []string{"drained"}, report.Style{Wide: true}},
+		{"shop-web-wide", []string{"md/shop-web"}, report.Style{Wide: true}},
 		{"infra-80", []string{"infra"}, report.Style{Width: 80}},
 		{"mystery-80", []string{"mystery"}, report.Style{Width: 80}},
 		{"frozen-80", []string{"frozen"}, report.Style{Width: 80}},

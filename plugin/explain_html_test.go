@@ -156,7 +156,7 @@ func TestExplainHTML(t *testing.T) {
 		switch {
 		case n.Data == "details" && attribute(n, "class") == "card":
 			cards++
-		case n.Data == "tr" && attribute(n, "data-state") != "":
+		case n.Data == "tr" && attribute(n, "data-health") != "":
 			rows++
 		}
 	}

@@ -46,13 +46,15 @@ type Input struct {
 // They are not explained yet: callers can select and spread the work.
 func Find(in Input) []*Pool {
 	f := newFleet(in)
+	// Whoever may not read NodePools still sees their workloads.
+	ownersHidden := slices.ContainsFunc(in.Problems(), func(p checks.Problem) bool { return p.Kind == nodepool.NodePoolKind })
 	var out []*Pool
 	for _, gk := range in.Kinds() {
 		if gk != MachineDeploymentKind && gk != MachinePoolKind && !f.isPlane(gk) {
 			continue
 		}
 		for _, o := range in.List(gk, "") {
-			if _, hosted := nodepool.Owner(o); !hosted && !in.Claimed(o) {
+			if _, hosted := nodepool.Owner(o); (!hosted || ownersHidden) && !in.Claimed(o) {
 				out = append(out, f.pool(o))
 			}
 		}

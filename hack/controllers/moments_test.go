@@ -28,14 +28,17 @@ type moment struct {
 	until when
 	// want has the pools that are not settled.
 	want map[string]string
+	// cause is a regular expression for that of the blocked pool.
+	cause string
 }
 
 type when int
 
 const (
-	atRest  when = iota // nothing changes any more, and an hour passes like that
-	atOnce              // no controller has seen the change
-	halfWay             // some machines have been replaced, some not
+	atRest     when = iota // nothing changes any more, and an hour passes like that
+	atOnce                 // no controller has seen the change
+	halfWay                // some machines have been replaced, some not
+	stepByStep             // like atRest, and the health is checked at every step on the way
 )
 
 // testMoments stops real rollouts and explains what is there.
@@ -54,6 +57,9 @@ func (p *plane) testMoment(t *testing.T, m moment) {
 	before := complete(decode(t, []byte(text)))
 	w := p.world(t, clusterOf(t, before))
 	require.NoError(t, w.apply(t.Context(), before))
+	if m.until == stepByStep {
+		w.watchHealth(t)
+	}
 	w.settle(t)
 	require.NoError(t, w.troubles())
 	if m.trouble != nil {
@@ -66,10 +72,14 @@ func (p *plane) testMoment(t *testing.T, m moment) {
 	case atRest:
 		w.settle(t)
 		now = now.Add(time.Hour)
+	case stepByStep:
+		w.watchHealth(t)
+		now = time.Now().Add(time.Hour)
 	case halfWay:
 		w.until(t, func() bool { return some(then, w.machines(t.Context())) })
 	}
 	got := w.explain(t, now)
+	w.checkHealth(t, m, got, now)
 	if !assert.Equal(t, m.want, got.unsettled()) {
 		keep, _ := os.CreateTemp("", strings.ReplaceAll(m.name, " ", "-")+"-*.json")
 		_, _ = keep.Write(w.dump(t))
@@ -136,8 +146,13 @@ func (r report) unsettled() map[string]string {
 // explain asks the plugin about a dump of the world.
 func (w *world) explain(t *testing.T, now time.Time) report {
 	t.Helper()
+	return explainDump(t, w.dump(t), now)
+}
+
+func explainDump(t *testing.T, dump []byte, now time.Time) report {
+	t.Helper()
 	file := filepath.Join(t.TempDir(), "dump.json")
-	require.NoError(t, os.WriteFile(file, w.dump(t), 0o600))
+	require.NoError(t, os.WriteFile(file, dump, 0o600))
 	return ask(t, "explain", "-f", file, "-A", "--now", now.UTC().Format(time.RFC3339), "--fail-on", "never", "-o", "json")
 }
 

@@ -62,6 +62,7 @@ func became(before, after map[string]map[string]bool) map[string]rollout.Answer 
 type report struct {
 	Rollouts []rollout.Rollout
 	Pools    []pools.Explanation
+	Overview []overview
 }
 
 // ask runs the plugin in this process.

@@ -21,6 +21,9 @@ var inputTypes = []reflect.Type{reflect.TypeFor[checks.Object](), reflect.TypeFo
 func Conceal(doc Document, secrets func() *mask.Secrets) {
 	texts := &textFields{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
 	texts.walk(reflect.ValueOf(doc))
+	if d, ok := doc.(*Explain); ok {
+		texts.walk(reflect.ValueOf(d.assessments()))
+	}
 	masked := map[string]string{} // a fleet repeats its messages
 	for _, text := range texts.all {
 		if _, done := masked[*text]; !done {

@@ -105,7 +105,7 @@ func (d *Explain) Seal() {
 		s.count(l.findings)
 		s.NotEvaluated += len(l.missing)
 		s.ByState[string(l.State)]++
-		s.ByHealth[l.overview.Health]++
+		s.ByHealth[l.Overview.Health]++
 	}
 	d.summary = s
 }
@@ -212,7 +212,7 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 			own[i].past = &past
 		}
 	}
-	overviews := NonNil(lists.Map(d.inOrder(), func(l *line) overview { return l.overview }))
+	overviews := NonNil(lists.Map(d.inOrder(), func(l *line) overview { return l.Overview }))
 	var rows []*line
 	if d.Shard != nil {
 		rows = NonNil(d.inOrder())

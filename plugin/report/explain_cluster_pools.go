@@ -36,15 +36,18 @@ func clusterPoolLine(p *pools.Pool) *line {
 		context: p.Context, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name, Cluster: p.Cluster,
 		State: nodepool.State(p.State), Payload: "-", Rollout: clusterRollout(p), Release: clusterVersion(p),
 		generation: "-", platform: "-", upgrade: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, own: p,
-		overview: newOverview(p.Object, p.Cluster, string(p.State), p.Health().Assessment),
+		Overview: newOverview(p.Object, p.Cluster, string(p.State), p.Health().Assessment),
 		missing:  p.NotEvaluated, ref: ObjectName(p.Object.Ref()),
-		story:  func(style Style) string { return clusterStory(p, style) },
+		story:  func(style Style) string { return clusterPoolPage(p).text(style) },
 		values: func() []string { return nil },
 	}
 }
 
 // clusterRollout is the progress in a word.
 func clusterRollout(p *pools.Pool) string {
+	if isManifest(p.Health()) {
+		return "-"
+	}
 	r, progress := p.Rollout, ""
 	if r.UpToDate != nil && r.Desired != nil {
 		progress = fmt.Sprintf(" %d/%d", *r.UpToDate, *r.Desired)
@@ -84,20 +87,16 @@ func clusterVersion(p *pools.Pool) string {
 	return strings.Join(have, ", ") + " to " + p.Versions.Wanted
 }
 
-// clusterStory writes the whole story of one pool, without its findings.
-func clusterStory(p *pools.Pool, style Style) string {
+// clusterPoolDetails is what -o wide adds to the page of a Cluster API pool.
+func clusterPoolDetails(p *pools.Pool, style Style) string {
 	s := &page{Style: style}
-	state := nodepool.State(p.State)
-	s.line(s.Bold(Clean(p.Kind+" "+p.Namespace+"/"+p.Name)) + "  " + s.paintState(state)(string(p.State)))
-	s.line(s.Faint(Clean(clusterAbout(p))))
-	s.gap()
-	s.line(s.Wrap(Clean(p.Headline()), "", ""))
-	s.causes(p.Why, p.Applied)
+	s.heading("Details")
+	s.line(s.Wrap(Clean(clusterAbout(p))+".", "  ", "    "))
+	s.line(s.Wrap(Clean("State "+string(p.State)+". "+p.Headline()), "  ", "    "))
 	bulleted(s, "Blocked by", p.BlockedBy, blockText)
 	if p.State == pools.Undetermined {
 		bulleted(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
 	}
-	bulleted(s, "What happens next", p.Next, func(text string) string { return text })
 	bulleted(s, "Machines", p.Versions.Running, func(r pools.Running) string {
 		return count(r.Machines, "machine") + " with " + cmp.Or(r.Version, "no version")
 	})
@@ -131,15 +130,6 @@ func clusterControllers(c *pools.Controllers) string {
 		upgrade = "machines that they report as up to date are accepted as such"
 	}
 	return "; the running controllers are " + cmp.Or(c.Version, c.Age) + ": " + upgrade
-}
-
-// causes lists what differs, with who wrote it.
-func (p *page) causes(list []pools.Cause, from *pools.Applied) {
-	lines := causeTexts(list)
-	if from != nil && len(lines) > 0 {
-		lines = append(lines, "applied "+from.String())
-	}
-	p.bullets("Why", lines)
 }
 
 // bulleted lists what has a text each.

@@ -5,49 +5,47 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// atRest are the states in which nothing happens to nodes.
-var atRest = map[nodepool.State]bool{nodepool.Steady: true, nodepool.Settled: true}
-
-// describe tells of every pool that is not at rest: its state, why, and what comes
-// next, as its page does.
+// describe tells of every pool that is not Healthy: its cause, and what comes next.
 func (d *Explain) describe(m *markdown) {
 	if d.Count() == 0 {
 		return
 	}
-	m.printf("**%s**\n\n", escapeMarkdown(d.states()))
+	m.printf("**%s**\n\n", escapeMarkdown(d.healths()))
 	var rows strings.Builder
-	moving := slices.DeleteFunc(d.lines(), func(l *line) bool { return atRest[l.State] })
-	for _, l := range moving[:min(len(moving), manyPools)] {
+	unwell := slices.DeleteFunc(d.lines(), func(l *line) bool { return l.Overview.Health == health.Healthy })
+	for _, l := range unwell[:min(len(unwell), manyPools)] {
 		why, next := l.tale()
-		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.State) + " (" + l.Rollout + ")"} {
+		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.Overview.Health), string(l.State) + " (" + l.Rollout + ")"} {
 			rows.WriteString("| " + escapeMarkdown(cell) + " ")
 		}
 		rows.WriteString("| " + markdownLines(why) + " | " + markdownLines(next) + " |\n")
 	}
-	if more := len(moving) - manyPools; more > 0 {
-		rows.WriteString("| and " + thousands(more) + " more | | | |\n")
+	if more := len(unwell) - manyPools; more > 0 {
+		rows.WriteString("| and " + thousands(more) + " more | | | | |\n")
 	}
 	if rows.Len() > 0 {
-		m.printf("| Pool | State | Why | What happens next |\n|---|---|---|---|\n%s\n", rows.String())
+		m.printf("| Pool | Health | State | Cause | Next |\n|---|---|---|---|---|\n%s\n", rows.String())
 	}
 }
 
-// tale is why a pool is in its state and what happens next.
+// tale is why a pool has its health, and what comes next.
 func (l *line) tale() (why, next []string) {
+	p, known := l.page()
 	switch {
-	case l.own != nil:
-		why = append([]string{l.own.Headline()}, causeTexts(l.own.Why)...)
-		for _, b := range l.own.BlockedBy {
-			why = append(why, blockText(b))
-		}
-		return why, l.own.Next
-	case l.pool != nil:
-		return append([]string{l.pool.Headline()}, nodePoolCauses(l.pool)...), l.pool.Next
+	case !known:
+		return l.why, l.next
+	case p.manifest != nil:
+		return append([]string{p.summary()}, p.manifest.spec()...), nil
 	}
-	return l.why, l.next
+	why = slices.Concat([]string{p.summary()}, p.causeLines(), p.otherEdits(), p.Notes)
+	return why, append(lists.Map(p.Advice, sentence), p.whatNext()...)
+}
+
+func (p poolPage) causeLines() []string {
+	return lists.Map(p.cause(), func(e paragraph) string { return e.text })
 }
 
 func markdownLines(lines []string) string {

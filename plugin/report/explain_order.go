@@ -106,12 +106,13 @@ func compareFields(a, b any) int {
 	return cmp.Compare(text(a), text(b))
 }
 
-// compareWorst puts the pool with the worst findings first, then the one whose
-// state asks for attention, then the one with more findings.
+// compareWorst puts the pool with the worst health first, then the one with the worst
+// findings, then the one whose state asks for attention.
 func compareWorst(a, b *line) int {
 	ae, aw, ai := checks.Count(a.findings)
 	be, bw, bi := checks.Count(b.findings)
 	return cmp.Or(
+		cmp.Compare(a.Overview.Health.Rank(), b.Overview.Health.Rank()),
 		cmp.Compare(be, ae), cmp.Compare(bw, aw),
 		cmp.Compare(stateRank(a.State), stateRank(b.State)), cmp.Compare(bi, ai),
 	)

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -55,6 +56,42 @@ func newOverview(o *checks.Object, cluster, state string, a health.Assessment) o
 		out.Cause, out.Chain = new(newCauseLink(cause)), lists.Map(a.Chain[1:], newCauseLink)
 	}
 	return out
+}
+
+// assessments point at the answers of the pools, which no exported field leads to.
+func (d *Explain) assessments() []*health.Assessment {
+	var out []*health.Assessment
+	for _, p := range d.Pools {
+		out = append(out, &p.Health().Assessment)
+	}
+	for _, p := range d.ClusterPools {
+		out = append(out, &p.Health().Assessment)
+	}
+	return out
+}
+
+// briefCause is the cause for a table: the kind of the object, the reason and the message.
+func (o overview) briefCause() string {
+	c := o.Cause
+	switch {
+	case c == nil && o.WaitingFor != "":
+		return "waiting for " + o.WaitingFor
+	case c == nil:
+		return "-"
+	}
+	kind, _, _ := strings.Cut(c.Object, "/")
+	if c.Object == o.Kind+"/"+o.Name || kind == "Machine" {
+		kind = ""
+	}
+	switch {
+	case c.Condition == "":
+		return joined(": ", kind, c.Message)
+	case strings.HasPrefix(c.Message, c.Condition+" is "): // the condition has no message
+		return joined(": ", kind, cmp.Or(c.Reason, c.Message))
+	case strings.Contains(c.Message, c.Reason):
+		return joined(": ", kind, c.Message)
+	}
+	return joined(": ", kind, c.Reason, c.Message)
 }
 
 // unassessed stands for the overview in the report of a shard that an older release wrote.

@@ -2,192 +2,327 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
+	"time"
 
+	utilduration "k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// story is the page of one pool.
-type story struct {
-	page
-	pool *nodepool.Pool
+// pageLines is the length of a pool's page, of which the findings may take findingLines.
+const (
+	pageLines    = 40
+	findingLines = 8
+)
+
+// How much the sections of a page matter.
+const (
+	keepPayload = iota
+	keepNext
+	keepEdits
+	keepSecrets
+	keepAdvice
+	keepCause
+	keepHead
+)
+
+// poolPage is what the page of a pool of any kind is made of.
+type poolPage struct {
+	object *checks.Object
+	now    time.Time
+	health.Assessment
+	// edits are the changes for which the pool rolls, and next is what the controllers do next.
+	edits, next []string
+	// manifest replaces the answer for a pool that no cluster has seen, else it is nil.
+	manifest *manifestFacts
+	// own are the sections that only this kind of pool has.
+	own func(Style) []pageSection
 }
 
-// plain cleans text for the page and shortens the names of annotations.
-func plain(text string) string {
-	return Clean(strings.ReplaceAll(text, "hypershift.openshift.io/", ""))
-}
-
-// poolStory writes the whole story of one pool, without its findings.
-func poolStory(p *nodepool.Pool, style Style) string {
-	s := &story{page{Style: style}, p}
-	s.title()
-	s.decision()
-	s.bullets("What happens next", p.Next)
-	s.rollout()
-	s.secrets()
-	s.payload()
-	s.values()
-	return s.String()
-}
-
-func (s *story) title() {
-	p := s.pool
-	title := s.Bold(Clean("NodePool "+p.ID())) + "  " + s.paintState(p.State)(string(p.State))
-	if b, _ := p.Blocked(); b.Holds() {
-		title += "  " + s.Red(Clean("blocked by "+b.Type))
+func nodePoolPage(p *nodepool.Pool) poolPage {
+	page := poolPage{
+		object: p.Object, now: p.Now(), Assessment: p.Health().Assessment, edits: causeTexts(pools.WhyOfNodePool(p)),
+		own: func(s Style) []pageSection { return []pageSection{s.secretsSection(p), s.payloadSection(p)} },
 	}
-	s.line(title)
-	about := fmt.Sprintf("HostedCluster %s on %s, upgrade type %s, control plane in %s, operator generation %s (%s)",
-		p.ClusterName, cmp.Or(p.Platform, "?"), p.UpgradeType, p.ControlPlaneNamespace, p.Operator.Value, p.Operator.Basis)
-	s.line(s.faintLines(s.Wrap(plain(about), "", "")))
-	s.line(s.faintLines(s.Wrap(p.Operator.Value.Meaning(), "", "")))
-	s.gap()
-	s.line(s.Wrap(Clean(p.Headline()), "", ""))
+	if isManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
+		page.manifest = nodePoolManifest(p)
+	}
+	if p.State != nodepool.Undetermined && page.Health != health.Healthy && !page.needsAction() {
+		page.next = p.Next
+	}
+	return page
 }
 
-// faintLines paints line by line: terminals end colours at line breaks.
-func (s *story) faintLines(text string) string {
-	return strings.Join(lists.Map(strings.Split(text, "\n"), s.Faint), "\n")
+func clusterPoolPage(p *pools.Pool) poolPage {
+	page := poolPage{
+		object: p.Object, now: p.Now(), Assessment: p.Health().Assessment, edits: causeTexts(p.Why),
+		own: func(Style) []pageSection { return nil },
+	}
+	if isManifest(p.Health()) {
+		page.manifest = clusterPoolManifest(p)
+	}
+	if p.Applied != nil && len(page.edits) > 0 {
+		page.edits = append(page.edits, "applied "+p.Applied.String())
+	}
+	if !page.needsAction() {
+		page.next = p.Next
+	}
+	return page
 }
 
-func (p *page) heading(text string) {
-	p.gap()
-	p.line(p.Cyan(text))
+func (p poolPage) needsAction() bool { return len(p.Advice) > 0 }
+
+// text is the page without the findings.
+func (p poolPage) text(s Style) string {
+	if p.manifest != nil {
+		return s.sheet(append([]pageSection{p.head(s)}, p.manifest.sections(s)...), pageLines-findingLines)
+	}
+	sections := []pageSection{
+		p.head(s),
+		{title: s.Cyan("Cause"), entries: p.cause(), keep: keepCause},
+		{title: s.Cyan("What to do"), entries: plainParagraphs(3, lists.Map(p.Advice, sentence)...), keep: keepAdvice},
+		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.otherEdits()...), keep: keepEdits},
+		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), keep: keepNext},
+		{title: s.Cyan("Notes"), entries: plainParagraphs(2, p.Notes...), keep: keepAdvice},
+	}
+	return s.sheet(append(sections, p.own(s)...), pageLines-findingLines)
 }
 
-// questionText words the questions of the state machine.
-var questionText = map[nodepool.Question]string{
-	nodepool.AskOutdated:          "Was a change requested?",
-	nodepool.AskDeployedDiffers:   "Does the deployed payload differ from the current one?",
-	nodepool.AskCompletedDiffers:  "Does the completed payload differ from the current one?",
-	nodepool.AskVersionDiffers:    "Does the deployed release differ from the requested one?",
-	nodepool.AskRolloutInProgress: "Is a rollout in progress?",
-	nodepool.AskRequestRecorded:   "Is that rollout's target recorded?",
-	nodepool.AskRequestMatches:    "Is that target still requested?",
-	nodepool.AskDeployedAhead:     "Is the deployed payload ahead of the completed one?",
-	nodepool.AskTargetDeployed:    "Is the current payload deployed?",
+func (p poolPage) head(s Style) pageSection {
+	name := Clean(p.object.Kind + " " + p.object.Namespace + "/" + p.object.Name)
+	title := s.Bold(name) + "  " + s.paintHealth(p.Health)(string(p.Health))
+	if !p.Since.IsZero() && !p.Since.After(p.now) {
+		title += " for " + utilduration.HumanDuration(p.now.Sub(p.Since))
+	}
+	return pageSection{entries: []paragraph{{label: title, lines: 1}, {text: p.summary(), lines: 2}}, keep: keepHead}
 }
 
-// nodePoolCauses are the edits behind a rollout, with who made them.
-func nodePoolCauses(p *nodepool.Pool) []string {
-	causes := pools.WhyOfNodePool(p)
-	out := causeTexts(causes)
-	switch {
-	case len(causes) == 0, slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil }):
-	case p.Object.Get("metadata", "managedFields").Exists():
-		out = append(out, "no edit in the input matches that time: check the ConfigMaps that the pool names, and whether the operator was upgraded")
-	default:
-		out = append(out, "to see the edit and its author, export the objects with --show-managed-fields")
+func (p poolPage) summary() string {
+	if p.manifest != nil {
+		return "The input is a manifest, which does not show the pool's health."
+	}
+	return p.Summary
+}
+
+// editsAreCause is true for a rollout that runs as it should.
+func (p poolPage) editsAreCause() bool {
+	cause, _ := p.Cause()
+	return cause.Reason == health.SpecChanged
+}
+
+// cause is the chain and the failures beside it. The cause itself fits the first screen.
+func (p poolPage) cause() []paragraph {
+	if p.editsAreCause() {
+		return plainParagraphs(2, p.edits...)
+	}
+	var out []paragraph
+	for i, l := range p.Chain {
+		switch {
+		case i == 0:
+			out = append(out, paragraph{text: p.linkText(l), lines: 4})
+		case l.Reason != health.SpecChanged:
+			out = append(out, paragraph{text: "so " + p.linkText(l), lines: 2})
+		}
+	}
+	for _, l := range p.Also {
+		out = append(out, paragraph{text: "also " + p.linkText(l), lines: 2})
 	}
 	return out
 }
 
-func (s *story) decision() {
-	if len(s.pool.Decision) == 0 {
-		return
+func (p poolPage) linkText(l health.Link) string {
+	if l.Object == p.object {
+		return "the " + p.object.Kind + ": " + l.Text()
 	}
-	s.heading("Why")
-	for _, text := range nodePoolCauses(s.pool) {
-		s.line(s.Wrap(Clean(text), "  - ", "    "))
-	}
-	for _, step := range s.pool.Decision {
-		question := questionText[nodepool.Question(step.Question)]
-		s.line("  " + question + " " + s.Bold(s.answer(step.Answer)))
-		s.line(s.Wrap(plain(step.Because), "    ", "    "))
-	}
-	s.line("  " + s.Bold("=> "+s.verdict()))
+	return l.String()
 }
 
-func (s *story) answer(a nodepool.Answer) string {
-	if a == nodepool.Unknown {
-		return s.Yellow("unknown")
+func (p poolPage) otherEdits() []string {
+	if p.editsAreCause() {
+		return nil
 	}
-	return string(a)
+	return p.edits
 }
 
-// verdict is the outcome of the decision.
-func (s *story) verdict() string {
-	p := s.pool
-	text := strings.Join(stateNames(p.Candidates), " or ")
-	if p.EffectiveHash != "" {
-		return text + ", secrets of " + p.EffectiveHash
+func (p poolPage) whatNext() []string {
+	if len(p.next) == 0 && !p.needsAction() && p.WaitingFor != "" {
+		return []string{"It waits for " + p.WaitingFor + "."}
 	}
-	return text + ", effective hash unknown"
+	return lists.Map(p.next, sentence)
 }
 
-// payload says what a rollout changes on the nodes.
-func (s *story) payload() {
-	p := s.pool.Payload
-	if p.Verified != nodepool.Yes && p.Verified != nodepool.No && len(p.Difference)+len(p.Notes) == 0 {
-		return
+// sentence begins a text with a capital and ends it with a full stop, unless it ends in a command.
+func sentence(text string) string {
+	if text == "" {
+		return ""
 	}
-	s.heading("Payload")
-	if p.Verified == nodepool.Yes || p.Verified == nodepool.No {
-		s.line(s.Wrap(Clean(fmt.Sprintf("the recomputed hash equals the one in the secret's name: %s (%s)", p.Verified, p.Basis)), "  ", "    "))
+	text = strings.ToUpper(text[:1]) + text[1:]
+	if strings.HasSuffix(text, ".") || strings.HasSuffix(text, ":") || strings.Contains(text, "kubectl ") {
+		return text
 	}
-	for _, n := range p.Notes {
-		s.line(s.Wrap(Clean(n), "  ", "    "))
+	return text + "."
+}
+
+// paintHealth: green is well, red needs somebody, and yellow is neither.
+func (s Style) paintHealth(h health.Health) func(string) string {
+	switch h {
+	case health.Healthy:
+		return s.Green
+	case health.Stuck, health.Degraded:
+		return s.Red
 	}
-	if len(p.Difference) == 0 {
-		return
+	return s.Yellow
+}
+
+// toldByCause are the rules whose message the cause of a Stuck or Degraded pool gives already.
+var toldByCause = []string{
+	"rollout/blocked", "rollout/deletion-blocked", "rollout/stalled", "rollout/remediation-loop", "rollout/unhealthy", "rollout/will-block",
+	"nodepool/blocked", "nodepool/deletion-blocked", "nodepool/deleting", "nodepool/drain-blocked", "nodepool/machines-stuck",
+	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
+}
+
+// briefFindings ends a page: a line or two for each finding, and what -o wide adds.
+func (l *line) briefFindings(s Style) string {
+	list := pageSection{title: s.Cyan("Findings")}
+	failing := l.Overview.Health == health.Stuck || l.Overview.Health == health.Degraded
+	suppressed := 0
+	for _, f := range l.findings {
+		switch {
+		case f.Suppressed != nil:
+			suppressed++
+		case f.Rule == hazards.UndeterminedRule: // the Secrets section says it
+		case failing && slices.Contains(toldByCause, f.Rule):
+			list.entries = append(list.entries, findingParagraph(f, "", s))
+		case strings.HasPrefix(f.Rule, "config/"):
+			list.entries = append(list.entries, findingParagraph(f, joined(": ", Place(f.Position), f.Message), s))
+		default:
+			list.entries = append(list.entries, findingParagraph(f, f.Message, s))
+		}
 	}
-	s.line(fmt.Sprintf("  what changes on the nodes, from %s to %s:", p.From, p.To))
+	more := "-o wide shows the evidence"
+	if suppressed > 0 {
+		more += ", " + count(suppressed, "suppressed finding")
+	}
+	if len(l.missing) > 0 {
+		more += ", and what was not evaluated"
+	}
+	footer := pageSection{entries: []paragraph{{label: s.Faint(more + "."), lines: 1}}}
+	return "\n" + s.sheet([]pageSection{list, footer}, findingLines-1)
+}
+
+func findingParagraph(f checks.Finding, text string, s Style) paragraph {
+	rule := Clean(f.Rule)
+	return paragraph{
+		label: s.Severity(f.Severity) + "  " + s.Bold(rule) + "  ", labelWidth: len(f.Severity) + len(rule) + 4,
+		text: text, lines: 3,
+	}
+}
+
+// secretStates say what a NodePool's state means for its Secrets.
+var secretStates = map[nodepool.State]string{
+	nodepool.Steady: "the payload is current", nodepool.Settled: "the payload is current",
+	nodepool.ManagementDrift: "management-side changes are deferred", nodepool.CompletedDrift: "only the completed payload is kept fresh",
+	nodepool.NewRollout: "nodes get the current payload", nodepool.Rolling: "nodes get the current payload",
+	nodepool.WillRoll: "the next reconcile starts a rollout", nodepool.AdoptedRollout: "an older operator's rollout continues",
+	nodepool.ContinuedRollout: "a rollout keeps its payload", nodepool.SupersededRollout: "a newer payload takes over",
+	nodepool.Deleting: "they go with the pool", nodepool.Unsupported: "the operator is not supported",
+}
+
+var fateColor = map[nodepool.Fate]func(Style, string) string{
+	nodepool.Kept: Style.Green, nodepool.Created: Style.Green, nodepool.Missing: Style.Red,
+	nodepool.Expiring: Style.Yellow, nodepool.ExpiredFate: Style.Yellow, nodepool.Deleted: Style.Yellow,
+	nodepool.UnknownFate: Style.Yellow, nodepool.Leftover: Style.Faint,
+}
+
+// secretsSection has the secret state, and what happens to each Secret.
+func (s Style) secretsSection(p *nodepool.Pool) pageSection {
+	out := pageSection{title: s.Cyan("Secrets") + "  " + string(p.State), keep: keepSecrets}
+	if p.State == nodepool.Undetermined {
+		out.entries = plainParagraphs(3, undeterminedText(p))
+	} else {
+		out.title += s.Faint(" (secret state: " + secretStates[p.State] + ")")
+	}
+	verdicts := sortedVerdicts(p)
+	width := 0
+	for _, v := range verdicts {
+		width = max(width, len(Clean(v.Name)))
+	}
+	for i, v := range verdicts {
+		fate := joined(" at ", string(v.Fate), v.At)
+		name := Clean(v.Name)
+		label := name + strings.Repeat(" ", width-len(name)+2) + fateColor[v.Fate](s, fate)
+		if !v.Observed {
+			label += s.Faint("  (not observed)")
+		}
+		out.entries = append(out.entries, paragraph{label: label, lines: 1})
+		saidBelow := i+1 < len(verdicts) && slices.Equal(v.Because, verdicts[i+1].Because)
+		if s.Wide && !saidBelow {
+			for _, because := range v.Because {
+				out.entries = append(out.entries, paragraph{label: "  ", labelWidth: 2, text: plain(because)})
+			}
+		}
+	}
+	if len(out.entries) == 0 {
+		out.entries = plainParagraphs(1, "The input has no Secrets of this pool.")
+	}
+	return out
+}
+
+// undeterminedText names the possible states, and the one input that would settle it.
+func undeterminedText(p *nodepool.Pool) string {
+	const named = 4
+	text := "The secret state is " + nodepool.JoinStates(p.Candidates)
+	if len(p.Candidates) > named {
+		text = count(len(p.Candidates), "secret state") + " are possible"
+	}
+	d := p.Decider
+	switch {
+	case d == nil:
+		return text + "."
+	case d.Left > 1:
+		return text + "; " + d.Fact + " would narrow it down: " + d.How
+	}
+	return text + "; " + d.Fact + " would settle it: " + d.How
+}
+
+// sortedVerdicts has the Secrets of the effective hash first, then those of the deployed and the completed one.
+func sortedVerdicts(p *nodepool.Pool) []nodepool.Verdict {
+	order := []string{p.EffectiveHash, p.Hashes.Deployed.Value, p.Hashes.Completed.Value}
+	rank := func(v nodepool.Verdict) int {
+		if i := slices.Index(order, v.Hash); i >= 0 {
+			return i
+		}
+		return len(order)
+	}
+	out := slices.Clone(p.Verdicts)
+	slices.SortStableFunc(out, func(a, b nodepool.Verdict) int {
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Hash, b.Hash), cmp.Compare(a.Name, b.Name))
+	})
+	return out
+}
+
+// payloadSection says what a rollout changes on the nodes. Without -o wide it is there only for --payloads.
+func (s Style) payloadSection(pool *nodepool.Pool) pageSection {
+	p := pool.Payload
+	var texts []string
+	if len(p.Difference) > 0 {
+		texts = append(texts, "what changes on the nodes, from "+p.From+" to "+p.To+":")
+	}
 	for _, d := range p.Difference {
-		s.line(s.Wrap(Clean(fmt.Sprintf("%s %s (%s)", d.Change, d.Document, d.Class)), "    ", "      "))
+		texts = append(texts, "- "+string(d.Change)+" "+d.Document+" ("+string(d.Class)+")")
 	}
-}
-
-// values lists the evidence with its basis.
-func (s *story) values() {
-	s.heading("Evidence")
-	for _, f := range namedFacts(s.pool) {
-		s.fact(f.name, f.fact)
+	if s.Wide || pool.Params.Payloads {
+		if p.Verified == nodepool.Yes || p.Verified == nodepool.No {
+			texts = append(texts, "the recomputed hash equals the one in the secret's name: "+string(p.Verified)+" ("+p.Basis+")")
+		}
+		texts = append(texts, p.Notes...)
 	}
-}
-
-type namedFact struct {
-	name string
-	fact nodepool.Fact
-}
-
-// namedFacts are the values that a decision compares.
-func namedFacts(p *nodepool.Pool) []namedFact {
-	h, v := p.Hashes, p.Versions
-	return []namedFact{
-		{"hash: current", h.Current},
-		{"hash: deployed", h.Deployed},
-		{"hash: completed", h.Completed},
-		{"rollout: desired", h.Rollout},
-		{"rollout: workload target", h.WorkloadTarget},
-		{"rollout: in progress", h.InProgress},
-		{"without version: desired", h.RolloutWithoutVersion},
-		{"without version: baseline", h.RolloutBaseline},
-		{"version: requested", v.Requested},
-		{"version: deployed", v.Deployed},
-		{"version: completed", v.Completed},
-	}
-}
-
-const factNameWidth = 26
-
-func (s *story) fact(name string, f nodepool.Fact) {
-	value := cmp.Or(f.Value, "(none)")
-	if !f.Known {
-		value = "(unknown)"
-	}
-	value = Clean(value)
-	head := fmt.Sprintf("  %-*s %-12s", factNameWidth, name, value)
-	hanging := strings.Repeat(" ", utf8.RuneCountInString("  ")+factNameWidth+14)
-	text := s.Wrap(plain(f.Basis), hanging, hanging)
-	text = strings.TrimPrefix(text, hanging)
-	if !f.Known {
-		head = strings.Replace(head, value, s.Yellow(value), 1)
-	}
-	s.line(head + " " + s.faintLines(text))
+	return pageSection{title: s.Cyan("Payload"), entries: plainParagraphs(2, texts...), keep: keepPayload}
 }

@@ -1,9 +1,7 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -66,55 +64,4 @@ func (s *story) counters() string {
 		return ""
 	}
 	return "replicas: " + strings.Join(parts, ", ")
-}
-
-// fateOrder lists fates, those that ask for attention first.
-var fateColor = map[nodepool.Fate]func(Style, string) string{
-	nodepool.Kept: Style.Green, nodepool.Created: Style.Green, nodepool.Missing: Style.Red,
-	nodepool.Expiring: Style.Yellow, nodepool.ExpiredFate: Style.Yellow, nodepool.Deleted: Style.Yellow,
-	nodepool.UnknownFate: Style.Yellow, nodepool.Leftover: Style.Faint,
-}
-
-func (s *story) secrets() {
-	verdicts := s.verdicts()
-	if len(verdicts) == 0 {
-		return
-	}
-	s.heading("Secrets in " + Clean(s.pool.ControlPlaneNamespace))
-	for i, v := range verdicts {
-		text := string(v.Fate)
-		if v.At != "" {
-			text += " at " + v.At
-		}
-		head := "  " + Clean(v.Name) + "  " + fateColor[v.Fate](s.Style, text)
-		if !v.Observed {
-			head += s.Faint("  (not observed)")
-		}
-		s.line(head)
-		if i+1 < len(verdicts) && slices.Equal(v.Because, verdicts[i+1].Because) {
-			continue // said once, below the next one
-		}
-		for _, because := range v.Because {
-			s.line(s.Wrap(plain(because), "    ", "    "))
-		}
-	}
-}
-
-// verdicts sorts the secrets: those of the effective hash first.
-func (s *story) verdicts() []nodepool.Verdict {
-	out := slices.Clone(s.pool.Verdicts)
-	slices.SortStableFunc(out, func(a, b nodepool.Verdict) int {
-		return cmp.Or(cmp.Compare(s.hashRank(a.Hash), s.hashRank(b.Hash)), cmp.Compare(a.Hash, b.Hash), cmp.Compare(a.Name, b.Name))
-	})
-	return out
-}
-
-// hashRank puts the effective hash first, then deployed and completed.
-func (s *story) hashRank(hash string) int {
-	h := s.pool.Hashes
-	i := slices.Index([]string{s.pool.EffectiveHash, h.Deployed.Value, h.Completed.Value}, hash)
-	if i < 0 {
-		return 3
-	}
-	return i
 }

@@ -8,28 +8,30 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // manyPools is the number of pools from which the table is summed up by cluster and
 // release, too.
 const manyPools = 40
 
-// states counts the pools by state, in the order of stateOrder.
-func (d *Explain) states() string {
+// healths counts the pools by health, the worst first.
+func (d *Explain) healths() string {
 	var parts []string
-	for _, s := range stateOrder {
-		if n := d.summary.ByState[string(s)]; n > 0 {
+	for _, s := range health.All() {
+		if n := d.summary.ByHealth[s]; n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, s))
 		}
 	}
 	return count(d.Count(), "pool") + ": " + strings.Join(parts, ", ")
 }
 
-// footer sums the table up: states, then clusters and releases of many pools, and what
+// footer sums the table up: healths, then clusters and releases of many pools, and what
 // was not decided.
 func (d *Explain) footer(lines []*line, style Style) []string {
-	out := []string{d.states() + ". Specify a pool name for details."}
+	out := []string{d.healths() + ". Specify a pool name for details."}
 	if len(lines) > manyPools {
 		out = append(out,
 			"Clusters with issues: "+cmp.Or(troubled(lines, style.Limit), "none"),
@@ -37,6 +39,9 @@ func (d *Explain) footer(lines []*line, style Style) []string {
 	}
 	if style.Wide && slices.ContainsFunc(lines, func(l *line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
 		out = append(out, "GEN: "+nodepool.GenerationUnknown.Meaning())
+	}
+	if notes := lists.Distinct(lists.Concat(lines, func(l *line) []string { return l.Overview.Notes })); len(notes) > 0 {
+		out = append(out, "Notes: "+Some(notes, style.Limit)+".")
 	}
 	if text := undecided(d.lacks()); text != "" && !style.Wide {
 		out = append(out, "Not evaluated: "+text+". Use -o wide to see why, and what to add.")

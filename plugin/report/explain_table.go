@@ -19,9 +19,10 @@ type line struct {
 	Payload, Rollout, Release               string
 	generation, platform, upgrade           string
 	candidates                              []nodepool.State
-	overview                                overview
-	findings                                []checks.Finding
-	missing                                 []checks.NotEvaluated
+	// Overview is exported, so that Conceal reaches it.
+	Overview overview
+	findings []checks.Finding
+	missing  []checks.NotEvaluated
 	// object is nil for a pool of which only this is known.
 	object *checks.Object
 	// pool is nil for those of Cluster API, own for NodePools, both where only this is known.
@@ -43,13 +44,24 @@ func poolLine(p *nodepool.Pool) *line {
 		context: p.Object.Origin.Context, Kind: nodePoolKind, Namespace: p.Namespace, Name: p.Name, Cluster: p.ClusterName,
 		State: p.State, Payload: cmp.Or(p.EffectiveHash, "?"), Rollout: rolloutText(p), Release: releaseText(p),
 		generation: string(p.Operator.Value), platform: p.Platform, upgrade: p.UpgradeType,
-		overview:   newOverview(p.Object, p.ClusterName, string(p.State), p.Health().Assessment),
+		Overview:   newOverview(p.Object, p.ClusterName, string(p.State), p.Health().Assessment),
 		candidates: p.Candidates, findings: p.Findings, missing: p.NotEvaluated, object: p.Object, pool: p, ref: "nodepool.hypershift.openshift.io/" + p.Name,
-		story: func(style Style) string { return poolStory(p, style) },
+		story: func(style Style) string { return nodePoolPage(p).text(style) },
 		values: func() []string {
 			return append([]string{p.ControlPlaneNamespace}, lists.Map(namedFacts(p), func(f namedFact) string { return Clean(f.fact.Value) })...)
 		},
 	}
+}
+
+// page is false where only the row of the pool is known.
+func (l *line) page() (poolPage, bool) {
+	switch {
+	case l.pool != nil:
+		return nodePoolPage(l.pool), true
+	case l.own != nil:
+		return clusterPoolPage(l.own), true
+	}
+	return poolPage{}, false
 }
 
 // inOrder are the pools of all kinds in the order of the report.
@@ -97,7 +109,11 @@ func (s Style) paintState(state nodepool.State) func(string) string {
 // table has one line a pool.
 func (d *Explain) table(style Style) string {
 	lines := d.lines()
-	text := aligned(d.columns(lines, style), style, !d.NoHeaders)
+	columns := fitCause(d.columns(lines, style), style)
+	if last := len(columns) - 1; d.ShowLabels && !d.NoHeaders {
+		columns[last-1], columns[last] = columns[last], columns[last-1] // labels go last, as in kubectl
+	}
+	text := aligned(columns, style, !d.NoHeaders)
 	if d.NoHeaders {
 		return text
 	}
@@ -110,6 +126,7 @@ func (d *Explain) table(style Style) string {
 // columns are those that have something to say about the pools of the report.
 func (d *Explain) columns(lines []*line, style Style) []*column {
 	nodePools, clusterPools := d.kinds()
+	healthCell := func(l *line) cell { return cell{string(l.Overview.Health), style.paintHealth(l.Overview.Health)} }
 	var out []*column
 	for _, c := range []struct {
 		title string
@@ -118,28 +135,53 @@ func (d *Explain) columns(lines []*line, style Style) []*column {
 		cell  func(*line) cell
 	}{
 		{"CONTEXT", 0, d.Contexts, plainly(func(l *line) string { return l.context })},
-		{"NAMESPACE", 4, true, plainly(func(l *line) string { return l.Namespace })},
+		{"NAMESPACE", 1, true, plainly(func(l *line) string { return l.Namespace })},
 		{"KIND", 0, nodePools && clusterPools, plainly(func(l *line) string { return kindText(l.Kind, style.Width) })},
 		{"NAME", 0, true, func(l *line) cell { return cell{l.Name, style.Bold} }},
-		{"CLUSTER", 3, true, plainly(func(l *line) string { return l.Cluster })},
-		{"STATE", 0, true, func(l *line) cell { return cell{string(l.State), style.paintState(l.State)} }},
-		{"PAYLOAD", 2, nodePools, plainly(func(l *line) string { return l.Payload })},
+		{"CLUSTER", 2, true, plainly(func(l *line) string { return l.Cluster })},
+		{"HEALTH", 0, !d.NoHeaders, healthCell},
+		{"STATE", 4, true, plainly(func(l *line) string { return string(l.State) })},
+		{"PAYLOAD", 8, nodePools, plainly(func(l *line) string { return l.Payload })},
 		{"VERSION", 6, !nodePools, plainly(func(l *line) string { return l.Release })},
-		{"ROLLOUT", 0, true, plainly(func(l *line) string { return l.Rollout })},
-		{"ISSUES", 1, true, style.issues},
-		{"WORST", 5, true, func(l *line) cell { return cell{worstRule(l.findings), style.Faint} }},
+		{"ROLLOUT", 5, true, plainly(func(l *line) string { return l.Rollout })},
+		{"ISSUES", 3, true, style.issues},
+		{"WORST", 7, true, func(l *line) cell { return cell{worstRule(l.findings), style.Faint} }},
 		{"VERSION", 6, style.Wide && nodePools, plainly(func(l *line) string { return l.Release })},
-		{"GEN", 7, style.Wide && nodePools, plainly(func(l *line) string { return l.generation })},
-		{"PLATFORM", 8, style.Wide && nodePools, plainly(func(l *line) string { return l.platform })},
-		{"UPGRADE", 9, style.Wide, plainly(func(l *line) string { return l.upgrade })},
-		{"CANDIDATES", 10, style.Wide, plainly(func(l *line) string { return candidatesText(l.candidates) })},
+		{"GEN", 9, style.Wide && nodePools, plainly(func(l *line) string { return l.generation })},
+		{"PLATFORM", 10, style.Wide && nodePools, plainly(func(l *line) string { return l.platform })},
+		{"UPGRADE", 11, style.Wide, plainly(func(l *line) string { return l.upgrade })},
+		{"CANDIDATES", 12, style.Wide, plainly(func(l *line) string { return candidatesText(l.candidates) })},
 		{"LABELS", 0, d.ShowLabels, plainly(func(l *line) string { return labelsText(l.object) })},
+		// Scripts count the columns of --no-headers, so later ones go last.
+		{"HEALTH", 0, d.NoHeaders, healthCell},
+		{"CAUSE", 0, true, plainly(func(l *line) string { return l.Overview.briefCause() })},
 	} {
 		if c.shown {
 			out = append(out, columnOf(c.title, c.rank, lines, c.cell))
 		}
 	}
 	return out
+}
+
+// causeWidth bounds the cause where no terminal does.
+const causeWidth = 100
+
+// fitCause gives the last column, the cause, a third of a terminal and what the others leave.
+func fitCause(columns []*column, style Style) []*column {
+	others, cause := columns[:len(columns)-1], columns[len(columns)-1]
+	room := causeWidth
+	switch {
+	case style.Width > 0:
+		least := min(cause.width(), style.Width/3)
+		others = fit(others, max(style.Width-least-columnGap, 1))
+		room = max(style.Width-tableWidth(others)-columnGap, len("CAUSE"))
+	case style.Wide:
+		return columns
+	}
+	for i, c := range cause.cells {
+		cause.cells[i].text = withoutEnd(c.text, room)
+	}
+	return append(others, cause)
 }
 
 // narrow is the width below which kinds have their short names, to leave room for
@@ -175,7 +217,7 @@ func rolloutText(p *nodepool.Pool) string {
 		progress = fmt.Sprintf(" %d/%d", *r.Updated, *r.Desired)
 	}
 	switch {
-	case p.State == nodepool.Deleting:
+	case p.State == nodepool.Deleting, isManifest(p.Health()) && p.Workload == nil:
 		return "-"
 	case p.Paused():
 		return "paused"

@@ -30,9 +30,24 @@ func (d *Explain) Text(style Style) string {
 }
 
 func (d *Explain) one(style Style) string {
+	l := d.inOrder()[0]
+	if !style.Wide {
+		return l.story(style) + l.briefFindings(style) + underneath(Pointers(d.Result.Findings), d.Result.NotEvaluated, style)
+	}
 	// The page itself says what is undetermined.
 	findings := slices.DeleteFunc(d.Findings(), func(f *checks.Finding) bool { return f.Rule == hazards.UndeterminedRule })
-	return d.inOrder()[0].story(style) + underneath(findings, d.NotEvaluated(), style)
+	return l.story(style) + l.details(style) + underneath(findings, d.NotEvaluated(), style)
+}
+
+// details are the evidence behind the page. A manifest has none.
+func (l *line) details(style Style) string {
+	switch p, known := l.page(); {
+	case !known, p.manifest != nil:
+		return ""
+	case l.pool != nil:
+		return "\n" + nodePoolDetails(l.pool, style)
+	}
+	return "\n" + clusterPoolDetails(l.own, style)
 }
 
 // underneath are findings that stand under other text.

@@ -12,8 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var (
@@ -41,21 +40,21 @@ type htmlPage struct {
 	*Explain
 	Version string
 	Style   template.CSS
-	// Filters hides everything but the state that is chosen; it needs no script.
+	// Filters hides everything but the health that is chosen; it needs no script.
 	Filters template.CSS
 	Sums    explainSummary
 	Charts  []drawing
-	// Rows and Cards are in the order of the table. Cards are htmlCards and ownCards.
-	Rows   []htmlRow
-	Cards  []any
-	States []stateCount
-	Bar    []barPart
-	Open   bool
+	// Rows and Cards are in the order of the table. Cards are htmlCards, ownCards and manifestCards.
+	Rows    []htmlRow
+	Cards   []any
+	Healths []healthCount
+	Bar     []barPart
+	Open    bool
 }
 
-// stateCount is a state with the number of its pools.
-type stateCount struct {
-	State   nodepool.State
+// healthCount is a health with the number of its pools.
+type healthCount struct {
+	Health  health.Health
 	Count   int
 	Meaning string
 }
@@ -98,14 +97,13 @@ func writeHTML(w io.Writer, doc Document, c Context) error {
 func htmlFuncs(style Style) template.FuncMap {
 	return template.FuncMap{
 		"ownVersion": clusterVersion, "causes": causeTexts,
-		"ownTone": func(p *pools.Pool) string { return stateTone(nodepool.State(p.State)) },
 		"entries": func(list []checks.Finding) []entry { return entries(Pointers(list), style) },
 		"notes":   func(list []checks.NotEvaluated) []note { return notes(list, style) },
 		"first":   firstNotes,
 		"named":   func(p places) string { return p.String() + ": " + strings.Join(p.named(style.Limit), "; ") },
-		"clean":   Clean, "plain": plain, "tone": stateTone, "fateTone": fateTone, "count": count, "thousands": thousands,
+		"clean":   Clean, "plain": plain, "tone": healthTone, "fateTone": fateTone, "count": count, "thousands": thousands,
 		"place": Place, "about": About, "related": relatedText, "release": releaseText,
-		"sentence": func(s string) string { return strings.ToUpper(s[:1]) + s[1:] },
+		"sentence": sentence,
 		"severityTone": func(s checks.Severity) string {
 			return map[checks.Severity]string{checks.Error: "alert", checks.Warning: "move"}[s]
 		},
@@ -127,34 +125,37 @@ func newHTMLPage(d *Explain, c Context) *htmlPage {
 	for _, chart := range p.Charts {
 		drawn[chart.Name] = chart
 	}
-	states := map[nodepool.State]int{}
+	healths := map[health.Health]int{}
 	for i, l := range d.lines() {
-		row := htmlRow{line: l, Anchor: "pool-" + strconv.Itoa(i+1)}
+		row := newHTMLRow(l, "pool-"+strconv.Itoa(i+1))
 		p.Rows = append(p.Rows, row)
-		if l.pool != nil {
+		switch {
+		case row.Manifest() != nil:
+			p.Cards = append(p.Cards, manifestCard{row})
+		case l.pool != nil:
 			p.Cards = append(p.Cards, htmlCard{l.pool, row, marked(l.pool, drawn), newTimeLine(row.Anchor, l.pool), &story{pool: l.pool}})
-		} else {
+		default:
 			p.Cards = append(p.Cards, ownCard{l.own, row, newPastLine(row.Anchor, l.own)})
 		}
-		states[l.State]++
+		healths[l.Overview.Health]++
 	}
-	p.States, p.Bar = shares(states)
+	p.Healths, p.Bar = shares(healths)
 	var filters strings.Builder
-	for _, s := range p.States {
-		fmt.Fprintf(&filters, "body:has(#only-%[1]s:checked) [data-state]:not([data-state=%[1]s]){display:none}", s.State)
+	for _, s := range p.Healths {
+		fmt.Fprintf(&filters, "body:has(#only-%[1]s:checked) [data-health]:not([data-health=%[1]s]){display:none}", s.Health)
 	}
 	p.Filters = template.CSS(filters.String())
 	return p
 }
 
 // shares are the tiles and the bar of a fleet.
-func shares(states map[nodepool.State]int) ([]stateCount, []barPart) {
-	var tiles []stateCount
+func shares(healths map[health.Health]int) ([]healthCount, []barPart) {
+	var tiles []healthCount
 	tones, total := map[string]int{}, 0
-	for _, s := range stateOrder {
-		if n := states[s]; n > 0 {
-			tiles = append(tiles, stateCount{s, n, stateMeaning[s]})
-			tones[stateTone(s)] += n
+	for _, s := range health.All() {
+		if n := healths[s]; n > 0 {
+			tiles = append(tiles, healthCount{s, n, healthMeaning[s]})
+			tones[healthTone(s)] += n
 			total += n
 		}
 	}
@@ -192,31 +193,24 @@ func (p *htmlPage) Clusters() int {
 
 // Meaning words what the tone of a part of the bar says.
 func (b barPart) Meaning() string {
-	return map[string]string{"alert": "not known or held", "move": "changing", "gone": "being deleted", "rest": "at rest"}[b.Tone]
+	return map[string]string{"alert": "stuck or degraded", "move": "changing or waiting", "gone": "unknown or being deleted", "rest": "healthy"}[b.Tone]
 }
 
-// stateTone is the colour family of a state, as paintState has it.
-func stateTone(s nodepool.State) string {
-	switch s {
-	case nodepool.Steady, nodepool.Settled, nodepool.ManagementDrift:
+// healthTone is the colour family of a health.
+func healthTone(h health.Health) string {
+	switch h {
+	case health.Healthy:
 		return "rest"
-	case nodepool.Undetermined, nodepool.Unsupported, nodepool.State(pools.Blocked):
+	case health.Stuck, health.Degraded:
 		return "alert"
-	case nodepool.Deleting:
+	case health.Deleting, health.Unknown:
 		return "gone"
 	}
 	return "move"
 }
 
-// stateMeaning says in a few words what a state means for the nodes.
-var stateMeaning = map[nodepool.State]string{
-	nodepool.Steady: "nothing is pending", nodepool.ManagementDrift: "management content differs, no node rolls",
-	nodepool.CompletedDrift: "only the completed payload is kept fresh", nodepool.NewRollout: "nodes roll, or will, to the current payload",
-	nodepool.AdoptedRollout: "a rollout started by an older operator continues", nodepool.ContinuedRollout: "a rollout continues with its payload",
-	nodepool.SupersededRollout: "a newer change supersedes a rollout", nodepool.Undetermined: "several states are possible",
-	nodepool.Deleting: "being deleted", nodepool.Unsupported: "operator of a later architecture",
-	nodepool.State(pools.Blocked): "the rollout is blocked", nodepool.State(pools.RollingOut): "machines are being replaced",
-	nodepool.State(pools.Waiting): "the controller waits on purpose", nodepool.State(pools.Paused): "nothing happens until it is unpaused",
-	nodepool.State(pools.Scaling): "the number of machines changes",
-	nodepool.Settled:              "nothing is pending", nodepool.Rolling: "nodes roll", nodepool.WillRoll: "nodes will roll",
+var healthMeaning = map[health.Health]string{
+	health.Stuck: "work is pending and does not advance", health.Degraded: "machines or conditions have failed",
+	health.Unknown: "the input has too little status", health.Suspended: "waits by design", health.Deleting: "being deleted",
+	health.Progressing: "machines are changing", health.Healthy: "up to date and available",
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // detailBytes bounds the stories that a page of many pools carries. The worst pools
@@ -25,10 +25,10 @@ type fleetPage struct {
 	Style   template.CSS
 	Script  template.JS
 	// Hash of the script, the only one that the page lets run.
-	Hash   string
-	States []stateCount
-	Bar    []barPart
-	Data   fleetData
+	Hash    string
+	Healths []healthCount
+	Bar     []barPart
+	Data    fleetData
 }
 
 // fleetData is what the script reads. Texts are there once, and pools refer to them.
@@ -46,6 +46,8 @@ type fleetRow struct {
 	Kind    string   `json:"k,omitempty"`
 	Context string   `json:"x,omitempty"`
 	State   string   `json:"s"`
+	Health  string   `json:"h"`
+	Cause   string   `json:"u"`
 	Tone    string   `json:"t"`
 	Rollout string   `json:"r"`
 	Issues  string   `json:"i"`
@@ -63,14 +65,14 @@ func newFleetPage(d *Explain, c Context) *fleetPage {
 	p := &fleetPage{
 		Explain: d, Version: c.Version, Style: htmlStyle, Script: template.JS(script), Hash: base64.StdEncoding.EncodeToString(hash[:]),
 	}
-	lines, states := d.lines(), map[nodepool.State]int{}
+	lines, healths := d.lines(), map[health.Health]int{}
 	b := &fleetBuilder{texts: map[string]int{}, blocks: map[string]int{}}
 	for _, l := range lines {
-		states[l.State]++
+		healths[l.Overview.Health]++
 		b.add(l)
 	}
 	p.Data = b.fleetData
-	p.States, p.Bar = shares(states)
+	p.Healths, p.Bar = shares(healths)
 	return p
 }
 
@@ -84,11 +86,12 @@ type fleetBuilder struct {
 func (b *fleetBuilder) add(l *line) {
 	errors, warnings, infos := checks.Count(l.findings)
 	row := fleetRow{
-		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.context, State: string(l.State), Tone: stateTone(l.State),
+		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.context, State: string(l.State),
+		Health: string(l.Overview.Health), Tone: healthTone(l.Overview.Health), Cause: withoutEnd(l.Overview.briefCause(), causeWidth),
 		Rollout: l.Rollout, Issues: issuesText(errors, warnings, infos), Ink: issueTone(errors, warnings), Worst: worstRule(l.findings),
 		Payload: l.Payload, Release: l.Release,
 	}
-	for _, text := range []*string{&row.Names[0], &row.Names[1], &row.Names[2], &row.Context, &row.Rollout, &row.Worst, &row.Payload, &row.Release} {
+	for _, text := range []*string{&row.Names[0], &row.Names[1], &row.Names[2], &row.Context, &row.Cause, &row.Rollout, &row.Worst, &row.Payload, &row.Release} {
 		*text = Clean(*text)
 	}
 	if b.size < detailBytes {

@@ -4,7 +4,10 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // htmlRow is a pool of any kind in the table of the page.
@@ -12,6 +15,55 @@ type htmlRow struct {
 	*line
 	// Anchor is the fragment that the table links to.
 	Anchor string
+	answer poolPage
+}
+
+func newHTMLRow(l *line, anchor string) htmlRow {
+	answer, _ := l.page()
+	return htmlRow{l, anchor, answer}
+}
+
+// Health is that of the pool.
+func (r htmlRow) Health() health.Health { return r.Overview.Health }
+
+// BriefCause is the cause for the table.
+func (r htmlRow) BriefCause() string { return withoutEnd(r.Overview.briefCause(), causeWidth) }
+
+// Summary gives the counts in a sentence.
+func (r htmlRow) Summary() string { return r.answer.summary() }
+
+// htmlList is a titled list of a card.
+type htmlList struct {
+	Title string
+	Items []string
+}
+
+// Answer is the top of a card, as the text page has it.
+func (r htmlRow) Answer() []htmlList {
+	if manifest := r.Manifest(); manifest != nil {
+		return manifest
+	}
+	return []htmlList{{"Cause", r.answer.causeLines()}, {"What to do", lists.Map(r.answer.Advice, sentence)}, {"Notes", r.answer.Notes}}
+}
+
+// Manifest is what a manifest says about the pool, nil for a pool with a status.
+func (r htmlRow) Manifest() []htmlList {
+	m := r.answer.manifest
+	if m == nil {
+		return nil
+	}
+	return []htmlList{{"Spec", m.spec()}, {"A change of these rolls the pool", m.triggers}, {"Not in the input", m.lacking}}
+}
+
+// manifestCard is what the page shows of a pool that no cluster has seen.
+type manifestCard struct{ Row htmlRow }
+
+// Layout names the template of the card.
+func (c manifestCard) Layout() string { return "manifest" }
+
+// Findings are those about the manifest.
+func (c manifestCard) Findings() []checks.Finding {
+	return lists.Filter(c.Row.findings, func(f checks.Finding) bool { return f.Rule != hazards.UndeterminedRule })
 }
 
 // Issues counts the findings, worst severity first.
@@ -33,8 +85,8 @@ type ownCard struct {
 	Line *timeLine
 }
 
-// Own tells pools of Cluster API from NodePools.
-func (c ownCard) Own() bool { return true }
+// Layout names the template of the card.
+func (c ownCard) Layout() string { return "own" }
 
 // Progress is the share of machines that are up to date in percent, -1 when not known.
 func (c ownCard) Progress() int {

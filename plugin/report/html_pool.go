@@ -21,8 +21,8 @@ type htmlCard struct {
 	story  *story
 }
 
-// Own tells pools of Cluster API from NodePools.
-func (c htmlCard) Own() bool { return false }
+// Layout names the template of the card.
+func (c htmlCard) Layout() string { return "card" }
 
 // Hazards are the findings; the card itself says what is undetermined.
 func (c htmlCard) Hazards() []checks.Finding {
@@ -115,7 +115,7 @@ type cardTime struct{ What, At, Ago string }
 // SecretList lists the secrets, those of the effective hash first.
 func (c htmlCard) SecretList() []cardSecret {
 	var out []cardSecret
-	for _, v := range c.story.verdicts() {
+	for _, v := range sortedVerdicts(c.Pool) {
 		s := cardSecret{Verdict: v}
 		observed := observedSecret(c.Pool, v.Name)
 		s.add("created", observed.Created, c.Now())

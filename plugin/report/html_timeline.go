@@ -68,12 +68,11 @@ type lineOf struct {
 
 // newTimeLine draws the secrets whose times are known, nil when none is.
 func newTimeLine(id string, p *nodepool.Pool) *timeLine {
-	s := &story{pool: p}
 	l := &timeLine{ID: id, Title: "Secrets of " + p.Name + " over time"}
 	var secrets []nodepool.Verdict
 	var times [][3]time.Time
 	var all []time.Time
-	for _, v := range s.verdicts() {
+	for _, v := range sortedVerdicts(p) {
 		o := observedSecret(p, v.Name)
 		t := [3]time.Time{o.Created, o.Rotated, expiry(v)}
 		if t[0].IsZero() && t[1].IsZero() && t[2].IsZero() {

@@ -67,9 +67,9 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 	}
 	for i := range in.Rows {
 		in.Rows[i].findings, in.Rows[i].missing = pools[i].Findings, pools[i].NotEvaluated
-		in.Rows[i].overview = in.Rows[i].unassessed()
+		in.Rows[i].Overview = in.Rows[i].unassessed()
 		if len(in.Overview) == len(in.Rows) {
-			in.Rows[i].overview = in.Overview[i]
+			in.Rows[i].Overview = in.Overview[i]
 		}
 	}
 	j.parts = append(j.parts, part{name, open, *in.Shard, in.Findings, in.Rows})

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 const nodePoolKind = "NodePool"
@@ -34,7 +35,7 @@ func (l *line) texts() []*string {
 // MarshalJSON writes everything that a table or a page shows.
 func (l *line) MarshalJSON() ([]byte, error) {
 	out := lineJSON{Candidates: l.candidates, Story: l.story(Style{}), Values: l.values()}
-	if !atRest[l.State] {
+	if l.Overview.Health != health.Healthy {
 		out.Why, out.Next = l.tale()
 	}
 	for _, text := range l.texts() {

@@ -53,6 +53,9 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 		if r.Labels != "" {
 			req.Param("labelSelector", r.Labels)
 		}
+		if r.Kind == "Event" {
+			req.Param("fieldSelector", "type=Warning")
+		}
 		page, err := c.read(ctx, req)
 		if err != nil {
 			return nil, err

@@ -2,9 +2,11 @@ package source
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Resource is a kind that a command reads from clusters. The requests of the
@@ -81,6 +83,12 @@ var (
 		{Group: infraGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "pool-machines"},
 		{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
 	}
+	// contextResources are listed only in the namespaces of pools that are not Healthy.
+	contextResources = []Resource{
+		{Version: "v1", Name: "events", Kind: "Event", List: true, Evidence: "pool-machines"},
+		{Group: clusterGroup, Name: "machinehealthchecks", Kind: "MachineHealthCheck", List: true, Optional: true, Evidence: "pool-machines"},
+		{Group: controlPlaneGroup, Name: "*", Matches: isControlPlane, Get: true, Evidence: "control-planes"},
+	}
 	// controlPlaneResources lie in the control-plane namespaces.
 	controlPlaneResources = []Resource{
 		{Group: hyperShiftGroup, Name: "hostedcontrolplanes", Kind: "HostedControlPlane", List: true, Evidence: "hosted-cluster"},
@@ -110,7 +118,7 @@ func ClusterNames() []Resource {
 
 // PoolNames are the kinds of pools, with the clusters that they name.
 func PoolNames() []Resource {
-	return dividing(ExplainResources(), false, "NodePool", "MachineDeployment", "MachinePool", "")
+	return dividing(slices.Concat(poolResources, controlPlaneResources, clusterPoolResources), false, "NodePool", "MachineDeployment", "MachinePool", "")
 }
 
 func dividing(list []Resource, metadata bool, kinds ...string) []Resource {
@@ -140,7 +148,19 @@ func ConfigMapResource() Resource { return trustBundle }
 
 // ExplainResources is everything that `explain` reads.
 func ExplainResources() []Resource {
-	return slices.Concat(poolResources, controlPlaneResources, []Resource{secretResource, trustBundle}, clusterPoolResources, originResources)
+	return slices.Concat(poolResources, controlPlaneResources, []Resource{secretResource, trustBundle}, clusterPoolResources, originResources,
+		contextResources, linkedResources())
+}
+
+// linkedResources are the objects behind infrastructure machines that originResources do not cover.
+func linkedResources() []Resource {
+	var out []Resource
+	for _, l := range provider.Links() {
+		if group, kind := l.Target(); group != infraGroup {
+			out = append(out, Resource{Group: group, Name: strings.ToLower(kind) + "s", Kind: kind, Get: !l.Owned, List: l.Owned, Optional: true, Evidence: "pool-machines"})
+		}
+	}
+	return out
 }
 
 // TemplateEvidence is what is missing without the objects that others refer to.

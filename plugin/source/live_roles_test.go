@@ -13,7 +13,8 @@ import (
 func TestRolesAreUpToDate(t *testing.T) {
 	roles, err := Roles()
 	require.NoError(t, err)
-	require.Len(t, roles, 2)
+	require.Len(t, roles, 3)
+	assert.NotContains(t, string(roles["explain-no-secrets.yaml"]), "- secrets\n")
 	for name, want := range roles {
 		got, err := os.ReadFile(filepath.Join("..", "..", "gitops", "rbac", name))
 		require.NoError(t, err)

@@ -44,6 +44,9 @@ func counts(p *nodepool.Pool) health.Counts {
 	if p.Workload == nil && p.Has.Workload {
 		c.Total = new(0)
 	}
+	if c.Total != nil {
+		c.Total = new(max(*c.Total, len(p.Machines))) // the counter lags behind them
+	}
 	// The operator copies the available machines to status.replicas, and omits a zero.
 	if nodes := p.Object.Find("status", "replicas"); c.Available == nil {
 		c.Available = nodes.Count()
@@ -116,7 +119,12 @@ func operatorFailures(p *nodepool.Pool) []health.Blocker {
 	var out []health.Blocker
 	if p.ClusterMissing() {
 		c := health.Condition{Reason: "HostedClusterNotFound", Message: "HostedCluster " + p.ClusterName + " does not exist, so every reconcile fails"}
-		out = append(out, health.Failure(p.Object, c, health.ByOperator, "create the HostedCluster, or delete the NodePool"))
+		remedy := "create the HostedCluster, or delete the NodePool"
+		if p.Deleting() {
+			c.Message = "HostedCluster " + p.ClusterName + " does not exist any more"
+			remedy = "read the operator's logs; make sure that no instance is left before you remove the finalizer by hand"
+		}
+		out = append(out, health.Failure(p.Object, c, health.ByOperator, remedy))
 	}
 	b, _ := p.Blocked()
 	c := health.Condition(b.Condition)

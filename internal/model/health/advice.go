@@ -36,6 +36,8 @@ func (r *Report) advice(b Blocker) string {
 		return advice[ByDrain] + "; to limit the wait, set " + r.timeoutField("nodeDrainTimeout")
 	case b.Reason == byTime && deleting(b.Object):
 		return "read the logs of the controller that owns the finalizer; removing a finalizer by hand can leave an instance running"
+	case b.Condition.Reason == "RemediationLoop":
+		return "read the console and bootstrap logs of the newest machine before it is deleted; if machines are merely slow, raise the health check's node startup timeout"
 	case b.Reason == byTime && b.Condition.Reason == "NoProgress":
 		return "check that the controllers of Cluster API, the provider and HyperShift are running, and read their logs"
 	case b.final && isMachine(b.Object):

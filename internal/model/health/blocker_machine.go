@@ -162,7 +162,7 @@ func (r *Report) blockedByHook(m *checks.Object) {
 	recent := r.Now.Sub(deleted(m)) < Startup
 	for key, v := range m.Get("metadata", "annotations").Fields() {
 		if strings.HasPrefix(key, preDrainHook) && (!recent || !isProviderHook(key, v)) {
-			r.Block(m, Condition{Message: "annotation " + key + " must be removed before the node is drained", Value: v}, ByHook)
+			r.Block(m, Condition{Reason: "WaitingForPreDrainHook", Message: "annotation " + key + " must be removed before the node is drained", Value: v}, ByHook)
 			return
 		}
 	}

@@ -20,6 +20,7 @@ func (r *Report) blockedByPause(o *checks.Object) bool {
 		return false
 	}
 	c := Condition{
+		Reason:  "Paused",
 		Message: "annotation " + PausedAnnotation + " stops the reconciliation of this " + o.Kind,
 		Value:   o.Get("metadata", "annotations", PausedAnnotation),
 	}
@@ -63,7 +64,7 @@ func (r *Report) blockedBySelector(set Set) {
 	missed := lists.Filter(set.Machines, func(m *checks.Object) bool { return !selector.Matches(labelsOf(m)) })
 	if len(missed) > 0 {
 		message := fmt.Sprintf("selector %s does not match %d of the %d Machines that this MachineSet owns, such as %s", selector, len(missed), len(set.Machines), missed[0].Name)
-		r.Block(set.Object, Condition{Message: message, Value: at}, BySelector).decisive = true
+		r.Block(set.Object, Condition{Reason: "SelectorMismatch", Message: message, Value: at}, BySelector).decisive = true
 	}
 }
 

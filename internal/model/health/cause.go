@@ -11,8 +11,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// SpecChanged is the reason of a rollout that the pool's edits explain.
-const SpecChanged = "SpecChanged"
+// Reasons of a cause that reports treat specially.
+const (
+	// SpecChanged is a rollout that the pool's edits explain.
+	SpecChanged = "SpecChanged"
+	// Manifest is a pool that no API server has stored.
+	Manifest = "Manifest"
+)
 
 // maxAlso is how many failures beside the cause are named.
 const maxAlso = 2
@@ -35,6 +40,23 @@ func (r *Report) explain() {
 		a.Since = r.healthySince()
 	}
 	a.Chain = withoutRepeats(a.Chain)
+	if a.Health != Healthy && a.Health != Unknown {
+		r.wantContext()
+	}
+}
+
+// wantContext asks for the objects that can hold a pool although none of its own names them.
+func (r *Report) wantContext() {
+	if r.Workload == nil {
+		return
+	}
+	group, namespace := "cluster.x-k8s.io", r.Workload.Namespace
+	if r.Cluster == nil {
+		r.want(checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: "Cluster"}, Namespace: namespace})
+	}
+	if r.Assessment.Health == Stuck || r.Assessment.Health == Degraded {
+		r.want(checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: "MachineHealthCheck"}, Namespace: namespace})
+	}
 }
 
 func (r *Report) explainFailure() {
@@ -51,6 +73,9 @@ func (r *Report) explainFailure() {
 	a.Since = earliest(lists.Map(groups[0], func(b Blocker) time.Time { return b.since })...)
 	a.Chain = r.traceGroup(groups[0])
 	a.Advice = []string{r.advice(first)}
+	if cause := a.Chain[0]; cause.Object != first.Object && !first.final && first.Reason != ByQuota && !deleting(cause.Object) {
+		a.Advice = []string{"start with " + cause.Object.Kind + " " + cause.Object.Name + " and the logs of its controller; the pool continues once that is repaired"}
+	}
 	if r.Deleting() {
 		a.Since = r.deletionStart()
 	} else {
@@ -58,10 +83,11 @@ func (r *Report) explainFailure() {
 	}
 	for _, group := range groups[1:] {
 		// What only time reveals is mostly the same failure, seen from another object.
-		if len(a.Also) < maxAlso && (group[0].Reason != byTime || group[0].role == validity) {
+		if group[0].Reason != byTime || group[0].role == validity || deleting(group[0].Object) {
 			a.Also = append(a.Also, r.traceGroup(group)[0])
 		}
 	}
+	a.Also = append(a.Also, r.ownFailures(blockers)...)
 	if r.Stuck.Ailment == RemediationLoop && first.Message != r.Stuck.Message {
 		a.Also = append(a.Also, r.Stuck.link())
 	}
@@ -70,7 +96,34 @@ func (r *Report) explainFailure() {
 			a.Also = append(a.Also, p.link())
 		}
 	}
-	a.Also = slices.DeleteFunc(a.Also, func(l Link) bool { return slices.ContainsFunc(a.Chain, l.repeats) })
+	var also []Link
+	for _, l := range a.Also {
+		if !slices.ContainsFunc(a.Chain, l.repeats) && !slices.ContainsFunc(also, l.repeats) {
+			also = append(also, l)
+		}
+	}
+	slices.SortStableFunc(also, func(x, y Link) int { return cmp.Compare(y.weight, x.weight) })
+	a.Also = also[:min(len(also), maxAlso)]
+}
+
+// ownFailures are the overdue conditions of the pool that give a reason which no blocker has.
+func (r *Report) ownFailures(blockers []Blocker) []Link {
+	var out []Link
+	for _, p := range r.Overdue {
+		c := p.Condition
+		if p.Object != r.Pool || weight(c) < reasonWeight {
+			continue
+		}
+		mirrors := func(b Blocker) bool {
+			named := b.Object != r.Pool && strings.Contains(c.Message, b.Object.Name)
+			sameReason := b.Condition.Reason != "" && strings.HasPrefix(c.Reason, b.Condition.Reason)
+			return named || sameReason
+		}
+		if !slices.ContainsFunc(blockers, mirrors) {
+			out = append(out, p.link())
+		}
+	}
+	return out
 }
 
 // traceGroup follows blockers that look alike, and keeps the chain that says most.
@@ -201,8 +254,10 @@ func (r *Report) explainUnknown() {
 	case r.reported():
 		l.Reason, l.Message = "StatusIncomplete", "its status does not say how many machines are available"
 		a.Advice = []string{"add the pool's Machines to the input, or run explain against the cluster"}
+	case created(r.Pool).IsZero() && !r.Pool.Find("metadata", "resourceVersion").Exists():
+		l.Reason, l.Message = Manifest, "it is a manifest, without a status"
 	case created(r.Pool).IsZero():
-		l.Message = "it is a manifest, without a status"
+		l.Message = "no controller has written a status"
 	default:
 		l.Message = "no controller has written a status since it was created " + r.age(created(r.Pool)) + " ago"
 		a.Since = created(r.Pool)

@@ -63,12 +63,39 @@ func (r *Report) below(o *checks.Object, depth int) []Link {
 		} else if event, ok := r.warning(next, r.Now.Add(-eventLifetime)); ok {
 			chain = append(chain, event)
 		}
+		if len(chain) == 0 && r.awaits(o, next) {
+			chain = []Link{r.silence(next)}
+		}
 		chain = trimmed(chain)
 		if len(chain) > 0 && (best == nil || chain[0].weight > best[0].weight) {
 			best = chain
 		}
 	}
 	return best
+}
+
+// awaits reports whether an object has long waited for one behind it: a Machine or MachinePool
+// for its infrastructure, or anything for a claim that has no status.
+func (r *Report) awaits(o, next *checks.Object) bool {
+	if !r.older(created(next), Startup) || deleting(o) {
+		return false
+	}
+	if strings.HasSuffix(next.Kind, "Claim") {
+		return next.Find("status").Blank()
+	}
+	return strings.HasPrefix(next.Group(), "infrastructure.") && r.condition(o, "InfrastructureReady").False()
+}
+
+// silence names an object that is not ready and does not say why.
+func (r *Report) silence(o *checks.Object) Link {
+	l := Link{Object: o, Reason: "NoReasonGiven", Message: "it is not ready after " + r.age(created(o)) + " and does not say why", weight: waitWeight}
+	if o.Find("status").Blank() {
+		l.Reason, l.Message = "NoStatus", "its controller has written no status in "+r.age(created(o))
+	}
+	if pool := o.Find("spec", "poolRef"); pool.Exists() {
+		l.Message += "; it asks " + pool.Find("kind").Text() + " " + pool.Find("name").Text() + " for an address"
+	}
+	return l
 }
 
 // trimmed drops the deepest links while they only wait, and a later one says why.

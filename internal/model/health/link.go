@@ -68,7 +68,7 @@ func linkOf(o *checks.Object, c Condition) Link {
 
 // printable puts a controller's message on one line, without credentials.
 func printable(message string) string {
-	return strings.Join(strings.Fields(mask.Text(message)), " ")
+	return strings.Join(strings.Fields(mask.Message(message)), " ")
 }
 
 var (
@@ -158,8 +158,8 @@ func statusFailure(o *checks.Object) (Link, bool) {
 	l := Link{Object: o, weight: detailWeight, isError: true}
 	for _, status := range []checks.Value{o.Find("status"), o.Find("status", "deprecated", "v1beta1"), o.Find("spec", "status")} {
 		if message := cmp.Or(status.Find("failureMessage").Text(), status.Find("errorMessage").Text()); message != "" {
-			l.Reason = cmp.Or(status.Find("failureReason").Text(), status.Find("errorType").Text(), "Failed")
-			l.Message = printable(l.Reason + ": " + message)
+			reason := cmp.Or(status.Find("failureReason").Text(), status.Find("errorType").Text())
+			l.Reason, l.Message = cmp.Or(reason, "Failed"), printable(strings.TrimPrefix(reason+": "+message, ": "))
 			return l, true
 		}
 	}

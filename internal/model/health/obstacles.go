@@ -155,6 +155,10 @@ func (r *Report) standstill() []Blocker {
 			problems = append(problems, p)
 		}
 	}
+	if unseen, ok := r.unseenEdit(); ok && r.Stuck.Ailment == Stall {
+		c := Condition{Reason: unseen.Reason, Message: unseen.Message, Changed: earliest(unseen.since, r.Stuck.since)}
+		return []Blocker{Failure(unseen.Object, c, ByOperator, "check that its controller is running, and read its logs")}
+	}
 	if r.Stuck.Ailment != 0 {
 		problems = append(problems, r.Stuck.Evidence...)
 		problems = append(problems, r.Stuck.Problem)
@@ -201,7 +205,7 @@ func (r *Report) obstaclesToDeletion() []Blocker {
 			break
 		}
 	}
-	return out
+	return append(out, lists.Filter(r.facts.Failures, func(b Blocker) bool { return b.Reason == ByOperator })...)
 }
 
 func (r *Report) deletionStart() time.Time {

@@ -53,7 +53,13 @@ func (r *Report) pending() bool {
 
 // provesWork is true for a blocker that exists only because something has to change.
 func (b Blocker) provesWork() bool {
-	return b.Reason == ByOperator || b.Reason == BySelector || b.Reason == ByUpdate || b.decisive && b.Reason == ByInfrastructure && !isMachine(b.Object)
+	switch b.Reason {
+	case ByOperator, BySelector, ByUpdate:
+		return true
+	case ByInfrastructure, ByQuota:
+		return b.decisive && !isMachine(b.Object) // a provider cannot apply a change to its scaling group
+	}
+	return false
 }
 
 // running are the conditions with which the pool says that work is running. Resized is
@@ -91,7 +97,8 @@ func (r *Report) provisioning() bool {
 		}
 	}
 	// Without a total, the machines that are not available may not exist yet.
-	return !lost && r.facts.Counts.Total == nil && !r.facts.Machineless || !lost && r.neverAvailable()
+	mayNotExist := r.facts.Counts.Total == nil && !r.facts.Machineless
+	return !lost && (mayNotExist || r.neverAvailable())
 }
 
 func isStarting(m *checks.Object) bool {

@@ -134,7 +134,7 @@ func (r *Report) remediationLoop() Diagnosis {
 	if pending == nil || !r.AllMachines {
 		return Diagnosis{}
 	}
-	at := Problem{Object: pending, At: pending.Get("metadata", "creationTimestamp")}
+	at := Problem{Object: pending, At: pending.Get("metadata", "creationTimestamp"), Condition: Condition{Reason: "RemediationLoop"}}
 	if n := remediationRetries(pending); n >= 2 {
 		at.Message = fmt.Sprintf("%s has no node yet, and is retry %d of a remediation: its predecessors failed their health checks too", at.Subject(), n)
 		return Diagnosis{RemediationLoop, at, r.failing()}
@@ -150,6 +150,7 @@ func (r *Report) remediationLoop() Diagnosis {
 	if created(pending).Sub(since) < limit {
 		return Diagnosis{}
 	}
+	at.since = since
 	at.Message = fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not join are probably replaced again and again",
 		r.ago(since), at.Subject(), duration.HumanDuration(r.Now.Sub(created(pending))))
 	return Diagnosis{RemediationLoop, at, r.failing()}

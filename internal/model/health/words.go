@@ -36,7 +36,7 @@ func (r *Report) summary() string {
 	}
 	text := machinesAre(*c.Available, *c.Desired) + " available"
 	if *c.Available > *c.Desired {
-		text = fmt.Sprintf("%d machines are available, %d wanted", *c.Available, *c.Desired)
+		text = fmt.Sprintf("%s available, %d wanted", plural.Count(*c.Available, "machine"), *c.Desired)
 	}
 	switch {
 	case r.Assessment.Health == Healthy:

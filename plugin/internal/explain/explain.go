@@ -53,11 +53,12 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 	o := &Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh, Command: "explain"}}
 	cmd := &cobra.Command{
 		Use:   "explain [[KIND/]NAME...]",
-		Short: "Explain why a pool is rolling, stuck or at rest, and what happens next",
-		Long: `Show the state of Cluster API control planes (kcp), MachineDeployments (md) and
-MachinePools (mp), and of HyperShift NodePools (np): what changed and who changed it,
-what blocks the rollout, and what happens next. cluster/NAME selects all pools of a
-Cluster. If the input is incomplete, it lists the possible states and what to add.
+		Short: "Show whether a pool is healthy and, if not, why",
+		Long: `Show the health of Cluster API control planes (kcp), MachineDeployments (md) and
+MachinePools (mp), and of HyperShift NodePools (np): Healthy, Progressing, Suspended,
+Degraded, Stuck, Deleting or Unknown. The cause is followed down to the provider's
+objects and up to the cluster. cluster/NAME selects all pools of a Cluster. -o wide adds
+the evidence. For manifests, it shows what would roll each pool.
 
 For a NodePool it also shows what happens to its ignition payload, its Secrets and its
 workload (MachineDeployment or MachineSet). That depends on the operator's generation:

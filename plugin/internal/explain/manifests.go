@@ -2,6 +2,7 @@ package explain
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
@@ -17,24 +18,11 @@ func onlyManifests(s *checks.Snapshot) bool {
 			continue
 		}
 		for _, o := range s.List(gk, "") {
-			if ownership.Stored(o) || hasStatus(o) {
+			if ownership.Stored(o) || health.HasStatus(o) {
 				return false
 			}
 			found = true
 		}
 	}
 	return found
-}
-
-// hasStatus is false for the empty values that a generator such as `hypershift create --render` writes.
-func hasStatus(o *checks.Object) bool {
-	for _, field := range o.Find("status").Fields() {
-		switch {
-		case len(field.Items()) > 0:
-			return true
-		case field.IsScalar() && field.Text() != "" && field.Text() != "0":
-			return true
-		}
-	}
-	return false
 }

@@ -129,6 +129,8 @@ type selection struct {
 	// matches applies selectors, nil for all.
 	matches func(*checks.Object) bool
 	states  []string
+	// owners are the NodePools, as NAMESPACE/NAME, whose workload a name means.
+	owners map[string]poolName
 	// part is that of a shard, nil for all.
 	part *part
 }
@@ -151,6 +153,10 @@ func (s selection) pick(all []*checks.Object, own []*pools.Pool) ([]*checks.Obje
 	names := s.resolved(all, own)
 	found := map[poolName]bool{}
 	wanted := func(o *checks.Object, cluster string) bool {
+		if n, named := s.owners[o.Namespace+"/"+o.Name]; named && o.Kind == "NodePool" {
+			found[n] = true
+			return true
+		}
 		if !s.wants(o, cluster) {
 			return false
 		}

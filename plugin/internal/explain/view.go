@@ -2,11 +2,11 @@ package explain
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"runtime/debug"
 	"slices"
-	"strings"
 
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
@@ -73,6 +73,12 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 		return nil, err
 	}
 	v.judge(s)
+	if err := v.addOwners(ctx, c); err != nil {
+		return nil, err
+	}
+	if err := v.refusedError(); err != nil {
+		return nil, err
+	}
 	if err := v.addOrigins(ctx, c); err != nil {
 		return nil, err
 	}
@@ -80,8 +86,11 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 		return nil, err
 	}
 	if o.Payloads {
-		err = v.addPayloads(ctx, c)
+		if err := v.addPayloads(ctx, c); err != nil {
+			return nil, err
+		}
 	}
+	err = v.addCauses(ctx, c)
 	v.filterHealth()
 	return v, err
 }
@@ -90,10 +99,11 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 func (v *view) judge(s *checks.Snapshot) {
 	v.snapshot = s
 	fleet, all := nodepool.NewFleet(s, v.params), s.List(nodepool.NodePoolKind, "")
-	own := pools.Find(pools.Input{Snapshot: s, Now: v.params.Now, Controllers: v.controllers, Claimed: fleet.Claims})
+	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.params.Now, Controllers: v.controllers, Claimed: fleet.Claims})
 	v.total = len(all) + len(own)
 	selection := v.selection
 	selection.namespace, selection.part = v.namespace, v.part
+	selection.owners = ownersOfWorkloads(s, selection)
 	var chosen []*checks.Object
 	chosen, v.clusterPools, v.missing = selection.pick(all, own)
 	for _, name := range v.params.Strangers(all) {
@@ -186,7 +196,7 @@ func (v *view) document() *report.Explain {
 			ID: "pool-origins", Because: v.unread, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
 		})
 	}
-	if doc.Count() > 0 {
+	if _, hidden := v.poolRefusal(); doc.Count() > 0 || hidden {
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, cli.RefusedKinds(v.snapshot)...)
 	}
 	return doc
@@ -203,6 +213,9 @@ func (v *view) MissingError() error {
 	if len(v.missing) == 0 {
 		return nil
 	}
+	if workloads := namedWorkloads(v.snapshot, v.namespace, v.missing[0]); len(workloads) > 0 {
+		return errors.New(ownerMissing(workloads[0]))
+	}
 	where := "in the cluster"
 	switch {
 	case !v.live():
@@ -214,7 +227,7 @@ func (v *view) MissingError() error {
 	if near, ok := checks.Nearest(v.missing[0].name, others); ok {
 		where += ": did you mean " + near + "?"
 	}
-	return notFound(v.missing, where)
+	return fmt.Errorf("%w%s", notFound(v.missing, where), v.refusedHint())
 }
 
 func poolCount(n int) string {
@@ -245,10 +258,8 @@ func (v *view) nothing() string {
 func (v *view) ownerless() string {
 	for _, gk := range []checks.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind} {
 		for _, o := range v.snapshot.List(gk, "") {
-			if pool, ok := nodepool.Owner(o); ok {
-				namespace, _, _ := strings.Cut(pool, "/")
-				return fmt.Sprintf(" %s %s/%s belongs to NodePool %s, which is not in the input: add it with kubectl get nodepools,hostedclusters -n %s -o yaml",
-					o.Kind, o.Namespace, o.Name, pool, namespace)
+			if _, ok := nodepool.Owner(o); ok {
+				return " " + ownerMissing(o)
 			}
 		}
 	}
@@ -321,8 +332,9 @@ func readPools(ctx context.Context, c *source.Cluster, own []string, part *part)
 		return nil, err
 	}
 	planes := controlPlanes(r, part)
-	spaces := slices.Concat(planes, clusterSpaces(r))
-	if part != nil {
+	refusals := r.Snapshot()
+	spaces := slices.Concat(planes, clusterSpaces(r, refused(refusals, nodepool.NodePoolKind)))
+	if part != nil || refused(refusals, pools.ClusterKind) {
 		spaces = append(spaces, own...)
 	}
 	if spaces = lists.Set(spaces); len(spaces) == 0 {
@@ -365,7 +377,7 @@ func ownerResources(ctx context.Context, c *source.Cluster) ([]source.Resource, 
 		}
 		served, err := c.Serves(ctx, r)
 		if err != nil || served {
-			return slices.Concat(hosted, own), err
+			return slices.Concat(lists.Map(hosted, refusable), own), err
 		}
 	}
 	served, err := c.Serves(ctx, own[0])
@@ -375,9 +387,9 @@ func ownerResources(ctx context.Context, c *source.Cluster) ([]source.Resource, 
 	return own, nil
 }
 
-// clusterSpaces are the namespaces of Clusters that HyperShift did not make.
-func clusterSpaces(r *source.Reading) []string {
-	return namespaces(lists.Filter(r.Objects(pools.ClusterKind), func(o *checks.Object) bool { return !pools.Hosted(o) }))
+// clusterSpaces are the namespaces of Clusters, with or without those that HyperShift made.
+func clusterSpaces(r *source.Reading, hosted bool) []string {
+	return namespaces(lists.Filter(r.Objects(pools.ClusterKind), func(o *checks.Object) bool { return hosted || !pools.Hosted(o) }))
 }
 
 func namespaces(list []*checks.Object) []string {

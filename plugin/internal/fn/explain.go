@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -31,13 +32,13 @@ func (o *fnOptions) judgePools(ctx context.Context, checker *check.Options, call
 		result.Merge(inputMissing(nil, "the items and the base have no pool to explain", "give a dump of the management cluster as spec.base.files"))
 	}
 	for _, p := range doc.Pools {
-		call.states = append(call.states, newPoolState(p.Object, p.State, p.Candidates, p.Headline()))
+		call.states = append(call.states, newPoolState(p.Object, p.State, p.Candidates, p.Health().Assessment))
 		for _, secret := range p.Verdicts {
 			call.states = append(call.states, newSecretState(p.Object, secret))
 		}
 	}
 	for _, p := range doc.ClusterPools {
-		call.states = append(call.states, newPoolState(p.Object, p.State, p.Candidates, p.Headline()))
+		call.states = append(call.states, newPoolState(p.Object, p.State, p.Candidates, p.Health().Assessment))
 	}
 	return result, nil
 }
@@ -81,12 +82,17 @@ type poolState struct {
 	tags    map[string]string
 }
 
-func newPoolState[State ~string](pool *checks.Object, state State, candidates []State, headline string) poolState {
+func newPoolState[State ~string](pool *checks.Object, state State, candidates []State, a health.Assessment) poolState {
 	names := lists.Map(candidates, func(s State) string { return string(s) })
-	return poolState{
-		pool: pool.Ref(), about: "state", message: string(state) + ": " + headline,
-		tags: map[string]string{"state": string(state), "candidates": strings.Join(names, ",")},
+	s := poolState{
+		pool: pool.Ref(), about: "state", message: string(a.Health) + ": " + a.Summary,
+		tags: map[string]string{"health": string(a.Health), "state": string(state), "candidates": strings.Join(names, ",")},
 	}
+	if cause, ok := a.Cause(); ok && cause.Reason != health.Manifest {
+		s.message += " Cause: " + cause.String()
+		s.tags["reason"] = cause.Reason
+	}
+	return s
 }
 
 func newSecretState(pool *checks.Object, secret nodepool.Verdict) poolState {

@@ -14,7 +14,7 @@
     return e;
   };
   for (const p of data.pools) {
-    p.words = [p.n[1] + "/" + p.n[0], p.n[2], p.k, p.x, p.s, p.r, p.i, p.w, p.p, p.v].join("\n").toLowerCase();
+    p.words = [p.n[1] + "/" + p.n[0], p.n[2], p.k, p.x, p.h, p.u, p.s, p.r, p.i, p.w, p.p, p.v].join("\n").toLowerCase();
   }
 
   const story = p => {
@@ -40,18 +40,18 @@
     row.after(detail);
   };
   const add = p => {
-    const row = make("tr"), head = make("th"), button = make("button"), state = make("td"), worst = make("td", p.i, p.c && "ink-" + p.c), payload = make("td", "", "wide");
-    row.dataset.state = p.s;
+    const row = make("tr"), head = make("th"), button = make("button"), health = make("td"), worst = make("td", p.i, p.c && "ink-" + p.c), phase = make("td", p.s, "wide");
+    row.dataset.health = p.h;
     head.scope = "row";
     button.type = "button";
     button.setAttribute("aria-expanded", "false");
     button.append(make("span", (p.x ? p.x + " " : "") + p.n[1] + "/", "ns"), p.n[0]);
     button.addEventListener("click", () => toggle(button, row, p));
     head.append(button);
-    state.append(make("span", p.s, "badge tone-" + p.t));
+    health.append(make("span", p.h, "badge tone-" + p.t));
     if (p.i !== "-") worst.append(make("small", p.w));
-    payload.append(make("code", p.p));
-    row.append(head, state, make("td", p.r), worst, payload, make("td", p.n[2], "wide"), make("td", p.v, "wide"));
+    phase.append(make("small", p.r));
+    row.append(head, health, make("td", p.u), worst, phase, make("td", p.n[2], "wide"), make("td", p.v, "wide"));
     body.append(row);
     return button;
   };
@@ -67,8 +67,7 @@
   // The heat strip has a square for each pool, those of a cluster side by side. Its words
   // say the same to those who do not see it, and the table has every pool.
   const heat = document.getElementById("heat"), words = document.getElementById("heat-text"), at = document.getElementById("heat-at");
-  const tones = [["alert", "with errors or undetermined"], ["move", "with warnings"], ["info", "changing"], ["gone", "being deleted"], ["rest", "at rest"]];
-  const toneOf = p => p.c || (p.t === "move" ? "info" : p.t);
+  const tones = [["alert", "stuck or degraded"], ["move", "changing or waiting"], ["gone", "unknown or being deleted"], ["rest", "healthy"]];
   const key = p => [p.x || "", p.n[1], p.n[2], p.n[0]].join("\n");
   const strip = data.pools.map(p => [key(p), p]).sort((a, b) => a[0] < b[0] ? -1 : 1).map(pair => pair[1]);
   const width = 1152, size = Math.max(2, Math.min(18, Math.floor(Math.sqrt(width * 160 / Math.max(strip.length, 1))))), columns = Math.floor(width / size);
@@ -76,7 +75,7 @@
   const draw = () => {
     const found = new Set(hits), paths = {}, counts = {};
     strip.forEach((p, i) => {
-      const tone = toneOf(p), name = "tone-" + tone + (found.has(p) ? "" : " off"), side = size - (size > 4 ? 1 : 0);
+      const tone = p.t, name = "tone-" + tone + (found.has(p) ? "" : " off"), side = size - (size > 4 ? 1 : 0);
       if (found.has(p)) counts[tone] = (counts[tone] || 0) + 1;
       (paths[name] = paths[name] || []).push("M" + i % columns * size + " " + Math.floor(i / columns) * size + "h" + side + "v" + side + "h-" + side + "z");
     });
@@ -95,7 +94,7 @@
   };
   heat.addEventListener("pointermove", e => {
     const p = under(e);
-    at.textContent = p ? p.n[1] + "/" + p.n[0] + " of " + p.n[2] + ": " + p.s : "";
+    at.textContent = p ? p.n[1] + "/" + p.n[0] + " of " + p.n[2] + ": " + p.h : "";
   });
   heat.addEventListener("click", e => {
     const p = under(e);
@@ -106,8 +105,8 @@
 
   const filter = () => {
     const words = find.value.toLowerCase().split(/\s+/).filter(Boolean);
-    const state = form.querySelector("input[name=only]:checked").value;
-    hits = data.pools.filter(p => (!state || p.s === state) && (!issues.checked || p.c) && words.every(w => p.words.includes(w)));
+    const health = form.querySelector("input[name=only]:checked").value;
+    hits = data.pools.filter(p => (!health || p.h === health) && (!issues.checked || p.c) && words.every(w => p.words.includes(w)));
     shown = 0;
     body.replaceChildren();
     grow();

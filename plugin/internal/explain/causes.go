@@ -1,0 +1,104 @@
+package explain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+const (
+	// causeRounds is the length of the longest chain of references, from a Machine to an IP claim.
+	causeRounds = 5
+	// maxCauseReads bounds the requests that the causes of a whole fleet may cost.
+	maxCauseReads = 1000
+)
+
+// addCauses reads what the pools that are not Healthy refer to, and explains again, until
+// their chains end. What cannot be read becomes a note of the pools that need it.
+func (v *view) addCauses(ctx context.Context, c *source.Cluster) error {
+	// failures has every reference that was tried, with a note if the read failed.
+	failures := map[checks.Reference]string{}
+	for range causeRounds {
+		wanted := lists.Filter(lists.Distinct(lists.Concat(v.unwell(), (*health.Report).Wanted)), func(ref checks.Reference) bool {
+			_, tried := failures[ref]
+			return !tried
+		})
+		wanted = wanted[:min(len(wanted), maxCauseReads-len(failures))]
+		found, notes := make([][]*checks.Object, len(wanted)), make([]string, len(wanted))
+		parallel.Each(payloadReaders, wanted, func(i int, ref checks.Reference) { found[i], notes[i] = readCause(ctx, c, ref) })
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		for i, ref := range wanted {
+			failures[ref] = notes[i]
+		}
+		objects := slices.Concat(found...)
+		if len(objects) == 0 {
+			break
+		}
+		v.judge(v.snapshot.With(objects...))
+	}
+	for _, r := range v.unwell() {
+		noteFailures(r, failures)
+	}
+	return nil
+}
+
+// unwell are the reports of the pools that are not Healthy, the worst first.
+func (v *view) unwell() []*health.Report {
+	all := slices.Concat(lists.Map(v.pools, (*nodepool.Pool).Health), lists.Map(v.clusterPools, (*pools.Pool).Health))
+	all = slices.DeleteFunc(all, func(r *health.Report) bool { return r.Assessment.Health == health.Healthy })
+	slices.SortStableFunc(all, func(a, b *health.Report) int {
+		return cmp.Compare(a.Assessment.Health.Rank(), b.Assessment.Health.Rank())
+	})
+	return all
+}
+
+// readCause reads one object, or a kind in a namespace. The note says why that failed.
+func readCause(ctx context.Context, c *source.Cluster, ref checks.Reference) (objects []*checks.Object, note string) {
+	var r *source.Reading
+	var err error
+	if ref.Name == "" {
+		r, err = c.List(ctx, []source.Listing{{Resource: resourceOf(ref.GroupKind), Namespaces: []string{ref.Namespace}}})
+	} else {
+		r, err = c.FollowAll(ctx, []checks.Reference{ref}, "")
+	}
+	if err != nil {
+		return nil, mask.Message(err.Error())
+	}
+	for _, p := range r.Snapshot().Problems() {
+		note = p.Message
+	}
+	return r.Objects(ref.GroupKind), note
+}
+
+func resourceOf(gk checks.GroupKind) source.Resource {
+	return source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
+}
+
+// noteFailures tells a pool that needs attention which reads would have said more about its cause.
+func noteFailures(r *health.Report, failures map[checks.Reference]string) {
+	if h := r.Assessment.Health; h != health.Stuck && h != health.Degraded {
+		return
+	}
+	var notes []string
+	for _, ref := range r.Wanted() {
+		note, tried := failures[ref]
+		switch {
+		case !tried && len(failures) == maxCauseReads:
+			notes = append(notes, "some objects were skipped to limit the load on the API server; name the pool to read them")
+		case note != "":
+			notes = append(notes, "the cause may lie deeper: "+note)
+		}
+	}
+	r.Assessment.Notes = append(r.Assessment.Notes, lists.Distinct(notes)...)
+}

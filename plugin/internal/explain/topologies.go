@@ -1,0 +1,107 @@
+package explain
+
+import (
+	"cmp"
+	"strings"
+
+	"sigs.k8s.io/kustomize/kyaml/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+)
+
+// withTopologyPools adds an outline of each pool that the manifest of a Cluster asks for.
+// The real ones get names with a random suffix, and their templates from the ClusterClass.
+func withTopologyPools(s *checks.Snapshot) *checks.Snapshot {
+	made := map[checks.Reference]bool{}
+	for _, o := range s.List(pools.MachineDeploymentKind, "") {
+		if _, owned := o.Label(topologyOwned); owned {
+			made[checks.Reference{GroupKind: pools.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
+		}
+	}
+	var outlines []*checks.Object
+	for _, cluster := range s.List(pools.ClusterKind, "") {
+		topology := cluster.Find("spec", "topology")
+		created := made[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
+		if !topology.IsMap() || created || ownership.Stored(cluster) || health.HasStatus(cluster) {
+			continue
+		}
+		outlines = append(outlines, outline(cluster, planeKind(s, cluster), topology.Find("controlPlane"), ""))
+		for _, entry := range topology.Find("workers", "machineDeployments").Items() {
+			outlines = append(outlines, outline(cluster, pools.MachineDeploymentKind, entry, "topology.cluster.x-k8s.io/deployment-name"))
+		}
+		for _, entry := range topology.Find("workers", "machinePools").Items() {
+			outlines = append(outlines, outline(cluster, pools.MachinePoolKind, entry, "topology.cluster.x-k8s.io/pool-name"))
+		}
+	}
+	if len(outlines) == 0 {
+		return s
+	}
+	return s.With(outlines...)
+}
+
+const topologyOwned = "topology.cluster.x-k8s.io/owned"
+
+// planeKind is that of the ClusterClass, or plain ControlPlane if the input lacks the class.
+func planeKind(s *checks.Snapshot, cluster *checks.Object) checks.GroupKind {
+	gk := checks.GroupKind{Group: pools.KubeadmPlaneKind.Group, Kind: "ControlPlane"}
+	ref := checks.ClassOf(cluster)
+	if class, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
+		plane := class.Find("spec", "controlPlane")
+		kind := strings.TrimSuffix(cmp.Or(plane.Find("templateRef", "kind").Text(), plane.Find("ref", "kind").Text()), "Template")
+		if strings.HasSuffix(kind, "ControlPlane") {
+			gk.Kind = kind
+		}
+	}
+	return gk
+}
+
+// outline makes the manifest of one pool. The entry label is empty for the control plane.
+func outline(cluster *checks.Object, gk checks.GroupKind, entry checks.Value, entryLabel string) *checks.Object {
+	version := entry.Find("version")
+	if !version.Exists() {
+		version = cluster.Find("spec", "topology", "version")
+	}
+	name := cluster.Name
+	labels := mapping(mapEntry{topologyOwned, scalar("")}, mapEntry{"cluster.x-k8s.io/cluster-name", scalar(cluster.Name)})
+	spec := mapping(
+		mapEntry{"clusterName", scalar(cluster.Name)}, mapEntry{"replicas", entry.Find("replicas").Node()},
+		mapEntry{"rollout", entry.Find("rollout").Node()}, mapEntry{"strategy", entry.Find("strategy").Node()},
+	)
+	if entryLabel == "" {
+		spec.Content = append(spec.Content, scalar("version"), scalar(version.Text()))
+	} else {
+		name += "-" + entry.Find("name").Text()
+		labels.Content = append(labels.Content, scalar(entryLabel), scalar(entry.Find("name").Text()))
+		spec.Content = append(spec.Content, scalar("template"), mapping(mapEntry{"spec", mapping(mapEntry{"version", scalar(version.Text())})}))
+	}
+	metadata := mapping(
+		mapEntry{"name", scalar(name)}, mapEntry{"namespace", scalar(cluster.Namespace)},
+		mapEntry{"labels", labels}, mapEntry{"annotations", entry.Find("metadata", "annotations").Node()},
+	)
+	root := mapping(mapEntry{"apiVersion", scalar(gk.Group + "/" + cluster.Version())}, mapEntry{"kind", scalar(gk.Kind)}, mapEntry{"metadata", metadata}, mapEntry{"spec", spec})
+	root.Line, root.Column = cmp.Or(entry.Line(), cluster.Line()), cmp.Or(entry.Column(), cluster.Column())
+	return checks.NewObject(root, cluster.Origin)
+}
+
+type mapEntry struct {
+	key   string
+	value *yaml.Node
+}
+
+// mapping leaves out the fields without a value.
+func mapping(fields ...mapEntry) *yaml.Node {
+	node := &yaml.Node{Kind: yaml.MappingNode, Tag: yaml.NodeTagMap}
+	for _, f := range fields {
+		if f.value != nil {
+			node.Content = append(node.Content, scalar(f.key), f.value)
+		}
+	}
+	return node
+}
+
+func scalar(value string) *yaml.Node {
+	return &yaml.Node{Kind: yaml.ScalarNode, Tag: yaml.NodeTagString, Value: value, Style: yaml.DoubleQuotedStyle}
+}

@@ -1,0 +1,69 @@
+package explain
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// namedWorkloads are the MachineDeployments of NodePools that md/NAME means.
+func namedWorkloads(s *checks.Snapshot, namespace string, n poolName) []*checks.Object {
+	if n.kind != "machinedeployment" || n.name == "" {
+		return nil
+	}
+	return lists.Filter(s.List(nodepool.MachineDeploymentKind, namespace), func(o *checks.Object) bool {
+		_, hosted := nodepool.Owner(o)
+		return hosted && n.takes(o, "")
+	})
+}
+
+// ownersOfWorkloads are the NodePools that the selection names by their MachineDeployments.
+func ownersOfWorkloads(s *checks.Snapshot, sel selection) map[string]poolName {
+	out := map[string]poolName{}
+	for _, n := range sel.names {
+		for _, o := range namedWorkloads(s, sel.namespace, n) {
+			owner, _ := nodepool.Owner(o)
+			out[owner] = n
+		}
+	}
+	return out
+}
+
+func ownerMissing(workload *checks.Object) string {
+	owner, _ := nodepool.Owner(workload)
+	namespace, _, _ := strings.Cut(owner, "/")
+	return fmt.Sprintf("%s %s/%s belongs to NodePool %s, which is not in the input: add it with kubectl get nodepools,hostedclusters -n %s -o yaml",
+		workload.Kind, workload.Namespace, workload.Name, owner, namespace)
+}
+
+// addOwners reads again with the namespace of the NodePool, if a name that is missing is
+// that of its MachineDeployment.
+func (v *view) addOwners(ctx context.Context, c *source.Cluster) error {
+	wanted := lists.Filter(v.missing, func(n poolName) bool { return n.kind == "machinedeployment" })
+	if len(wanted) == 0 || v.namespace == "" {
+		return nil
+	}
+	r, err := c.List(ctx, []source.Listing{{Resource: resourceOf(nodepool.MachineDeploymentKind), Namespaces: []string{v.namespace}}})
+	if err != nil {
+		return err
+	}
+	spaces := []string{v.namespace}
+	for owner := range ownersOfWorkloads(r.Snapshot(), selection{names: wanted, namespace: v.namespace}) {
+		namespace, _, _ := strings.Cut(owner, "/")
+		spaces = append(spaces, namespace)
+	}
+	if len(spaces) == 1 {
+		return nil
+	}
+	s, err := readPools(ctx, c, lists.Set(spaces), nil)
+	if err != nil {
+		return err
+	}
+	v.judge(s)
+	return nil
+}

@@ -1,0 +1,163 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+)
+
+// story is what -o wide adds to the page of a NodePool.
+type story struct {
+	page
+	pool *nodepool.Pool
+}
+
+// plain cleans text for the page and shortens the names of annotations.
+func plain(text string) string {
+	return Clean(strings.ReplaceAll(text, "hypershift.openshift.io/", ""))
+}
+
+// nodePoolDetails says how the secret state was decided.
+func nodePoolDetails(p *nodepool.Pool, style Style) string {
+	s := &story{page{Style: style}, p}
+	s.about()
+	s.decision()
+	s.bullets("What the operator does next", p.Next)
+	s.rollout()
+	s.values()
+	return s.String()
+}
+
+func (s *story) about() {
+	p := s.pool
+	s.heading("Details")
+	about := fmt.Sprintf("HostedCluster %s on %s, upgrade type %s, control plane in %s.", p.ClusterName, cmp.Or(p.Platform, "?"), p.UpgradeType, p.ControlPlaneNamespace)
+	for _, text := range []string{about, p.Operator.Value.Meaning() + " Evidence: " + p.Operator.Basis + ".", p.Headline()} {
+		s.line(s.Wrap(plain(text), "  ", "    "))
+	}
+}
+
+// faintLines paints line by line: terminals end colours at line breaks.
+func (s *story) faintLines(text string) string {
+	return strings.Join(lists.Map(strings.Split(text, "\n"), s.Faint), "\n")
+}
+
+func (p *page) heading(text string) {
+	p.gap()
+	p.line(p.Cyan(text))
+}
+
+// questionText words the questions of the state machine.
+var questionText = map[nodepool.Question]string{
+	nodepool.AskOutdated:          "Was a change requested?",
+	nodepool.AskDeployedDiffers:   "Does the deployed payload differ from the current one?",
+	nodepool.AskCompletedDiffers:  "Does the completed payload differ from the current one?",
+	nodepool.AskVersionDiffers:    "Does the deployed release differ from the requested one?",
+	nodepool.AskRolloutInProgress: "Is a rollout in progress?",
+	nodepool.AskRequestRecorded:   "Is that rollout's target recorded?",
+	nodepool.AskRequestMatches:    "Is that target still requested?",
+	nodepool.AskDeployedAhead:     "Is the deployed payload ahead of the completed one?",
+	nodepool.AskTargetDeployed:    "Is the current payload deployed?",
+}
+
+// nodePoolCauses are the edits behind a rollout, with who made them.
+func nodePoolCauses(p *nodepool.Pool) []string {
+	causes := pools.WhyOfNodePool(p)
+	out := causeTexts(causes)
+	switch {
+	case len(causes) == 0, slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil }):
+	case p.Object.Get("metadata", "managedFields").Exists():
+		out = append(out, "no edit in the input matches that time: check the ConfigMaps that the pool names, and whether the operator was upgraded")
+	default:
+		out = append(out, "to see the edit and its author, export the objects with --show-managed-fields")
+	}
+	return out
+}
+
+func (s *story) decision() {
+	if len(s.pool.Decision) == 0 {
+		return
+	}
+	s.heading("Decision")
+	for _, text := range nodePoolCauses(s.pool) {
+		s.line(s.Wrap(Clean(text), "  - ", "    "))
+	}
+	for _, step := range s.pool.Decision {
+		question := questionText[nodepool.Question(step.Question)]
+		s.line("  " + question + " " + s.Bold(s.answer(step.Answer)))
+		s.line(s.Wrap(plain(step.Because), "    ", "    "))
+	}
+	s.line("  " + s.Bold("=> "+s.verdict()))
+}
+
+func (s *story) answer(a nodepool.Answer) string {
+	if a == nodepool.Unknown {
+		return s.Yellow("unknown")
+	}
+	return string(a)
+}
+
+// verdict is the outcome of the decision.
+func (s *story) verdict() string {
+	p := s.pool
+	text := strings.Join(stateNames(p.Candidates), " or ")
+	if p.EffectiveHash != "" {
+		return text + ", secrets of " + p.EffectiveHash
+	}
+	return text + ", effective hash unknown"
+}
+
+// values lists the evidence with its basis.
+func (s *story) values() {
+	s.heading("Evidence")
+	for _, f := range namedFacts(s.pool) {
+		s.fact(f.name, f.fact)
+	}
+}
+
+type namedFact struct {
+	name string
+	fact nodepool.Fact
+}
+
+// namedFacts are the values that a decision compares.
+func namedFacts(p *nodepool.Pool) []namedFact {
+	h, v := p.Hashes, p.Versions
+	return []namedFact{
+		{"hash: current", h.Current},
+		{"hash: deployed", h.Deployed},
+		{"hash: completed", h.Completed},
+		{"rollout: desired", h.Rollout},
+		{"rollout: workload target", h.WorkloadTarget},
+		{"rollout: in progress", h.InProgress},
+		{"without version: desired", h.RolloutWithoutVersion},
+		{"without version: baseline", h.RolloutBaseline},
+		{"version: requested", v.Requested},
+		{"version: deployed", v.Deployed},
+		{"version: completed", v.Completed},
+	}
+}
+
+const factNameWidth = 26
+
+func (s *story) fact(name string, f nodepool.Fact) {
+	value := cmp.Or(f.Value, "(none)")
+	if !f.Known {
+		value = "(unknown)"
+	}
+	value = Clean(value)
+	head := fmt.Sprintf("  %-*s %-12s", factNameWidth, name, value)
+	hanging := strings.Repeat(" ", utf8.RuneCountInString("  ")+factNameWidth+14)
+	text := s.Wrap(plain(f.Basis), hanging, hanging)
+	text = strings.TrimPrefix(text, hanging)
+	if !f.Known {
+		head = strings.Replace(head, value, s.Yellow(value), 1)
+	}
+	s.line(head + " " + s.faintLines(text))
+}
