@@ -25,7 +25,7 @@ func (p *Pool) healthFacts() health.Facts {
 		Converged:   p.managed != "" && !p.behind,
 		Rolls:       p.changes(),
 		Holds:       p.holds(),
-		Failures:    p.topologyFailures(),
+		Failures:    append(p.topologyFailures(), p.endlessRollout()...),
 		Edits:       lists.Map(p.Why, Cause.String),
 		Attributed:  slices.ContainsFunc(p.Why, p.isEdit),
 	}
@@ -142,4 +142,14 @@ func (p *Pool) topologyFailures() []health.Blocker {
 		return nil
 	}
 	return []health.Blocker{health.Failure(p.owner, c, ByTopology, "")}
+}
+
+// endlessRollout is a blocker, because such a pool advances all the time and never arrives.
+func (p *Pool) endlessRollout() []health.Blocker {
+	for _, f := range p.Findings {
+		if f.Rule == endless.ID {
+			return []health.Blocker{health.Failure(p.Object, health.Condition{Reason: "EndlessRollout", Message: f.Message}, ByUpdate, endless.Fix)}
+		}
+	}
+	return nil
 }

@@ -34,11 +34,13 @@ func (p *Pool) Explain() {
 	p.upgrade()
 	if p.health.Pool != nil {
 		p.diagnose()
-		p.health.Assess(p.healthFacts())
 	}
 	p.Next = p.next()
 	p.Merge(checks.Run(rules, p))
 	p.Sort()
+	if p.health.Pool != nil {
+		p.health.Assess(p.healthFacts())
+	}
 }
 
 func (p *Pool) read() {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Reasons of a cause that reports treat specially.
@@ -79,6 +78,7 @@ func (r *Report) explainFailure() {
 	if r.Deleting() {
 		a.Since = r.deletionStart()
 	} else {
+		r.lookAround(first)
 		r.lookUp(first)
 	}
 	for _, group := range groups[1:] {
@@ -130,7 +130,7 @@ func (r *Report) ownFailures(blockers []Blocker) []Link {
 func (r *Report) traceGroup(group []Blocker) []Link {
 	var best []Link
 	for _, b := range group[:min(len(group), sampled)] {
-		chain := []Link{b.link()}
+		chain := []Link{r.withWarning(b.link())}
 		if b.Reason != ByDrain && b.Reason != ByHook && b.Reason != ByPause {
 			chain = r.trace(b.Problem)
 		}
@@ -143,11 +143,38 @@ func (r *Report) traceGroup(group []Blocker) []Link {
 	return best
 }
 
+// lookAround finds words for a standstill that no condition explains: a Warning Event of the
+// pool or a MachineSet, or a node that failed its update.
+func (r *Report) lookAround(first Blocker) {
+	a := &r.Assessment
+	if first.Reason != byTime || a.Chain[0].weight >= reasonWeight {
+		return
+	}
+	for _, o := range r.owners() {
+		if event, ok := r.warning(o, r.Now.Add(-eventLifetime)); ok {
+			a.Chain = slices.Insert(a.Chain, 0, event)
+			return
+		}
+	}
+	for _, node := range present(lists.Map(r.Machines, r.nodeOf)...) {
+		if l, failing := nodeFailure(node); failing {
+			a.Chain = slices.Insert(a.Chain, 0, l)
+			a.Advice = []string{"start with Node " + node.Name + "; the pool continues once that is repaired"}
+			return
+		}
+	}
+}
+
 // lookUp makes a failure of the cluster the cause, unless the pool has one of its own.
 func (r *Report) lookUp(first Blocker) {
 	a := &r.Assessment
 	chain := r.above()
-	waits := a.Chain[0].weight < reasonWeight || first.Reason == ByCluster || first.Reason == ByIgnition || first.Reason == ByPreflight
+	waits := a.Chain[0].weight < reasonWeight || slices.Contains([]string{ByCluster, ByIgnition, ByPreflight}, first.Reason)
+	if len(chain) == 0 && waits {
+		if down, ok := r.controllerDown(); ok {
+			chain = []Link{down}
+		}
+	}
 	switch {
 	case len(chain) == 0:
 	case waits:
@@ -215,36 +242,6 @@ func (r *Report) workStart() time.Time {
 		times = append(times, c.Changed)
 	}
 	return earliest(times...)
-}
-
-var deploymentKind = checks.GroupKind{Group: "apps", Kind: "Deployment"}
-
-// controllerUpgrade finds a Deployment of the pool's controllers that changed just before a rollout began.
-func (r *Report) controllerUpgrade(began time.Time) (Link, bool) {
-	for _, controller := range provider.Controllers() {
-		namespace, name, known := strings.Cut(controller.Deployment, "/")
-		if !known || began.IsZero() || !slices.Contains(controller.Manages, r.Pool.Kind) {
-			continue
-		}
-		o := r.get(checks.Reference{GroupKind: deploymentKind, Namespace: namespace, Name: name})
-		// The update time of Progressing is that of the end of the Deployment's last rollout.
-		changed := r.condition(o, "Progressing").Value.Find("lastUpdateTime").Time()
-		if lead := began.Sub(changed); changed.IsZero() || lead > recovery || lead < -Startup {
-			continue
-		}
-		who := "the controller"
-		if r.Pool.Kind == "NodePool" {
-			who = "the operator"
-		}
-		message := who + " was upgraded or reconfigured at " + changed.Format(time.RFC3339)
-		for _, container := range o.Find("spec", "template", "spec", "containers").Items() {
-			message += " (image " + container.Find("image").Text() + ")"
-			break
-		}
-		message += ", just before this rollout; no edit explains it, so that is the likely cause"
-		return Link{Object: o, Reason: "ControllerUpgraded", Message: printable(message)}, true
-	}
-	return Link{}, false
 }
 
 func (r *Report) explainUnknown() {

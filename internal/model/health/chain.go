@@ -60,7 +60,7 @@ func (r *Report) below(o *checks.Object, depth int) []Link {
 		chain := r.below(next, depth+1)
 		if failing {
 			chain = append(chain, r.withWarning(own))
-		} else if event, ok := r.warning(next, r.Now.Add(-eventLifetime)); ok {
+		} else if event, ok := r.warning(next, latest(r.Now.Add(-eventLifetime), r.Activity(next))); ok {
 			chain = append(chain, event)
 		}
 		if len(chain) == 0 && r.awaits(o, next) {
@@ -109,7 +109,10 @@ func (r *Report) withWarning(l Link) Link {
 	if l.weight == detailWeight {
 		return l
 	}
-	after := earliest(r.Now.Add(-eventLifetime), l.since)
+	after := r.Now.Add(-eventLifetime)
+	if !l.since.IsZero() {
+		after = l.since.Add(-Startup) // an older Event is about a problem that is over
+	}
 	event, ok := r.warning(l.Object, after)
 	if !ok || l.Message != "" && strings.Contains(event.Message, l.Message) {
 		return l
@@ -129,6 +132,9 @@ var hostedClusterCauses = []string{
 	"AWSDefaultSecurityGroupCreated", "AWSEndpointServiceAvailable", "AWSEndpointAvailable",
 	"EtcdAvailable", "KubeAPIServerAvailable", "ExternalDNSReachable", "IgnitionEndpointAvailable", "Available",
 }
+
+// unrelatedToNodes are validations of a HostedCluster that no machine depends on.
+var unrelatedToNodes = []string{"ValidIDPConfiguration", "ValidKubeVirtInfraNetworkMTU"}
 
 // above finds a lasting failure of the cluster, the deepest link first.
 func (r *Report) above() []Link {
@@ -161,14 +167,20 @@ func (r *Report) everJoined() bool {
 }
 
 func (r *Report) aboveInHostedCluster() []Link {
-	for _, typ := range hostedClusterCauses {
+	types := slices.Clone(hostedClusterCauses)
+	for _, c := range r.of(r.Parent) {
+		if strings.HasPrefix(c.Type, "Valid") && !slices.Contains(unrelatedToNodes, c.Type) {
+			types = append(types, c.Type)
+		}
+	}
+	for _, typ := range types {
 		if c := r.condition(r.Parent, typ); c.False() && r.lasting(c) {
 			return []Link{r.withWarning(linkOf(r.Parent, c))}
 		}
 	}
 	// Degraded names the control plane's Deployments that are down.
 	c := r.condition(r.Parent, "Degraded")
-	for _, component := range []string{"capi-provider", "cluster-api", "ignition-server", "machine-approver", "cloud-controller-manager"} {
+	for _, component := range hostedComponents {
 		if c.True() && r.lasting(c) && strings.Contains(c.Message, component) {
 			return []Link{linkOf(r.Parent, c)}
 		}

@@ -75,7 +75,7 @@ var (
 	// stepCounter is all that a v1beta1 summary says beside its reason.
 	stepCounter = regexp.MustCompile(`^\d+ of \d+ completed$`)
 	// vagueReason matches the reasons that say that something is missing, but not why.
-	vagueReason  = regexp.MustCompile(`^(|Waiting.*|NotReady|NotAvailable|\w*Unknown|NotHealthy|Unhealthy\w*|Node\w+|InspectionFailed|Connection\w+|Scaling\w+|Deleting|Provisioning|Pending|InstanceNotReady|InstanceProvisionStarted|AsExpected|ignitionNotReached|NoProgress|NotFound|DefaultSGNotReady|Ignition\w+Missing)$`)
+	vagueReason  = regexp.MustCompile(`^(|Waiting.*|NotReady|NotAvailable|\w*Unknown|NotHealthy|Unhealthy\w*|Node\w+|InspectionFailed|Connection\w+|Scaling\w+|Deleting|Provisioning|Pending|InstanceNotReady|InstanceProvisionStarted|AsExpected|ignitionNotReached|NoProgress|EditNotObserved|NotFound|DefaultSGNotReady|Ignition\w+Missing)$`)
 	summaryTypes = []string{"Ready", "Available", "MachinesReady", "MachineSetReady", "Resized"}
 )
 
@@ -121,6 +121,9 @@ var stepType = regexp.MustCompile(`(Scheduled|Validated|Installed|Bound|Synchron
 
 // failureOf finds what an object itself reports as wrong.
 func (r *Report) failureOf(o *checks.Object) (Link, bool) {
+	if o.Kind == "Node" {
+		return nodeFailure(o)
+	}
 	best, found := statusFailure(o)
 	for _, c := range r.of(o) {
 		if !isFailing(c) {
@@ -144,6 +147,24 @@ func (r *Report) failureOf(o *checks.Object) (Link, bool) {
 		return best, true
 	}
 	return l, true
+}
+
+// nodeFailure reads a Node of the workload cluster: a failed in-place update, or what its kubelet reports.
+func nodeFailure(node *checks.Object) (Link, bool) {
+	const machineConfig = "machineconfiguration.openshift.io/"
+	if state, _ := node.Annotation(machineConfig + "state"); state == "Degraded" || state == "Unreconcilable" {
+		reason, _ := node.Annotation(machineConfig + "reason")
+		return Link{Object: node, Reason: state, Message: printable("its update is " + state + ": " + reason), weight: detailWeight, isError: true}, true
+	}
+	for _, c := range Conditions(node) {
+		if c.Type == "Ready" && !c.True() {
+			return linkOf(node, c), true
+		}
+		if strings.HasSuffix(c.Type, "Pressure") && c.True() {
+			return linkOf(node, c), true
+		}
+	}
+	return Link{}, false
 }
 
 func isFailing(c Condition) bool {

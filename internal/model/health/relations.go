@@ -150,12 +150,21 @@ func (r *Report) behind(o *checks.Object) []*checks.Object {
 	if isMachine(o) || o.Kind == "MachinePool" {
 		out = append(out, r.follow(o, spec.Find("bootstrap", "configRef")), r.follow(o, spec.Find("infrastructureRef")))
 	}
+	if isMachine(o) && !deleting(o) {
+		out = append(out, r.nodeOf(o))
+	}
 	for _, l := range provider.Links() {
 		if l.From == o.Kind {
 			out = append(out, r.linked(o, l))
 		}
 	}
 	return present(append(out, r.relations().owned[keyOf(o)]...)...)
+}
+
+// nodeOf is nil unless a dump has the Machine's Node. The management cluster cannot be asked for it.
+func (r *Report) nodeOf(m *checks.Object) *checks.Object {
+	node, _ := r.Snapshot.Get(checks.GroupKind{Kind: "Node"}, "", m.Find("status", "nodeRef", "name").Text())
+	return node
 }
 
 // linked follows a provider's link. It is nil for owned objects, which the index finds.
