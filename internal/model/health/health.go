@@ -160,10 +160,17 @@ func (r *Report) Moves() bool {
 func (r *Report) of(o *checks.Object) []Condition {
 	list, ok := r.conditions[o]
 	if !ok && o != nil {
-		list = Conditions(o)
+		list = slices.DeleteFunc(Conditions(o), func(c Condition) bool { return isLeftover(o, c) })
 		r.conditions[o] = list
 	}
 	return list
+}
+
+// isLeftover is true for the etcd condition that a KubeadmControlPlane sets to Unknown before
+// it is initialized. With external etcd, it never writes that condition again.
+func isLeftover(o *checks.Object, c Condition) bool {
+	return c.Type == "EtcdClusterHealthy" && c.Status == "Unknown" &&
+		o.Find("spec", "kubeadmConfigSpec", "clusterConfiguration", "etcd", "external").Exists()
 }
 
 // condition finds a condition by type. It is zero when absent.
