@@ -3,36 +3,12 @@ package rollout
 import (
 	"net/netip"
 	"regexp"
-	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 )
 
-var (
-	// label is a name that is valid wherever Cluster API writes it.
-	label = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
-	// common are the builtin variables that are equal for Clusters that ask for the same.
-	common = regexp.MustCompile(`\bbuiltin\.(cluster\.topology|controlPlane|machineDeployment|machinePool)\.(version|class|replicas)\b`)
-	// whole is a dot or dollar that stands alone: all that a template is given.
-	whole = regexp.MustCompile(`(^|[^\w.$\])])[.$]($|[^\w.$])`)
-)
-
-// personal reports whether a class may make something else of a Cluster because of
-// its name or network. In doubt it does.
-func personal(v checks.Value) bool {
-	text := common.ReplaceAllString(v.Text(), "")
-	if strings.Contains(text, "builtin") || strings.Contains(text, "{{") &&
-		(whole.MatchString(text) || strings.Contains(text, ".cluster") && !plainText.MatchString(text)) {
-		return true
-	}
-	for _, field := range v.Fields() {
-		if personal(field) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(v.Items(), personal)
-}
+// label is a name that is valid wherever Cluster API writes it.
+var label = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
 // creation is equal for new Clusters that ask for the same under another name:
 // admission takes all of them when it takes one. It is empty where more could count.

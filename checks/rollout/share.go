@@ -5,93 +5,34 @@ import (
 	"encoding/json"
 	"maps"
 	"reflect"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // Large fleets are many times the same: pools of one class, and Clusters that
-// differ in nothing but their names. Each kind of them is made once.
-
-// depends says by what the patches of a class can tell such twins apart. A name
-// that is only written into a text is no difference as long as the patch stays: it is
-// the same on both sides.
-type depends struct{ names, written, replicas bool }
-
-var (
-	nameVariable = regexp.MustCompile(`(?s)builtin\b.*\b(name|namespace|uid|topologyName)\b|` + wholeVariable)
-	plainText    = regexp.MustCompile(`^([^{]|\{[^{]|\{\{-?\s*\.[\w.]+\s*-?\}\})*$`)
-	countOf      = regexp.MustCompile(`(?s)builtin\b.*\breplicas\b|` + wholeVariable)
-	action       = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
-	// scoped templates have blocks in which a dot is something else than all variables.
-	scoped = regexp.MustCompile(`\b(range|with)\b`)
-)
-
-// wholeVariable is a builtin variable of which another place takes what it wants.
-const wholeVariable = `\bbuiltin(\.(cluster|controlPlane|machineDeployment|machinePool))?(\s|$|[^.\w])`
-
-func dependsOn(v checks.Value) depends {
-	text := v.Text()
-	asked, all := text, false // what stands around the actions of a template is not asked for
-	if actions := action.FindAllString(text, -1); len(actions) > 0 {
-		asked = strings.Join(actions, " ")
-		all = whole.MatchString(asked) && !scoped.MatchString(asked)
-	}
-	named := all || nameVariable.MatchString(asked)
-	out := depends{names: named && !plainText.MatchString(text), written: named, replicas: all || countOf.MatchString(asked)}
-	for _, field := range v.Fields() {
-		out = out.or(dependsOn(field))
-	}
-	for _, item := range v.Items() {
-		out = out.or(dependsOn(item))
-	}
-	return out
-}
-
-func (d depends) or(o depends) depends {
-	return depends{d.names || o.names, d.written || o.written, d.replicas || o.replicas}
-}
-
-// depends joins both sides.
-func (t *topology) depends() depends {
-	var out depends
-	for _, v := range []*view{&t.before, &t.after} {
-		if v.blueprint != nil {
-			out = out.or(v.blueprint.depends)
-		}
-	}
-	if b, a := t.before.blueprint, t.after.blueprint; b != nil && a != nil {
-		out.names = out.names || !reflect.DeepEqual(b.naming, a.naming)
-	}
-	return out
-}
-
-// naming are the patches that write names. Where they change, what one twin gets may
-// be what it had, and another twin gets something else.
-func naming(patches checks.Value) []any {
-	return lists.Pick(patches.Items(), func(patch checks.Value) (any, bool) {
-		data, err := patch.Plain()
-		return data, err == nil && dependsOn(patch).written
-	})
-}
+// differ in nothing but their names. Each kind of them is made once, if
+// depends.go finds that safe.
 
 // pairUp finds the entries that change alike: those that do not change themselves
 // and equal an earlier one but for the name.
 func (t *topology) pairUp() {
 	on := t.depends()
-	if t.old == nil || on.names {
+	if t.old == nil || on.names || !shortcut.Allowed() {
 		return
 	}
 	twins, first := map[madeKey]madeKey{}, map[string]madeKey{}
 	old, edited := entries(t.old), t.old != t.new && !t.repeated()
+	literals := t.literals(on)
 	for _, lane := range lanes {
 		for _, e := range t.new.Get("spec", "topology", "workers", lane.list).Items() {
 			key := madeKey{lane.kind.Kind, e.Get("name").Text()}
 			is := t.signature(key, e, on)
+			if is == "" || literals.hold(key.pool) {
+				continue
+			}
 			if edited && t.signature(key, old[key], on) != is {
 				continue
 			}
@@ -149,11 +90,17 @@ func (v *view) reduced(cluster engine.Object) engine.Object {
 // change of their class does the same, be they in the input or not; empty for one that
 // changes itself.
 func (t *topology) fingerprint() []byte {
+	if !shortcut.Allowed() {
+		return nil
+	}
 	if t.base == nil {
 		return t.creation()
 	}
 	on := t.depends()
 	if t.new != t.old && !t.repeated() || on.names || !label.MatchString(t.new.Name) {
+		return nil
+	}
+	if t.literals(on).hold(t.new.Name) {
 		return nil
 	}
 	topology, err := t.new.Get("spec", "topology").Plain()
@@ -163,6 +110,9 @@ func (t *topology) fingerprint() []byte {
 	}
 	delete(fields, "workers")
 	parts := []any{classOf(t.new).namespace, classOf(t.new).name, t.new == t.old, fields}
+	if on.namespace {
+		parts = append(parts, t.new.Namespace)
+	}
 	if plane := t.plane(); plane != nil {
 		parts = append(parts, plane.Get("spec", "version").Text())
 	}

@@ -1,27 +1,111 @@
 package rollout
 
 import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// Only what a template asks for tells twins apart, not the text around it.
 func TestDependsOn(t *testing.T) {
+	apart := depends{names: true, written: true}
 	for text, want := range map[string]depends{
-		"{{ if semverCompare \">= 1.30\" .builtin.controlPlane.version }}\n- name: a\n  replicas: 1\n{{ end }}": {},
-		"{{ .builtin.cluster.name }}":                            {written: true},
-		"{{ if eq .builtin.cluster.name \"a\" }}b{{ end }}":      {names: true, written: true},
-		"{{ if .builtin.machineDeployment.replicas }}b{{ end }}": {replicas: true},
-		"builtin.cluster.name":                                   {written: true},
-		"{{ range .files }}{{ . }}{{ end }}":                     {},
-		"{{ toJson . }}":                                         {true, true, true},
+		`template: "{{ if .builtin.controlPlane.version }}name: a, replicas: 1{{ end }}"`: {},
+		`template: "{{ range .files }}{{ . }}{{ end }}"`:                                  {},
+		`value: {template: "{{ toJson . }}"}`:                                             {},
+		`template: "{{ .builtin.cluster.name }}"`:                                         {written: true},
+		`variable: builtin.cluster.namespace`:                                             {written: true, namespace: true},
+		`template: "{{ if .builtin.machineDeployment.replicas }}b{{ end }}"`:              {replicas: true},
+		`template: "{{ .builtin.cluster.name | upper }}"`:                                 apart,
+		`enabledIf: "{{ .builtin.cluster.name }}"`:                                        apart,
+		`variable: builtin.machinePool.metadata.labels`:                                   apart,
+		`variable: builtin.cluster.addedNextYear`:                                         apart,
+		`template: "{{ with .a }}{{ end }}{{ toJson . }}"`:                                {true, true, true, true},
 	} {
-		node := &yaml.Node{}
-		node.SetString(text)
-		assert.Equal(t, want, dependsOn(checks.NewValue(node)), text)
+		var doc yaml.Node
+		require.NoError(t, yaml.Unmarshal([]byte(text), &doc))
+		assert.Equal(t, want, dependsOn(checks.NewValue(doc.Content[0])), text)
 	}
+}
+
+var sharedSeeds = flag.Int("seeds", 60, "how many random classes TestSharedVerdicts judges")
+
+// randomImage is a template whose result may depend on which pool or Cluster it is for. The
+// edit changes it for those that are called gpu, for all, or for none.
+func randomImage(random *rand.Rand) (before, after string) {
+	pick := func(from ...string) string { return from[random.IntN(len(from))] }
+	variable := pick(".builtin.machineDeployment.metadata.labels", ".builtin.machineDeployment.metadata", ".builtin.machineDeployment", ".builtin", ".", "$",
+		".builtin.machineDeployment.topologyName", ".builtin.machineDeployment.name", ".builtin.machineDeployment.bootstrap", ".builtin.machineDeployment.infrastructureRef",
+		".builtin.machineDeployment.replicas", ".builtin.machineDeployment.class", ".builtin.cluster", ".builtin.cluster.name", ".builtin.cluster.namespace", ".registry")
+	value := pick(variable, "$v", `(index . "builtin")`)
+	start := pick("", "{{ with .registry }}{{ end }}")
+	if value == "$v" {
+		start += "{{ $v := " + variable + " }}"
+	}
+	before = start + `{{ if regexMatch "gpu|^7$" (toJson ` + value + `) }}special:1{{ else }}node:1{{ end }}`
+	if random.IntN(5) == 0 {
+		return "{{ " + pick(".builtin.machineDeployment.topologyName", ".builtin.cluster.name") + " }}", "gpu"
+	}
+	return before, strings.Replace(before, pick("special:1", "special:1", "node:1"), "edited:1", 1)
+}
+
+func randomFleet(random *rand.Rand) []string {
+	var out []string
+	for _, i := range random.Perm(3) {
+		pools := ""
+		for _, name := range []string{"md-0", "gpu", "web"} {
+			pools += fmt.Sprintf("      - {class: worker, name: %s, replicas: %d}\n", name, 6+len(name)%3)
+		}
+		head, _, _ := strings.Cut(cluster{}.yaml(), "      - class: worker\n")
+		out = append(out, strings.Replace(head, "name: prod", "name: "+[]string{"alpha", "gpu", "omega"}[i], 1)+pools)
+	}
+	return out
+}
+
+// TestSharedVerdicts: whatever a patch reads, twins get the verdicts of the slow way, in any order.
+func TestSharedVerdicts(t *testing.T) {
+	answers := map[Answer]bool{}
+	for seed := range uint64(*sharedSeeds) {
+		random := rand.New(rand.NewPCG(seed, 1))
+		before, after := randomImage(random)
+		class := func(image string) []string {
+			return documents(strings.Replace(classes, "{{ .registry }}/node:1", image, 1))
+		}
+		old, changed := class(before), class(after)
+		if after == "gpu" { // a second patch overwrites the name
+			_, patch, _ := strings.Cut(changed[0], "  patches:\n")
+			changed[0] = old[0] + strings.Replace(patch, "worker image", "override", 1)
+		}
+		fleet := randomFleet(random)
+		verdicts := func(fleet []string) map[string]Answer {
+			list, _ := evaluate(t, changed, slices.Concat(old, fleet))
+			out := map[string]Answer{}
+			for _, r := range list {
+				out[r.Cluster+"/"+r.Pool], answers[r.Rolls] = r.Rolls, true
+			}
+			return out
+		}
+		var want map[string]Answer
+		shortcut.Without(func() { want = verdicts(fleet) })
+		require.Len(t, want, 12)
+		require.Equal(t, want, verdicts(fleet), "seed %d: %s -> %s", seed, before, after)
+
+		order := random.Perm(3)
+		for i, text := range fleet {
+			lines := strings.SplitAfter(text, "\n")
+			pools := lines[len(lines)-4:]
+			fleet[i] = strings.Join(lines[:len(lines)-4], "") + pools[order[0]] + pools[order[1]] + pools[order[2]]
+		}
+		require.Equal(t, want, verdicts(fleet), "seed %d, reordered: %s -> %s", seed, before, after)
+	}
+	assert.Equal(t, map[Answer]bool{Yes: true, No: true}, answers)
 }

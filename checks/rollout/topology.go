@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // topology is a Cluster with spec.topology on both sides of a change.
@@ -123,6 +124,8 @@ func (t *topology) generate() {
 	defaulted := t.after.generate()
 	switch {
 	case t.old == nil:
+	case !shortcut.Allowed():
+		t.before.generate()
 	case t.before.sameSources(&t.after):
 		t.before.desired, t.before.refused, t.before.err = t.after.desired, t.after.refused, t.after.err
 	case defaulted != nil && t.before.sameVariables(&t.after):

@@ -100,6 +100,8 @@ type blueprint struct {
 	uses    []*checks.Object
 	depends depends
 	naming  []any
+	// literals caches classLiterals.
+	literals func() string
 	// personal is true when the name of a Cluster may count.
 	personal bool
 	// inline is true if the class embeds a template.
@@ -132,8 +134,9 @@ func (w *world) read(name className) *blueprint {
 	if class == nil {
 		return nil
 	}
-	b := &blueprint{class: class, uses: []*checks.Object{class}, depends: dependsOn(class.Get("spec", "patches")), naming: naming(class.Get("spec", "patches")), personal: personal(class.Get("spec"))}
+	b := &blueprint{class: class, uses: []*checks.Object{class}, depends: dependsOn(class.Get("spec", "patches")), naming: naming(class.Get("spec")), personal: personal(class.Get("spec"))}
 	b.inline, b.unknown = hasInlineTemplates(class), sync.OnceValue(b.unknownFields)
+	b.literals = sync.OnceValue(b.classLiterals)
 	content, unread := w.content(class)
 	if b.err = unread; unread != nil {
 		return b

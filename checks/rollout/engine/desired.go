@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/cluster-api/exp/topology/scope"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // The references from pools and control planes to their templates.
@@ -131,7 +132,7 @@ func (b *Blueprint) generate(cluster *clusterv1.Cluster, versions map[string]str
 	if b.unpatched == nil {
 		return generate(b.scope(cluster.DeepCopy()), versions)
 	}
-	if b.patches != nil {
+	if b.patches != nil && shortcut.Allowed() {
 		if state, err := b.generatePatched(cluster.DeepCopy(), versions, b.patchSpecs); err == nil {
 			return state, nil
 		}

@@ -3,7 +3,6 @@ package engine
 import (
 	"bytes"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -27,8 +26,13 @@ const templateSpecPath = "/spec/template/spec"
 var (
 	templateSpec = []string{"spec", "template", "spec"}
 	objectSpec   = []string{"spec"}
-	// controllerOwned are the fields of a control plane that the topology controller sets.
-	controllerOwned = regexp.MustCompile(`^(machineTemplate|replicas|version|rollout|rolloutAfter)(/|$)`)
+	// planeSettings are fields of control planes that the topology controller is known to leave
+	// to patches. It sets others itself, such as the version and the machine template.
+	planeSettings = []string{
+		"kubeadmConfigSpec", "machineNaming", "machineNamingStrategy", "remediation", "remediationStrategy",
+		"agentConfig", "serverConfig", "files", "preRKE2Commands", "postRKE2Commands", "privateRegistriesConfig",
+		"kthreesConfigSpec", "k0sConfigSpec", "controlPlaneConfig",
+	}
 )
 
 // patchesOnlySpecs reports whether patchSpecs gives the same result as the full engine.
@@ -43,7 +47,8 @@ func (b *Blueprint) patchesOnlySpecs() bool {
 			plane := d.Selector.Kind == b.class.Spec.ControlPlane.TemplateRef.Kind
 			for _, op := range d.JSONPatches {
 				field, inSpec := strings.CutPrefix(op.Path, templateSpecPath+"/")
-				if !inSpec || plane && controllerOwned.MatchString(field) {
+				field, _, _ = strings.Cut(field, "/")
+				if !inSpec || (plane && !slices.Contains(planeSettings, field)) {
 					return false
 				}
 			}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -10,6 +9,8 @@ import (
 	"k8s.io/utils/lru"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	hooksv1 "sigs.k8s.io/cluster-api/api/runtime/hooks/v1alpha1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
 )
 
 // cachedResults bounds the memory of one patch.
@@ -19,8 +20,8 @@ const cachedResults = 1024
 // values many Clusters share.
 type cachedPatch struct {
 	patch *clusterv1.ClusterClassPatch
-	// expressions is all text of the patch that can name a variable.
-	expressions string
+	// reads are the variables that the patch reads.
+	reads []patchvars.Read
 	// results is nil if the patch may read builtin variables, which differ for every pool.
 	results *lru.Cache
 	// selections caches selected, by targetPlace.
@@ -28,20 +29,21 @@ type cachedPatch struct {
 	templates  valueTemplates
 }
 
-// allVariables matches a dot or dollar sign that may hand on all variables at once.
-var allVariables = regexp.MustCompile(`\.\W|\$[^\w.]`)
-
 func newCachedPatch(patch clusterv1.ClusterClassPatch) cachedPatch {
-	expressions := []string{patch.EnabledIf}
+	reads := patchvars.OfTemplate(patch.EnabledIf)
 	for _, d := range patch.Definitions {
 		for _, op := range d.JSONPatches {
-			if from := op.ValueFrom; from != nil {
-				expressions = append(expressions, from.Variable, from.Template)
+			if op.ValueFrom == nil {
+				continue
+			}
+			reads = append(reads, patchvars.OfTemplate(op.ValueFrom.Template)...)
+			if op.ValueFrom.Variable != "" {
+				reads = append(reads, patchvars.OfVariable(op.ValueFrom.Variable))
 			}
 		}
 	}
-	p := cachedPatch{patch: &patch, expressions: strings.Join(expressions, " "), selections: new(sync.Map), templates: newValueTemplates(patch)}
-	if !strings.Contains(p.expressions, hooksv1.BuiltinsName) && !allVariables.MatchString(p.expressions) {
+	p := cachedPatch{patch: &patch, reads: reads, selections: new(sync.Map), templates: newValueTemplates(patch)}
+	if !p.mayRead(hooksv1.BuiltinsName) {
 		p.results = lru.New(cachedResults)
 	}
 	return p
@@ -98,5 +100,9 @@ func (p cachedPatch) selected(t *patchTarget) ([]clusterv1.PatchDefinition, erro
 
 // read keeps the variables that the patch may read.
 func (p cachedPatch) read(all []hooksv1.Variable) []hooksv1.Variable {
-	return slices.DeleteFunc(slices.Clone(all), func(v hooksv1.Variable) bool { return !strings.Contains(p.expressions, v.Name) })
+	return slices.DeleteFunc(slices.Clone(all), func(v hooksv1.Variable) bool { return !p.mayRead(v.Name) })
+}
+
+func (p cachedPatch) mayRead(variable string) bool {
+	return slices.ContainsFunc(p.reads, func(r patchvars.Read) bool { return r.Touches(variable) })
 }

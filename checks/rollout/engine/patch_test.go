@@ -55,11 +55,11 @@ spec:
       machinePools: *workers
 `
 
-const patchedTemplate = `spec: {template: {metadata: {labels: {e: f}}, spec: {list: [a], map: {key: 1.5}, machineTemplate: {}}}}`
+const patchedTemplate = `spec: {template: {metadata: {labels: {e: f}}, spec: {kubeadmConfigSpec: {list: [a], map: {key: 1.5}}, machineTemplate: {}}}}`
 
 func randomPatch(random *rand.Rand, apiVersion string) string {
 	pick := func(from ...string) string { return from[random.IntN(len(from))] }
-	path := templateSpecPath + pick("/new", "/list/-", "/list/0", "/map/key", "/map/other", "/list")
+	path := templateSpecPath + "/kubeadmConfigSpec" + pick("/new", "/list/-", "/list/0", "/map/key", "/map/other", "/list")
 	if random.IntN(10) == 0 {
 		path = pick(templateSpecPath, templateSpecPath+"/replicas", templateSpecPath+"/machineTemplate/metadata", "/spec/template/metadata/labels/e")
 	}

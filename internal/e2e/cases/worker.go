@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -20,6 +21,9 @@ import (
 
 // workerEnv tells a process that it is a worker.
 const workerEnv = "ROLLOUT_PIN_CASES_WORKER"
+
+// withoutShortcuts before the arguments of a request switches all shortcuts off.
+const withoutShortcuts = "without-shortcuts"
 
 // request is one command line in one directory.
 type request struct {
@@ -49,7 +53,16 @@ func serve(in io.Reader, out io.Writer) error {
 			return err
 		}
 		var stdout, stderr bytes.Buffer
-		code := plugin.Main(context.Background(), append([]string{"kubectl-rollout_pin"}, r.Args...), bytes.NewReader(r.Stdin), &stdout, &stderr)
+		var code int
+		run := func() {
+			code = plugin.Main(context.Background(), append([]string{"kubectl-rollout_pin"}, r.Args...), bytes.NewReader(r.Stdin), &stdout, &stderr)
+		}
+		if len(r.Args) > 0 && r.Args[0] == withoutShortcuts {
+			r.Args = r.Args[1:]
+			shortcut.Without(run)
+		} else {
+			run()
+		}
 		if err := answers.Encode(answer{code, stdout.Bytes(), stderr.Bytes()}); err != nil {
 			return err
 		}
