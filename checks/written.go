@@ -37,7 +37,65 @@ func SourcesOf(o *Object, all []Source) []Source {
 			out = append(out, s)
 		}
 	}
-	return out
+	return withoutNamesakes(o, out)
+}
+
+func (s Source) name() string { return s.Get("metadata", "name").Text() }
+
+// withoutNamesakes drops the documents of other objects whose name is a part of this one's,
+// as "shop" is of "shop-cache". The object has the name of the document that it resembles most.
+// One with another name stays if the object has all that it says: it may be a patch.
+func withoutNamesakes(o *Object, sources []Source) []Source {
+	named := slices.DeleteFunc(slices.Clone(sources), Source.IsList)
+	if !slices.ContainsFunc(named, func(s Source) bool { return s.name() != named[0].name() }) {
+		return sources
+	}
+	own, most := "", -1
+	for _, s := range named {
+		same, _ := s.agreement(o)
+		if same > most || (same == most && len(s.name()) > len(own)) {
+			own, most = s.name(), same
+		}
+	}
+	return slices.DeleteFunc(sources, func(s Source) bool {
+		if s.IsList() || s.name() == own {
+			return false
+		}
+		same, different := s.agreement(o)
+		return different > 0 || same == most
+	})
+}
+
+// agreement counts the values outside the metadata that the object has too, and the others.
+func (s Source) agreement(o *Object) (same, different int) {
+	for key, field := range s.Fields() {
+		if key != "metadata" {
+			a, b := agreement(field, o.Find(key))
+			same, different = same+a, different+b
+		}
+	}
+	return same, different
+}
+
+func agreement(said, got Value) (same, different int) {
+	switch {
+	case said.IsScalar() && said.Text() == got.Text():
+		return 1, 0
+	case said.IsScalar():
+		return 0, 1
+	}
+	for key, field := range said.Fields() {
+		a, b := agreement(field, got.Find(key))
+		same, different = same+a, different+b
+	}
+	items := got.Items()
+	for i, item := range said.Items() {
+		if i < len(items) {
+			a, b := agreement(item, items[i])
+			same, different = same+a, different+b
+		}
+	}
+	return same, different
 }
 
 // written is where a value of a rendered object comes from: the last document that
@@ -77,12 +135,26 @@ func (s Source) says(object Value, path string) Value {
 		return alongside(object, s.Value, path)
 	}
 	for _, op := range slices.Backward(s.Items()) {
-		target := pointed(object, op.Get("path").Text()).Path()
+		target := patched(object, op).Path()
 		if rest, ok := strings.CutPrefix(path, target); ok && target != "" && (rest == "" || strings.ContainsAny(rest[:1], ".[")) {
 			return op.Get("value").Follow(rest)
 		}
 	}
 	return Value{}
+}
+
+// patched is the value that an operation of a JSON patch wrote. Later operations move the
+// items of a list, so an added item is found by its content.
+func patched(object, op Value) Value {
+	pointer := op.Get("path").Text()
+	if end := strings.LastIndexByte(pointer, '/'); end > 0 && op.Get("op").Text() == "add" {
+		for _, item := range slices.Backward(pointed(object, pointer[:end]).Items()) {
+			if same, different := agreement(op.Get("value"), item); same > 0 && different == 0 {
+				return item
+			}
+		}
+	}
+	return pointed(object, pointer)
 }
 
 // pointed follows a JSON pointer; "-" is the last item of a list.

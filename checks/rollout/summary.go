@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 // Cause and Cause.String are a part of stored fingerprints. This file words causes for people.
@@ -53,14 +52,38 @@ func (c Cause) Describe() string {
 	return c.String()
 }
 
-// Edits are the causes that the user wrote. A Kubernetes version comes first, unless the pool
+// Edits are the causes that the user wrote. Where a template is named after a hash of its
+// content, that is what differs inside it. A Kubernetes version comes first, unless the pool
 // is deleted.
 func (r Rollout) Edits() []Cause {
-	edits := lists.Filter(r.Because, func(c Cause) bool { return !c.Inside })
+	var edits []Cause
+	hashed := false
+	for i, c := range r.Because {
+		if !c.Inside {
+			hashed = isHashedName(c) && i+1 < len(r.Because) && r.Because[i+1].Inside
+		}
+		switch {
+		case hashed && c.Inside:
+			kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ")
+			c.Field, c.Inside = kind+" "+cmp.Or(c.Field, c.Path), false
+			edits = append(edits, c)
+		case !hashed && !c.Inside:
+			edits = append(edits, c)
+		}
+	}
 	if i := slices.IndexFunc(edits, isVersion); i > 0 && r.How != Deleted {
 		return slices.Concat(edits[i:i+1], edits[:i], edits[i+1:])
 	}
 	return edits
+}
+
+// hashSuffix is how Helm charts, kustomize and scripts end a name that follows from content.
+var hashSuffix = regexp.MustCompile(`^(.*[-.])([0-9a-f]{5,}|[2456789bcdfghkmt]{10})$`)
+
+// isHashedName reports whether a cause is a name of which only such an ending changes.
+func isHashedName(c Cause) bool {
+	from, to := hashSuffix.FindStringSubmatch(c.From), hashSuffix.FindStringSubmatch(c.To)
+	return from != nil && to != nil && from[1] == to[1] && len(from[2]) == len(to[2])
 }
 
 func isVersion(c Cause) bool {

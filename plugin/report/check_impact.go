@@ -162,6 +162,14 @@ func describeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
 	return c.Describe(), via
 }
 
+// furtherInside are the differences in renamed templates that are not among the edits.
+func furtherInside(r rollout.Rollout) []rollout.Cause {
+	edits := r.Edits()
+	return lists.Filter(r.Inside(), func(c rollout.Cause) bool {
+		return !slices.ContainsFunc(edits, func(e rollout.Cause) bool { return e.Path == c.Path && slices.Equal(e.Via, c.Via) })
+	})
+}
+
 func (s section) reasons() []reason { return reasons(s.pools) }
 
 func (s section) title() string { return s.heading + ": " + extent(s.pools) + extended(s.pools) }
@@ -180,7 +188,7 @@ func (s section) facts(c Context) []fact {
 		if len(r.Because) == 0 && r.Why != "" {
 			edits = append(edits, r.Why)
 		}
-		for _, cause := range append(r.Edits(), r.Inside()...) {
+		for _, cause := range append(r.Edits(), furtherInside(r)...) {
 			cause.File = c.relative(cause.File)
 			text, via := describeCause(r, cause)
 			text += placed(cause.Position)

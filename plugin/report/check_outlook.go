@@ -160,7 +160,7 @@ func reasons(list []rollout.Rollout) []reason {
 	}
 	return lists.Map(lists.Groups(list, first), func(same []rollout.Rollout) reason {
 		k := first(same[0])
-		return reason{k.text, k.via, k.at, same[0].Inside(), same}
+		return reason{k.text, k.via, k.at, furtherInside(same[0]), same}
 	})
 }
 

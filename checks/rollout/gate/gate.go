@@ -109,8 +109,8 @@ func (in *Input) find(r rollout.Rollout, message string) checks.Finding {
 	}); i >= 0 {
 		f.Position = in.Removed[i].At(in.Removed[i].Value)
 	}
-	if len(r.Because) > 0 && r.Because[0].File != "" {
-		f.Position = r.Because[0].Position
+	if edits := r.Edits(); len(edits) > 0 && edits[0].File != "" {
+		f.Position = edits[0].Position
 	}
 	return f
 }

@@ -122,6 +122,9 @@ func topologyFiles(t *testing.T, dir string) []string {
 func reorderPools(t *testing.T, file string) {
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
+	if bytes.Contains(text, []byte("hold-upgrade-sequence")) {
+		return // it holds the pools that follow, too
+	}
 	lines := strings.SplitAfter(strings.TrimSuffix(string(text), "\n")+"\n", "\n")
 	for _, doc := range documents(t, file) {
 		for _, lane := range []string{"machineDeployments", "machinePools"} {

@@ -57,12 +57,16 @@ func (c Change) manifests() []*checks.Object {
 func Apply(c Change, schemas *crd.Catalog) Outcome {
 	var out Outcome
 	if c.Base != nil {
-		out.Base = transform(c.Base, func(o *checks.Object) *checks.Object { return schemas.For(o).Default(o) })
+		// No server took a v1beta2 manifest with old references, so the cluster has them converted.
+		out.Base = transform(c.Base, func(o *checks.Object) *checks.Object { return schemas.For(o).Default(crd.WithCurrentReferences(o)) })
 	}
 	out.Desired = transform(c.Desired, func(o *checks.Object) *checks.Object {
 		old := counterpart(c.Base, o)
 		if old == o {
 			return counterpart(out.Base, o)
+		}
+		if old != nil && crd.WithCurrentReferences(old) != old { // the fault is not this change's
+			o = crd.WithCurrentReferences(o)
 		}
 		if mergeable(o, old) {
 			o = merge(o, old, ownership.Of(old, nil))

@@ -30,13 +30,12 @@ func (s *scope) applyDelivery() {
 	d.dropUnrendered()
 	d.failing = d.failingUnits()
 
-	tracer := newTracer(s.change)
 	for _, p := range s.judged {
 		own := s.Outcome(definitionOf(p.Rollout))
 		if p.IsNodePool() && p.Cluster == "" && own != nil {
 			p.Cluster = lastManifest(own).Find("spec", "clusterName").Text()
 		}
-		tracer.trace(p.Rollout, own, s.Outcomes())
+		s.tracer.trace(p.Rollout, own, s.Outcomes())
 		d.amend(p)
 	}
 	d.dropPlainClusters()

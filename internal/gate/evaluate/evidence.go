@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -9,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -72,12 +74,32 @@ func (s *scope) placeholders() checks.Result {
 		switch {
 		case len(o.Placeholders) == 0, !s.reports(o):
 		case kinds.Describes(o.GroupKind()):
-			objects = append(objects, o)
+			objects = append(objects, s.withoutSettledVariables(o))
 		case hasNodePools && o.GroupKind() == manifest.ConfigMap && s.Used(o):
-			objects = append(objects, o)
+			objects = append(objects, s.withoutSettledVariables(o))
 		}
 	}
 	return checks.Placeholders(objects)
+}
+
+// withoutSettledVariables leaves out the variables that Flux decrypts from a value which the
+// change does not touch. Their ciphertext is compared, so nothing is missing.
+func (s *scope) withoutSettledVariables(o *checks.Object) *checks.Object {
+	outcome := s.Outcome(o.Reference())
+	if !s.change.ComparesRevisions() || outcome == nil || len(outcome.Head) == 0 {
+		return o
+	}
+	settled := func(field render.Opaque) bool {
+		return len(outcome.Base) == 0 || slices.ContainsFunc(outcome.Base[0].Opaque, func(old render.Opaque) bool { return old.Token == field.Token })
+	}
+	out := *o
+	out.Placeholders = lists.Filter(o.Placeholders, func(p checks.Placeholder) bool {
+		return !slices.ContainsFunc(outcome.Head[0].Opaque, func(field render.Opaque) bool {
+			encrypted := strings.Contains(field.Reason, p.String()) && strings.Contains(field.Reason, "SOPS")
+			return field.Field == p.Field && encrypted && settled(field)
+		})
+	})
+	return &out
 }
 
 // dropUnnamed leaves out objects whose names depend on a variable without a value. Against

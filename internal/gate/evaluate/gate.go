@@ -93,6 +93,9 @@ func (g *gatekeeper) runScopes(joined *Verdicts, scopes []*scope, whole *gate.In
 		if err := g.runScope(s, &gate.Input{Limits: limits}); err != nil {
 			return err
 		}
+	}
+	dropRepeats(scopes)
+	for _, s := range scopes {
 		joined.Join(&s.Verdicts, s.Folder, s.Ambiguous)
 		if sum.Active() {
 			sum.New = sum.New.With(lists.Filter(s.Desired.All(), s.Reports)...)
@@ -112,10 +115,12 @@ func (g *gatekeeper) runScope(s *scope, in *gate.Input) error {
 	in.Rollouts = s.pools(s.desired, s.base)
 	in.UnitDigest = func(key string) string { return s.digests.of(s.Folder, key) }
 	in.Unseen = slices.Concat(in.Unseen, s.unseen)
-	return g.run(&s.Verdicts, in, func(ref checks.Reference) approval.Written {
+	err := g.run(&s.Verdicts, in, func(ref checks.Reference) approval.Written {
 		object, tokens := s.Written(ref)
 		return approval.Written{Object: cmp.Or(object, find(ref, s.opened)), Tokens: tokens, Hidden: s.hiddenBranches(ref)}
 	})
+	s.pointFindingsAtEdits(in.Rollouts)
+	return err
 }
 
 // run applies the limits to in, whose rollouts are those of v followed by its NodePools.

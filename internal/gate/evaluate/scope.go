@@ -26,6 +26,7 @@ type scope struct {
 	gaps   []Gap
 	// digests are shared by all scopes.
 	digests *unitDigests
+	tracer  *tracer
 	// kapp is nil if no tool delivers the objects.
 	kapp *kapp
 	// desired and base are the sides as the API server stores them. Base is nil if
@@ -56,7 +57,7 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests
 		return nil, err
 	}
 	s := &scope{
-		Options: options, Scope: of, change: change, gaps: gaps, digests: digests, kapp: kapp,
+		Options: options, Scope: of, change: change, gaps: gaps, digests: digests, kapp: kapp, tracer: newTracer(change),
 		desired: opened.Objects, base: of.Base, unseen: opened.Unproven,
 		live: change.Live, whole: change.Whole() && len(refusedReads(of.Desired, of.Base)) == 0,
 	}
@@ -80,6 +81,7 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests
 	s.applyDelivery()
 	s.applyControllerChanges()
 	s.countScaleDowns()
+	s.pointAtEdits()
 	s.publish()
 	s.explainUnknownNodePools()
 	s.Merge(input)

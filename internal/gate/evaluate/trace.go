@@ -164,10 +164,14 @@ func (t *tracer) editsOf(name string) []edit {
 	}
 	old, current := f.Texts()
 	before, now := lines(old), lines(current)
+	last := len(now) - 1
+	if last > 0 && now[last] == "" { // what follows the final line break is no line
+		last--
+	}
 	var edits []edit
 	for _, op := range difflib.NewMatcher(before, now).GetOpCodes() {
 		for i := 0; op.Tag != 'e' && i < max(op.I2-op.I1, op.J2-op.J1); i++ {
-			at := min(op.J1+i, op.J2, len(now)-1)
+			at := min(op.J1+i, op.J2, last)
 			e := edit{Position: checks.Position{File: name, Line: at + 1, Column: indent(now[at]) + 1}, context: enclosing(now, at)}
 			if op.J1+i < op.J2 {
 				e.added = now[op.J1+i]

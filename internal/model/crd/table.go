@@ -73,7 +73,7 @@ func builtin(apiVersion, kind string) *Schema {
 		if old != nil {
 			before = old.Value
 		}
-		return root.check(crossField(o, before), o.Value, before)
+		return root.check(append(crossField(o, before), referenceViolations(o)...), o.Value, before)
 	}}
 }
 

@@ -1,0 +1,208 @@
+package evaluate
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+)
+
+// This file keeps causes inside the diff. A field can change although its file does not: a
+// kustomization drops an entry or sets a namespace, a patch is switched on, a unit moves.
+// Only positions change here, and they are no part of fingerprints or approvals.
+
+// pointAtEdits moves each cause that lies in an unchanged file to the likeliest edited line.
+func (s *scope) pointAtEdits() {
+	if !s.change.ComparesRevisions() {
+		return
+	}
+	for _, p := range s.judged {
+		if !slices.ContainsFunc(p.Because, func(c rollout.Cause) bool { return !s.inDiff(c.Position) }) {
+			continue
+		}
+		p.Because = slices.Clone(p.Because) // equal Clusters share it
+		for i, cause := range p.Because {
+			if !s.inDiff(cause.Position) {
+				p.Because[i].Position = s.likeliestEdit(p.Rollout, cause)
+			}
+		}
+	}
+}
+
+// pointFindingsAtEdits does the same for the gate's findings about pools that have a reason
+// in words and no list of causes, as every NodePool does.
+func (s *scope) pointFindingsAtEdits(pools []rollout.Rollout) {
+	if !s.change.ComparesRevisions() {
+		return
+	}
+	inWords := map[checks.Reference]*rollout.Rollout{}
+	for i := range pools {
+		if r := &pools[i]; len(r.Because) == 0 && r.Why != "" && !r.UnderWay {
+			inWords[definitionOf(r)] = r
+		}
+	}
+	for i := range s.Findings {
+		f := &s.Findings[i]
+		if !gate.Approvable(f.Rule) || f.Object == nil || s.inDiff(f.Position) {
+			continue
+		}
+		if r := inWords[f.Object.Reference()]; r != nil {
+			f.Position = s.likeliestEdit(r, rollout.Cause{Position: f.Position})
+		}
+	}
+}
+
+func (s *scope) inDiff(at checks.Position) bool {
+	_, changed := s.change.Files[s.change.NameInHead(at.File)]
+	return changed
+}
+
+// likeliestEdit keeps the position of the cause if no changed file leads to the pool.
+func (s *scope) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) checks.Position {
+	outcomes := s.changedInputs(r)
+	clues := s.cluesOf(r, cause, outcomes)
+	best, most := cause.Position, -1
+	files := lists.Filter(s.filesBehind(outcomes), func(file string) bool { return s.inDiff(checks.Position{File: file}) })
+	if len(files) == 0 {
+		files = s.ignoreFilesAbove(s.change.NameInHead(cause.File))
+	}
+	for _, file := range files {
+		if most < 0 { // an archive has no lines
+			best, most = checks.Position{File: file}, 0
+		}
+		for _, e := range s.tracer.editsOf(file) {
+			if score := 1 + e.score(cause, r) + clues.score(e); score > most {
+				best, most = e.Position, score
+			}
+		}
+	}
+	best.Template = cause.Template
+	return best
+}
+
+// changedInputs are the objects behind a verdict that change. The pool itself is always one.
+func (s *scope) changedInputs(r *rollout.Rollout) []*apply.Outcome {
+	var out []*apply.Outcome
+	for i, ref := range lists.Distinct(slices.Concat([]checks.Reference{definitionOf(r), clusterOf(r)}, r.Inputs)) {
+		if o := s.Outcome(ref); o != nil && (i == 0 || o.Changes()) {
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+// filesBehind lists what the objects are rendered from on either side, the nearest first.
+func (s *scope) filesBehind(outcomes []*apply.Outcome) []string {
+	var files []string
+	var units []*target.Unit
+	for _, o := range outcomes {
+		for _, m := range slices.Concat(o.Head, o.Base) {
+			files = append(files, m.Files()...)
+			units = append(units, m.Unit)
+		}
+	}
+	seen := map[*target.Unit]bool{nil: true}
+	for i := 0; i < len(units); i++ {
+		if u := units[i]; !seen[u] {
+			seen[u] = true
+			files = append(files, sourcesOf(u.Unit)...)
+			units = append(units, u.Peer, u.Owner)
+		}
+	}
+	return lists.Distinct(lists.Map(files, s.change.NameInHead))
+}
+
+// ignoreFilesAbove lists the changed files that can take a file out of Flux's source. No unit
+// counts them among its inputs.
+func (s *scope) ignoreFilesAbove(file string) []string {
+	return lists.Filter(slices.Sorted(maps.Keys(s.change.Files)), func(name string) bool {
+		folder, base := path.Split(name)
+		return base == ".sourceignore" && strings.HasPrefix(file, folder)
+	})
+}
+
+// clues are what an edited line may share with a cause, beside the values that the cause shows.
+type clues struct {
+	// before and after are the whole values, also of a field that is never shown.
+	before, after string
+	// paths are the files of a deleted pool and of its units, which a dropped entry leads to.
+	paths []string
+}
+
+func (s *scope) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*apply.Outcome) clues {
+	var c clues
+	if cause.Path == "" {
+		c.after = r.Why
+	}
+	for _, o := range outcomes {
+		if r.How == rollout.Deleted && len(o.Base) > 0 {
+			c.paths = append(c.paths, s.change.NameInHead(o.Base[0].Origin.File))
+			for u := o.Base[0].Unit; u != nil && u.Definition != nil; u = u.Owner {
+				c.paths = append(c.paths, s.change.NameInHead(u.Definition.Origin.File))
+			}
+		}
+		c.before += valuesAt(o.Old, cause.Path)
+		c.after += valuesAt(o.Desired, cause.Path)
+	}
+	return c
+}
+
+// valuesAt joins the texts at and below a path; without a path, those of whole objects.
+func valuesAt(objects []*checks.Object, field string) string {
+	if len(objects) == 0 {
+		return ""
+	}
+	return texts(objects[0].Follow(field))
+}
+
+func texts(v checks.Value) string {
+	var out strings.Builder
+	out.WriteString(v.Text() + "\n")
+	for _, field := range v.Fields() {
+		out.WriteString(texts(field))
+	}
+	for _, item := range v.Items() {
+		out.WriteString(texts(item))
+	}
+	return out.String()
+}
+
+// identityKeys give the objects of a unit other names, or make it deliver others.
+var identityKeys = []string{"namespace", "namePrefix", "nameSuffix", "targetNamespace", "path", "prune"}
+
+func (c clues) score(e edit) int {
+	onlyIn := func(line, text, other string) bool {
+		value := lineValue(line)
+		return len(value) > 2 && strings.Contains(text, value) && !strings.Contains(other, value)
+	}
+	key, _ := keyValue(e.added + e.removed)
+	switch {
+	case e.removed != "" && c.leadsToPool(path.Join(path.Dir(e.File), lineValue(e.removed))):
+		return 4 * valueMatch
+	case len(c.paths) > 0 && slices.Contains(identityKeys, key):
+		return 3 * valueMatch
+	case onlyIn(e.added, c.after, c.before), onlyIn(e.removed, c.before, c.after):
+		return 2 * valueMatch
+	}
+	return 0
+}
+
+func (c clues) leadsToPool(entry string) bool {
+	return slices.ContainsFunc(c.paths, func(file string) bool { return file == entry || strings.HasPrefix(file, entry+"/") })
+}
+
+// lineValue is the value of a key, or else the whole list item or line of text.
+func lineValue(line string) string {
+	key, value := keyValue(line)
+	if !strings.Contains(line, ":") {
+		return strings.Trim(key, " \r\"',")
+	}
+	return value
+}

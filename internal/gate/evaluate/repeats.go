@@ -1,0 +1,96 @@
+package evaluate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Two targets can be one management cluster. Each is judged and gated by itself; this file
+// then keeps one copy of what both say, so that a report prints and counts it once.
+
+// dropRepeats removes from each scope what another one says about the same object.
+func dropRepeats(scopes []*scope) {
+	for _, s := range scopes {
+		for _, other := range scopes {
+			if s != other && s.mayRepeatIn(other) {
+				s.dropRepeatsOf(other)
+			}
+		}
+	}
+}
+
+// mayRepeatIn saves comparing every pair of a fleet's environments.
+func (s *scope) mayRepeatIn(other *scope) bool {
+	return s.Folder == "" || other.Folder == "" || strings.Contains(s.Folder, kubeConfigPrefix)
+}
+
+func (s *scope) dropRepeatsOf(other *scope) {
+	s.Rollouts = withoutRepeats(s.Rollouts, other.Rollouts, func(r rollout.Rollout) (checks.Reference, [6]string) {
+		return definitionOf(&r), [...]string{r.Kind, r.Pool, string(r.Rolls), r.How, r.Cause(), r.Allowed}
+	}, s, other)
+	s.NodePools = withoutRepeats(s.NodePools, other.NodePools, func(n nodepools.Change) (checks.Reference, [4]string) {
+		return nodePoolOf(n), [...]string{string(n.Rolls), n.How, n.Cause, n.Allowed}
+	}, s, other)
+	s.Clusters = withoutRepeats(s.Clusters, other.Clusters, func(c upgrade.Judged) (checks.Reference, bool) {
+		return c.New.Reference(), c.Outcome.Refused
+	}, s, other)
+	s.Findings = withoutRepeats(s.Findings, other.Findings, func(f checks.Finding) (checks.Reference, [4]string) {
+		if f.Object == nil {
+			return checks.Reference{}, [4]string{}
+		}
+		return f.Object.Reference(), [...]string{f.Rule, string(f.Severity), f.Subject, f.Message}
+	}, s, other)
+}
+
+// withoutRepeats drops the answers that the other scope gives too, about the same real object.
+func withoutRepeats[T any, A comparable](own, others []T, describe func(T) (checks.Reference, A), s, other *scope) []T {
+	type statement struct {
+		about  checks.Reference
+		answer A
+	}
+	said := map[statement]bool{}
+	for _, item := range others {
+		about, answer := describe(item)
+		said[statement{about, answer}] = true
+	}
+	return slices.DeleteFunc(own, func(item T) bool {
+		about, answer := describe(item)
+		return said[statement{about, answer}] && s.repeats(other, about)
+	})
+}
+
+// repeats reports whether an object is the one that the other scope has under its name: the
+// same manifest, the same change, and a target that is no cluster of its own.
+func (s *scope) repeats(other *scope, ref checks.Reference) bool {
+	own, theirs := s.Outcome(ref), other.Outcome(ref)
+	if own == nil || theirs == nil || lastManifest(own) == nil || lastManifest(theirs) == nil {
+		return false
+	}
+	switch {
+	case own.Action != theirs.Action, lastManifest(own).Origin.File != lastManifest(theirs).Origin.File:
+		return false
+	case !slices.EqualFunc(own.Desired, theirs.Desired, manifest.Equal), !slices.EqualFunc(own.Old, theirs.Old, manifest.Equal):
+		return false
+	case own.Target.Folder == "" && own.Target.Destination == theirs.Target.Destination:
+		return true // nothing ties it to an environment, and the other unit names one
+	}
+	return own.Target.Folder == theirs.Target.Folder && theirs.Target.Destination == "" && s.managesItself(own.Target)
+}
+
+const kubeConfigPrefix = "kubeConfig "
+
+// managesItself reports whether a target is a Cluster that gets its own manifests, as after
+// the pivot from a bootstrap cluster.
+func (s *scope) managesItself(key target.Key) bool {
+	secret, remote := strings.CutPrefix(key.Destination, kubeConfigPrefix)
+	namespace, name, _ := strings.Cut(secret, "/")
+	cluster, conventional := strings.CutSuffix(name, "-kubeconfig")
+	return remote && conventional && s.Outcome(checks.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: cluster}) != nil
+}
