@@ -10,10 +10,10 @@ import (
 // of a condition or an Event: what Text hides, and values that the text itself names as a
 // password, token or key. Pass it the raw text, before any escaping.
 func Message(text string) string {
+	text = Text(text)
 	if !mayNameCredential(text) {
 		return text
 	}
-	text = Text(text)
 	text = authorization.ReplaceAllString(text, "${1}"+Redacted)
 	text = signedQuery.ReplaceAllString(text, "${1}"+Redacted)
 	text = prefixedToken.ReplaceAllString(text, Redacted)
@@ -24,7 +24,7 @@ func Message(text string) string {
 // fleets have too many texts to search them all.
 var messageHints = []string{
 	"pass", "pwd", "token", "secret", "key", "credential", "sig", "auth", "bearer", "basic", "cookie",
-	"://", "gh", "glpat-", "xox", "sha256~", "hvs.",
+	"://", "ghp_", "gho_", "ghu_", "ghs_", "ghr_", "glpat-", "xox", "sha256~", "hvs.",
 }
 
 func mayNameCredential(text string) bool {

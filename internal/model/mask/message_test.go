@@ -35,6 +35,7 @@ func TestMessageHidesNamedCredentials(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		`password "correct horse" is wrong`:       `password "REDACTED" is wrong`,
+		"join abcdef.0123456789abcdef":            "join REDACTED",
 		`password: correcthorse`:                  `password: REDACTED`,
 		`{"password":"cut off in the mid`:         `{"password":"REDACTED`,
 		`{"password":"a\"b"}`:                     `{"password":"REDACTED"}`,
