@@ -85,7 +85,7 @@ spec:
   replicas: 2
   release: {image: "registry.example.com/ocp-release:4.19.10-multi"}
   management: {upgradeType: Replace}
-  platform: {type: None}
+  platform: {type: AWS, aws: {instanceType: m6i.large}}
 `
 
 func poolsDelivery(name, more string) string {

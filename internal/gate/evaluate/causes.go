@@ -134,6 +134,8 @@ type clues struct {
 	before, after string
 	// paths are the files of a deleted pool and of its units, which a dropped entry leads to.
 	paths []string
+	// moved is the file that an object now comes from, if that is another one than before.
+	moved []string
 }
 
 func (s *scope) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*apply.Outcome) clues {
@@ -147,6 +149,9 @@ func (s *scope) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*app
 			for u := o.Base[0].Unit; u != nil && u.Definition != nil; u = u.Owner {
 				c.paths = append(c.paths, s.change.NameInHead(u.Definition.Origin.File))
 			}
+		}
+		if len(o.Head) > 0 && len(o.Base) > 0 && o.Head[0].Origin.File != s.change.NameInHead(o.Base[0].Origin.File) {
+			c.moved = append(c.moved, o.Head[0].Origin.File)
 		}
 		c.before += valuesAt(o.Old, cause.Path)
 		c.after += valuesAt(o.Desired, cause.Path)
@@ -184,8 +189,8 @@ func (c clues) score(e edit) int {
 	}
 	key, _ := keyValue(e.added + e.removed)
 	switch {
-	case e.removed != "" && c.leadsToPool(path.Join(path.Dir(e.File), lineValue(e.removed))):
-		return 4 * valueMatch
+	case leadsTo(c.paths, e.File, e.removed), leadsTo(c.moved, e.File, e.added):
+		return 5 * valueMatch
 	case len(c.paths) > 0 && slices.Contains(identityKeys, key):
 		return 3 * valueMatch
 	case onlyIn(e.added, c.after, c.before), onlyIn(e.removed, c.before, c.after):
@@ -194,8 +199,19 @@ func (c clues) score(e edit) int {
 	return 0
 }
 
-func (c clues) leadsToPool(entry string) bool {
-	return slices.ContainsFunc(c.paths, func(file string) bool { return file == entry || strings.HasPrefix(file, entry+"/") })
+// leadsTo reports whether a line names one of the files or a folder above it, as a kustomization
+// does from its own folder and a unit from the root.
+func leadsTo(files []string, from, line string) bool {
+	value := lineValue(line)
+	if value == "" {
+		return false
+	}
+	for _, entry := range []string{path.Join(path.Dir(from), value), path.Clean(value)} {
+		if slices.ContainsFunc(files, func(file string) bool { return file == entry || strings.HasPrefix(file, entry+"/") }) {
+			return true
+		}
+	}
+	return false
 }
 
 // lineValue is the value of a key, or else the whole list item or line of text.
