@@ -58,3 +58,48 @@ spec:
 		}
 	}
 }
+
+// releaseServer has clusterctl's inventory and no Deployment.
+func releaseServer(t *testing.T, name, version, objects string) string {
+	t.Helper()
+	s := fakekube.New(t)
+	s.Kinds = append(s.Kinds, fakekube.Kind{Group: "clusterctl.cluster.x-k8s.io", Version: "v1alpha3", Resource: "providers", Kind: "Provider"})
+	s.Add(t, "apiVersion: clusterctl.cluster.x-k8s.io/v1alpha3\nkind: Provider\nmetadata: {name: "+name+", namespace: capi-system}\nversion: "+version+"\n---\n"+objects)
+	return s.Kubeconfig(t, "", "east")
+}
+
+func TestLiveUpgradeReadsTheInventoryAndKeepsItsPools(t *testing.T) {
+	plane := func(name, config string) string {
+		return "apiVersion: controlplane.cluster.x-k8s.io/v1beta2\nkind: KubeadmControlPlane\nmetadata: {name: " + name + ", namespace: fleet}\n" +
+			"spec: {replicas: 3, version: v1.32.1, kubeadmConfigSpec: {" + config + "}}\n"
+	}
+	planes := plane("slow", "initConfiguration: {timeouts: {controlPlaneComponentHealthCheckSeconds: 1200}}") + "---\n" + plane("plain", "")
+	kubeconfig := releaseServer(t, "control-plane-kubeadm", "v1.10.8", planes)
+
+	r := runLive(t, kubeconfig, "explain", "-A", "--upgrade", "kubeadm=v1.11.3")
+	assert.Contains(t, r.out, "ON-UPGRADE")
+	assert.Regexp(t, `(?m)^fleet +slow .* rolls `, r.out)
+	assert.NotRegexp(t, `(?m)^fleet +plain .*roll`, r.out)
+
+	r = runLive(t, kubeconfig, "explain", "-A", "--upgrade", "kubeadm=v1.11.3", "--rolls", "yes", "-o", "name")
+	assert.Equal(t, "kubeadmcontrolplane.controlplane.cluster.x-k8s.io/slow\n", r.out, r.errOut)
+	assert.Equal(t, 1, r.code)
+}
+
+func TestLivePinsFollowTheRunningRelease(t *testing.T) {
+	const cluster = `apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: shop, namespace: fleet}
+spec:
+  topology:
+    classRef: {name: general}
+    version: v1.32.1
+    workers:
+      machineDeployments:
+      - {class: worker, name: gpu}
+`
+	file := filepath.Join(t.TempDir(), "cluster.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(cluster, "name: gpu", "name: gpu, version: v1.32.1", 1)), 0o600))
+	r := runLive(t, releaseServer(t, "cluster-api", "v1.15.0-rc.0", cluster), "check", "-f", file, "--base", "live")
+	assert.Contains(t, r.out, "v1.15.0-rc.0 (according to Provider cluster-api) does not act on pins", r.errOut)
+}

@@ -37,7 +37,7 @@ func openFacts(p *Pool) []open {
 	}
 	all := []open{
 		{
-			len(p.Operator.possible()) > 1, "conditions", "the operator generation",
+			len(p.Operator.possible()) > 1, "conditions", "the operator's design",
 			text("kubectl get deployment operator -n hypershift -o yaml, then --operator-generation"), func(w *World) string { return string(w.Generation) },
 		},
 		{

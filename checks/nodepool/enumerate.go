@@ -100,7 +100,7 @@ func (e *Evidence) variables(w *World, tokens []string) []variable {
 		return vars
 	}
 	if w.Generation == GenerationB {
-		target = known("", "generation B records no target")
+		target = known("", "this operator records no target")
 	}
 	vars = append(vars, assign(w, nil,
 		input{"R", h.Rollout, false, func(w *World, s string) { w.R = s }},

@@ -16,15 +16,19 @@ const (
 	GenerationUnsupported Generation = "Unsupported"
 )
 
-// Meaning explains a generation to a reader who has not met the term.
+// Meaning says what an operator of the generation does.
 func (g Generation) Meaning() string {
 	switch g {
 	case GenerationA:
-		return "Generation A is the released HyperShift operator, which rolls nodes on any change to their ignition payload."
-	case GenerationB, GenerationC, GenerationBC:
-		return "Generations B and C are unreleased HyperShift operator designs that defer management-side changes to the ignition payload; C also records the rollout target on the MachineDeployment or MachineSet."
+		return "The operator rolls nodes on any change to their ignition payload."
+	case GenerationB, GenerationC:
+		return "The operator defers management-side changes to the ignition payload until the next rollout."
+	case GenerationBC:
+		return "The operator defers management-side changes to the ignition payload, unless it was downgraded: the signs of that design stay on the pool."
+	case GenerationUnsupported:
+		return "The operator has an architecture that this tool does not support."
 	}
-	return "Generation A is the released HyperShift operator; B and C are unreleased designs that defer management-side changes."
+	return "It is not known whether the operator rolls nodes on management-side changes to the ignition payload, or defers them."
 }
 
 // Operator is the generation that a pool's objects show.

@@ -30,7 +30,7 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	}
 	config, _ := p.Conditions.Get(nodepool.UpdatingConfig)
 	updating := config.True() || config.Reason == nodepool.InPlaceFailed
-	// The released operator's conditions miss changes to the HostedCluster's configuration.
+	// Without a rollout hash, the operator's conditions miss changes to the HostedCluster's configuration.
 	unreported := !upgrades && p.Outdated == nodepool.Yes
 	if updating || unreported {
 		out = append(out, configCauses(p, config, updating)...)
@@ -74,6 +74,9 @@ func templateCause(p *nodepool.Pool) (Cause, bool) {
 // and managedFields have one time for all fields of a manager. So an input counts if its
 // manager wrote it when the rollout began or, failing that, later.
 func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []Cause {
+	if c, ok := formulaCause(p); ok {
+		return []Cause{c}
+	}
 	starts := rolloutStarts(p, config, updating)
 	var atStart, later []Cause
 	for _, c := range configInputs(p) {
@@ -95,7 +98,23 @@ func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []
 	if deployed, completed := p.Hashes.Deployed, p.Hashes.Completed; deployed.Set() && deployed.Value != completed.Value {
 		c.From, c.To = completed.Value, deployed.Value
 	}
+	for _, link := range p.Health().Assessment.Chain {
+		if link.Reason == "ControllerUpgraded" {
+			return []Cause{{Cause: rollout.Cause{Path: "upgrade of the operator", Position: link.Object.At(link.Object.Get("spec"))}}, c}
+		}
+	}
 	return []Cause{c}
+}
+
+// formulaCause needs no time: the hashes prove that the configuration is the same.
+func formulaCause(p *nodepool.Pool) (Cause, bool) {
+	for _, f := range p.Findings {
+		if f.Rule == "nodepool/formula-changed" {
+			from, to := p.Hashes.RolloutBaseline.Value, p.Hashes.RolloutWithoutVersion.Value
+			return Cause{Cause: rollout.Cause{Path: "operator's hash formula", From: from, To: to, Position: f.Position}}, true
+		}
+	}
+	return Cause{}, false
 }
 
 // rolloutStarts are the times at which the operator reacted to a change, the earliest first.

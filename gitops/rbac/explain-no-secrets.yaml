@@ -64,6 +64,12 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - clusterctl.cluster.x-k8s.io
+  resources:
+  - providers
+  verbs:
+  - list
+- apiGroups:
   - ""
   resources:
   - events

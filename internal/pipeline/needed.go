@@ -52,7 +52,7 @@ func (c *Change) needed() []*render.Unit {
 	}
 	// Whether a pin holds depends on the controller's release, which any unit may install.
 	if slices.ContainsFunc(c.outcomes, changesPinnedCluster) {
-		if rest := c.withoutAddOns(pending(units, (*target.Unit).InScope)); len(rest) > 0 {
+		if rest := c.withoutAddOns(pending(units, func(*target.Unit) bool { return true })); len(rest) > 0 {
 			return rest
 		}
 	}

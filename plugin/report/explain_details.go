@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
@@ -72,6 +73,9 @@ func nodePoolCauses(p *nodepool.Pool) []string {
 	out := causeTexts(causes)
 	switch {
 	case len(causes) == 0, slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil }):
+	case slices.ContainsFunc(p.Findings, func(f checks.Finding) bool { return f.Rule == "nodepool/formula-changed" }):
+		out = append(out, "nobody edited the configuration: a new operator appends the API endpoint to the same input")
+	case slices.ContainsFunc(causes, func(c pools.Cause) bool { return strings.Contains(c.Path, "operator") }):
 	case p.Object.Get("metadata", "managedFields").Exists():
 		out = append(out, "no edit in the input matches that time: check the ConfigMaps that the pool names, and whether the operator was upgraded")
 	default:

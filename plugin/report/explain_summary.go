@@ -38,7 +38,7 @@ func (d *Explain) footer(lines []*line, style Style) []string {
 			"Releases: "+releases(lines, style.Limit))
 	}
 	if style.Wide && slices.ContainsFunc(lines, func(l *line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
-		out = append(out, "GEN: "+nodepool.GenerationUnknown.Meaning())
+		out = append(out, "OPERATOR: whether it rolls nodes on a management-side change to the ignition payload, or defers it.")
 	}
 	if notes := lists.Distinct(lists.Concat(lines, func(l *line) []string { return l.Overview.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+Some(notes, style.Limit)+".")

@@ -10,6 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 )
 
 // line is what the table shows of a pool of any kind.
@@ -144,10 +146,11 @@ func (d *Explain) columns(lines []*line, style Style) []*column {
 		{"PAYLOAD", 8, nodePools, plainly(func(l *line) string { return l.Payload })},
 		{"VERSION", 6, !nodePools, plainly(func(l *line) string { return l.Release })},
 		{"ROLLOUT", 5, true, plainly(func(l *line) string { return l.Rollout })},
+		{"ON-UPGRADE", 0, slices.ContainsFunc(lines, func(l *line) bool { return upgradeText(l) != "-" }), plainly(upgradeText)},
 		{"ISSUES", 3, true, style.issues},
 		{"WORST", 7, true, func(l *line) cell { return cell{worstRule(l.findings), style.Faint} }},
 		{"VERSION", 6, style.Wide && nodePools, plainly(func(l *line) string { return l.Release })},
-		{"GEN", 9, style.Wide && nodePools, plainly(func(l *line) string { return l.generation })},
+		{"OPERATOR", 9, style.Wide && nodePools, plainly(func(l *line) string { return operatorText(l.generation) })},
 		{"PLATFORM", 10, style.Wide && nodePools, plainly(func(l *line) string { return l.platform })},
 		{"UPGRADE", 11, style.Wide, plainly(func(l *line) string { return l.upgrade })},
 		{"CANDIDATES", 12, style.Wide, plainly(func(l *line) string { return candidatesText(l.candidates) })},
@@ -235,6 +238,30 @@ func rolloutText(p *nodepool.Pool) string {
 		return "scaling" + progress
 	}
 	return "?"
+}
+
+// operatorText says what an operator does with a management-side change.
+func operatorText(generation string) string {
+	switch nodepool.Generation(generation) {
+	case nodepool.GenerationA:
+		return "rolls"
+	case nodepool.GenerationB, nodepool.GenerationC:
+		return "defers"
+	case nodepool.GenerationBC:
+		return "may-defer"
+	}
+	return generation
+}
+
+// upgradeText says what --upgrade would do to a pool.
+func upgradeText(l *line) string {
+	switch advisory.RollsBy(l.findings) {
+	case rollout.Yes:
+		return "rolls"
+	case rollout.Unknown:
+		return "may-roll"
+	}
+	return "-"
 }
 
 // issuesText counts the findings of the worst severity.

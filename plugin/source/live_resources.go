@@ -82,6 +82,7 @@ var (
 		{Group: bootstrapGroup, Name: "kubeadmconfigtemplates", Kind: "KubeadmConfigTemplate", Get: true, Evidence: "pool-machines"},
 		{Group: infraGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "pool-machines"},
 		{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
+		{Group: "clusterctl." + clusterGroup, Name: "providers", Kind: "Provider", List: true, Optional: true, Evidence: "controllers"},
 	}
 	// contextResources are listed only in the namespaces of pools that are not Healthy.
 	contextResources = []Resource{
@@ -226,6 +227,7 @@ func CheckResources() []Resource {
 var controllerResources = []Resource{
 	{Group: "apps", Name: "deployments", Kind: "Deployment", Get: true, Evidence: "controllers"},
 	{Group: "operator." + clusterGroup, Name: "*", Matches: func(string) bool { return true }, Get: true, Evidence: "controllers"},
+	{Group: "clusterctl." + clusterGroup, Name: "providers", Kind: "Provider", Get: true, Evidence: "controllers"},
 	{Group: "turtles-capi.cattle.io", Name: "capiproviders", Kind: "CAPIProvider", Get: true, Evidence: "controllers"},
 	{Group: "operators.coreos.com", Name: "subscriptions", Kind: "Subscription", Get: true, Evidence: "controllers"},
 }

@@ -27,7 +27,7 @@ metadata: {name: workers, namespace: clusters-demo}
 var downgradeLeftovers = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/downgrade-leftovers", Severity: checks.Warning,
 	Title:  "The operator was downgraded, so deferred changes will roll",
-	Why:    "The released operator (generation A) has no rollout hash and ignores the annotations of a newer one. Management-side changes that the newer operator deferred now start a rollout.",
+	Why:    "An operator without a rollout hash rolls nodes on any payload change, and ignores the annotations of a newer one. Management-side changes that the newer operator deferred now start a rollout.",
 	Fix:    "Expect a rollout of every drifted pool, or go back to the newer operator first.",
 	Source: "NodePool Rollout State Machine, Annotations",
 	Fails:  example("--operator-generation A", samplePool),
@@ -51,7 +51,7 @@ var downgradeLeftovers = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	if len(left) == 0 {
 		return
 	}
-	f := finding(p, p.Object, p.Object.Get("metadata", "annotations"), "the operator is generation A, the released design ("+p.Operator.Basis+
+	f := finding(p, p.Object, p.Object.Get("metadata", "annotations"), "the operator rolls nodes on any payload change ("+p.Operator.Basis+
 		"), but a newer one left "+strings.Join(left, ", ")+": the changes that it deferred roll now")
 	f.Assumed = p.Params.Generation != ""
 	out.Report(f)

@@ -16,7 +16,7 @@ var hazards = []checks.Rule[*nodepool.Pool]{
 	expiryPushed, expiryOnEffective, expiredLingering,
 	leftoverSecrets, orphanSecret, completionNotRecorded,
 	countersDisagree, payloadNotGenerated, pullSecretContentChanged,
-	trustBundleContentChanged, payloadHashMismatch, formulaOnlyDrift,
+	trustBundleContentChanged, payloadHashMismatch, formulaOnlyDrift, formulaChanged,
 	managementOnlyRollout, controlPlaneImageRollout, silentRollout,
 	templateRollsOldPayload, templateOnlyRollout, paused,
 	blocked, inPlaceFailure, drainBlocked,

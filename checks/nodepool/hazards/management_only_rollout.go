@@ -13,7 +13,7 @@ import (
 var managementOnlyRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/management-only-rollout", Severity: checks.Warning,
 	Title:  "Every node rolls because of a management-side change alone",
-	Why:    "The released operator (generation A) rolls nodes on any payload change. Here only the image of the API server proxy differs. The unreleased generations B and C defer such a change until the next requested rollout.",
+	Why:    "An operator without a rollout hash rolls nodes on any payload change. Here only the image of the API server proxy differs. An operator with one defers such a change until the next requested rollout.",
 	Fix:    "Plan for a rollout whenever the proxy image changes, or use an operator that defers such changes.",
 	Source: "NodePool Rollout State Machine, Dual-Hash System",
 	Fails:  managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
@@ -28,7 +28,7 @@ var managementOnlyRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	}
 	if managementOnly(p) {
 		out.Report(resting(p, finding(p, p.Object, checks.Value{}, "the nodes roll for a management-side change alone ("+
-			strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")+"); the unreleased operator generations B and C would defer it")))
+			strings.Join(lists.Map(p.Payload.Difference, nodepool.ChangeText), "; ")+"); an operator with a rollout hash would defer it")))
 	}
 }}
 

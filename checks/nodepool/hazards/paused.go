@@ -8,7 +8,7 @@ import (
 var paused = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/paused", Severity: checks.Warning,
 	Title:  "The pool is paused: its secrets are not maintained",
-	Why:    "While a pool is paused, the operator neither creates secrets nor refreshes user-data, so new machines fail to boot after the next token rotations. Secret cleanup still runs: the released operator (generation A) removes the deployed payload's secrets as soon as a change is pending.",
+	Why:    "While a pool is paused, the operator neither creates secrets nor refreshes user-data, so new machines fail to boot after the next token rotations. Secret cleanup still runs: an operator without a rollout hash removes the deployed payload's secrets as soon as a change is pending.",
 	Fix:    "Keep pauses shorter than the 5.5 hours of a token rotation; end the pause before scaling up.",
 	Source: "HyperShift spec.pausedUntil; NodePool Rollout State Machine, Secret Janitor",
 	Fails:  example("", samplePool, "  clusterName: demo", "  clusterName: demo\n  pausedUntil: \"true\""),
@@ -19,7 +19,7 @@ var paused = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	}
 	at := p.Object.Get("spec", "pausedUntil")
 	if losesSecrets(p) {
-		f := resting(p, finding(p, p.Object, at, "the pool is paused with a change pending, and the released operator (generation A) still removes the secrets of the deployed payload"))
+		f := resting(p, finding(p, p.Object, at, "the pool is paused with a change pending, and this operator still removes the secrets of the deployed payload"))
 		f.Severity = checks.Error
 		out.Report(f)
 		return

@@ -8,7 +8,7 @@ import (
 var silentRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/silent-rollout", Severity: checks.Info,
 	Title:  "Nodes roll while the conditions say that nothing is updating",
-	Why:    "UpdatingConfig and UpdatingVersion compare the desired configuration with the completed one. They miss a revert, a template change, a change adopted from an older operator and a failed in-place upgrade. With the released operator (generation A) they also miss changes to the cluster's proxy or image configuration.",
+	Why:    "UpdatingConfig and UpdatingVersion compare the desired configuration with the completed one. They miss a revert, a template change, a change adopted from an older operator and a failed in-place upgrade. If the operator has no rollout hash, they also miss changes to the cluster's proxy or image configuration.",
 	Fix:    "Watch the workload's replica counters instead of the conditions.",
 	Source: "NodePool Rollout State Machine, Comparing UpdatingConfig and ConfigUpdatePending",
 	Fails:  example("", samplePool+sampleWorkload, "upToDateReplicas: 2", "upToDateReplicas: 1"),
@@ -41,7 +41,7 @@ func silentReason(p *nodepool.Pool) string {
 	}
 	switch {
 	case p.Operator.Value == nodepool.GenerationA && p.Outdated != nodepool.No:
-		return "with the released operator (generation A), a change to the cluster's proxy or image configuration affects only the full hash"
+		return "the operator has no rollout hash, so a change to the cluster's proxy or image configuration affects only the full hash"
 	case h.InProgress.Set():
 		return "a change was reverted, and the nodes roll back to the completed configuration"
 	case h.Deployed.Set() && h.Completed.Set() && h.Deployed.Value != h.Completed.Value:

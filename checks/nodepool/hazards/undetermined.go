@@ -58,7 +58,7 @@ var inconsistentInputs = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 }, Check: func(p *nodepool.Pool, out *checks.Sink) {
 	if len(p.Contradictions) > 0 {
 		out.Report(finding(p, p.Object, p.Object.Get("status", "conditions"),
-			"the observed values contradict each other, so the input is a stale snapshot or another operator generation wrote part of it: "+
+			"the observed values contradict each other, so the input is a stale snapshot or an operator of another design wrote part of it: "+
 				strings.Join(p.Contradictions, "; ")))
 	}
 }}

@@ -281,13 +281,15 @@ func (p *pool) managementEffects() []effect {
 
 func (p *pool) managementEffect(what string) effect {
 	op := p.operator()
-	switch {
-	case op.Value == nodepool.GenerationA:
-		return effect{rolls: nodepool.Yes, management: true, reason: what + ": operator generation A rolls on it"}
-	case op.DualHash():
-		return effect{rolls: nodepool.No, management: true, reason: fmt.Sprintf("%s: operator generation %s does not roll on it", what, op.Value)}
+	switch op.Value {
+	case nodepool.GenerationA:
+		return effect{rolls: nodepool.Yes, management: true, reason: what + ": this operator rolls nodes on any payload change"}
+	case nodepool.GenerationB, nodepool.GenerationC:
+		return effect{rolls: nodepool.No, management: true, reason: what + ": this operator defers that until the next rollout"}
+	case nodepool.GenerationBC:
+		return effect{rolls: nodepool.Unknown, reason: what + ": the pool's rollout baseline may be left over from an earlier operator, so whether this one defers that is not known"}
 	}
-	return effect{rolls: nodepool.Unknown, reason: what + ": an operator of generation A would roll on it, and which one runs is not known"}
+	return effect{rolls: nodepool.Unknown, reason: what + ": whether the operator rolls nodes on that or defers it is not known"}
 }
 
 // clusterEffects are those of the HostedCluster. What proxy and image

@@ -118,6 +118,37 @@ func (u upgrade) report(same []match, out *checks.Sink) {
 	out.Skip(n)
 }
 
+// PoolFindings has a finding for each pool that a change rolls or may roll, by the pool's object.
+func (a Assessment) PoolFindings() map[*checks.Object][]checks.Finding {
+	out := map[*checks.Object][]checks.Finding{}
+	for _, u := range a.upgrades {
+		for _, m := range u.matches {
+			if m.rolls == rollout.No {
+				continue
+			}
+			o := m.pool.object
+			f := advised.Finding(fmt.Sprintf("%s%sthis pool (advisory %s)", u, outcomes[m.rolls], m.ID))
+			f.Object, f.Position, f.About = o.Ref(), o.At(o.Value), u.identity()
+			f.Subject = "advisory/" + m.ID + "/" + string(m.rolls)
+			out[o] = append(out[o], *f)
+		}
+	}
+	return out
+}
+
+// RollsBy reads the answer back from the findings of one pool. It is No if they have none.
+func RollsBy(findings []checks.Finding) rollout.Answer {
+	for _, answer := range []rollout.Answer{rollout.Yes, rollout.Unknown} {
+		says := func(f checks.Finding) bool {
+			return f.Rule == AdvisoryRule && strings.HasSuffix(f.Subject, "/"+string(answer))
+		}
+		if slices.ContainsFunc(findings, says) {
+			return answer
+		}
+	}
+	return rollout.No
+}
+
 func (u upgrade) advisoryFinding(a *provider.Advisory, consequence, remedy string) checks.Finding {
 	message := fmt.Sprintf("%s%s: %s; %s", u, consequence, a.Summary, remedy)
 	f := u.finding(message, remedy+"; see "+a.Source)

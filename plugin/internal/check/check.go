@@ -101,7 +101,7 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	o.schema.addFlags(fs)
 	o.Repository.addFlags(fs)
 	o.OutputOptions.AddFlags(fs)
-	fs.StringVar(&o.Profile, "profile", string(topology.CAEP), "rules for worker version pins (the design proposal, its draft implementation, or released Cluster API, which has none): "+strings.Join(topology.Profiles(), ", "))
+	fs.StringVar(&o.Profile, "profile", string(topology.CAEP), "rules for worker version pins (the design proposal, its draft implementation, or released Cluster API, which has none): "+strings.Join(topology.Profiles(), ", ")+"; a controller or CRD without pins overrides it")
 	fs.StringVar(&o.featureGates, "feature-gates", "", "feature gates of the Cluster API controllers, as Name=true|false[,...]")
 	fs.IntVar(&o.MaxMinorSkew, "max-minor-skew", 0, "maximum number of minor versions between a pin and the topology version (default: none)")
 	fs.BoolVar(&o.Limits.NoRollout, "no-rollout", false, "fail if the change may replace or delete machines, unless it is approved or annotated with "+gate.AllowAnnotation+": REASON")

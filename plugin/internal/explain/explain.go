@@ -61,9 +61,8 @@ objects and up to the cluster. cluster/NAME selects all pools of a Cluster. -o w
 the evidence. For manifests, it shows what would roll each pool.
 
 For a NodePool it also shows what happens to its ignition payload, its Secrets and its
-workload (MachineDeployment or MachineSet). That depends on the operator's generation:
-A is the released operator, which rolls nodes on any payload change. B and C are
-unreleased designs that defer management-side changes until the next rollout.`,
+workload (MachineDeployment or MachineSet). That depends on the operator: some builds roll
+nodes on any payload change, and others defer management-side changes until the next rollout.`,
 		Example: `  # details of one pool in a live cluster
   kubectl rollout-pin explain workers -n clusters
 
@@ -115,7 +114,7 @@ unreleased designs that defer management-side changes until the next rollout.`,
 	fs.StringVar(&o.selection.cluster, "cluster", "", "only pools of this Cluster: NAME or NAMESPACE/NAME; use --context to select a kubeconfig cluster")
 	fs.StringSliceVar(&o.selection.states, "state", nil, "only pools in one of these states, separated by commas")
 	o.answerFilter.addFlags(fs)
-	fs.StringVar(&o.Generation, "operator-generation", "auto", "HyperShift operator design: auto, A (released: any payload change rolls nodes), B or C (unreleased: management-side changes do not)")
+	fs.StringVar(&o.Generation, "operator-generation", "auto", "HyperShift operator design: auto, A (any payload change rolls nodes), B (management-side changes wait for the next rollout) or C (like B, and the workload records the target)")
 	fs.StringVar(&o.controllers, "controllers", "", "version of the running Cluster API controllers, for example v1.11.2 (default: detected from the input)")
 	fs.StringArrayVar(&o.Assume, "assume", nil, "supply a value that no object records, as [POOL:]KEY=VALUE; keys are hash, rolloutHash, rolloutHashWithoutVersion and version; repeatable")
 	fs.BoolVar(&o.Payloads, "payloads", false, "read and compare the ignition payloads in NodePool Secrets; secret values are never shown")

@@ -11,6 +11,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
@@ -66,33 +69,75 @@ func (o *upgradeOptions) add(text string) error {
 	return nil
 }
 
-// addInstallations reads the Deployments that show the running versions.
+// addInstallations reads what shows the running versions: the Deployments of a default
+// installation, and clusterctl's inventory. What may not be read leaves a version unknown.
 func (o *upgradeOptions) addInstallations(ctx context.Context, v *view, c *source.Cluster) error {
-	var wanted []checks.Reference
-	for _, u := range o.upgrades {
-		if namespace, name, ok := strings.Cut(u.controller.Deployment, "/"); ok {
-			wanted = append(wanted, checks.Reference{GroupKind: install.DeploymentKind, Namespace: namespace, Name: name})
-		}
+	if len(o.upgrades) == 0 {
+		return nil
 	}
-	return addObjects(ctx, v, wanted, c.Follow)
+	inventory, err := c.List(ctx, []source.Listing{{Resource: inventoryResource()}})
+	if err != nil {
+		return err
+	}
+	v.snapshot = v.snapshot.With(inventory.Snapshot().All()...)
+	wanted := lists.Concat(o.upgrades, func(u plannedUpgrade) []checks.Reference { return install.DefaultObjects(u.controller) })
+	return addObjects(ctx, v, lists.Filter(wanted, func(r checks.Reference) bool { return r.GroupKind == install.DeploymentKind }), c.Follow)
 }
 
-// upgradeResult is what the upgrades would do to the chosen pools.
-func (o *upgradeOptions) upgradeResult(v *view) checks.Result {
-	if len(o.upgrades) == 0 {
+func inventoryResource() source.Resource {
+	resources := source.ExplainResources()
+	return resources[slices.IndexFunc(resources, func(r source.Resource) bool { return r.Kind == "Provider" })]
+}
+
+// assess applies the advisories to the chosen pools.
+func (v *view) assess() advisory.Assessment {
+	return advisory.Assess(advisory.Input{
+		Changes: lists.Map(v.upgrades, v.plan), Existing: v.snapshot, Complete: true, Parameters: v.params,
+		Selects: func(o *checks.Object) bool { return !v.left[o] && v.part.owns(o) && !isCluster(o) },
+	})
+}
+
+// dropsAtOnce applies --rolls while pools are still being read, unless an upgrade may change the answer.
+func (v *view) dropsAtOnce(rolls nodepool.Answer) bool { return len(v.upgrades) == 0 && v.drops(rolls) }
+
+// markUpgraded gives each pool that an upgrade would roll a finding of its own, and then
+// applies --rolls.
+func (v *view) markUpgraded() {
+	if len(v.upgrades) == 0 {
+		return
+	}
+	byPool := v.assess().PoolFindings()
+	drop := func(o *checks.Object, result *checks.Result, rolls nodepool.Answer) bool {
+		result.Findings = append(result.Findings, asErrors(byPool[o])...)
+		result.Sort()
+		if upgrade := advisory.RollsBy(byPool[o]); upgrade != rollout.No && rolls != nodepool.Yes {
+			rolls = nodepool.Answer(upgrade)
+		}
+		v.left[o] = v.drops(rolls)
+		return v.left[o]
+	}
+	v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return drop(p.Object, &p.Result, p.Rolls()) })
+	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return drop(p.Object, &p.Result, p.Rolls()) })
+}
+
+// upgradeResult is what the upgrades would do to the chosen pools as a whole.
+func (v *view) upgradeResult() checks.Result {
+	if len(v.upgrades) == 0 {
 		return checks.Result{}
 	}
-	result := advisory.Assess(advisory.Input{
-		Changes: lists.Map(o.upgrades, v.plan), Existing: v.snapshot, Complete: true, Parameters: v.params,
-		Selects: func(o *checks.Object) bool { return !v.left[o] && v.part.owns(o) && !isCluster(o) },
-	}).Result()
-	for i, f := range result.Findings {
-		// There is no gate here that would refuse the rollout.
+	result := v.assess().Result()
+	result.Findings = asErrors(result.Findings)
+	return result
+}
+
+// asErrors raises matching advisories, since there is no gate here that would refuse the rollout.
+func asErrors(findings []checks.Finding) []checks.Finding {
+	for i, f := range findings {
 		if f.Rule == advisory.AdvisoryRule && f.Severity == checks.Warning {
-			result.Findings[i].Severity = checks.Error
+			findings[i].Severity = checks.Error
 		}
 	}
-	return result
+	return findings
 }
 
 // isCluster is true for the source of pools that a topology has not created, which explain does not list.

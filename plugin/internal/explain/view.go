@@ -58,6 +58,7 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 		}
 		v.judge(s)
 		v.filterHealth()
+		v.markUpgraded()
 		return v, nil
 	}
 	c, err := cli.OpenCluster(flags)
@@ -92,6 +93,7 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 	}
 	err = v.addCauses(ctx, c)
 	v.filterHealth()
+	v.markUpgraded()
 	return v, err
 }
 
@@ -120,8 +122,8 @@ func (v *view) judge(s *checks.Snapshot) {
 		hazards.Explain(v.pools[i])
 	})
 	parallel.Each(parallel.Processors, v.clusterPools, func(_ int, p *pools.Pool) { p.Explain() })
-	v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return !selection.in(string(p.State)) || v.drops(p.Rolls()) })
-	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return !selection.in(string(p.State)) || v.drops(p.Rolls()) })
+	v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return !selection.in(string(p.State)) || v.dropsAtOnce(p.Rolls()) })
+	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return !selection.in(string(p.State)) || v.dropsAtOnce(p.Rolls()) })
 	v.leave(all, own, lists.Map(v.pools, func(p *nodepool.Pool) *checks.Object { return p.Object }))
 }
 
@@ -139,7 +141,7 @@ func (v *view) filterHealth() {
 
 // tabular reports whether rows are all that is shown of several pools.
 func (v *view) tabular() bool {
-	filtered := len(v.selection.states)+len(v.rolls)+len(v.healths) > 0 || v.issues
+	filtered := len(v.selection.states)+len(v.rolls)+len(v.healths)+len(v.upgrades) > 0 || v.issues
 	compared := len(v.since) > 0 || v.history || v.shard != nil
 	return !v.live() && !filtered && !compared &&
 		len(v.Targets) > 0 && !slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return !t.Format.Rows })
@@ -190,7 +192,7 @@ func (v *view) document() *report.Explain {
 	stats := v.snapshot.Stats()
 	doc := &report.Explain{Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard}
 	doc.Result.NotEvaluated = unreadable(v.snapshot)
-	doc.Result.Merge(v.upgradeResult(v))
+	doc.Result.Merge(v.upgradeResult())
 	if v.unread != "" {
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
 			ID: "pool-origins", Because: v.unread, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",

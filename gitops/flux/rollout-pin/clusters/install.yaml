@@ -112,6 +112,12 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - clusterctl.cluster.x-k8s.io
+  resources:
+  - providers
+  verbs:
+  - get
+- apiGroups:
   - turtles-capi.cattle.io
   resources:
   - capiproviders
