@@ -42,18 +42,23 @@ func (s *scope) pointFindingsAtEdits(pools []rollout.Rollout) {
 	if !s.change.ComparesRevisions() {
 		return
 	}
-	inWords := map[checks.Reference]*rollout.Rollout{}
+	inWords := map[checks.ObjectRef]*rollout.Rollout{}
 	for i := range pools {
 		if r := &pools[i]; len(r.Because) == 0 && r.Why != "" && !r.UnderWay {
-			inWords[definitionOf(r)] = r
+			inWords[checks.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
 		}
 	}
 	for i := range s.Findings {
 		f := &s.Findings[i]
-		if !gate.Approvable(f.Rule) || f.Object == nil || s.inDiff(f.Position) {
+		if !gate.Approvable(f.Rule) || f.Object == nil {
 			continue
 		}
-		if r := inWords[f.Object.Reference()]; r != nil {
+		r := inWords[checks.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
+		if r == nil {
+			continue
+		}
+		// The finding is at the start of the manifest, which is the edit only if that is removed.
+		if r.How != rollout.Deleted || !s.inDiff(f.Position) {
 			f.Position = s.likeliestEdit(r, rollout.Cause{Position: f.Position})
 		}
 	}

@@ -66,22 +66,23 @@ func withoutRepeats[T any, A comparable](own, others []T, describe func(T) (chec
 	})
 }
 
-// repeats reports whether an object is the one that the other scope has under its name: the
-// same manifest, the same change, and a target that is no cluster of its own.
+// repeats reports whether an object is the one that the other scope has under its name.
 func (s *scope) repeats(other *scope, ref checks.Reference) bool {
 	own, theirs := s.Outcome(ref), other.Outcome(ref)
-	if own == nil || theirs == nil || lastManifest(own) == nil || lastManifest(theirs) == nil {
-		return false
-	}
 	switch {
-	case own.Action != theirs.Action, lastManifest(own).Origin.File != lastManifest(theirs).Origin.File:
+	case own == nil, theirs == nil, lastManifest(own) == nil, lastManifest(theirs) == nil:
 		return false
-	case !slices.EqualFunc(own.Desired, theirs.Desired, manifest.Equal), !slices.EqualFunc(own.Old, theirs.Old, manifest.Equal):
+	case lastManifest(own).Origin.File != lastManifest(theirs).Origin.File:
 		return false
-	case own.Target.Folder == "" && own.Target.Destination == theirs.Target.Destination:
-		return true // nothing ties it to an environment, and the other unit names one
+	case s.managesItself(own.Target):
+		return theirs.Target == target.Key{Folder: own.Target.Folder}
+	case own.Target.Folder != "", own.Target.Destination != theirs.Target.Destination:
+		return false
 	}
-	return own.Target.Folder == theirs.Target.Folder && theirs.Target.Destination == "" && s.managesItself(own.Target)
+	// Nothing ties it to an environment, and a unit that names one makes the same change.
+	return own.Action == theirs.Action &&
+		slices.EqualFunc(own.Desired, theirs.Desired, manifest.Equal) &&
+		slices.EqualFunc(own.Old, theirs.Old, manifest.Equal)
 }
 
 const kubeConfigPrefix = "kubeConfig "
