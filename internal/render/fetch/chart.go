@@ -89,6 +89,8 @@ func (r chartRef) request() request {
 		out.variant = fmt.Sprintf(" %q %q", r.tagFilter, r.mediaType)
 	case r.repository.Scheme == "oci" && r.tags == argoTags && r.resolution("range") != "":
 		out.variant = " any tags"
+	case r.mediaType == registry.ChartLayerMediaType && r.resolution("range") != "":
+		out.variant = " tags with build metadata"
 	}
 	return out
 }

@@ -122,7 +122,8 @@ const (
 	helmTags tagRule = iota
 	// fluxTags, those of an OCIRepository, may begin with "v".
 	fluxTags
-	// argoTags, those of a URL that names the chart, may have both.
+	// argoTags may have both. They are those of a URL that names the chart, and of an
+	// OCIRepository that selects Helm's layer.
 	argoTags
 )
 
@@ -141,10 +142,14 @@ func (r chartRef) highestTag(tags []string, constraint *semver.Constraints) (str
 	if err != nil {
 		return "", fmt.Errorf("invalid semverFilter: %w", err)
 	}
+	rule := r.tags
+	if rule == fluxTags && r.mediaType == registry.ChartLayerMediaType {
+		rule = argoTags
+	}
 	var best string
 	var highest *semver.Version
 	for _, tag := range slices.Sorted(slices.Values(tags)) {
-		v, err := r.tags.parse(tag)
+		v, err := rule.parse(tag)
 		if err != nil || !filter.MatchString(tag) || !constraint.Check(v) {
 			continue
 		}

@@ -80,9 +80,11 @@ var (
 	simpleFailure = regexp.MustCompile(`(?s)^(parse|execution) error at \((.*?):(\d+)(?::\d+)?\): (.*)`)
 	stackFrame    = regexp.MustCompile(`(?m)(?:^|template: )([^\s:][^\n:]*):(\d+):\d+:?\s+executing "[^\n]*?" at <((?s).*?)>:\s+`)
 	tplText       = regexp.MustCompile(`(cannot parse template|error during tpl function execution)(?: for)? "(?:[^"\\]|\\.)*"`)
+	tplSyntax     = regexp.MustCompile(`(?s)cannot parse template: .*`)
 	nilValue      = regexp.MustCompile(`nil pointer|untyped nil|nil data|is nil|invalid value; expected|got interface \{\}|on zero Value|invalid type for comparison`)
 	quotedYAML    = regexp.MustCompile("(?s)(, key: |: map\\[|: \\[\\]).*| `.*`| '[^']{2,}'")
 	quotedText    = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|` + "`[^`]*`")
+	actionText    = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
 	word          = regexp.MustCompile(`[\pL\pN]+`)
 )
 
@@ -123,6 +125,8 @@ func engineError(err error, templates map[string]*sourceFile, sensitive []string
 		return ok
 	}
 	text := tplText.ReplaceAllString(err.Error(), "$1")
+	// The parser quotes parts of the text, which is a value and may be a password.
+	text = tplSyntax.ReplaceAllString(text, "cannot parse template: the value has `{{`, but is no valid template")
 	if m := simpleFailure.FindStringSubmatch(text); m != nil {
 		locate(m[2], m[3])
 		e.Problem = m[4]
@@ -177,6 +181,25 @@ func keepLiteralWords(message string, templates map[string]*sourceFile) string {
 
 func redact(message string, sensitive []string) string {
 	return mask.Replace(message, sensitive, redacted)
+}
+
+// redactActions hides the words of secrets that hold template actions. An error of `tpl` quotes
+// single words of its text.
+func redactActions(message string, secrets []string) string {
+	hidden := map[string]bool{}
+	for _, secret := range secrets {
+		for _, action := range actionText.FindAllString(secret, -1) {
+			for _, w := range word.FindAllString(action, -1) {
+				hidden[w] = true
+			}
+		}
+	}
+	return word.ReplaceAllStringFunc(message, func(w string) string {
+		if hidden[w] {
+			return redacted
+		}
+		return w
+	})
 }
 
 func oneLine(message string) string {

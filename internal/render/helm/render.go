@@ -189,7 +189,8 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 
 func (c *Chart) withoutSecrets(e *manifest.Error, release Release) *manifest.Error {
 	if !errors.Is(e, ErrLimit) {
-		e.Problem = redact(e.Problem, mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values}))
+		secrets := mask.SecretTexts([]any{release.Values, release.Defaults, c.root.Values})
+		e.Problem = redactActions(redact(e.Problem, secrets), slices.Concat(secrets, release.Sensitive))
 	}
 	return e
 }

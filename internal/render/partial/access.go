@@ -28,7 +28,7 @@ func (e *Evaluator) entryOf(v any, key string) any {
 		then, otherwise := bothSides(e, v, func(side any) any { return e.resolve(e.entryOf(side, key)) })
 		return e.choose(v.when, then, otherwise)
 	case *unknown:
-		u := part(v, "entry", key)
+		u := part(v, v.contents.entry(key), "entry", key)
 		u.standIn, u.optional = e.entryOf(v.standIn, key), true
 		return u
 	}
@@ -107,13 +107,14 @@ func (e *Evaluator) unknownChain(v *unknown, names []string, args []any, first b
 	}
 	u := v
 	for _, name := range names {
-		u = part(u, "entry", name)
+		u = part(u, u.contents.entry(name), "entry", name)
 	}
 	var standIns []any
 	if len(args) > 0 {
 		given := e.summarize(args)
 		u = derive(u, "method", given.id)
 		u.causes, standIns = u.causes.With(given.causes), given.standIn.([]any)
+		u.causes.code, u.contents = u.causes.code.unseen(), e.contentsOf(v)
 	}
 	var err error
 	if u.standIn, err = e.chainAt(v.standIn, names, standIns, first); err != nil {
@@ -168,7 +169,7 @@ func (e *Evaluator) method(receiver any, name string, args []any) (any, error) {
 		}
 		return e.invoke(name, methodOf(self, name), all[1:])
 	}
-	return e.apply("method "+name, append([]any{receiver}, args...), call)
+	return e.apply("method "+name, selecting, append([]any{receiver}, args...), call)
 }
 
 // keysOf returns a map that has the keys of another one, and nothing of its values.
@@ -197,7 +198,7 @@ func (e *Evaluator) entries(v any) (map[string]any, bool) {
 		for key := range standIn {
 			out[key] = e.entryOf(v, key)
 		}
-		out[restKey] = v
+		out[restKey] = taken(v)
 	case *choice:
 		allMaps := true
 		then, otherwise := bothSides(e, v, func(side any) map[string]any {
@@ -206,7 +207,7 @@ func (e *Evaluator) entries(v any) (map[string]any, bool) {
 			return m
 		})
 		if !allMaps {
-			return e.entries(e.summarize(v))
+			return e.entries(e.blur(v))
 		}
 		for _, key := range keysOfAll(then, otherwise) {
 			out[key] = e.choose(v.when, e.entry(then, key), e.entry(otherwise, key))

@@ -40,10 +40,10 @@ type branch struct {
 	err    error
 }
 
-// birth keeps a map alive, so that no other one gets its address.
+// birth keeps a map or list alive, so that no other one gets its address.
 type birth struct {
-	dict map[string]any
-	time int
+	value any
+	time  int
 }
 
 func address(m map[string]any) uintptr { return reflect.ValueOf(m).Pointer() }
@@ -59,6 +59,26 @@ func (e *Evaluator) created(m map[string]any) map[string]any {
 		e.births[address(m)] = birth{m, e.tick()}
 	}
 	return m
+}
+
+// createdWithin notes the maps and the lists of texts in a new value, which is known.
+func (e *Evaluator) createdWithin(v any) any {
+	if len(e.branches) == 0 {
+		return v
+	}
+	switch v := v.(type) {
+	case map[string]any:
+		for _, entry := range e.created(v) {
+			e.createdWithin(entry)
+		}
+	case []any:
+		for _, item := range v {
+			e.createdWithin(item)
+		}
+	case []string:
+		e.births[reflect.ValueOf(v).Pointer()] = birth{v, e.tick()}
+	}
+	return v
 }
 
 func (e *Evaluator) assign(v *variable, value any) {

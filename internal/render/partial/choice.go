@@ -1,9 +1,6 @@
 package partial
 
-import (
-	"maps"
-	"slices"
-)
+import "slices"
 
 // maxChoices bounds the alternatives that one value keeps apart.
 const maxChoices = 4
@@ -55,32 +52,34 @@ func chainOf(cases []alternative) any {
 	return value
 }
 
-// fuse makes one alternative of all maps, and one of all other values. The map is a copy, so
-// an assignment through it no longer reaches the originals.
+// maxMapChoices bounds the maps that one value keeps apart.
+const maxMapChoices = 16
+
+// fuse makes one unknown value of the alternatives. Maps stay apart if there are few, so that
+// their entries stay known.
 func (e *Evaluator) fuse(cases []alternative) (fused []alternative) {
 	var dicts, others []alternative
 	for _, one := range cases {
-		if _, isMap := asMap(one.value); isMap {
+		_, isMap := asMap(one.value)
+		switch {
+		case isMap:
 			dicts = append(dicts, one)
-		} else if isMissing(one.value) {
+		case isMissing(one.value):
 			fused = append(fused, one)
-		} else {
+		default:
 			others = append(others, one)
 		}
 	}
-	if len(others) > 0 {
-		fused = append(fused, alternative{anyOf(others), e.summarize(chainOf(others))})
+	if len(dicts) > maxMapChoices {
+		dicts, others = nil, append(others, dicts...)
 	}
-	if len(dicts) == 1 {
-		return append(fused, dicts...)
+	switch {
+	case len(others) == 1:
+		fused = append(fused, others...)
+	case len(others) > 1:
+		fused = append(fused, alternative{anyOf(others), e.blur(chainOf(others))})
 	}
-	if len(dicts) > 1 {
-		e.budget.Enter("", callNesting) // maps may contain themselves
-		entries, _ := e.entries(chainOf(dicts))
-		e.budget.Leave()
-		fused = append(fused, alternative{anyOf(dicts), e.created(maps.Clone(entries))})
-	}
-	return fused
+	return append(fused, dicts...)
 }
 
 func anyOf(cases []alternative) condition {

@@ -1,6 +1,9 @@
 package partial
 
-import "text/template"
+import (
+	"strings"
+	"text/template"
+)
 
 // condition is a truth value. It is a constant if it has no test.
 type condition struct {
@@ -37,9 +40,18 @@ func (c condition) key() string {
 	return key
 }
 
+// excludes reports whether two keys are those of a condition and its negation.
+func excludes(a, b string) bool {
+	if id, ok := strings.CutPrefix(a, "is"); ok {
+		return b == "not"+id
+	}
+	id, ok := strings.CutPrefix(a, "not")
+	return ok && b == "is"+id
+}
+
 // ask makes a condition about an unknown value.
 func ask(u *unknown, question string, standIn bool) condition {
-	return condition{test: &test{id: hash(question, u.id), causes: u.causes, standIn: standIn}}
+	return condition{test: &test{id: hash(question, u.id), causes: u.causes.withoutCode(), standIn: standIn}}
 }
 
 func and(a, b condition) condition {
@@ -156,7 +168,7 @@ func (e *Evaluator) truth(v any) condition {
 	case Text:
 		return e.truth(v.summary())
 	case *unknown:
-		if v.filled {
+		if e.edited(v).filled {
 			return constant(true)
 		}
 		return e.decide(ask(e.edited(v), "truth", e.truth(v.standIn).likely()))

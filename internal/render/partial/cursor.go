@@ -1,6 +1,7 @@
 package partial
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,7 +17,11 @@ type cursor struct {
 	absent bool
 	guards []mark
 	levels []level
-	// inBlock is true while lines belong to a block scalar.
+	// rivals are keys and items of branches that are not taken, below which the next line may be.
+	rivals []rival
+	// lines counts those that have ended.
+	lines int
+	// inBlock is true while lines belong to a block scalar, or to a quoted one that is not closed.
 	inBlock bool
 	line    pendingLine
 }
@@ -28,6 +33,8 @@ type level struct {
 	isItem bool
 	// items counts its own list items.
 	items int
+	// guards are the conditions under which it is there.
+	guards []mark
 }
 
 type pendingLine struct {
@@ -39,7 +46,19 @@ type pendingLine struct {
 	// structural are the holes that may be any fields at this indentation.
 	structural []mark
 	leaves     []leaf
+	leafLayout string
+	// firstGuards and lastGuards are the conditions of its first and last text.
+	firstGuards, lastGuards []mark
+	// seams are the ends of branches that matter if more text follows on the line.
+	seams []mark
+	// rivals count from the next line on.
+	rivals []rival
+	// taken is the branch that the line ends with, if that is all on this line.
+	taken takenBranch
 }
+
+// takenBranch is a branch that the stand-ins take, with the line as it was before.
+type takenBranch struct{ id, before string }
 
 func documents(t Text) []Document {
 	var drafts []*draft
@@ -59,7 +78,7 @@ func documents(t Text) []Document {
 }
 
 func (c *cursor) startDocument() {
-	c.draft, c.levels, c.inBlock = new(draft), []level{{indent: -1}}, false
+	c.draft, c.levels, c.rivals, c.inBlock = new(draft), []level{{indent: -1}}, nil, false
 	*c.drafts = append(*c.drafts, c.draft)
 }
 
@@ -82,24 +101,42 @@ func (c *cursor) read(t Text) Text {
 func (c *cursor) readBranch(p piece, t Text) Text {
 	// What a chart writes when it finds nothing, such as "N/A", is a stand-in too.
 	standIn := !p.absent && !c.absent && p.causes.Has(Encrypted|Lookup)
-	guards := append(slices.Clip(c.guards), mark{id: p.id, causes: p.causes, guard: true, standIn: standIn})
-	if !p.absent {
-		outer := c.guards
-		c.guards = guards
-		t = c.read(t)
-		c.guards = outer
-		return t
+	guard := mark{role: guardMark, id: p.id, layout: p.layout, causes: p.causes, standIn: standIn}
+	if p.absent {
+		return c.readAbsent(guard, t)
 	}
+	outer, before, lines := c.guards, c.line.shown, c.lines
+	c.guards = append(slices.Clip(outer), guard)
+	c.line.seams = append(c.line.seams, c.openingSeam(guard)...)
+	t = c.read(t)
+	c.guards = outer
+	c.line.seams = append(c.line.seams, c.closingSeam(guard, before, c.line.shown, lines == c.lines)...)
+	if lines == c.lines {
+		c.line.taken = takenBranch{p.id, before}
+	}
+	return t
+}
+
+func (c *cursor) readAbsent(guard mark, t Text) Text {
 	other := *c
-	other.absent, other.guards, other.levels = true, guards, slices.Clone(c.levels)
-	other.line.own, other.line.marks, other.line.structural, other.line.leaves = false, slices.Clone(c.line.marks), nil, nil
+	other.absent, other.guards = true, append(slices.Clip(c.guards), guard)
+	other.levels, other.rivals = slices.Clone(c.levels), slices.Clone(c.rivals)
+	other.line.own, other.line.structural, other.line.leaves = false, nil, nil
+	other.line.marks, other.line.rivals = slices.Clone(c.line.marks), slices.Clone(c.line.rivals)
+	other.line.seams = slices.Concat(c.line.seams, c.openingSeam(guard))
 	other.line.inItem = c.line.inItem || !c.absent && strings.HasPrefix(strings.TrimLeft(c.line.shown, " "), "- ")
+	if excludes(c.line.taken.id, guard.id) {
+		other.line.shown = c.line.taken.before
+	}
+	before := other.line.shown
 	t = other.read(t)
+	c.line.seams = append(c.line.seams, c.closingSeam(guard, before, other.line.shown, other.lines == c.lines)...)
 	other.endLine()
 	// What follows a separator at the end of the branch is another document than what preceded it.
 	if other.draft != c.draft && !c.draft.present && strings.TrimSpace(c.line.shown) == "" {
 		c.startDocument()
 	}
+	c.addRivals(other.openLevels(guard))
 	return t
 }
 
@@ -109,10 +146,14 @@ func (c *cursor) write(p piece) {
 	if p.invented && strings.TrimSpace(text) == "" && !atStart {
 		text = filler
 	}
+	if p.kind == hole && p.encoded == nil && c.line.shown == "" && strings.TrimSpace(text) == "" {
+		c.draft.mayContinue = true
+	}
 	if p.encoded != nil && p.encoded.leaves != nil && strings.TrimSpace(c.line.shown) == "" && !c.withinBlock(len(c.line.shown)) {
 		c.line.leaves, p.kind = append(c.line.leaves, p.encoded.leaves...), literal
+		c.line.leafLayout += p.layout
 	}
-	m := mark{id: p.id, causes: p.causes, standIn: !c.absent && (p.invented || p.causes.Has(Encrypted|Lookup))}
+	m := mark{id: p.id, layout: p.layout, causes: p.causes, standIn: !c.absent && (p.invented || p.causes.Has(Encrypted|Lookup))}
 	segments := strings.Split(text, "\n")
 	for i, segment := range segments {
 		if i > 0 {
@@ -127,15 +168,38 @@ func (c *cursor) write(p piece) {
 			}
 			c.line.text, c.line.marks, blank = c.line.text+"\x00", append(c.line.marks, m), false
 		}
-		if c.line.shown += segment; !blank {
+		if !blank {
+			c.crossSeams(segment)
 			c.claimLine()
 		}
+		c.line.shown += segment
+		if segment != "" {
+			c.line.taken = takenBranch{}
+		}
+		c.readSeparator()
+	}
+}
+
+// readSeparator starts a document as soon as a line begins with "---", since a branch may follow.
+func (c *cursor) readSeparator() {
+	rest, separates := strings.CutPrefix(c.line.shown, "---")
+	if !separates {
+		return
+	}
+	c.startDocument()
+	c.line.shown, c.line.text = strings.TrimLeft(rest, " "), strings.TrimLeft(strings.TrimPrefix(c.line.text, "---"), " ")
+	c.line.rivals = nil
+	if c.line.shown == "" && len(c.line.structural) == 0 {
+		c.line = pendingLine{}
 	}
 }
 
 // claimLine makes the current line depend on the conditions around the cursor.
 func (c *cursor) claimLine() {
-	c.line.own = true
+	if strings.TrimSpace(c.line.shown) == "" {
+		c.line.firstGuards = c.guards
+	}
+	c.line.own, c.line.lastGuards = true, c.guards
 	for _, guard := range c.guards {
 		if !slices.Contains(c.line.marks, guard) {
 			c.line.marks = append(c.line.marks, guard)
@@ -147,20 +211,25 @@ func (c *cursor) endLine() {
 	if c.inBlock && strings.TrimSpace(c.line.shown) == "" && len(c.guards) > 0 {
 		c.claimLine() // a blank line is content there
 	}
+	if c.inBlock && c.withinBlock(indentOf(c.line.shown)) {
+		c.crossInlineSeams()
+	}
 	l := c.line
 	c.line, l.absent = pendingLine{}, c.absent
-	if rest, separates := strings.CutPrefix(l.shown, "---"); separates {
-		c.startDocument()
-		l.shown, l.text = strings.TrimLeft(rest, " "), strings.TrimLeft(strings.TrimPrefix(l.text, "---"), " ")
-	}
+	c.lines++
 	if !c.absent {
 		c.draft.text.WriteString(l.shown + "\n")
 	}
 	content := strings.TrimLeft(l.shown, " ")
 	indent, blank := len(l.shown)-len(content), strings.TrimSpace(content) == ""
 	inBlock := c.inBlock && blank || c.withinBlock(indent)
+	defer func() { c.rivals = append(c.rivals, l.rivals...) }()
+	l.isText = inBlock
 	var parent []string
 	switch {
+	case inBlock && blank && !l.own: // its position among the other lines counts
+		c.draft.lines = append(c.draft.lines, line{path: untilAbsentItem(c.pathAbove(maxIndent)), blank: true, absent: c.absent})
+		return
 	case inBlock && blank && len(l.structural) > 0 && !c.withinBlock(indent):
 		l.path = c.pathAbove(indent)
 	case inBlock:
@@ -170,14 +239,19 @@ func (c *cursor) endLine() {
 	case blank, strings.HasPrefix(content, "#"):
 		l.path = c.pathAbove(indent)
 	default:
-		parent = c.enter(indent, content, l.own && c.absent && !l.inItem)
+		parent = c.enter(indent, content, l.own && c.absent && !l.inItem, l.firstGuards)
+		c.dropRivals(indent, isItem(content))
 		l.path = c.pathAbove(maxIndent)
 		c.draft.present = c.draft.present || !c.absent
 	}
 	if l.own {
+		l.marks = append(l.marks, c.listPosition(l, indent)...)
 		c.record(l, parent, !inBlock && !blank)
+		c.recordMisplaced(l, indent)
 	}
 }
+
+func indentOf(text string) int { return len(text) - len(strings.TrimLeft(text, " ")) }
 
 func (c *cursor) withinBlock(indent int) bool {
 	return c.inBlock && indent > c.levels[len(c.levels)-1].indent
@@ -187,7 +261,7 @@ func (c *cursor) withinBlock(indent int) bool {
 const maxIndent = 1 << 24
 
 func (c *cursor) record(l pendingLine, parent []string, startsField bool) {
-	guards := slices.DeleteFunc(slices.Clone(l.marks), func(m mark) bool { return !m.guard })
+	guards := slices.DeleteFunc(slices.Clone(l.marks), func(m mark) bool { return m.role != guardMark })
 	add := func(path []string, marks ...mark) {
 		c.draft.lines = append(c.draft.lines, line{path: untilAbsentItem(path), marks: slices.Concat(guards, marks), absent: l.absent})
 	}
@@ -198,7 +272,7 @@ func (c *cursor) record(l pendingLine, parent []string, startsField bool) {
 	}
 	for _, leaf := range l.leaves {
 		standIn := !l.absent && (leaf.invented || leaf.causes.Has(Encrypted|Lookup))
-		add(slices.Concat(parent, leaf.path), mark{id: hash(append([]string{leaf.id}, leaf.path...)...), causes: leaf.causes, standIn: standIn})
+		add(slices.Concat(parent, leaf.path), mark{id: hash(append([]string{leaf.id}, leaf.path...)...), layout: l.leafLayout, causes: leaf.causes, standIn: standIn})
 	}
 }
 
@@ -226,15 +300,10 @@ func (c *cursor) pathAbove(indent int) (path []string) {
 
 // enter moves to the field that a line starts. It returns the path of the map or list that
 // holds it.
-func (c *cursor) enter(indent int, content string, absent bool) (parent []string) {
+func (c *cursor) enter(indent int, content string, absent bool, guards []mark) (parent []string) {
 	content = strings.TrimRight(content, " \t\r")
 	startsItem := isItem(content)
-	for {
-		top := c.levels[len(c.levels)-1]
-		// The items of a list may have the indentation of its key.
-		if top.indent < indent || top.indent == indent && startsItem && !top.isItem {
-			break
-		}
+	for !c.levels[len(c.levels)-1].encloses(indent, startsItem) {
 		c.levels = c.levels[:len(c.levels)-1]
 	}
 	parent = c.pathAbove(maxIndent)
@@ -244,16 +313,19 @@ func (c *cursor) enter(indent int, content string, absent bool) (parent []string
 		if !absent {
 			key, list.items = strconv.Itoa(list.items), list.items+1
 		}
-		c.levels = append(c.levels, level{indent: indent, key: key, isItem: true})
+		c.levels = append(c.levels, level{indent: indent, key: key, isItem: true, guards: guards})
 		rest := strings.TrimLeft(content[1:], " ")
 		indent, content = indent+len(content)-len(rest), rest
 	}
 	if key, value, ok := cutKey(content); ok {
-		c.levels, content = append(c.levels, level{indent: indent, key: key}), value
+		c.levels, content = append(c.levels, level{indent: indent, key: key, guards: guards}), value
 	}
-	c.inBlock = strings.HasPrefix(content, "|") || strings.HasPrefix(content, ">")
+	c.inBlock = textStart.MatchString(content)
 	return parent
 }
+
+// textStart matches a value whose text goes on in the next line: a block scalar, or an open quote.
+var textStart = regexp.MustCompile(`^(?:[&!]\S*\s+)*(?:[|>]|"(?:[^"\\]|\\.)*\\?$|'(?:[^']|'')*$)`)
 
 func isItem(content string) bool { return content == "-" || strings.HasPrefix(content, "- ") }
 

@@ -17,6 +17,8 @@ type File struct {
 	path, source string
 	main         *parse.Tree
 	defines      map[string]*parse.Tree
+	// definesModifier is true if one of the definitions has a function that modifies a map.
+	definesModifier bool
 }
 
 // Parse reads a template. The path is for positions.
@@ -29,6 +31,9 @@ func Parse(path, source string) (*File, error) {
 	}
 	f := &File{path: path, source: source, main: trees[main], defines: trees}
 	delete(trees, main)
+	for _, tree := range trees {
+		f.definesModifier = f.definesModifier || codeOfText(tree.Root.String())&modifyingActions != 0
+	}
 	return f, nil
 }
 
@@ -74,17 +79,26 @@ type Evaluator struct {
 	branches  []*branch
 	// facts are the values of conditions within those branches.
 	facts map[string]bool
-	// edits are the modifications of unknown maps, by the id of their root.
-	edits map[string]*unknown
-	// found are the results of `lookup`, by the id of its arguments.
-	found map[string]any
+	// holders are the unknown values that may be, or hold, a known map.
+	holders  map[uintptr][]holder
+	holdings map[holding]bool
+	// holdingAges and logged grow with each holding and each write, so that a loop finds its own.
+	holdingAges []int
+	logged      []*editLog
+	// carriedBits counts the placeholders of the loops around the evaluation.
+	carriedBits int
+	// found are the results of `lookup` by the id of its arguments, and lookedUp by their maps.
+	found    map[string]*lookupResult
+	lookedUp map[uintptr]*lookupResult
 }
 
 // New makes an evaluator with the functions of Sprig.
 func New(b *sandbox.Budget, functions template.FuncMap) *Evaluator {
 	e := &Evaluator{
 		budget: b, functions: maps.Clone(functions), templates: map[string]definition{},
-		calls: map[string]int{}, births: map[uintptr]birth{}, facts: map[string]bool{}, edits: map[string]*unknown{}, found: map[string]any{},
+		calls: map[string]int{}, births: map[uintptr]birth{}, facts: map[string]bool{},
+		holders: map[uintptr][]holder{}, holdings: map[holding]bool{},
+		found: map[string]*lookupResult{}, lookedUp: map[uintptr]*lookupResult{},
 	}
 	maps.Copy(e.functions, builtins)
 	maps.Copy(e.functions, encodings(b))

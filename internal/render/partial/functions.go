@@ -9,16 +9,22 @@ import (
 
 // function calls a function. Those that only pass values on are evaluated here, so that the
 // known parts of their arguments stay known. The others give an unknown result if anything
-// in their arguments is unknown.
+// in their arguments is unknown; their class says what else that result stands for.
 func (e *Evaluator) function(name string, args []any) (any, error) {
 	for i := range args {
 		args[i] = e.resolve(args[i])
+	}
+	if classes[name] == unclassified {
+		e.giveUp("it is not known what the function %s does with its arguments", name)
 	}
 	name = baseName(name)
 	for _, family := range []func(string, []any) (any, bool, error){e.logicFunction, e.mapFunction, e.listFunction, e.textFunction} {
 		if result, handled, err := family(name, args); handled {
 			return result, err
 		}
+	}
+	if classes[name] == modelled {
+		return nil, e.errorf("wrong number of args for %s", name)
 	}
 	return e.opaqueFunction(name, args)
 }
@@ -34,11 +40,11 @@ func baseName(name string) string {
 }
 
 func (e *Evaluator) opaqueFunction(name string, args []any) (any, error) {
-	return e.apply(name, args, func(args []any) (any, error) { return e.call(name, args) })
+	return e.apply(name, classes[name], args, func(args []any) (any, error) { return e.call(name, args) })
 }
 
 // apply computes an operation, or its stand-in if something in the arguments is unknown.
-func (e *Evaluator) apply(name string, args []any, operation func([]any) (any, error)) (any, error) {
+func (e *Evaluator) apply(name string, c class, args []any, operation func([]any) (any, error)) (any, error) {
 	if e.known(args) {
 		return operation(args)
 	}
@@ -50,9 +56,18 @@ func (e *Evaluator) apply(name string, args []any, operation func([]any) (any, e
 		}
 	}
 	u := derive(given, name)
+	u.causes.code = codeOfResult(name, args, u.causes.code)
 	var err error
 	if u.standIn, err = operation(standIns); err != nil {
-		u.standIn, u.invented = nil, true
+		u.standIn, u.invented, u.causes.code = nil, true, u.causes.code.unseen()
+	}
+	switch c {
+	case computing:
+		u.shape = scalarShape
+	case building:
+		u.contents = newContents(e.tick())
+	default:
+		u.contents = e.contentsOf(args...)
 	}
 	// These never turn a text into an empty one.
 	if slices.Contains([]string{"b64enc", "quote", "squote", "upper", "lower", "sha256sum"}, name) && len(args) == 1 {
@@ -70,8 +85,14 @@ func (e *Evaluator) call(name string, args []any) (any, error) {
 		function = func(args ...any) (any, error) { return e.Other(name, args) }
 	}
 	result, err := e.invoke(name, reflect.ValueOf(function), args)
-	if m, ok := result.(map[string]any); ok && (name == "dict" || strings.HasPrefix(name, "from")) {
+	if m, ok := result.(map[string]any); ok && name == "dict" {
 		e.created(m)
+	}
+	if classes[name] == building {
+		e.createdWithin(result)
+	}
+	if chunks, ok := result.([][]any); ok { // unknown values are found only in plain lists
+		result = plainList(chunks)
 	}
 	return result, err
 }
@@ -203,6 +224,12 @@ func (e *Evaluator) typeFunction(name string, leading []any, v any) (any, error)
 func (e *Evaluator) listFunction(name string, args []any) (result any, handled bool, err error) {
 	inspected := args
 	switch name {
+	case "sortAlpha":
+		if len(args) != 1 {
+			return nil, false, nil
+		}
+		result, err = e.sortAlpha(args[0])
+		return result, true, err
 	case "list", "tuple":
 		inspected = nil
 	case "append", "push", "prepend":
@@ -216,4 +243,44 @@ func (e *Evaluator) listFunction(name string, args []any) (result any, handled b
 	}
 	result, err = e.call(name, args)
 	return result, true, err
+}
+
+// sortAlpha sorts a list of texts, such as `splitList` gives, in place. It copies any other list.
+func (e *Evaluator) sortAlpha(list any) (any, error) {
+	const name = "sortAlpha"
+	if c, ok := list.(*choice); ok && holdsTexts(c) {
+		return e.each(c, func(side any) (any, error) { return e.sortAlpha(e.resolve(side)) })
+	}
+	if texts, ok := list.([]string); ok {
+		if !slices.IsSorted(texts) && !e.ownsList(texts) {
+			e.giveUp("a branch on a hidden input sorts a list that is also used outside it")
+		}
+		return e.call(name, []any{texts})
+	}
+	sorted, err := e.apply(name, building, []any{list}, func(args []any) (any, error) {
+		return e.call(name, []any{e.clone(args[0], false, 0)})
+	})
+	if u, ok := list.(*unknown); ok && !u.verbatim && u.contents != nil {
+		e.noteWrite(u.contents, e.describeWrite(name, u.id), map[*contents]bool{})
+	}
+	return sorted, err
+}
+
+func holdsTexts(v any) bool {
+	switch v := v.(type) {
+	case *choice:
+		return holdsTexts(v.then) || holdsTexts(v.otherwise)
+	case *unknown:
+		return !v.verbatim
+	}
+	_, ok := v.([]string)
+	return ok
+}
+
+// ownsList reports whether a change of a list need not be undone when the current branch ends.
+func (e *Evaluator) ownsList(texts []string) bool {
+	if len(e.branches) == 0 {
+		return true
+	}
+	return e.births[reflect.ValueOf(texts).Pointer()].time > e.branches[len(e.branches)-1].start
 }

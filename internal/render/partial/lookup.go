@@ -32,8 +32,14 @@ func (e *Evaluator) lookup(args []any) any {
 	// Charts repeat a call in every helper. Its results must be one value, or they pile up as
 	// alternatives of whatever holds them.
 	given := e.summarize(args)
-	if found, ok := e.found[given.id]; ok {
-		return found
+	result := e.found[given.id]
+	if result == nil {
+		result = &lookupResult{id: given.id, contents: newContents(0)}
+		e.found[given.id] = result
+	}
+	result.calls++
+	if result.answer != nil {
+		return result.answer
 	}
 	var texts [4]string
 	for i, standIn := range given.standIn.([]any) {
@@ -45,10 +51,52 @@ func (e *Evaluator) lookup(args []any) any {
 		answer = e.Lookup(call)
 	}
 	if !answer.Known {
-		return e.unanswered(call, given, map[string]any{})
+		u := e.unanswered(call, given, map[string]any{})
+		u.contents = result.contents
+		return u
 	}
-	e.found[given.id] = e.answered(call, given, answer)
-	return e.found[given.id]
+	result.answer = e.answered(call, given, answer)
+	e.noteMaps(result.answer, result)
+	return result.answer
+}
+
+// lookupResult is what all calls with the same arguments share.
+type lookupResult struct {
+	id    string
+	calls int
+	// answer is nil if there is none. The unknown results then have the contents.
+	answer   any
+	contents *contents
+}
+
+// detachLookup prepares a write to a map. Helm gives each call of `lookup` an object of its own,
+// so no other call may see the write.
+func (e *Evaluator) detachLookup(m map[string]any) {
+	result := e.lookedUp[address(m)]
+	if result == nil || e.found[result.id] != result {
+		return
+	}
+	if result.calls > 1 {
+		e.giveUp("a template modifies an object that it looks up more than once")
+	}
+	delete(e.found, result.id)
+}
+
+// noteMaps records that the maps of a value belong to a result.
+func (e *Evaluator) noteMaps(v any, result *lookupResult) {
+	switch v := v.(type) {
+	case *choice:
+		e.noteMaps(v.then, result)
+	case map[string]any:
+		e.lookedUp[address(v)] = result
+		for _, entry := range v {
+			e.noteMaps(entry, result)
+		}
+	case []any:
+		for _, item := range v {
+			e.noteMaps(item, result)
+		}
+	}
 }
 
 func (e *Evaluator) answered(call Call, given *unknown, answer Answer) any {
@@ -64,7 +112,8 @@ func (e *Evaluator) answered(call Call, given *unknown, answer Answer) any {
 		}
 		if parent != nil {
 			field := e.unanswered(call, derive(given, strings.Join(path, ".")), missing{})
-			field.optional, parent[path[len(path)-1]] = true, field
+			field.optional, field.contents = true, newContents(0)
+			parent[path[len(path)-1]] = field
 		}
 	}
 	if given.causes.Sources == 0 {
@@ -73,13 +122,13 @@ func (e *Evaluator) answered(call Call, given *unknown, answer Answer) any {
 	// Other arguments would find another object.
 	found := e.summarize(object)
 	other := derive(given, "lookup", found.id)
-	other.filled = len(object) > 0
+	other.filled, other.contents = len(object) > 0, newContents(0)
 	return &choice{ask(given, "as assumed", true), object, other, 2}
 }
 
 func (e *Evaluator) unanswered(call Call, args *unknown, standIn any) *unknown {
 	u := derive(args, "lookup")
-	u.standIn, u.invented = standIn, false
+	u.standIn, u.invented, u.causes = standIn, false, u.causes.withoutCode()
 	// A call that only other values than the assumed ones make is not asked for.
 	if e.unlikely(Assumed) {
 		u.causes.Sources |= Assumed
@@ -89,7 +138,7 @@ func (e *Evaluator) unanswered(call Call, args *unknown, standIn any) *unknown {
 	if i < 0 {
 		i, e.Unanswered = len(e.Unanswered), append(e.Unanswered, call)
 	}
-	u.causes = u.causes.With(Causes{Lookup, 1 << min(i, maxCalls-1)})
+	u.causes = u.causes.With(Causes{Sources: Lookup, Calls: 1 << min(i, maxCalls-1)})
 	return u
 }
 

@@ -51,7 +51,7 @@ func (e *Evaluator) iterate(l *loop, collection any) error {
 		_, err := e.each(c, func(v any) (any, error) { return nil, e.iterate(l, v) })
 		return err
 	case *unknown, Text:
-		return e.iterateUnknown(l, e.summarize(c))
+		return e.iterateUnknown(l, e.blur(c))
 	}
 	keys, elements, ok := e.elementsOf(collection)
 	if !ok {
@@ -95,24 +95,41 @@ func (e *Evaluator) iterateMap(l *loop, m map[string]any) error {
 	entries := maps.Clone(m)
 	rest, isOpen := entries[restKey]
 	delete(entries, restKey)
-	// Further entries may come before and after the known ones.
-	again := isOpen && e.furtherIterations(l, e.summarize(rest))
-	for _, key := range slices.Sorted(maps.Keys(entries)) {
+	// Further entries may come before, between and after the known ones.
+	var further *unknown
+	effect := changesNothing
+	if isOpen {
+		further = e.blur(rest)
+		effect = e.furtherIterations(l, further)
+	}
+	keys := slices.Sorted(maps.Keys(entries))
+	for i, key := range keys {
 		if err := e.iteration(l, e.exists(entries[key]), key, e.orElse(entries[key], nil)); err != nil {
 			return err
 		}
-	}
-	if again && len(entries) > 0 {
-		e.furtherIterations(l, e.summarize(rest))
+		isLast := i == len(keys)-1
+		if effect == readsState || effect == changesState && isLast {
+			e.furtherIterations(l, further)
+		}
 	}
 	return nil
+}
+
+func keyOf(collection *unknown, at string) *unknown {
+	key := derive(collection, "key", at)
+	key.shape = scalarShape
+	return key
+}
+
+func elementOf(collection *unknown, at string) *unknown {
+	return part(collection, collection.contents.elements(), "element", at)
 }
 
 func (e *Evaluator) iterateUnknown(l *loop, u *unknown) error {
 	keys, elements, _ := e.elementsOf(u.standIn) // other stand-ins have no elements
 	for i := range keys {
 		at := strconv.Itoa(i) + " at depth " + strconv.Itoa(e.loopDepth)
-		key, element := derive(u, "key", at), part(u, "element", at)
+		key, element := keyOf(u, at), elementOf(u, at)
 		key.standIn, element.standIn = keys[i], elements[i]
 		if err := e.iteration(l, ask(u, "reaches "+at, true), key, element); err != nil {
 			return err
@@ -147,63 +164,3 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 	}
 }
 
-// maxPasses ends the search for what a loop assigns to.
-const maxPasses = 8
-
-// furtherIterations stands for any number of elements that the stand-in lacks. It reports
-// whether they assign to anything outside the loop.
-//
-// What one iteration assigns, the next can read. So the body is repeated until all that it
-// assigns to was unknown at its start, and each result then depends on all the others.
-func (e *Evaluator) furtherIterations(l *loop, of *unknown) bool {
-	var last *branch
-	assigned, start := map[place]bool{}, e.tick()
-	for pass, more := 0, true; more; pass++ {
-		if pass == maxPasses {
-			e.budget.Exceed("a loop over an unknown value assigns to too many places")
-		}
-		at := "further " + strconv.Itoa(pass) + " at depth " + strconv.Itoa(e.loopDepth)
-		key, element := derive(of, "key", at), part(of, "element", at)
-		key.standIn, key.invented, element.invented = filler, true, true
-		when := e.decide(and(ask(of, at, false), e.truth(l.stopped.value).not()))
-		if when.test == nil {
-			return false
-		}
-		if last = e.explore(when, e.loopBody(l, key, element)); last.err != nil {
-			return len(assigned) > 0
-		}
-		e.emitBranch(last, true)
-		e.join(last, &branch{})
-		more = false
-		for _, w := range last.writes {
-			if e.births[w.place.dict].time < start { // the loop's own maps are new in every pass
-				more, assigned[w.place] = more || !assigned[w.place], true
-			}
-		}
-	}
-	// A map keeps its entries apart, and would make everything depend on all of them.
-	var results []any
-	for _, w := range last.writes {
-		if !holdsMap(w.after) {
-			results = append(results, w.after)
-		}
-	}
-	all := e.summarize(results)
-	for i, w := range last.writes {
-		result := w.after
-		if !holdsMap(result) {
-			u := derive(all, "loop result", strconv.Itoa(i))
-			u.invented, u.optional, result = true, w.variable == nil, u
-		}
-		e.rewrite(w, e.choose(ask(derive(all, of.id), "iterates further", false), result, e.read(w)))
-	}
-	return len(assigned) > 0
-}
-
-func holdsMap(v any) bool {
-	if c, ok := v.(*choice); ok {
-		return holdsMap(c.then) || holdsMap(c.otherwise)
-	}
-	_, isMap := asMap(v)
-	return isMap
-}

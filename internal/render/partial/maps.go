@@ -2,6 +2,8 @@ package partial
 
 import (
 	"maps"
+	"math"
+	"reflect"
 	"slices"
 )
 
@@ -34,10 +36,30 @@ func (e *Evaluator) mapFunction(name string, args []any) (result any, handled bo
 		return e.subset(name, args[0], args[1:])
 	case name == "keys" || name == "len":
 		return e.keyFunction(name, args)
+	case name == "values" && n == 1 && e.hasKnownKeys(args[0]):
+		result, err = e.call(name, args)
+	case name == "pluck" && n > 0 && allText(args[:1]) && e.hasKnownKeys(args[1:]...):
+		result, err = e.call(name, args)
 	default:
 		return nil, false, nil
 	}
 	return result, true, err
+}
+
+// hasKnownKeys reports whether all values are maps of which it is known which entries they have.
+func (e *Evaluator) hasKnownKeys(values ...any) bool {
+	for _, v := range values {
+		m, isMap := asMap(v)
+		if !isMap || m[restKey] != nil {
+			return false
+		}
+		for _, entry := range m {
+			if !e.exists(entry).is(true) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func allText(args []any) bool {
@@ -112,7 +134,7 @@ func (e *Evaluator) set(target, key, value any) (any, error) {
 	case !isMap || m == nil:
 		return nil, e.errorf("error calling set: the first argument is not a map")
 	case named:
-		e.store(m, name, value)
+		e.update(m, name, value)
 	case uncertain(key):
 		e.setAnyKey(m, e.summarize(key), value)
 	default:
@@ -122,7 +144,7 @@ func (e *Evaluator) set(target, key, value any) (any, error) {
 }
 
 func (e *Evaluator) setUnknown(u *unknown, key, value any) any {
-	e.edit(u, key, value)
+	e.modify(u, modification{operation: "set", key: key, value: value})
 	standIn, _ := asMap(u.standIn)
 	name, named := e.summarize(key).standIn.(string)
 	if standIn == nil || !named || e.unlikely(anySource) {
@@ -142,15 +164,16 @@ func (e *Evaluator) setAnyKey(m map[string]any, key *unknown, value any) {
 		names = append(names, likely)
 	}
 	for _, name := range names {
-		e.store(m, name, e.choose(ask(key, "is "+name, named && name == likely), value, e.entry(m, name)))
+		e.update(m, name, e.choose(ask(key, "is "+name, named && name == likely), value, e.entry(m, name)))
 	}
-	e.store(m, restKey, e.newRest("set", restOf(m), key, value))
+	e.update(m, restKey, e.newRest("set", restOf(m), key, value))
 }
 
-// newRest stands for the further entries that an operation gives a map.
+// newRest stands for the further entries of a map after an operation. From starts with the old ones.
 func (e *Evaluator) newRest(operation string, from ...any) *unknown {
 	u := derive(e.summarize(from), operation)
-	u.invented = false
+	u.invented, u.causes.code = false, u.causes.code.unseen()
+	u.contents = e.contentsOf(from...)
 	return u
 }
 
@@ -184,101 +207,9 @@ func (e *Evaluator) keyFunction(name string, args []any) (any, bool, error) {
 		keys[i] = e.keysOf(m)
 	}
 	result, err := e.opaqueFunction(name, keys)
+	if texts, ok := result.([]string); ok { // their order is random, so any branch may sort them
+		e.births[reflect.ValueOf(texts).Pointer()] = birth{texts, math.MaxInt}
+	}
 	return result, true, err
 }
 
-func (e *Evaluator) mergeAll(name string, args []any) (result any, err error) {
-	// Sprig's own assignments cannot be undone.
-	if len(e.branches) == 0 && e.known(args) {
-		return e.call(name, args)
-	}
-	result = args[0]
-	for _, source := range args[1:] {
-		if result, err = e.merge(name, result, source, 0); err != nil {
-			return nil, err
-		}
-	}
-	return result, nil
-}
-
-// merge modifies a map as Sprig does, entry by entry.
-func (e *Evaluator) merge(name string, target, source any, depth int) (any, error) {
-	e.visit(depth)
-	target = e.resolve(target)
-	if c, ok := target.(*choice); ok {
-		return e.each(c, func(side any) (any, error) { return e.merge(name, side, source, depth+1) })
-	}
-	into, targetOK := e.entries(target)
-	from, sourceOK := e.entries(source)
-	if !targetOK || !sourceOK {
-		return nil, e.errorf("wrong type for value; expected map[string]interface {}")
-	}
-	if into == nil {
-		into = map[string]any{}
-	}
-	if m, isMap := asMap(target); !isMap || m == nil {
-		e.created(into)
-	}
-	keys := keysOfAll(from)
-	if from[restKey] != nil {
-		keys = keysOfAll(from, into)
-	}
-	for _, key := range keys {
-		merged, err := e.mergeEntry(name, e.entry(into, key), e.entry(from, key), depth+1)
-		if err != nil {
-			return nil, err
-		}
-		e.store(into, key, merged)
-	}
-	if rest := from[restKey]; rest != nil {
-		e.store(into, restKey, e.newRest(name, restOf(into), rest))
-	}
-	if u, ok := target.(*unknown); ok {
-		e.edit(u, name, source)
-	}
-	return into, nil
-}
-
-func (e *Evaluator) mergeEntry(name string, old, given any, depth int) (any, error) {
-	old, given = e.resolve(old), e.resolve(given)
-	_, oldIsMap := asMap(old)
-	_, givenIsMap := asMap(given)
-	switch {
-	case isMissing(given):
-		return old, nil
-	case isMissing(old) && (given != nil || name == "mergeOverwrite"):
-		return given, nil
-	case oldIsMap && (givenIsMap || uncertain(given)):
-		return e.merge(name, old, e.orElse(given, nil), depth)
-	case givenIsMap && uncertain(old):
-		// The old entry is copied, so that what else reads it does not depend on the new one.
-		entries, ok := e.entries(old)
-		if ok {
-			return e.merge(name, e.clone(entries, false, 0), given, depth)
-		}
-	case name == "mergeOverwrite" && !givenIsMap && !uncertain(given):
-		return given, nil
-	case name == "mergeOverwrite" && isFilledText(given):
-		return given, nil
-	case name == "merge" && isFilledText(old):
-		return old, nil
-	case name == "merge" && !uncertain(old) && e.truth(old).is(true):
-		return old, nil
-	}
-	// Sprig decides about the rest.
-	const key = "entry"
-	pair := []any{map[string]any{}, map[string]any{}}
-	for i, v := range []any{old, given} {
-		if !isMissing(v) {
-			pair[i].(map[string]any)[key] = v
-		}
-	}
-	merged, err := e.opaqueFunction(name, pair)
-	return e.entryOf(merged, key), err
-}
-
-// isFilledText reports whether a value is an unknown text that is certainly there and not empty.
-func isFilledText(v any) bool {
-	u, ok := v.(*unknown)
-	return ok && u.filled && !u.optional
-}

@@ -5,10 +5,9 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 )
 
 // Text is a text with unknown parts.
@@ -30,6 +29,8 @@ type piece struct {
 	text, id string
 	causes   Causes
 	invented bool
+	// layout records how `indent` and `trim` change the real text of a hole or a branch.
+	layout string
 	// absent is true for a branch that the stand-ins do not take.
 	absent bool
 	// encoded, if set, is the map or list of which the hole is the YAML or JSON.
@@ -38,6 +39,8 @@ type piece struct {
 
 type encoded struct {
 	value any
+	// format is the function that wrote it.
+	format string
 	// leaves are its unknown parts. They are nil unless it is a map in YAML.
 	leaves []leaf
 }
@@ -71,25 +74,34 @@ func (t Text) present() []bool {
 }
 
 func (t Text) summary() *unknown {
-	var id, standIn strings.Builder
-	u, present, depth := &unknown{typed: true}, t.present(), 0
+	var id, standIn, run strings.Builder
+	u, present, depth := &unknown{typed: true, shape: scalarShape}, t.present(), 0
 	for i, p := range t {
 		switch p.kind {
 		case literal:
 			id.WriteString(p.text)
-			u.filled = u.filled || depth == 0 && p.text != ""
+			run.WriteString(p.text)
+			u.filled = u.filled || depth == 0 && strings.TrimSpace(p.text) != ""
 		case opening:
 			depth++
 		case closing:
 			depth--
 		}
 		if p.kind != literal {
-			id.WriteString("\x00" + string(rune('0'+p.kind)) + p.id)
+			id.WriteString("\x00" + string(rune('0'+p.kind)) + p.id + p.layout)
 		}
-		if u.causes = u.causes.With(p.causes); present[i] {
+		causes := p.causes
+		if p.kind == literal && (i == len(t)-1 || t[i+1].kind != literal) {
+			causes.code = codeOfText(run.String())
+			run.Reset()
+		}
+		if present[i] {
 			standIn.WriteString(p.text)
 			u.invented = u.invented || p.invented
+		} else {
+			causes.code = causes.code.unseen()
 		}
+		u.causes = u.causes.With(causes)
 	}
 	u.id, u.standIn = hash("text", id.String()), standIn.String()
 	return u
@@ -188,35 +200,69 @@ func (e *Evaluator) indent(t Text, width int, newline bool) any {
 	for _, p := range t {
 		e.budget.Allocate(len(p.text) + width*strings.Count(p.text, "\n"))
 		p.text = strings.ReplaceAll(p.text, "\n", "\n"+pad)
+		if p.kind == hole {
+			p.layout += "indent " + strconv.Itoa(width) + ";"
+		}
 		out = append(out, p)
 	}
 	return out.value()
 }
 
-// trim removes the white space around a text, and around each branch at its ends.
+// trim removes the white space around the text that the stand-ins give. What it removes from
+// the real text depends on the holes and branches at the ends, so their layout records it.
 func trim(t Text) Text {
 	t = slices.Clone(t)
-	present := t.present()
-	for i := 0; i < len(t); i++ {
-		if present[i] {
-			if t[i].text = strings.TrimLeftFunc(t[i].text, unicode.IsSpace); t[i].text != "" {
-				break
-			}
-		}
+	if len(t) == 1 && t[0].kind == hole && t[0].layout == "" {
+		t[0].text, t[0].id = strings.TrimSpace(t[0].text), hash("trim", t[0].id)
+		return t
 	}
-	for i := len(t) - 1; i >= 0; i-- {
-		if present[i] {
-			if t[i].text = strings.TrimRightFunc(t[i].text, unicode.IsSpace); t[i].text != "" {
-				break
-			}
-		}
+	forward := make([]int, len(t))
+	for i := range forward {
+		forward[i] = i
 	}
+	backward := slices.Clone(forward)
+	slices.Reverse(backward)
+	trimEnd(t, forward, "left", strings.TrimLeftFunc)
+	trimEnd(t, backward, "right", strings.TrimRightFunc)
 	for i := range t {
 		if t[i].kind == hole {
 			t[i].id = hash("trim", t[i].id)
+			t[i].layout += "within trim;"
 		}
 	}
 	return t
+}
+
+// trimEnd trims the pieces in an order, up to the first one that has text for certain.
+func trimEnd(t Text, order []int, side string, cut func(string, func(rune) bool) string) {
+	present, trimming, depth := t.present(), true, 0
+	var open []int
+	removed := ""
+	for _, i := range order {
+		p := &t[i]
+		switch p.kind {
+		case opening:
+			depth++
+		case closing:
+			depth--
+		}
+		if p.kind == hole || p.kind == opening {
+			open = append(open, i)
+		}
+		if trimming && present[i] {
+			kept := cut(p.text, unicode.IsSpace)
+			if p.kind == literal && (len(open) > 0 || depth != 0) {
+				removed += strconv.Itoa(len(open)) + strconv.Quote(strings.Replace(p.text, kept, "", 1))
+			}
+			p.text, trimming = kept, kept == ""
+		}
+		if p.kind == literal && depth == 0 && strings.TrimSpace(p.text) != "" {
+			break
+		}
+	}
+	for _, i := range open {
+		t[i].layout += "trim " + side + removed + ";"
+	}
 }
 
 // encode keeps the value beside its text, since charts pass maps between templates that way.
@@ -229,7 +275,7 @@ func (e *Evaluator) encode(name string, v any) (any, error) {
 	if len(text) != 1 {
 		return result, nil
 	}
-	text[0].encoded = &encoded{value: e.clone(v, true, 0)}
+	text[0].encoded = &encoded{value: e.clone(v, true, 0), format: name}
 	if u, ok := v.(*unknown); ok && u.invented && u.standIn == nil {
 		text[0].text = ""
 	}
@@ -238,7 +284,7 @@ func (e *Evaluator) encode(name string, v any) (any, error) {
 		_, isMap = asMap(e.summarize(v).standIn)
 		m, _ = e.entries(v)
 	}
-	if isMap && name == "toYaml" {
+	if isMap && m != nil && name == "toYaml" {
 		text[0].encoded.leaves = e.leaves(m, nil)
 	}
 	return text, nil
@@ -266,137 +312,25 @@ func (e *Evaluator) leaves(v any, path []string) (out []leaf) {
 	return out
 }
 
+// decode returns the value that a text encodes. With the stand-ins, that must be what the real
+// function gives: the way through YAML changes some values.
 func (e *Evaluator) decode(name string, v any) (any, error) {
+	decoded, err := e.opaqueFunction(name, []any{v})
 	text, _ := v.(Text)
 	text = slices.DeleteFunc(slices.Clone(text), func(p piece) bool { return p.kind == literal && strings.TrimSpace(p.text) == "" })
-	if len(text) == 1 && text[0].encoded != nil {
-		value := text[0].encoded.value
-		_, isMap := asMap(value)
-		_, isList := value.([]any)
-		if wantsList := strings.HasSuffix(name, "Array"); isList && wantsList || isMap && !wantsList {
-			return e.clone(value, true, 0), nil
-		}
+	if err != nil || len(text) != 1 || text[0].encoded == nil {
+		return decoded, err
 	}
-	return e.opaqueFunction(name, []any{v})
-}
-
-// capture returns the output of a template.
-func (e *Evaluator) capture(d definition, dot any) (Text, error) {
-	output := e.output
-	e.output = nil
-	err := e.run(d, dot)
-	output, e.output = e.output, output
-	return output, err
-}
-
-// maxRecursion ends a recursion that only an unknown value would end.
-const maxRecursion = 3
-
-func (e *Evaluator) include(name string, dot any) (any, error) {
-	d, ok := e.templates[name]
-	if !ok {
-		return nil, e.errorf("no template %q is defined", name)
+	value := text[0].encoded.value
+	_, isMap := asMap(value)
+	_, isList := value.([]any)
+	readable := text[0].encoded.format == "toJson" || strings.HasPrefix(name, "fromYaml")
+	if !readable || !isMap && !isList {
+		return decoded, nil
 	}
-	if e.calls[name] >= maxRecursion && e.unlikely(anySource) {
-		return e.anyOutput(name, dot), nil
+	value = e.clone(value, true, 0)
+	if !reflect.DeepEqual(e.summarize(value).standIn, e.summarize(decoded).standIn) {
+		return decoded, nil
 	}
-	e.calls[name]++
-	text, err := e.capture(d, dot)
-	e.calls[name]--
-	return text.value(), err
-}
-
-// anyOutput stands for the output of templates that are not evaluated.
-func (e *Evaluator) anyOutput(args ...any) *unknown {
-	u := derive(e.summarize(args), "any output", e.sources)
-	u.invented = true
-	return u
-}
-
-// includeAny calls a template whose name may be unknown.
-func (e *Evaluator) includeAny(name, dot any) (any, error) {
-	switch name := e.resolve(name).(type) {
-	case string:
-		return e.include(name, dot)
-	case *choice:
-		return e.each(name, func(side any) (any, error) { return e.includeAny(side, dot) })
-	}
-	return e.unknownCode(e.summarize(name), func(standIn string) (any, error) { return e.include(standIn, dot) }, func(u *unknown) any {
-		if u.causes.Has(Encrypted | Lookup) {
-			return e.anyOutput(u, dot)
-		}
-		return derive(u, "include")
-	})
-}
-
-// unknownCode runs the stand-in of a template's name or text. Other is the output if the
-// real one differs.
-func (e *Evaluator) unknownCode(u *unknown, run func(string) (any, error), other func(*unknown) any) (any, error) {
-	standIn, isText := u.standIn.(string)
-	if !isText || u.invented {
-		return other(u), nil
-	}
-	return e.fork(ask(u, "as assumed", true), func() (any, error) { return run(standIn) }, func() (any, error) { return other(u), nil })
-}
-
-// tpl takes a hidden text for one without actions, apart from those of its stand-in.
-func (e *Evaluator) tpl(source, dot any) (any, error) {
-	switch source := e.resolve(source).(type) {
-	case string:
-		return e.tplString(source, dot)
-	case *choice:
-		return e.each(source, func(side any) (any, error) { return e.tpl(side, dot) })
-	case Text:
-		return e.tplText(source, dot)
-	case *unknown:
-		if standIn, _ := source.standIn.(string); !strings.Contains(standIn, "{{") {
-			return source, nil
-		}
-		return e.unknownCode(e.edited(source), func(standIn string) (any, error) { return e.tplString(standIn, dot) }, func(u *unknown) any { return derive(u, "tpl") })
-	}
-	return nil, e.errorf("wrong type for value; expected string; got %T", source)
-}
-
-func (e *Evaluator) tplText(source Text, dot any) (any, error) {
-	if !slices.ContainsFunc(source, func(p piece) bool { return strings.Contains(p.text, "{{") }) {
-		return source, nil
-	}
-	// Only the stand-in is run, so actions in the other branches may read anything.
-	present, skipsActions := source.present(), false
-	for i, p := range source {
-		skipsActions = skipsActions || !present[i] && strings.Contains(p.text, "{{")
-	}
-	u := *source.summary()
-	u.invented = false
-	return e.unknownCode(&u, func(standIn string) (any, error) { return e.tplString(standIn, dot) }, func(u *unknown) any {
-		if skipsActions {
-			return e.anyOutput(u, dot)
-		}
-		return derive(u, "tpl")
-	})
-}
-
-func (e *Evaluator) tplString(source string, dot any) (any, error) {
-	if !strings.Contains(source, "{{") {
-		return strings.ReplaceAll(source, noValue, ""), nil
-	}
-	e.budget.Allocate(len(source) + 1024*strings.Count(source, "{{"))
-	if strings.Count(source, "{{") > sandbox.MaxActions {
-		e.budget.Exceed("tpl: the template has more than %d actions", sandbox.MaxActions)
-	}
-	f, err := Parse("", source)
-	if err != nil {
-		return nil, e.errorf("cannot parse template")
-	}
-	if len(f.defines) > 0 {
-		templates := e.templates
-		defer func() { e.templates = templates }()
-		e.templates = maps.Clone(templates)
-		e.addDefinitions(f)
-	}
-	text, err := e.capture(definition{f, f.main}, dot)
-	for i := range text {
-		text[i].text = strings.ReplaceAll(text[i].text, noValue, "")
-	}
-	return text.value(), err
+	return value, nil
 }

@@ -42,6 +42,9 @@ type Causes struct {
 	Sources Source
 	// Calls has a bit for each entry of Evaluator.Unanswered. The last bit serves the rest.
 	Calls uint64
+	// carried has a bit for each placeholder of a loop that the value depends on.
+	carried uint64
+	code    code
 }
 
 // Has reports whether one of the sources is among the causes.
@@ -49,7 +52,34 @@ func (c Causes) Has(sources Source) bool { return c.Sources&sources != 0 }
 
 // With joins causes.
 func (c Causes) With(other Causes) Causes {
-	return Causes{c.Sources | other.Sources, c.Calls | other.Calls}
+	return Causes{c.Sources | other.Sources, c.Calls | other.Calls, c.carried | other.carried, c.code | other.code}
+}
+
+// withoutCode gives the causes of what depends on a value, but holds none of its text.
+func (c Causes) withoutCode() Causes {
+	c.code = 0
+	return c
+}
+
+// shape is what is known of the type of a value.
+type shape uint8
+
+const (
+	anyShape shape = iota
+	// noMapShape may be a list, which may hold maps.
+	noMapShape
+	scalarShape
+)
+
+// shapeOf is the shape of a visible value. What overrides it is taken to have the same.
+func shapeOf(v any) shape {
+	switch v.(type) {
+	case string, bool, float64, int, int64:
+		return scalarShape
+	case []any:
+		return noMapShape
+	}
+	return anyShape
 }
 
 // unknown is a value of which only a stand-in is known.
@@ -63,8 +93,13 @@ type unknown struct {
 	typed, filled bool
 	// optional is true for the entry of a map that may lack the key.
 	optional bool
-	// root is the id of the unknown value of which this one is a part, if it is one.
-	root string
+	// verbatim is true for a value, or a part of one, as a wholly hidden source may give it.
+	verbatim bool
+	shape    shape
+	// contents are nil if the value holds no map or list.
+	contents *contents
+	// edits is the digest of the writes to the contents that the id covers.
+	edits string
 }
 
 // choice is one of two values. It keeps maps apart, so that their entries stay known.
@@ -89,13 +124,16 @@ func Assume(id string, value any, source Source) any {
 	if source == Capability { // it is the same cluster, whatever its stand-in is
 		given = &unknown{standIn: value}
 	}
-	return &unknown{id: hash("assumed", id, given.id), causes: given.causes.With(Causes{Sources: source}), standIn: given.standIn}
+	return &unknown{
+		id: hash("assumed", id, given.id), causes: given.causes.With(Causes{Sources: source}), standIn: given.standIn,
+		verbatim: source == Assumed && given.causes.Sources == 0, contents: newContents(0),
+	}
 }
 
 // Ciphertext returns the value that SOPS encrypted. SOPS leaves empty texts as they are.
 func Ciphertext(text string, standIn any, typed bool) any {
 	_, isText := standIn.(string)
-	return &unknown{id: hash("encrypted", text), causes: Causes{Sources: Encrypted}, standIn: standIn, typed: typed, filled: typed && isText}
+	return &unknown{id: hash("encrypted", text), causes: Causes{Sources: Encrypted}, standIn: standIn, typed: typed, filled: typed && isText, shape: scalarShape}
 }
 
 // Open marks values as ones that an unreadable layer may change or add to, except for
@@ -118,11 +156,12 @@ func open(values, overrides, global map[string]any, id string) {
 		case !overridden:
 			u := *new(Evaluator).summarize(value)
 			u.id, u.optional, u.typed, u.filled = hash(id, key, u.id), true, false, false
+			u.verbatim, u.shape, u.contents = u.causes.Sources&^Assumed == 0, shapeOf(u.standIn), newContents(0)
 			u.causes.Sources |= Assumed
 			values[key] = &u
 		}
 	}
-	values[restKey] = &unknown{id: id, causes: Causes{Sources: Assumed}}
+	values[restKey] = &unknown{id: id, causes: Causes{Sources: Assumed}, verbatim: true, contents: newContents(0)}
 }
 
 func hash(parts ...string) string {
@@ -156,6 +195,14 @@ func asMap(v any) (map[string]any, bool) {
 		return v, true
 	}
 	return nil, false
+}
+
+func plainList[T any](items []T) []any {
+	list := make([]any, len(items))
+	for i, item := range items {
+		list[i] = item
+	}
+	return list
 }
 
 // uncertain reports whether a value itself, as opposed to what it holds, is unknown.
@@ -220,19 +267,22 @@ func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 	case Text:
 		return v.summary()
 	case missing:
-		return &unknown{id: "missing", standIn: v, optional: true}
+		return &unknown{id: "missing", standIn: v, optional: true, shape: scalarShape}
 	case *choice:
 		then, otherwise := bothSides(e, v, func(side any) *unknown { return e.summarizeAt(side, depth+1) })
-		chosen := otherwise
+		chosen, other := otherwise, then
 		if v.when.likely() {
-			chosen = then
+			chosen, other = then, otherwise
 		}
+		causes := v.when.causes.With(then.causes).With(otherwise.causes)
+		causes.code |= other.causes.code.unseen()
 		return &unknown{
-			id: hash("choice", v.when.key(), then.id, otherwise.id), causes: v.when.causes.With(then.causes).With(otherwise.causes),
+			id: hash("choice", v.when.key(), then.id, otherwise.id), causes: causes,
 			standIn: chosen.standIn, invented: chosen.invented, optional: then.optional || otherwise.optional,
+			shape: min(then.shape, otherwise.shape),
 		}
 	case []any:
-		u, ids, items := &unknown{typed: true}, []string{"list"}, make([]any, len(v))
+		u, ids, items := &unknown{typed: true, shape: noMapShape}, []string{"list"}, make([]any, len(v))
 		for i, item := range v {
 			part := e.summarizeAt(item, depth+1)
 			ids, items[i] = append(ids, part.id), part.standIn
@@ -241,7 +291,7 @@ func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 		u.id, u.standIn = hash(ids...), items
 		return u
 	}
-	return &unknown{id: hash(plainID(v)), standIn: v, typed: true}
+	return &unknown{id: hash(plainID(v)), causes: Causes{code: codeOf(reflect.ValueOf(v))}, standIn: v, typed: true, shape: shapeOf(v)}
 }
 
 func (e *Evaluator) summarizeMap(m map[string]any, depth int) *unknown {
@@ -249,6 +299,7 @@ func (e *Evaluator) summarizeMap(m map[string]any, depth int) *unknown {
 	for _, key := range slices.Sorted(maps.Keys(m)) {
 		part := e.summarizeAt(m[key], depth+1)
 		ids, u.causes = append(ids, key, part.id), u.causes.With(part.causes)
+		u.causes.code |= codeOfText(key)
 		if key != restKey && !isMissing(part.standIn) {
 			entries[key], u.invented = part.standIn, u.invented || part.invented
 		}
@@ -268,47 +319,17 @@ func derive(from *unknown, operation ...string) *unknown {
 }
 
 // part is derive for what a value holds, which a template can modify through it.
-func part(of *unknown, operation ...string) *unknown {
+func part(of *unknown, within *contents, operation ...string) *unknown {
 	u := derive(of, operation...)
-	u.root = of.rootID()
-	return u
-}
-
-func (u *unknown) rootID() string {
-	if u.root != "" {
-		return u.root
-	}
-	return u.id
-}
-
-// edit records that a template modifies an unknown map. All that is read from the same
-// unknown value afterwards depends on the arguments.
-func (e *Evaluator) edit(u *unknown, args ...any) {
-	edit := derive(e.summarize(args), "edit", u.id)
-	for _, b := range e.branches {
-		edit.id, edit.causes = hash(edit.id, b.when.key()), edit.causes.With(b.when.causes)
-	}
-	if earlier := e.edits[u.rootID()]; earlier != nil {
-		edit.id, edit.causes = hash(earlier.id, edit.id), edit.causes.With(earlier.causes)
-	}
-	e.edits[u.rootID()] = edit
-}
-
-func (e *Evaluator) edited(u *unknown) *unknown {
-	edit := e.edits[u.rootID()]
-	if edit == nil {
-		return u
-	}
-	out := *u
-	out.id, out.causes, out.root = hash(u.id, edit.id), u.causes.With(edit.causes), u.rootID()
-	return &out
+	u.contents, u.verbatim = within, of.verbatim
+	return taken(u)
 }
 
 // same reports whether two values are certainly the same. Maps must be the same map.
 func same(a, b any) bool {
 	if x, ok := a.(*unknown); ok {
 		y, ok := b.(*unknown)
-		return ok && x.id == y.id && x.optional == y.optional
+		return ok && x.id == y.id && x.optional == y.optional && x.contents == y.contents
 	}
 	x, y := reflect.ValueOf(a), reflect.ValueOf(b)
 	switch {
@@ -345,7 +366,15 @@ func (e *Evaluator) clone(v any, asJSON bool, depth int) any {
 	case *unknown:
 		out := *e.edited(v)
 		out.standIn = e.clone(v.standIn, asJSON, depth+1)
+		if v.contents != nil {
+			out.contents, out.edits = newContents(e.tick()), ""
+		}
 		return &out
+	case []string:
+		if asJSON && v != nil {
+			return plainList(v)
+		}
+		return e.createdWithin(slices.Clone(v))
 	case int, int64:
 		if asJSON {
 			return float64(reflect.ValueOf(v).Int())
