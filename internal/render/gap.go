@@ -27,6 +27,8 @@ type Gap struct {
 	// Holds is the list of OnlyListed: ConfigMaps, Secrets and Namespaces that a pool may refer
 	// to, and kinds that the setting machineKinds may name.
 	Holds []kinds.Link
+	// Assumption, if set, is what must be true of hidden inputs for the extent to hold.
+	Assumption string
 	// Uses are the objects that the part may read, beside those that Digest covers.
 	Uses []kinds.Link
 	// Err is the underlying error, for errors.Is.
@@ -102,6 +104,8 @@ func UnavailableGap(err error) Gap {
 	}
 	how := "check its URL, version and credentials, give a local copy with --source"
 	switch {
+	case errors.Is(remote.Err, fetch.ErrNotInCopy) && errors.Is(remote.Err, fetch.ErrDisabled):
+		how = "add that version to the folder of --source, run with --fetch"
 	case errors.Is(remote.Err, fetch.ErrDisabled):
 		how = "run with --fetch, give a local copy with --source"
 	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):

@@ -27,7 +27,10 @@ func (r *Recipe) HiddenInput(reason, token string) {
 			return
 		}
 		gap.Extent, gap.Holds = OnlyListed, out.templatedLinks()
-		if len(gap.Holds) > 0 {
+		for _, other := range out.Gaps {
+			gap.Assumption = cmp.Or(gap.Assumption, other.Assumption)
+		}
+		if len(gap.Holds) > 0 || gap.Assumption != "" {
 			out.Gaps = append(out.Gaps, gap)
 		}
 	})
@@ -46,7 +49,7 @@ func (out *Output) templatedLinks() []kinds.Link {
 		}
 	}
 	for _, unrendered := range out.Gaps {
-		links = append(links, lists.Filter(unrendered.Holds, func(l kinds.Link) bool { return l.Group != "" })...)
+		links = append(links, lists.Filter(unrendered.Holds, func(l kinds.Link) bool { return l.Group != "" || l == AnyInHouseKind })...)
 	}
 	return links
 }
@@ -58,6 +61,9 @@ func (o *Object) Link() kinds.Link {
 	}
 	return kinds.Link{Kind: o.Kind, Name: o.Name}
 }
+
+// AnyInHouseKind matches every kind of the setting machineKinds, and no object: none has its name.
+var AnyInHouseKind = kinds.Link{Name: "?"}
 
 // MayBeInHouse reports whether only the setting machineKinds can relate a kind to machines.
 func MayBeInHouse(gk checks.GroupKind) bool {

@@ -30,6 +30,8 @@ type Opaque struct {
 	Field string
 	// Token is the same on both sides if the real value is.
 	Token string
+	// Layout is a part of the token that stored approvals do not hold: how a chart puts the field together.
+	Layout string
 	// Reason completes a sentence that begins with the field.
 	Reason string
 	// Masked is true if the field holds a stand-in, which must not be compared.
@@ -40,6 +42,8 @@ type Opaque struct {
 	Assumed bool
 	// Computed is true if the token stands for how a chart computes the field.
 	Computed bool
+	// Unanswered is true if the field depends on a `lookup` without an answer.
+	Unanswered bool
 	// Guard is true if the token stands for the conditions under which the object exists.
 	Guard bool
 }
@@ -99,7 +103,7 @@ func WhyHidden(text string) string {
 // Tokens joins the tokens of the opaque fields outside the metadata.
 func (o *Object) Tokens() string {
 	return strings.Join(lists.Pick(o.Opaque, func(field Opaque) (string, bool) {
-		return field.Token, !strings.HasPrefix(field.Field, "metadata.")
+		return field.Token + field.Layout, !strings.HasPrefix(field.Field, "metadata.")
 	}), "")
 }
 
@@ -128,21 +132,6 @@ func (o *Object) PublicContent() string {
 		return strings.Join(slices.Sorted(maps.Keys(manifest.Data(o.Object))), ",")
 	}
 	return o.Public(o.Value, "metadata", "status")
-}
-
-// AffectsMachines reports whether a field can replace machines. Labels, annotations and
-// sizes are updated in place.
-func AffectsMachines(field []string) bool {
-	if len(field) == 0 {
-		return true
-	}
-	if i := slices.Index(field, "metadata"); i >= 0 && i+1 < len(field) {
-		if field[i+1] == "labels" || field[i+1] == "annotations" {
-			return false
-		}
-	}
-	sizes := []string{"spec.minSize", "spec.maxSize", "spec.scaling.minSize", "spec.scaling.maxSize"}
-	return field[0] != "status" && field[len(field)-1] != "replicas" && !slices.Contains(sizes, strings.Join(field, "."))
 }
 
 // DestinationOf names the cluster to which a definition sends its objects, "" for its own.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -30,6 +31,11 @@ func isClusterSecret(o *checks.Object) bool {
 func newPool(g *Graph) pool {
 	p := pool{}
 	for _, n := range slices.Concat(g.delivered, g.layout) {
+		for _, o := range n.unbuiltSources() {
+			key := UnbuiltKey(o.Reference())
+			p[key] = append(p[key], provided{o, n})
+			g.NoteURL(o.Find("spec", "url").Text())
+		}
 		for _, o := range n.objects() {
 			if o.Group() == manifest.FluxSource || manifest.ContentOf(o.GroupKind()) == manifest.Values {
 				ref := o.Reference()
@@ -52,6 +58,29 @@ func newPool(g *Graph) pool {
 		}
 	}
 	return p
+}
+
+// UnbuiltKey is the key in the pool for a Flux source in the files of a unit that does not build.
+// Its namespace is not known, since the build may set it.
+func UnbuiltKey(source checks.Reference) checks.Reference {
+	return checks.Reference{GroupKind: checks.GroupKind{Group: "unbuilt." + source.Group, Kind: source.Kind}, Name: source.Name}
+}
+
+// unbuiltSources lists the Flux sources in the files of a unit that does not build. The cluster
+// keeps what the unit delivered last, so other units can still use them.
+func (n *node) unbuiltSources() (sources []*Object) {
+	isBroken := func(gap Gap) bool { return gap.Cause == Broken }
+	if n.Recipe == nil || n.output == nil || len(n.output.Objects) > 0 || !slices.ContainsFunc(n.output.Gaps, isBroken) {
+		return nil
+	}
+	for _, name := range lists.Filter(n.inputs, discover.IsManifest) {
+		for _, o := range n.Graph.store.File(n.Graph.Tree, name).Objects {
+			if o.Group() == manifest.FluxSource && o.Find("spec", "url").Exists() {
+				sources = append(sources, &Object{Object: o})
+			}
+		}
+	}
+	return sources
 }
 
 // lookup is what a unit found under a name.

@@ -242,7 +242,7 @@ func (r *Recipe) ClaimFolder(s *Source, dir string) {
 }
 
 func (e *RemoteError) Error() string {
-	if errors.Is(e.Err, fetch.ErrDisabled) {
+	if errors.Is(e.Err, fetch.ErrDisabled) && !errors.Is(e.Err, fetch.ErrNotInCopy) {
 		return e.What
 	}
 	return e.What + ": " + e.Err.Error()

@@ -97,6 +97,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		result.Objects += s.objects()
 	}
 	result.Merge(describeChanges(result.Changes))
+	result.Merge(describeAssumptions(gaps))
 	result.Merge(checks.Result{NotEvaluated: notEvaluated(missing)})
 	return result, nil
 }

@@ -64,7 +64,7 @@ func (c gapChange) disposition() (Disposition, string) {
 	case c.reach == undelivered:
 		return NoEffect, c.reason
 	case c.reach == noMachineOutput:
-		return NoEffect, "it can produce nothing machine-related"
+		return NoEffect, producesNoMachines
 	case c.reach == noMachineFiles:
 		return NoEffect, "none of its files is machine-related"
 	}

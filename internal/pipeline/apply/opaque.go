@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"go.yaml.in/yaml/v3"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -21,14 +23,20 @@ func (o *Outcome) compareOpaque(stored bool) {
 	if kinds.RoleOf(o.GroupKind) == kinds.Pool && !slices.ContainsFunc(now, isGuard) {
 		before = slices.DeleteFunc(slices.Clone(before), isGuard)
 	}
-	var masked [][]string
+	var masked, unanswered [][]string
 	for _, sides := range [][2][]render.Opaque{{now, before}, {before, now}} {
 		for _, field := range sides[0] {
-			// Against a cluster, the rules themselves report a variable without a value.
-			if stored && !field.Masked || slices.ContainsFunc(sides[1], func(other render.Opaque) bool { return other.Token == field.Token }) {
+			same := func(other render.Opaque) bool { return other.Token == field.Token && other.Layout == field.Layout }
+			if slices.ContainsFunc(sides[1], same) {
 				continue
 			}
 			keys := manifest.Keys(field.Field)
+			switch {
+			case stored && field.Unanswered && !field.Guard && render.AffectsMachines(keys):
+				unanswered = append(unanswered, keys)
+			case stored && !field.Masked: // against a cluster, the rules themselves report a variable without a value
+				continue
+			}
 			if field.Assumed && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) {
 				continue
 			}
@@ -41,6 +49,40 @@ func (o *Outcome) compareOpaque(stored bool) {
 		}
 	}
 	o.Desired[0] = restore(o.Desired[0], o.Old[0], masked)
+	o.Desired[0] = withStoredFields(o.Desired[0], o.Old[0], unanswered)
+}
+
+// withStoredFields gives fields the value that they have in the cluster, or none. What a chart
+// writes when `lookup` finds nothing says nothing about what it will write.
+func withStoredFields(o, stored *checks.Object, fields [][]string) *checks.Object {
+	if len(fields) == 0 {
+		return o
+	}
+	return manifest.Edited(o, func(root *yaml.Node) {
+		for _, field := range fields {
+			field = comparablePart(o.Value, stored.Value, field)
+			if old := manifest.Get(stored.Value, field); old.Present() {
+				manifest.Set(root, field, old.Node())
+			} else if manifest.Get(o.Value, field).Present() {
+				manifest.Set(root, field, nil)
+			}
+		}
+	})
+}
+
+// comparablePart cuts a path at the first field that one side lacks, or at a list whose items
+// cannot be paired.
+func comparablePart(now, old checks.Value, field []string) []string {
+	for i, key := range field {
+		if now.IsList() && len(now.Items()) != len(old.Items()) {
+			return field[:i]
+		}
+		now, old = manifest.Get(now, []string{key}), manifest.Get(old, []string{key})
+		if !now.Present() || !old.Present() {
+			return field[:i+1]
+		}
+	}
+	return field
 }
 
 func isGuard(field render.Opaque) bool { return field.Guard }

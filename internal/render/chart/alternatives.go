@@ -62,13 +62,12 @@ func (u *unknownMarker) poolOf(d partial.Document) *render.Object {
 func hasOnlyRole(d partial.Document, role kinds.Role) bool {
 	all := kindsOf(d)
 	other := func(gk checks.GroupKind) bool { return kinds.RoleOf(gk) != role }
-	computed := func(s partial.Scalar) bool { return s.Computed }
-	return len(all) > 0 && !slices.ContainsFunc(all, other) && !slices.ContainsFunc(d.Kinds, computed)
+	return len(all) > 0 && !slices.ContainsFunc(all, other) && !slices.ContainsFunc(d.Kinds, isComputed)
 }
 
 func (u *unknownMarker) markAlternative(pool *render.Object, template string, d partial.Document) {
 	content := allFields(d)
-	pool.Opaque = append(pool.Opaque, render.Opaque{Field: "spec", Token: content.Token, Reason: u.reason(content.Causes), Assumed: true, Computed: true})
+	pool.Opaque = append(pool.Opaque, render.Opaque{Field: "spec", Token: content.Token, Layout: content.Layout, Reason: u.reason(content.Causes), Assumed: true, Computed: true})
 	// A base without the release has no token to compare, and may hold the other form. So a
 	// gap remains, which is the same in all revisions.
 	u.missing(template, d, partial.Field{Token: manifest.Hash("another form", d.Kinds[0].Text), Causes: content.Causes})

@@ -3,12 +3,9 @@ package chart
 import (
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
-
-	sigsyaml "sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -156,16 +153,7 @@ func boundRelease(r *render.Recipe, rel *Release, out *render.Output) {
 		}
 		return
 	}
-	text, err := sigsyaml.Marshal([]Values{options.Values, options.Defaults})
-	if err != nil {
-		return
-	}
-	texts := append(slices.Clone(rel.PostRenderers), string(text))
-	hidden := r.Definition() != nil && rel.Incomplete
-	if render.WhyHidden(string(text)) != "" {
-		hidden = true
-	}
-	out.Gaps[0] = Bound(r, out.Gaps[0], c, hidden, texts...)
+	out.Gaps[0] = limitsOf(r.Graph, c, visibleTexts(rel, options)).bound(out.Gaps[0], hidingOf(r, rel, options))
 	out.Unbounded = out.Gaps[0].Extent != render.OnlyListed
 }
 
@@ -216,13 +204,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	if rel.rendered != nil {
 		rel.rendered(c, rendered, out)
 	}
-	markUnknown(r, rel, options.Values, rendered, out)
-	if rendered.Undetermined != "" {
-		gap := render.Gap{Reason: "it is not known what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, Cause: render.Latent}
-		gap = Bound(r, gap, c, true, fmt.Sprint(options.Values))
-		out.Gaps = append(out.Gaps, gap)
-		out.Unbounded = out.Unbounded || gap.Extent != render.OnlyListed
-	}
+	markUnknown(r, rel, c, options, rendered, out)
 	return nil
 }
 

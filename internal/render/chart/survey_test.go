@@ -17,7 +17,7 @@ func TestWhatATemplateHolds(t *testing.T) {
 		"kind: ExternalSecret\nmetadata:\n  name: login\n":                            nil,
 		"kind: Secret\nmetadata:\n  name: {{ .Values.name }}\ndata:\n  id_rsa.pub: a": {{Kind: "Secret"}},
 	} {
-		var b bounds
+		var b limits
 		b.widen(text)
 		require.ElementsMatch(t, want, lists.Filter(b.holds, b.mayMatter), text)
 	}

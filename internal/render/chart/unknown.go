@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v3"
 
@@ -31,7 +32,9 @@ type unknownMarker struct {
 	*render.Recipe
 	rel      *Release
 	rendered *helm.Output
-	out      *render.Output
+	// limits are those of the chart and its visible values.
+	limits func() limits
+	out    *render.Output
 	// reaching are the unsettled causes that can reach a field that rolls.
 	reaching partial.Causes
 	// encrypted is true if an encrypted value can reach such a field.
@@ -40,8 +43,9 @@ type unknownMarker struct {
 	alternatives map[string]*render.Object
 }
 
-func markUnknown(r *render.Recipe, rel *Release, given Values, rendered *helm.Output, out *render.Output) {
+func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, rendered *helm.Output, out *render.Output) {
 	u := &unknownMarker{Recipe: r, rel: rel, rendered: rendered, out: out}
+	u.limits = sync.OnceValue(func() limits { return limitsOf(r.Graph, c, visibleTexts(rel, options)) })
 	u.findAlternatives()
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
@@ -53,8 +57,14 @@ func markUnknown(r *render.Recipe, rel *Release, given Values, rendered *helm.Ou
 	}
 	// The approval of a pool holds only stand-ins, so it must not cover new ciphertext.
 	if u.encrypted {
-		digest := manifest.Hash(lists.Set(ciphertext.FindAllString(fmt.Sprint(given), -1))...)
+		digest := manifest.Hash(lists.Set(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
 		out.Gaps = append(out.Gaps, render.Gap{Reason: "a field that can replace machines takes encrypted values", How: render.ReviewIt, Digest: digest, Cause: render.Latent, Extent: render.OnlyFields})
+	}
+	if rendered.Undetermined != "" {
+		gap := render.Gap{Reason: "it is not known what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, Cause: render.Latent}
+		gap = u.limits().bound(gap, hidingOf(r, rel, options))
+		out.Gaps = append(out.Gaps, gap)
+		out.Unbounded = out.Unbounded || gap.Extent != render.OnlyListed
 	}
 }
 
@@ -72,7 +82,7 @@ func (u *unknownMarker) document(template string, d partial.Document) {
 		u.markAlternative(pool, template, d)
 		return
 	}
-	if d.Text == "" || len(objects) == 0 || len(lists.Distinct(kindsOf(d))) > 1 {
+	if d.Text == "" || len(objects) == 0 || len(lists.Distinct(kindsOf(d))) > 1 || reachOf(d) == reachesByType {
 		u.missing(template, d, allFields(d))
 	}
 }
@@ -95,7 +105,8 @@ func (u *unknownMarker) object(o *render.Object, d partial.Document) {
 	var standIns [][]string
 	for i, field := range append([]partial.Field{d.Guard}, d.Fields...) {
 		at := manifest.Get(o.Value, field.Path)
-		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
+		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
+		mark.Unanswered = field.Causes.Has(partial.Lookup)
 		if field.Causes.Has(partial.Lookup) { // a chart keeps a random value by looking it up
 			o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })
 		} else if field.Causes.Sources == partial.Random {
@@ -151,11 +162,21 @@ func identifies(field []string) bool {
 func (u *unknownMarker) reachesMachines(o *render.Object) bool {
 	switch gk := o.GroupKind(); {
 	case manifest.DefinesUnit(gk):
-		return render.DestinationOf(o.Object) == ""
+		return deliversLocally(o)
 	case manifest.ContentOf(gk) == manifest.Values:
 		return u.readByMachines(o.Name)
 	}
 	return kinds.MachineRelated(o.Object) && kinds.RoleOf(o.GroupKind()) != kinds.Auxiliary
+}
+
+// deliversLocally reports whether a unit sends its objects to the management cluster. Any other
+// is an add-on of a workload cluster.
+func deliversLocally(unit *render.Object) bool {
+	config := unit.Find("spec", "kubeConfig") // as a Giant Swarm App has it
+	if config.Find("inCluster").Text() == "false" && config.Find("secret", "name").Text() != "" {
+		return false
+	}
+	return render.DestinationOf(unit.Object) == ""
 }
 
 // readByMachines reports whether the content of a ConfigMap or Secret can replace machines.
@@ -163,7 +184,7 @@ func (u *unknownMarker) reachesMachines(o *render.Object) bool {
 func (u *unknownMarker) readByMachines(name string) bool {
 	showsClusterAPI := false
 	for _, o := range u.out.Objects {
-		localUnit := manifest.DefinesUnit(o.GroupKind()) && render.DestinationOf(o.Object) == ""
+		localUnit := manifest.DefinesUnit(o.GroupKind()) && deliversLocally(o)
 		reads := localUnit || o.Group() == kinds.HyperShift
 		if reads && o.Mentions(name) {
 			return true
@@ -183,19 +204,38 @@ func holdsNodeConfig(o *render.Object) bool {
 
 // allFields joins the fields of a document that can replace machines.
 func allFields(d partial.Document) partial.Field {
-	all, tokens := d.Guard, []string{d.Guard.Token}
+	all, tokens, layouts := d.Guard, []string{d.Guard.Token}, d.Guard.Layout
 	for _, field := range d.Fields {
 		if render.AffectsMachines(field.Path) {
 			tokens, all.Causes = append(tokens, field.Token), all.Causes.With(field.Causes)
+			layouts += field.Layout
 		}
 	}
-	all.Token = manifest.Hash(tokens...)
+	all.Token, all.Layout = manifest.Hash(tokens...), layouts
 	return all
+}
+
+// reachByType decides about a document of which it is not known what it is.
+func (u *unknownMarker) reachByType(d partial.Document) (r reach, assumption string) {
+	causes := typeCauses(d)
+	switch {
+	case causes.Has(partial.Encrypted | partial.Lookup), u.limits().unbounded:
+		return reachesMachines, ""
+	case !causes.Has(partial.Assumed) && !d.Guard.Causes.Has(partial.Assumed) && len(d.Kinds) > 0:
+		return reachesByName, "" // only visible text gives its type
+	case u.rel.ReadOverrides != nil && u.limits().hasWorkloads:
+		return reachesByName, noPoolInValues
+	}
+	return reachesMachines, ""
 }
 
 // missing records a document that other values may give, or give as another kind.
 func (u *unknownMarker) missing(template string, d partial.Document, content partial.Field) {
 	gap := render.Gap{Digest: content.Token, How: u.advice(content.Causes), Cause: render.Latent}
+	// The approval of a chart without a definition holds this digest. What it hides are capabilities.
+	if content.Layout != "" && (u.Definition() != nil || content.Causes.Has(^partial.Capability)) {
+		gap.Digest = manifest.Hash(content.Token, content.Layout)
+	}
 	if u.rel.Source != nil {
 		gap.Position = checks.Position{File: template, Line: 1}
 	}
@@ -204,6 +244,9 @@ func (u *unknownMarker) missing(template string, d partial.Document, content par
 		what = "a " + d.Kinds[0].Text
 	}
 	gap.Reason = path.Base(template) + " may give " + what + " that is not rendered: it " + u.reason(content.Causes)
+	if reach == reachesByType {
+		reach, gap.Assumption = u.reachByType(d)
+	}
 	switch reach {
 	case reachesNothing:
 		return
@@ -219,80 +262,6 @@ func (u *unknownMarker) missing(template string, d partial.Document, content par
 	}
 	u.out.Unbounded = u.out.Unbounded || gap.Extent != render.OnlyListed
 	u.out.Gaps = append(u.out.Gaps, gap)
-}
-
-// reach says how a document can affect machines.
-type reach int
-
-const (
-	reachesNothing reach = iota
-	// reachesByName is for what matters only if a pool refers to it, or machineKinds names it.
-	reachesByName
-	// reachesIfEdited is for what replaces no machines by merely existing.
-	reachesIfEdited
-	reachesMachines
-)
-
-func reachOf(d partial.Document) reach {
-	if len(d.Kinds) == 0 || len(d.APIVersions) == 0 {
-		return reachesMachines
-	}
-	most := reachesNothing
-	computed := func(s partial.Scalar) bool { return s.Computed }
-	for _, kind := range d.Kinds {
-		switch {
-		case slices.ContainsFunc(d.APIVersions, computed) && !render.BuiltInKind(kind.Text):
-			return reachesMachines
-		case kind.Computed && !slices.ContainsFunc(d.APIVersions, isBuiltInAPI):
-			return reachesMachines
-		case strings.HasSuffix(kind.Text, "List"):
-			return reachesMachines
-		}
-	}
-	for _, gk := range kindsOf(d) {
-		most = max(most, reachOfKind(gk))
-	}
-	return most
-}
-
-func reachOfKind(gk checks.GroupKind) reach {
-	switch role := kinds.RoleOf(gk); {
-	case role == kinds.Template, manifest.ContentOf(gk) == manifest.Definitions:
-		return reachesIfEdited
-	case role == kinds.Auxiliary:
-		return reachesNothing
-	case kinds.InAPI(gk.Group), role == kinds.Product:
-		return reachesMachines
-	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, render.MayBeInHouse(gk):
-		return reachesByName
-	}
-	return reachesNothing
-}
-
-func isBuiltInAPI(apiVersion partial.Scalar) bool {
-	return render.BuiltInGroup(checks.GroupOf(apiVersion.Text))
-}
-
-// kindsOf lists the kinds that the branches of a document give it.
-func kindsOf(d partial.Document) (all []checks.GroupKind) {
-	for _, apiVersion := range d.APIVersions {
-		for _, kind := range d.Kinds {
-			all = append(all, checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text})
-		}
-	}
-	return all
-}
-
-func linksOf(d partial.Document) []kinds.Link {
-	return lists.Distinct(lists.Map(kindsOf(d), func(gk checks.GroupKind) kinds.Link {
-		switch {
-		case manifest.MakesSecret(gk):
-			return kinds.Link{Kind: manifest.Secret.Kind}
-		case d.Name.Computed:
-			return kinds.Link{Group: gk.Group, Kind: gk.Kind}
-		}
-		return kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: d.Name.Text}
-	}))
 }
 
 // fieldName writes a path as checks.Value does. The whole document counts as its spec.

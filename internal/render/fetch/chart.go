@@ -35,7 +35,7 @@ func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 			return c.remoteChart(ctx, ref)
 		}
 		data, err := c.localChart(ctx, local, ref)
-		if !errors.Is(err, errNotInCopy) {
+		if !errors.Is(err, ErrNotInCopy) {
 			return data, err
 		}
 		data, remoteErr := c.remoteChart(ctx, ref)

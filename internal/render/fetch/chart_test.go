@@ -291,6 +291,6 @@ func TestLocalCharts(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, "2.0.0", chart.Version())
 	}
-	assert.ErrorIs(t, chartError(t, from(url, dir+"/charts/pool"), url, "1.0.0"), errNotInCopy)
+	assert.ErrorIs(t, chartError(t, from(url, dir+"/charts/pool"), url, "1.0.0"), ErrNotInCopy)
 	assert.ErrorIs(t, chartError(t, from(url, dir+"/missing"), url, "1.0.0"), os.ErrNotExist)
 }

@@ -24,7 +24,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 )
 
-var errNotInCopy = errors.New("that version is not in the local copy")
+// ErrNotInCopy says that the folder of --source lacks a version of a chart.
+var ErrNotInCopy = errors.New("that version is not in the local copy")
 
 func (c *Client) localChartPath(ref chartRef) (string, bool) {
 	if local, ok := c.local[NormalizeURL(ref.request().source)]; ok {
@@ -58,7 +59,7 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 	}
 	found, err := index.Get(name, version)
 	if err != nil {
-		return nil, fmt.Errorf("%w %s", errNotInCopy, local)
+		return nil, fmt.Errorf("%w %s", ErrNotInCopy, local)
 	}
 	c.record(ref.request(), entry{Resolved: ref.resolution(found.Version)}, false)
 	if info, err := os.Stat(found.URLs[0]); err == nil && info.IsDir() {

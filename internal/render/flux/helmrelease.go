@@ -106,10 +106,22 @@ func (rel *helmRelease) findChart(spec checks.Value) error {
 			return nil
 		}
 	}
-	if url == "" {
-		return &render.RemoteError{What: "its chart is remote, and " + ref.Kind + " " + ref.Name + " is not in the repository", Name: name, Err: errNoSource}
+	if url != "" {
+		return nil
 	}
-	return nil
+	what := "its chart is remote, and " + ref.Kind + " " + ref.Name
+	if unbuilt := unbuiltSources(r, ref, source); len(unbuilt) > 0 {
+		return &render.RemoteError{What: what + " (" + r.Graph.Display(unbuilt[0].Origin.File) + ") is in a kustomization that does not build", Name: name, Err: errUnbuiltSource}
+	}
+	return &render.RemoteError{What: what + " is not in the repository", Name: name, Err: errNoSource}
+}
+
+// unbuiltSources finds a source that no unit delivers in the files of those that do not build.
+func unbuiltSources(r *render.Recipe, ref checks.Reference, delivered render.Found) []*render.Object {
+	if delivered.Object != nil || len(delivered.Delivered) > 0 {
+		return nil
+	}
+	return lists.Filter(r.Find(render.UnbuiltKey(ref)), func(o *render.Object) bool { return o.Namespace == "" || o.Namespace == ref.Namespace })
 }
 
 // setDefaults reads which files replace the chart's values.yaml.
@@ -160,6 +172,9 @@ func (rel *helmRelease) chartInRepository(ref checks.Reference, source render.Fo
 			version = cmp.Or(strings.TrimPrefix(selected, "semver:"), "latest")
 		}
 	}
+	if unbuilt := unbuiltSources(r, ref, source); len(unbuilt) == 1 && ref.Kind == "HelmRepository" {
+		url = unbuilt[0].Find("spec", "url").Text()
+	}
 	r.Record(render.InApproval, ref.Kind, ref.Name)
 	dependOnCopies(r, artifactCopies(r, ref))
 	for _, delivered := range source.Delivered {
@@ -190,7 +205,10 @@ func (rel *helmRelease) versionMark(c *helm.Chart) (mark render.Opaque, changes 
 	return render.Opaque{Token: manifest.Hash("generation", rel.helmChartSpec, c.Version()), Reason: "depends on the chart version, to which valuesFiles adds the generation of the HelmChart"}, true
 }
 
-var errNoSource = errors.New("add that object to the input, so that --fetch knows the URL")
+var (
+	errNoSource      = errors.New("add that object to the input, so that --fetch knows the URL")
+	errUnbuiltSource = errors.New("repair that kustomization, so that the URL and version are known")
+)
 
 // chartProbe is what shows that a path of a source is a chart.
 func chartProbe(name string) string {

@@ -12,6 +12,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"helm.sh/helm/v4/pkg/chart/common"
@@ -130,18 +131,27 @@ func cloneChart(c *chart.Chart) *chart.Chart {
 	return &clone
 }
 
-// Data returns the files of the chart and its dependencies that templates can take text from.
+// Data returns the files of the chart and its dependencies that templates can take manifests
+// from. That leaves out Markdown, and the comments of values.yaml, which often show examples.
 func (c *Chart) Data() (texts [][]byte) {
 	for queue := []*chart.Chart{c.root}; len(queue) > 0; queue = append(queue[1:], queue[0].Dependencies()...) {
 		for _, f := range queue[0].Files {
-			texts = append(texts, f.Data)
+			if !markdownFile.MatchString(f.Name) {
+				texts = append(texts, f.Data)
+			}
 		}
 		if f := rawFile(queue[0], "values.yaml"); f != nil {
-			texts = append(texts, f.Data)
+			texts = append(texts, commentLine.ReplaceAll(f.Data, nil))
 		}
 	}
 	return texts
 }
+
+var (
+	markdownFile = regexp.MustCompile(`\.md(?:\.gotmpl)?$`)
+	// commentLine leaves out a line with an action, which may be in a text for `tpl`.
+	commentLine = regexp.MustCompile(`(?m)^[ \t]*#(?:[^{\n]|\{[^{\n])*$`)
+)
 
 // Templates returns the templates of the chart and its dependencies, by Manifest.Template.
 func (c *Chart) Templates() map[string][]byte {

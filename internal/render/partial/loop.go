@@ -163,4 +163,3 @@ func (e *Evaluator) loopBody(l *loop, key, element any) func() (any, error) {
 		return nil, e.list(element, l.node.List)
 	}
 }
-

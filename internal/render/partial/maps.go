@@ -212,4 +212,3 @@ func (e *Evaluator) keyFunction(name string, args []any) (any, bool, error) {
 	}
 	return result, true, err
 }
-

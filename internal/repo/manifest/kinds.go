@@ -123,3 +123,8 @@ func Mentioned(text string) Content {
 	}
 	return c
 }
+
+// MayBeUnitKind reports whether a kind of that name defines a unit in some API group.
+func MayBeUnitKind(kind string) bool {
+	return slices.ContainsFunc(unitKinds, func(gk checks.GroupKind) bool { return gk.Kind == kind })
+}

@@ -1,0 +1,23 @@
+package kinds
+
+import (
+	"slices"
+	"strings"
+)
+
+// MayBeMachineKind reports whether a kind of that name is machine-related in some API group.
+// It is for a template that computes its apiVersion.
+func MayBeMachineKind(kind string) bool {
+	switch {
+	case MayDescribe("", kind):
+		return true
+	case strings.HasSuffix(kind, "Config"), strings.HasSuffix(kind, "Machine"): // of a provider or a product
+		return true
+	}
+	return slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && slices.Contains(m.kinds, kind) })
+}
+
+// HasMachineKinds reports whether any kind of an API group is machine-related.
+func HasMachineKinds(group string) bool {
+	return InAPI(group) || slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && m.group == group })
+}

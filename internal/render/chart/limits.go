@@ -1,0 +1,219 @@
+package chart
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	sigsyaml "sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// limits say what the texts of a chart and its values can produce, whichever way they are rendered.
+type limits struct {
+	// unbounded is true if that may be machine-related, or a unit.
+	unbounded bool
+	// holds are the kinds that a pool may refer to.
+	holds []kinds.Link
+	// hasSSHKey is true if the text names the key from which HyperShift reads one.
+	hasSSHKey bool
+	// hasWorkloads is true if a template gives pods.
+	hasWorkloads bool
+	// passesValues is true if a template writes whole documents that come from values.
+	passesValues bool
+	// computesAPI is true if a template computes an apiVersion, and computesType if it also
+	// computes the kind beside it.
+	computesAPI, computesType bool
+	// namesMachineTypes is true if the text has a part of a type that is machine-related or a unit.
+	namesMachineTypes bool
+}
+
+var (
+	// computedAPI matches an apiVersion with an action in it, or the key in a call of dict or set.
+	computedAPI  = regexp.MustCompile(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`)
+	kindLine     = regexp.MustCompile(`(?m)^(?:\{\{[^}\n]*\}\})?\s{0,4}["']?kind["']?\s*:\s*["']?(\w+|\{\{)`)
+	anyKind      = regexp.MustCompile(`^(?:\s*\{\{[^}]*\}\})*["']?kind["']?\s*:`)
+	literalKind  = regexp.MustCompile(`^["']?kind["']?\s*:\s*["']?(\w+)["']?\s*(?:#.*)?$`)
+	workloadLine = regexp.MustCompile(`(?m)^kind:.*\b(?:Deployment|DaemonSet|StatefulSet|CronJob)\b|^kind: *\{\{[^\n]*\n(?s:.*?)\n +containers:`)
+	// machineTypePart matches the API groups of machines and units, and the kinds of pools.
+	machineTypePart = regexp.MustCompile(`cluster\.x-k8s\.io|hypershift\.openshift\.io|\b(?:MachineDeployment|MachinePool|KubeadmControlPlane|HostedCluster|NodePool|HelmRelease|Kustomization)\b`)
+	// literalName matches a name without an action in it, as the first key of the metadata.
+	literalName   = regexp.MustCompile(`(?m)^metadata:[ \t]*\n[ \t]+name:[ \t]*["']?([\w.-]+)["']?[ \t]*$`)
+	documentStart = regexp.MustCompile(`(?m)^---`)
+)
+
+// limitsOf joins the limits of a chart with those of further texts.
+func limitsOf(g *render.Graph, c *helm.Chart, texts []string) limits {
+	l := surveyOf(g, c).limits
+	l.holds = slices.Clone(l.holds)
+	for _, text := range texts {
+		l.widen(text)
+	}
+	return l
+}
+
+// visibleTexts are the inputs of a release beside its chart.
+func visibleTexts(rel *Release, options helm.Release) []string {
+	values := []Values{options.Values, options.Defaults}
+	text, err := sigsyaml.Marshal(values)
+	if err != nil {
+		text = fmt.Append(nil, values)
+	}
+	return append(slices.Clone(rel.PostRenderers), string(text))
+}
+
+func (l *limits) widen(text string) {
+	if kinds.Mentioned(text) || manifest.Mentioned(text).Has(manifest.Definitions) {
+		l.unbounded = true
+	}
+	l.hasSSHKey = l.hasSSHKey || strings.Contains(text, "id_rsa.pub")
+	l.namesMachineTypes = l.namesMachineTypes || machineTypePart.MatchString(text)
+	for _, document := range documentStart.Split(text, -1) {
+		l.addComputedAPIs(document)
+		l.addKinds(document)
+	}
+	if l.computesType && l.namesMachineTypes {
+		l.unbounded = true
+	}
+}
+
+// addComputedAPIs judges each computed apiVersion by the kind beside it.
+func (l *limits) addComputedAPIs(document string) {
+	for _, at := range computedAPI.FindAllStringIndex(document, -1) {
+		l.computesAPI = true
+		beside := kindsBeside(document, at[0])
+		if len(beside) == 0 || slices.Contains(beside, "") {
+			l.computesType = true
+		}
+		if slices.ContainsFunc(beside, mayBeRelatedKind) {
+			l.unbounded = true
+		}
+	}
+}
+
+// kindsBeside lists the values of `kind` in the map whose apiVersion is at an offset, in all of
+// its branches. A computed one is empty.
+func kindsBeside(document string, offset int) (found []string) {
+	start := strings.LastIndex(document[:offset], "\n") + 1
+	if strings.Trim(document[start:offset], " -") != "" {
+		return nil // it is in flow style, or in an action
+	}
+	indent := strings.Repeat(" ", offset-start)
+	var before []string
+	if !strings.Contains(document[start:offset], "-") {
+		before = strings.Split(document[:start], "\n")
+		slices.Reverse(before)
+	}
+	for _, lines := range [][]string{before, strings.Split(document[start:], "\n")[1:]} {
+		for _, line := range lines {
+			field, sameMap := strings.CutPrefix(line, indent)
+			content := strings.TrimSpace(line)
+			if !sameMap && content != "" && !strings.HasPrefix(content, "{{") {
+				break
+			}
+			if !anyKind.MatchString(field) {
+				continue
+			}
+			kind := ""
+			if m := literalKind.FindStringSubmatch(field); m != nil {
+				kind = m[1]
+			}
+			found = append(found, kind)
+		}
+	}
+	return found
+}
+
+func (l *limits) addKinds(document string) {
+	found := kindLine.FindAllStringSubmatch(document, -1)
+	for _, m := range found {
+		held, name := []string{m[1]}, ""
+		switch {
+		case m[1] == "{{":
+			held = []string{manifest.ConfigMap.Kind, manifest.Secret.Kind}
+		case strings.HasSuffix(m[1], "Secret"): // controllers turn these into Secrets, of any name
+			held = []string{manifest.Secret.Kind}
+		}
+		if names := literalName.FindAllStringSubmatch(document, 2); len(found) == 1 && len(names) == 1 && held[0] == m[1] {
+			name = names[0][1]
+		}
+		for _, kind := range held {
+			if link := (kinds.Link{Kind: kind, Name: name}); !slices.Contains(l.holds, link) {
+				l.holds = append(l.holds, link)
+			}
+		}
+	}
+}
+
+// mayMatter leaves out computed names that would otherwise match every Namespace with a pool,
+// and every Secret although the only one that reaches nodes is an SSH key.
+func (l *limits) mayMatter(link kinds.Link) bool {
+	switch {
+	case link.Name != "":
+		return true
+	case link.Kind == manifest.Secret.Kind:
+		return l.hasSSHKey
+	}
+	return link.Kind != manifest.Namespace.Kind
+}
+
+// hiding says what a release takes that cannot be read.
+type hiding int
+
+const (
+	hidesNothing hiding = iota
+	// hidesSource is for a source of values that is wholly encrypted or not in the repository.
+	hidesSource
+	// hidesValues is for single values. Their keys may show that they are whole objects.
+	hidesValues
+)
+
+// noPoolInValues is the assumption on which an add-on with a hidden source of values passes.
+const noPoolInValues = "its hidden values bring in no pool through a list such as `extraObjects`"
+
+func hidingOf(r *render.Recipe, rel *Release, options helm.Release) hiding {
+	switch {
+	case render.WhyHidden(fmt.Sprint(options.Values, options.Defaults)) != "", len(options.Assumed) > 0:
+		return hidesValues
+	case rel.ReadOverrides != nil:
+		return hidesSource
+	case r.Definition() != nil && rel.Incomplete:
+		return hidesValues
+	}
+	return hidesNothing
+}
+
+// bound notes in the gap of a chart if it can produce nothing machine-related and no unit.
+func (l limits) bound(gap render.Gap, hides hiding) render.Gap {
+	takesObjects := hides != hidesNothing && (l.passesValues || l.computesType)
+	switch {
+	case l.unbounded:
+		return gap
+	case takesObjects && hides == hidesSource && l.hasWorkloads:
+		gap.Assumption = noPoolInValues
+	case takesObjects:
+		return gap
+	}
+	gap.Extent, gap.Holds = render.OnlyListed, lists.Filter(l.holds, l.mayMatter)
+	if l.computesType {
+		gap.Holds = append(gap.Holds, render.AnyInHouseKind)
+	}
+	slices.SortFunc(gap.Holds, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })
+	return gap
+}
+
+// Bound notes in the gap of a chart that is not rendered if its templates and the texts of its
+// values can produce nothing machine-related and no unit.
+func Bound(r *render.Recipe, gap render.Gap, c *helm.Chart, hasHiddenValues bool, texts ...string) render.Gap {
+	hides := hidesNothing
+	if hasHiddenValues {
+		hides = hidesValues
+	}
+	return limitsOf(r.Graph, c, texts).bound(gap, hides)
+}

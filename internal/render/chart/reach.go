@@ -1,0 +1,161 @@
+package chart
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file says what a document can be that depends on unknown inputs.
+
+// reach says how a document can affect machines.
+type reach int
+
+const (
+	reachesNothing reach = iota
+	// reachesByName is for what matters only if a pool refers to it, or machineKinds names it.
+	reachesByName
+	// reachesByType is for a document whose unknown inputs decide what it is.
+	reachesByType
+	// reachesIfEdited is for what replaces no machines by merely existing.
+	reachesIfEdited
+	reachesMachines
+)
+
+// typesOf gives the types of the objects in a document: its own, and those of a list's items.
+func typesOf(d partial.Document) []partial.Types {
+	isList := func(kind partial.Scalar) bool { return strings.HasSuffix(kind.Text, "List") }
+	hasItems := len(d.Items.Kinds)+len(d.Items.APIVersions) > 0
+	switch {
+	case !hasItems:
+		return []partial.Types{d.Types}
+	case slices.ContainsFunc(d.Kinds, isList), slices.ContainsFunc(d.Kinds, isComputed):
+		return []partial.Types{d.Types, d.Items}
+	}
+	return []partial.Types{d.Types}
+}
+
+func isComputed(s partial.Scalar) bool { return s.Computed }
+
+func reachOf(d partial.Document) reach {
+	most := reachesNothing
+	for _, types := range typesOf(d) {
+		if len(types.Kinds) == 0 || len(types.APIVersions) == 0 {
+			most = max(most, reachesByType)
+		}
+		for _, apiVersion := range types.APIVersions {
+			for _, kind := range types.Kinds {
+				most = max(most, reachOfType(apiVersion, kind))
+			}
+		}
+	}
+	return most
+}
+
+func reachOfType(apiVersion, kind partial.Scalar) reach {
+	gk := checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text}
+	probable := reachOfKind(gk)
+	switch {
+	case !apiVersion.Computed && !kind.Computed:
+		return probable
+	case !apiVersion.Computed && isUnrelatedAPI(apiVersion.Text):
+		return max(probable, reachesByName)
+	case !apiVersion.Computed:
+		return reachesMachines
+	case kind.Computed:
+		return max(probable, reachesByType)
+	case mayBeRelatedKind(kind.Text):
+		return reachesMachines
+	}
+	return probable
+}
+
+// isUnrelatedAPI reports whether no kind of an API is machine-related or a unit.
+func isUnrelatedAPI(apiVersion string) bool {
+	return !kinds.HasMachineKinds(checks.GroupOf(apiVersion)) && !manifest.Mentioned(apiVersion).Has(manifest.Definitions)
+}
+
+// mayBeRelatedKind reports whether some API has a kind of that name that is machine-related or a unit.
+func mayBeRelatedKind(kind string) bool {
+	return !render.BuiltInKind(kind) && (kinds.MayBeMachineKind(kind) || manifest.MayBeUnitKind(kind))
+}
+
+func reachOfKind(gk checks.GroupKind) reach {
+	switch role := kinds.RoleOf(gk); {
+	case role == kinds.Template, manifest.ContentOf(gk) == manifest.Definitions:
+		return reachesIfEdited
+	case role == kinds.Auxiliary:
+		return reachesNothing
+	case kinds.InAPI(gk.Group), role == kinds.Product:
+		return reachesMachines
+	case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace, render.MayBeInHouse(gk):
+		return reachesByName
+	}
+	return reachesNothing
+}
+
+// typeCauses are the unknown inputs that decide what a document is.
+func typeCauses(d partial.Document) (causes partial.Causes) {
+	for _, field := range d.Fields {
+		path := field.Path
+		if len(path) > 0 && path[0] == "items" {
+			path = path[min(2, len(path)):]
+		}
+		if len(path) == 0 || path[0] == "apiVersion" || path[0] == "kind" {
+			causes = causes.With(field.Causes)
+		}
+	}
+	return causes
+}
+
+// kindsOf lists the kinds that the branches of a document give it.
+func kindsOf(d partial.Document) (all []checks.GroupKind) {
+	for _, apiVersion := range d.APIVersions {
+		for _, kind := range d.Kinds {
+			all = append(all, checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text})
+		}
+	}
+	return all
+}
+
+// linksOf lists the objects that a document may give, as far as its text names their types.
+func linksOf(d partial.Document) (links []kinds.Link) {
+	for i, types := range typesOf(d) {
+		name := ""
+		if i == 0 && !d.Name.Computed {
+			name = d.Name.Text
+		}
+		for _, apiVersion := range types.APIVersions {
+			for _, kind := range types.Kinds {
+				links = append(links, linksOfType(apiVersion, kind, name)...)
+			}
+		}
+	}
+	return lists.Distinct(links)
+}
+
+func linksOfType(apiVersion, kind partial.Scalar, name string) (links []kinds.Link) {
+	gk := checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text}
+	if kind.Computed && !apiVersion.Computed {
+		if gk.Group == "" {
+			links = append(links, kinds.Link{Kind: manifest.ConfigMap.Kind, Name: name}, kinds.Link{Kind: manifest.Secret.Kind, Name: name})
+		} else {
+			links = append(links, kinds.Link{Group: gk.Group, Name: name})
+		}
+	}
+	switch {
+	case gk.Kind == "":
+		return links
+	case manifest.MakesSecret(gk):
+		return append(links, kinds.Link{Kind: manifest.Secret.Kind})
+	case apiVersion.Computed && !render.BuiltInKind(gk.Kind):
+		return append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: name}, kinds.Link{Kind: gk.Kind, Name: name})
+	}
+	return append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: name})
+}
