@@ -141,6 +141,12 @@ func TestForbiddenLookup(t *testing.T) {
 	rolls, got = c.check(t, config, stableIf(`not (lookup "v1" "ServiceAccount" .Release.Namespace "").items`), nil)
 	assert.Equal(t, "unknown", rolls, got)
 
+	// What the chart writes when it finds nothing differs from the running pool, but proves no rollout.
+	for _, version := range []string{"{{ with " + account + " }}v1.33.1{{ end }}", "v1.33.1\n      {{- if not " + account + " }}\n      failureDomain: a\n      {{- end }}"} {
+		rolls, got = c.check(t, config, version, nil)
+		assert.Equal(t, "unknown", rolls, got)
+	}
+
 	addOn := map[string]string{"chart/templates/map.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: info\ndata:\n  absent: '{{ empty " + account + " }}'\n"}
 	rolls, got = c.check(t, config, "v1.33.1", addOn)
 	assert.Equal(t, "no", rolls, "the result reaches no pool: %v", got)

@@ -41,8 +41,9 @@ var (
 	anyKind      = regexp.MustCompile(`^(?:\s*\{\{[^}]*\}\})*["']?kind["']?\s*:`)
 	literalKind  = regexp.MustCompile(`^["']?kind["']?\s*:\s*["']?(\w+)["']?\s*(?:#.*)?$`)
 	workloadLine = regexp.MustCompile(`(?m)^kind:.*\b(?:Deployment|DaemonSet|StatefulSet|CronJob)\b|^kind: *\{\{[^\n]*\n(?s:.*?)\n +containers:`)
-	// machineTypePart matches the API groups of machines and units, and the kinds of pools.
-	machineTypePart = regexp.MustCompile(`cluster\.x-k8s\.io|hypershift\.openshift\.io|\b(?:MachineDeployment|MachinePool|KubeadmControlPlane|HostedCluster|NodePool|HelmRelease|Kustomization)\b`)
+	// machineTypePart matches the API groups of machines, and a value that is the kind of a pool or a unit.
+	machineTypePart = regexp.MustCompile(`cluster\.x-k8s\.io|hypershift\.openshift\.io|` +
+		`(?m)(?:: +|["'])(?:MachineDeployment|MachinePool|Kubeadm\w+|HostedCluster|NodePool|HelmRelease|Kustomization)(?:["']|$)`)
 	// literalName matches a name without an action in it, as the first key of the metadata.
 	literalName   = regexp.MustCompile(`(?m)^metadata:[ \t]*\n[ \t]+name:[ \t]*["']?([\w.-]+)["']?[ \t]*$`)
 	documentStart = regexp.MustCompile(`(?m)^---`)
@@ -88,11 +89,14 @@ func (l *limits) addComputedAPIs(document string) {
 	for _, at := range computedAPI.FindAllStringIndex(document, -1) {
 		l.computesAPI = true
 		beside := kindsBeside(document, at[0])
-		if len(beside) == 0 || slices.Contains(beside, "") {
-			l.computesType = true
-		}
-		if slices.ContainsFunc(beside, mayBeRelatedKind) {
-			l.unbounded = true
+		l.computesType = l.computesType || len(beside) == 0
+		for _, kind := range beside {
+			switch {
+			case kind == "", strings.HasSuffix(kind, "Config"): // many operators have such kinds
+				l.computesType = true
+			case mayBeRelatedKind(kind):
+				l.unbounded = true
+			}
 		}
 	}
 }

@@ -82,6 +82,10 @@ func TestTagsAsEachControllerReadsThem(t *testing.T) {
 			assert.Equal(t, chartArchive(t, test.want), data, test)
 		}
 	}
+	data, err := online(s).Artifact(t.Context(), Artifact{URL: url + "/pool", Version: "semver:*", MediaType: helmLayer, Chart: true})
+	require.NoError(t, err)
+	assert.Equal(t, chartArchive(t, "2.0.0+build"), data, "Flux reads _ as + if the source selects Helm's layer")
+
 	for want, a := range map[string]Artifact{
 		"no such chart":         {Version: "1.1"},
 		"invalid version range": {Version: "semver:latest"},

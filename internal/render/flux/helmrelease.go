@@ -118,7 +118,9 @@ func (rel *helmRelease) findChart(spec checks.Value) error {
 
 // unbuiltSources finds a source that no unit delivers in the files of those that do not build.
 func unbuiltSources(r *render.Recipe, ref checks.Reference, delivered render.Found) []*render.Object {
-	if delivered.Object != nil || len(delivered.Delivered) > 0 {
+	// One without a URL is a patch that the build did not get to.
+	hasURL := func(o *render.Object) bool { return o != nil && o.Find("spec", "url").Exists() }
+	if hasURL(delivered.Object) || slices.ContainsFunc(delivered.Delivered, hasURL) {
 		return nil
 	}
 	return lists.Filter(r.Find(render.UnbuiltKey(ref)), func(o *render.Object) bool { return o.Namespace == "" || o.Namespace == ref.Namespace })

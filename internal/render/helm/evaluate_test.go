@@ -95,6 +95,14 @@ func TestTokensCoverTheBranchesThatAreNotTaken(t *testing.T) {
 	}
 }
 
+func TestErrorsOfTplQuoteNoPartOfAPassword(t *testing.T) {
+	for _, password := range []string{"a{{hunter2}}b", "a{{ $hunter2 }}", `{{ "hunter2 }}`, "{{ 0hunter2 }}", `{{ include "hunter2" . }}`, "{{ .Values.password.hunter2 }}"} {
+		failed := renderError(t, files{"templates/a.yaml": "a: {{ tpl .Values.password . }}"}, Release{Values: map[string]any{"password": password}})
+		assert.NotContains(t, failed.Error(), "hunter2")
+		assert.Equal(t, "c/templates/a.yaml", failed.File)
+	}
+}
+
 func TestStandInsPassTheSchema(t *testing.T) {
 	f := files{
 		"values.schema.json": `{"required": ["key"], "properties": {"key": {"pattern": "^[0-9]+$"}, "size": {"enum": ["s"]}}}`,

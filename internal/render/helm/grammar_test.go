@@ -46,7 +46,7 @@ var rules = map[string][]string{
 		`(printf "%s-%s" «text» «text»)`, "«run»", "«run»", "(«run» | trim)",
 	},
 	"run": {
-		`(include "«name»" «context»)`, `(include $.Values.choice «context»)`, `(include (print $.Values.choice "") «context»)`,
+		`(include "«name»" «context»)`, `(include $.Values.helper «context»)`, `(include (print $.Values.choice "") «context»)`,
 		`(include "deep" (dict "m" «map» "v" «text»))`, `(tpl «code» «context»)`, `(tpl «code» «context»)`,
 	},
 	"code": {
@@ -131,7 +131,7 @@ spec:
   three: {{ toJson «read» }}
 `},
 
-	"visible": {`{size: «word», zone: «word», secret: visible, choice: «name», lines: visible, yaml: "{}", "on": false, count: 1,
+	"visible": {`{helper: «name», size: «word», zone: «word», secret: visible, choice: «name», lines: visible, yaml: "{}", "on": false, count: 1,
  tags: {a: «word», b: «word»}, items: [«word»], pools: {a: {a: «word», b: «word»}, b: {k: {a: «word»}}},
  scripts: {a: '«script»', b: '«script»', k: '«script»'}}`},
 	"hidden": {`{secret: "«word»,«word»,«word»", choice: «name», lines: "«word»\n«word»", yaml: "«name»: {«name»: «word»}", "on": «truth», count: «digit»«hidden more»«hidden pools»}`},

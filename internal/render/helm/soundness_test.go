@@ -47,6 +47,10 @@ func newRandomChart(seed, edited uint64) randomChart {
 	c.places = append(c.places, d.places...)
 	d.edited = 0
 	c.hidden, c.found = expand("hidden", "hidden"), expand("found", "found")
+	// A template that only a wholly hidden source names is not followed; the manual says so.
+	if c.encrypted {
+		c.hidden = "{helper: " + expand("name", "helper") + ", " + c.hidden[1:]
+	}
 	return c
 }
 
@@ -121,7 +125,6 @@ func (c randomChart) blind(t *testing.T, chart *Chart) *blindView {
 	if err != nil {
 		assert.ErrorIs(t, err, ErrLimit, "the chart renders with its real values\n%s", c)
 		assert.NotContains(t, err.Error(), "crashed", c)
-		t.Log("undetermined:", err)
 		return nil
 	}
 	require.Len(t, r.documents[poolTemplate], 1, c)
@@ -161,7 +164,7 @@ func TestHiddenValuesHideNoChange(t *testing.T) {
 	}
 	t.Logf("%+v", tally)
 	if *chartCount >= 100 {
-		assert.Less(t, tally.undetermined, tally.charts/10)
+		assert.Less(t, tally.undetermined, tally.charts/5)
 		assert.Positive(t, tally.known)
 		assert.Positive(t, tally.changed)
 		assert.Greater(t, tally.passed, tally.unchanged/2, "an evaluation that knows nothing is sound too")

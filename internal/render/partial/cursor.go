@@ -263,9 +263,9 @@ const maxIndent = 1 << 24
 func (c *cursor) record(l pendingLine, parent []string, startsField bool) {
 	guards := slices.DeleteFunc(slices.Clone(l.marks), func(m mark) bool { return m.role != guardMark })
 	add := func(path []string, marks ...mark) {
-		c.draft.lines = append(c.draft.lines, line{path: untilAbsentItem(path), marks: slices.Concat(guards, marks), absent: l.absent})
+		c.draft.lines = append(c.draft.lines, line{path: untilAbsentItem(path), fullPath: path, marks: slices.Concat(guards, marks), absent: l.absent})
 	}
-	l.path = untilAbsentItem(l.path)
+	l.path, l.fullPath = untilAbsentItem(l.path), l.path
 	c.draft.lines = append(c.draft.lines, l.line)
 	if startsField && len(l.structural) > 0 {
 		add(parent, l.structural...)

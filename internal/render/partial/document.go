@@ -79,7 +79,8 @@ const (
 )
 
 type line struct {
-	path []string
+	// path is that of the field, and fullPath goes on into a list item that the stand-ins lack.
+	path, fullPath []string
 	// text is the line without stand-ins, and shown with them.
 	text, shown string
 	marks       []mark
@@ -167,9 +168,9 @@ var flowName = regexp.MustCompile(`^\{ *name: +["']?([\w.-]+)["']? *[,}]`)
 
 // identify takes the type or the name from a line.
 func (d *Document) identify(l line) {
-	types, path := &d.Types, strings.Join(l.path, "\x00")
-	if len(l.path) > 0 && l.path[0] == "items" {
-		types, path = &d.Items, strings.Join(l.path[min(2, len(l.path)):], "\x00")
+	types, path := &d.Types, strings.Join(l.fullPath, "\x00")
+	if len(l.fullPath) > 0 && l.fullPath[0] == "items" {
+		types, path = &d.Items, strings.Join(l.fullPath[min(2, len(l.fullPath)):], "\x00")
 	}
 	_, text, isEntry := strings.Cut(l.shown, ":")
 	text, _, _ = strings.Cut(text, " #")

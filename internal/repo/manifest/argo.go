@@ -8,7 +8,7 @@ import (
 )
 
 // argoHeader matches a literal apiVersion of the Argo projects with the literal kind below it.
-var argoHeader = regexp.MustCompile(`(?m)^apiVersion: +argoproj\.io/v\w+[ \r]*\nkind: +(\w+)[ \r]*$`)
+var argoHeader = regexp.MustCompile(`(?m)^ *apiVersion: +argoproj\.io/v\w+[ \r]*\n *kind: +(\w+)[ \r]*$`)
 
 // withoutOtherArgoKinds drops the apiVersion of each Rollout, Workflow, AppProject and the like.
 // They share their group with Application, and define no unit.

@@ -1,0 +1,60 @@
+package chart
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+func TestComputedAPIVersion(t *testing.T) {
+	const computed = "apiVersion: {{ .Values.api }}\n"
+	for name, test := range map[string]struct {
+		template, values string
+		hides            hiding
+		want             render.Extent
+	}{
+		"a built-in kind":           {template: computed + "kind: Ingress\n", hides: hidesValues, want: render.OnlyListed},
+		"an operator's kind":        {template: "kind: ServiceMonitor\n" + computed, hides: hidesValues, want: render.OnlyListed},
+		"a pool":                    {template: computed + "kind: MachineDeployment\n"},
+		"a unit":                    {template: computed + "kind: Application\n"},
+		"a pool in another branch":  {template: computed + "{{- if .a }}\nkind: Ingress\n{{- else }}\nkind: NodePool\n{{- end }}\n"},
+		"a computed kind":           {template: computed + "kind: {{ .Values.kind }}\n", values: "kind: Rule", want: render.OnlyListed},
+		"values that name a pool":   {template: computed + "kind: {{ .Values.kind }}\n", values: "kind: MachineDeployment"},
+		"values that name a group":  {template: computed + "kind: {{ .Values.kind }}\n", values: "group: cluster.x-k8s.io"},
+		"hidden values decide both": {template: computed + "kind: {{ .Values.kind }}\n", hides: hidesValues},
+	} {
+		var l limits
+		l.widen(test.template)
+		l.widen(test.values)
+		assert.Equal(t, test.want, l.bound(render.Gap{}, test.hides).Extent, name)
+	}
+}
+
+func TestOnlyAnAddOnWithAHiddenSourcePassesOnTheAssumption(t *testing.T) {
+	addOn := limits{passesValues: true, hasWorkloads: true}
+	gap := addOn.bound(render.Gap{}, hidesSource)
+	assert.Equal(t, render.OnlyListed, gap.Extent)
+	assert.Equal(t, noPoolInValues, gap.Assumption)
+
+	assert.Equal(t, render.AnyObjects, addOn.bound(render.Gap{}, hidesValues).Extent, "single encrypted values")
+	assert.Equal(t, render.AnyObjects, limits{passesValues: true}.bound(render.Gap{}, hidesSource).Extent, "no workloads")
+}
+
+func TestTemplatesThatPassDocuments(t *testing.T) {
+	defined := definitions{}
+	defined.add(`{{ define "fixed" }}kind: Service` + "\nname: {{ .Values.name }}{{ end }}" + `{{ define "render" }}{{ toYaml . }}{{ end }}`)
+	for text, want := range map[string]bool{
+		`{{ include "fixed" . }}`:                         false,
+		`{{ include "render" .Values.a | nindent 2 }}`:    false,
+		`{{ $a := toYaml . }}{{/* {{ toYaml . }} */}}`:    false,
+		`{{ include "render" .Values.a }}`:                true,
+		`{{ include "undefined" . }}`:                     true,
+		`{{ include .Values.name . }}`:                    true,
+		`{{ range .Values.more }}{{ toYaml . }}{{ end }}`: true,
+		`{{ toYaml .Values.a | nindent 0 }}`:              true,
+	} {
+		assert.Equal(t, want, defined.passesDocuments(text, map[string]bool{}), text)
+	}
+}
