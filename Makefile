@@ -12,7 +12,7 @@ build test-unit test-race: export GOGC ?= 400
 BIN := bin/kubectl-rollout_pin
 GOBIN ?= $(shell go env GOPATH)/bin
 
-.PHONY: demo test test-unit test-race test-argocd twins oracle controllers mutate fuzz bench lint build install generate trust release-snapshot reproducible clean
+.PHONY: demo test test-unit test-race test-argocd twins hidden oracle controllers mutate fuzz bench lint build install generate trust release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -50,6 +50,12 @@ test-argocd:
 FLEETS ?= 1000
 twins:
 	go test ./internal/e2e/cases -run TestTwins -timeout 60m -args -seed $(SEED) -fleets $(FLEETS)
+
+# Random charts with hidden values against Helm's engine with the real ones:
+#   make hidden SEED=4711 CHARTS=10000
+CHARTS ?= 2000
+hidden:
+	go test ./internal/render/helm -run TestHiddenValuesHideNoChange -timeout 60m -v -args -seed $(SEED) -charts $(CHARTS)
 
 # Topology rules and plans against Cluster API's own code, from any seed:
 #   make oracle SEED=4711 CHANGES=20000

@@ -6,12 +6,12 @@ import (
 )
 
 // MayBeMachineKind reports whether a kind of that name is machine-related in some API group.
-// It is for a template that computes its apiVersion.
+// It is for a template that computes its apiVersion. The names of bootstrap kinds say too little.
 func MayBeMachineKind(kind string) bool {
 	switch {
 	case MayDescribe("", kind):
 		return true
-	case strings.HasSuffix(kind, "Config"), strings.HasSuffix(kind, "Machine"): // of a provider or a product
+	case strings.HasSuffix(kind, "Machine"): // of an infrastructure provider
 		return true
 	}
 	return slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && slices.Contains(m.kinds, kind) })

@@ -92,7 +92,7 @@ func (l *limits) addComputedAPIs(document string) {
 		l.computesType = l.computesType || len(beside) == 0
 		for _, kind := range beside {
 			switch {
-			case kind == "", strings.HasSuffix(kind, "Config"): // many operators have such kinds
+			case kind == "", isConfigKind(kind):
 				l.computesType = true
 			case mayBeRelatedKind(kind):
 				l.unbounded = true

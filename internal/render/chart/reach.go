@@ -68,7 +68,7 @@ func reachOfType(apiVersion, kind partial.Scalar) reach {
 		return max(probable, reachesByName)
 	case !apiVersion.Computed:
 		return reachesMachines
-	case kind.Computed:
+	case kind.Computed, isConfigKind(kind.Text):
 		return max(probable, reachesByType)
 	case mayBeRelatedKind(kind.Text):
 		return reachesMachines
@@ -80,6 +80,10 @@ func reachOfType(apiVersion, kind partial.Scalar) reach {
 func isUnrelatedAPI(apiVersion string) bool {
 	return !kinds.HasMachineKinds(checks.GroupOf(apiVersion)) && !manifest.Mentioned(apiVersion).Has(manifest.Definitions)
 }
+
+// isConfigKind reports whether a name leaves open what a kind is: bootstrap providers and many
+// operators have such kinds.
+func isConfigKind(kind string) bool { return strings.HasSuffix(kind, "Config") }
 
 // mayBeRelatedKind reports whether some API has a kind of that name that is machine-related or a unit.
 func mayBeRelatedKind(kind string) bool {
