@@ -10,7 +10,7 @@ import (
 )
 
 // History loads many revisions of one folder in a git repository. They share a renderer, so
-// a file or a unit is parsed or rendered once for as long as it stays the same.
+// a file is parsed once for as long as it stays the same.
 type History struct {
 	location *location
 	renderer *render.Renderer
@@ -30,8 +30,7 @@ func OpenHistory(ctx context.Context, o Options, folder string) (*History, error
 	return &History{location: l, renderer: l.renderer(ctx, o), commits: revision.OpenCommits(ctx, l.top)}, nil
 }
 
-// Revisions is LoadRevisions with a commit in place of the work tree. Ask for older commits
-// first: whether a change breaks a unit is settled when the unit is first rendered.
+// Revisions is LoadRevisions with a commit in place of the work tree.
 func (h *History) Revisions(ctx context.Context, head, base Input, commit, parent string) (*Revisions, error) {
 	before, err := h.commits.Tree(parent)
 	if err != nil {
@@ -41,6 +40,7 @@ func (h *History) Revisions(ctx context.Context, head, base Input, commit, paren
 	if err != nil {
 		return nil, err
 	}
+	h.renderer.ForgetBuilds()
 	out := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
 	return out, out.add(ctx, h.renderer, h.location.input(head, now), h.location.input(base, before), parent)
 }
@@ -51,6 +51,7 @@ func (h *History) WorkTree(ctx context.Context, in Input) (*Side, error) {
 	if err != nil {
 		return nil, err
 	}
+	h.renderer.ForgetBuilds()
 	side := new(Side)
 	if err := side.add(ctx, h.renderer, h.location.input(in, t)); err != nil {
 		return nil, err

@@ -83,7 +83,27 @@ func (g *Graph) excludes(u *Unit) bool {
 	case len(g.Unrelated) == 0:
 		return false
 	}
-	return g.IsUnrelated(u.Name, u.Namespace+"/"+u.Name, u.Kind+"/"+u.Name, u.Key()) || g.IsUnrelated(u.node.Names...)
+	return g.IsUnrelated(u.names()...)
+}
+
+// names are those by which --unrelated excludes the whole unit.
+func (u *Unit) names() []string {
+	names := []string{u.Name, u.Namespace + "/" + u.Name, u.Kind + "/" + u.Name, u.Key()}
+	if u.node != nil {
+		names = append(names, u.node.Names...)
+	}
+	return names
+}
+
+// NamedBy reports whether a glob of --unrelated would exclude the unit or a part of it.
+func (u *Unit) NamedBy(glob string) bool {
+	r := &Renderer{Unrelated: []string{glob}}
+	for above := u; above != nil; above = above.Parent {
+		if r.IsUnrelated(above.names()...) {
+			return true
+		}
+	}
+	return r.IsUnrelated(lists.Map(u.Gaps, func(gap Gap) string { return gap.Name })...)
 }
 
 func (g *Graph) exportOutput(out *Output, u *Unit) {

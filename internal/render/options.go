@@ -47,6 +47,10 @@ type Renderer struct {
 	cataloging  bool
 }
 
+// ForgetBuilds prepares for another pair of revisions. The output of a unit holds for one
+// pair only, because its gaps depend on what the other revision has.
+func (r *Renderer) ForgetBuilds() { r.builds = manifest.Memo[string, *Output]{} }
+
 // Remote reads sources outside the repository.
 type Remote struct {
 	// Chart returns a chart archive.

@@ -51,7 +51,7 @@ const checkExample = `  # would the live cluster accept this change, and what wo
   %[1]s check -f clusters/prod.yaml
 
   # gate a pull request, without a cluster
-  %[1]s check -f . --base-ref origin/main --no-rollout
+  %[1]s check --base-ref origin/main --no-rollout
 
   # against a dump, with the feature gates of the controllers
   %[1]s check -f clusters/ --base dump/ --feature-gates ` + topology.PinningGate + `=true
@@ -76,8 +76,8 @@ and skew limits hold.
 
 The input may be manifests, kustomizations, Helm charts or a whole Flux or Argo CD
 repository, which is rendered as those controllers would render it. The base is the
-live cluster, unless --base or --base-ref names another. Workload clusters are never
-contacted.`,
+live cluster, unless --base or --base-ref names another. With --base-ref the input
+defaults to the whole repository. Workload clusters are never contacted.`,
 		Example:    fmt.Sprintf(checkExample, "kubectl rollout-pin"),
 		Args:       cli.TakesNone("filename"),
 		SuggestFor: []string{"diff", "apply", "plan", "validate"},
@@ -112,6 +112,10 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 
 // Complete resolves the flags.
 func (o *Options) Complete(cmd *cobra.Command) error {
+	if o.Ref != "" && !o.FromFiles() {
+		root, _ := cli.RepositoryRoot() // outside a repository, reading the base says so
+		o.Filenames = []string{root}
+	}
 	if err := errors.Join(o.InputOptions.Complete(), o.ReadVariables(), o.applySettings(cmd)); err != nil {
 		return err
 	}
