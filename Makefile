@@ -11,6 +11,9 @@ build test-unit test-race: export GOGC ?= 400
 
 BIN := bin/kubectl-rollout_pin
 GOBIN ?= $(shell go env GOPATH)/bin
+# The binary knows its origin and commit, so that init --write can make CI build the same.
+MODULE := github.com/rollout-pin/kubectl-rollout-pin
+STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/plugin.buildCommit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
 .PHONY: demo test test-unit test-race test-argocd twins hidden oracle controllers mutate fuzz bench lint build install generate trust release-snapshot reproducible clean
 
@@ -19,10 +22,12 @@ demo: build
 
 build:
 	@echo "Building $(BIN). The first build compiles the Kubernetes, Cluster API and Helm libraries and takes several minutes." >&2
-	@go build -o $(BIN) ./cmd/kubectl-rollout_pin
+	@go build -ldflags="-s $(STAMPS)" -o $(BIN) ./cmd/kubectl-rollout_pin
 
 install: build
 	mkdir -p "$(GOBIN)" && install $(BIN) "$(GOBIN)/"
+	@if [ -n "$$(hack/origin.sh)" ] && [ -z "$$(git branch -r --contains HEAD)" -o -n "$$(git status --porcelain -uno)" ]; then \
+		echo "note: a job from init --write builds this commit from the origin, so commit and push your changes." >&2; fi
 
 # The inner loop: Go alone, no real components.
 #   make test-unit PACKAGES=./internal/gate/evaluate RUN=TestObjectRules

@@ -54,6 +54,7 @@ func TestInitAgreesWithCheck(t *testing.T) {
 		run("checkout", "-q", c.ID)
 		alone := runPiped(t, "", "check -f . --no-rollout --changed-only -o json --base-ref "+c.Parent)
 		assert.Equal(t, alone.code == cli.ExitOK, c.Result == onboard.Passes, c.Subject)
+		assert.Equal(t, c.Result != onboard.Passes, c.File != "" && c.Next != "", c.Subject)
 		if alone.code == cli.ExitFailed {
 			assert.Equal(t, onboard.Invalid, c.Result, c.Subject)
 			continue

@@ -1,4 +1,5 @@
-# A version tag publishes the archives, checksums, bills of materials, images and the Krew manifest.
+# A version tag publishes the archives, checksums, bills of materials, images, the install script and the
+# Krew manifest. All of them name the repository that this runs in.
 name: release
 on:
   push:
@@ -15,13 +16,6 @@ jobs:
     - uses: actions/setup-go@v5
       # The version in go.mod is a minimum. Given that file, the action installs exactly that patch release.
       with: {go-version: "1.26", check-latest: true, cache: false}
-    - name: Check that the CI templates install this version
-      if: ${{ !contains(github.ref_name, '-') }}
-      run: |
-        if grep -Eo 'v[0-9]+\.[0-9]+\.[0-9]+' gitops/ci/*.yml | grep -v ":$GITHUB_REF_NAME\$"; then
-          echo "::error::Set the versions above to $GITHUB_REF_NAME and tag again."
-          exit 1
-        fi
     - run: make test-unit
     - run: go run -C hack/release . -version "$GITHUB_REF_NAME" -out ../../dist
     - uses: actions/upload-artifact@v4
@@ -30,6 +24,7 @@ jobs:
         path: |
           dist/rollout-pin*
           dist/checksums.txt
+          dist/install.sh
           dist/image
         if-no-files-found: error
   # Only this job can write, and it runs none of the project's code.
@@ -59,4 +54,15 @@ jobs:
         GH_TOKEN: ${{ github.token }}
         PRERELEASE: ${{ contains(github.ref_name, '-') }}
       run: |
-        gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes --prerelease="$PRERELEASE" rollout-pin* checksums.txt
+        gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes --prerelease="$PRERELEASE" rollout-pin* install.sh checksums.txt
+  # Only the repository that owns the name in the Krew index sets this variable.
+  krew:
+    needs: publish
+    if: vars.KREW_INDEX == 'true' && !contains(github.ref_name, '-')
+    runs-on: ubuntu-latest
+    steps:
+    - uses: actions/checkout@v4
+      with: {persist-credentials: false}
+    - name: Name this repository in the template
+      run: sed "s|[$]REPOSITORY|$GITHUB_SERVER_URL/$GITHUB_REPOSITORY|" krew/rollout-pin.yaml.tmpl >.krew.yaml
+    - uses: rajatjindal/krew-release-bot@v0.0.50

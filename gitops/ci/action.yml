@@ -18,9 +18,13 @@ inputs:
   comment:
     description: Keep one comment with the report on the pull request; needs write permission for pull-requests
     default: "false"
+  repository:
+    description: URL of the plugin's git repository (default is that of this action)
   version:
-    description: Release of the plugin, or latest; a branch or commit is built with Go
-    default: v0.1.0
+    description: Release of the plugin, or latest; a commit or branch is built (default is the revision of this action)
+  install-only:
+    description: Only put the plugin into PATH, and cache its build
+    default: "false"
   sha256:
     description: Checksum of the archive (default is the one in the release's checksums.txt)
   release-url:
@@ -28,25 +32,62 @@ inputs:
 runs:
   using: composite
   steps:
+  - name: Choose the plugin
+    id: plugin
+    shell: bash
+    env:
+      REPOSITORY: ${{ inputs.repository }}
+      VERSION: ${{ inputs.version }}
+      RELEASE_URL: ${{ inputs.release-url }}
+      SHA256: ${{ inputs.sha256 }}
+      ACTION_REPOSITORY: ${{ github.action_repository }}
+      ACTION_REF: ${{ github.action_ref }}
+    run: |
+      version=${VERSION:-$ACTION_REF}
+      {
+        echo "repository=${REPOSITORY:-${ACTION_REPOSITORY:+$GITHUB_SERVER_URL/$ACTION_REPOSITORY}}"
+        echo "version=$version"
+        if [[ -z $RELEASE_URL$SHA256 && $version =~ ^[0-9a-f]{40}$ ]]; then echo "key=build-rollout-pin-$RUNNER_OS-$RUNNER_ARCH-$version"; fi
+      } >>"$GITHUB_OUTPUT"
+  - name: Restore the build
+    id: build
+    if: steps.plugin.outputs.key
+    uses: actions/cache/restore@v4
+    with:
+      path: ${{ runner.temp }}/rollout-pin-builds
+      key: ${{ steps.plugin.outputs.key }}
+  - name: Install Go
+    if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
+    uses: actions/setup-go@v5
+    with: {go-version: "1.26", check-latest: true, cache: false}
   - name: Install
     shell: bash
     env:
-      VERSION: ${{ inputs.version }}
+      ROLLOUT_PIN_REPOSITORY: ${{ steps.plugin.outputs.repository }}
+      ROLLOUT_PIN_BUILDS: ${{ runner.temp }}/rollout-pin-builds
+      VERSION: ${{ steps.plugin.outputs.version }}
       SHA256: ${{ inputs.sha256 }}
       RELEASE_URL: ${{ inputs.release-url }}
     run: |
       rm -f "$RUNNER_TEMP/rollout-pin.md"
       bash "$GITHUB_ACTION_PATH/install.sh" "$RUNNER_TEMP/rollout-pin-bin"
       echo "$RUNNER_TEMP/rollout-pin-bin" >>"$GITHUB_PATH"
+  - name: Save the build
+    if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
+    uses: actions/cache/save@v4
+    with:
+      path: ${{ runner.temp }}/rollout-pin-builds
+      key: ${{ steps.plugin.outputs.key }}
   - name: Restore charts
     id: cache
-    if: inputs.fetch == 'true'
+    if: inputs.fetch == 'true' && inputs.install-only != 'true'
     uses: actions/cache/restore@v4
     with:
       path: ${{ runner.temp }}/rollout-pin-cache
       key: rollout-pin-${{ github.sha }}
       restore-keys: rollout-pin-
   - name: Check
+    if: inputs.install-only != 'true'
     shell: bash
     env:
       MANIFESTS: ${{ inputs.path }}
@@ -80,7 +121,7 @@ runs:
       key: rollout-pin-${{ github.sha }}
   - name: Comment
     # A pull request from a fork has a read-only token. Its report is in the job summary.
-    if: ${{ !cancelled() && inputs.comment == 'true' && github.event.pull_request.head.repo.full_name == github.repository }}
+    if: ${{ !cancelled() && inputs.comment == 'true' && inputs.install-only != 'true' && github.event.pull_request.head.repo.full_name == github.repository }}
     shell: bash
     env:
       TOKEN: ${{ github.token }}

@@ -3,9 +3,11 @@
 #   include: {local: gitops/ci/gitlab.yml}
 #   rollout-pin:
 #     extends: .rollout-pin
-#     variables: {ROLLOUT_PIN_MANIFESTS: clusters, ROLLOUT_PIN_ARGS: --no-rollout --fetch}
+#     variables:
+#       ROLLOUT_PIN_REPOSITORY: https://github.com/OWNER/kubectl-rollout-pin
+#       ROLLOUT_PIN_ARGS: --no-rollout --fetch
 .rollout-pin:
-  # Any image with bash, git and curl will do. Go is used only if the version is a branch or commit.
+  # Any image with bash, git and curl will do. Go and make are used only if the version is a commit or branch.
   image: golang:1.26
   variables:
     # The short names of the options. Empty values hide those of the pipeline's own variables.
@@ -35,28 +37,44 @@
         printf -v "$name" %s "${!long}"
       fi
     done
-    : "${VERSION:=v0.1.0}" "${MANIFESTS:=.}" "${CHANGED_ONLY:=true}"
+    : "${VERSION:=latest}" "${MANIFESTS:=.}" "${CHANGED_ONLY:=true}"
     # In a fork, origin lacks the target branch or has an old copy. The first commit is set for
-    # merged results and merge trains, the second for every merge request with a diff.
-    : "${BASE:=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-origin/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME}}}"
+    # merged results and merge trains, the second for every merge request with a diff. A branch
+    # pipeline knows no target.
+    : "${BASE:=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-origin/${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}}}}"
   - |
-    project=github.com/rollout-pin/kubectl-rollout-pin
+    # GitLab caches only inside the checkout, where a commit could plant a chart or a binary.
+    if [ -n "$(git ls-files .rollout-pin-cache)" ]; then echo "error: remove .rollout-pin-cache from git" >&2; exit 2; fi
+    if [ -z "$ROLLOUT_PIN_REPOSITORY$RELEASE_URL" ]; then echo "error: the plugin's repository is unknown: set ROLLOUT_PIN_REPOSITORY" >&2; exit 2; fi
+    built=.rollout-pin-cache/builds/$(uname -m)-$VERSION
     bin=$(mktemp -d)
     export PATH=$bin:$PATH
-    if [[ -n $RELEASE_URL$SHA256 || $VERSION =~ ^(latest|v[0-9]+\.[0-9]+\.[0-9]+(-[a-z0-9.]+)?)$ ]]; then
-      url=https://$project/releases/download/$VERSION
+    if [[ -n $RELEASE_URL$SHA256 || $VERSION =~ ^(latest|v[0-9]+\.[0-9]+\.[0-9]+(-[A-Za-z0-9_.-]+)?)$ ]]; then
+      url=$ROLLOUT_PIN_REPOSITORY/releases/download/$VERSION
       url=${RELEASE_URL:-${url/download\/latest/latest/download}}
       archive=rollout-pin_linux_$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/').tar.gz
       curl -fsSL --retry 3 -o "$bin/$archive" "${url%/}/$archive" || exit 2
       sum=${SHA256:-$(curl -fsSL --retry 3 "${url%/}/checksums.txt" | awk -v name="$archive" '$2 == name { print $1 }')}
       echo "$sum  $bin/$archive" | sha256sum -c || exit 2
       tar -xzf "$bin/$archive" -C "$bin" kubectl-rollout_pin
+    elif [ -f "$built" ]; then
+      install "$built" "$bin/kubectl-rollout_pin"
     else
-      GOBIN=$bin go install "$project/cmd/kubectl-rollout_pin@$VERSION"
+      git init -q "$bin/source"
+      git -C "$bin/source" remote add origin "$ROLLOUT_PIN_REPOSITORY"
+      git -C "$bin/source" fetch -q --depth 1 origin "$VERSION" || exit 2
+      git -C "$bin/source" checkout -q FETCH_HEAD
+      make -s -C "$bin/source" build || exit 2
+      mv "$bin/source/bin/kubectl-rollout_pin" "$bin"
+      # A branch moves, so only a commit is cached.
+      if [[ $VERSION =~ ^[0-9a-f]{40}$ ]]; then
+        rm -rf .rollout-pin-cache/builds
+        mkdir -p .rollout-pin-cache/builds
+        cp "$bin/kubectl-rollout_pin" "$built.part"
+        mv "$built.part" "$built"
+      fi
     fi
   - |
-    # GitLab caches only inside the checkout, where a commit could plant a chart.
-    if [ -n "$(git ls-files .rollout-pin-cache)" ]; then echo "error: remove .rollout-pin-cache from git" >&2; exit 2; fi
     [[ $BASE == *...* ]] || BASE+=...HEAD
     # VERSION may name a release that lacks this flag.
     if [[ $CHANGED_ONLY == true && $(kubectl-rollout_pin check --help) == *--changed-only* ]]; then ARGS="--changed-only $ARGS"; fi

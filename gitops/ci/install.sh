@@ -1,23 +1,58 @@
 #!/usr/bin/env bash
-# Installs a release of the plugin into a directory: install.sh DIR
+# Installs the plugin into a directory: install.sh DIR
 #
-#   VERSION      a release tag or "latest"; a branch or commit is built with Go
-#   SHA256       checksum of the archive (default: from the release's checksums.txt)
-#   RELEASE_URL  folder with the archives and checksums.txt (default: the GitHub release)
+#   ROLLOUT_PIN_REPOSITORY  URL of the plugin's git repository
+#   VERSION                 a release tag or "latest"; a commit or branch is built, with git, make and Go
+#   SHA256                  checksum of the archive (default: from the release's checksums.txt)
+#   RELEASE_URL             folder with the archives and checksums.txt (default: the repository's release)
+#   ROLLOUT_PIN_BUILDS      folder that keeps the binary of a commit between runs
 set -euo pipefail
-project=github.com/rollout-pin/kubectl-rollout-pin
+# The copy of this script in a release names that release here.
+default_repository=
+default_version=latest
+
+repository=${ROLLOUT_PIN_REPOSITORY:-$default_repository}
+version=${VERSION:-$default_version}
+url=${RELEASE_URL:-}
+fail() {
+  echo "error: $1" >&2
+  exit 2
+}
+[ -n "$repository$url" ] || fail "the plugin's repository is unknown: set the action's input repository, or ROLLOUT_PIN_REPOSITORY"
 mkdir -p "${1:?usage: install.sh DIR}"
 dir=$(cd "$1" && pwd)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
 
-url=${RELEASE_URL:-}
+build() {
+  local kept=
+  # A branch moves, so only a commit is kept.
+  if [[ -n ${ROLLOUT_PIN_BUILDS:-} && $version =~ ^[0-9a-f]{40}$ ]]; then kept=$ROLLOUT_PIN_BUILDS/$version; fi
+  if [ -f "$kept" ]; then
+    install "$kept" "$dir/kubectl-rollout_pin"
+    return
+  fi
+  git init -q "$work"
+  git -C "$work" remote add origin "$repository"
+  git -C "$work" fetch -q --depth 1 origin "$version" || fail "cannot fetch $version from the plugin's repository: push it, and give a commit in full"
+  git -C "$work" checkout -q FETCH_HEAD
+  make -s -C "$work" build || fail "cannot build $version: it needs make and Go"
+  install "$work/bin/kubectl-rollout_pin" "$dir"
+  if [ -n "$kept" ]; then
+    mkdir -p "$ROLLOUT_PIN_BUILDS"
+    cp "$work/bin/kubectl-rollout_pin" "$kept.part"
+    mv "$kept.part" "$kept"
+  fi
+}
+
 if [ -z "$url" ]; then
-  if [ "${VERSION:?set VERSION to a release tag}" = latest ]; then
-    url=https://$project/releases/latest/download
-  elif [[ $VERSION =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[a-z0-9.]+)?$ || -n ${SHA256:-} ]]; then
-    url=https://$project/releases/download/$VERSION
+  if [ "$version" = latest ]; then
+    url=$repository/releases/latest/download
+  elif [[ $version =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[A-Za-z0-9_.-]+)?$ || -n ${SHA256:-} ]]; then
+    url=$repository/releases/download/$version
   else
-    echo "$VERSION is not a release tag: building from source, which takes several minutes" >&2
-    GOBIN=$dir exec go install "$project/cmd/kubectl-rollout_pin@$VERSION"
+    build
+    exit
   fi
 fi
 
@@ -28,13 +63,7 @@ Darwin) archive=rollout-pin_darwin_$arch.tar.gz ;;
 *) archive=rollout-pin_windows_$arch.zip ;;
 esac
 
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
 cd "$work"
-fail() {
-  echo "error: $1" >&2
-  exit 2
-}
 download() {
   curl -fsSL --retry 3 --max-time 300 -o "$1" "${url%/}/$1" || fail "cannot download $1: check the version and the release URL"
 }

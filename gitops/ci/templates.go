@@ -3,10 +3,15 @@
 package ci
 
 import (
-	_ "embed" // for the templates
+	"embed"
 	"strconv"
 	"strings"
 )
+
+// Files are the GitHub action and the GitLab job template.
+//
+//go:embed action.yml comment.sh install.sh gitlab.yml
+var Files embed.FS
 
 var (
 	//go:embed rollouts.yml
@@ -15,12 +20,14 @@ var (
 	gitlab string
 )
 
-// GitHubWorkflow returns a workflow that checks the given folder.
+// GitHubWorkflow returns a workflow that checks the given folder. The owner and version of
+// its action are placeholders.
 func GitHubWorkflow(manifests string) string {
 	return strings.Replace(workflow, "MANIFESTS: clusters", "MANIFESTS: "+strconv.Quote(manifests), 1)
 }
 
-// GitLabJob returns a file to include, with a job that checks the given folder.
+// GitLabJob returns a file to include, with a job that checks the given folder. The job
+// needs the variable ROLLOUT_PIN_REPOSITORY.
 func GitLabJob(manifests string) string {
 	_, template, _ := strings.Cut(gitlab, "\n.rollout-pin:\n")
 	return `# Fails a merge request that replaces or deletes machines without an approval.

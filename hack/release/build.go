@@ -88,7 +88,10 @@ func (r *release) make(ctx context.Context) error {
 	if err := r.writeManifest(sums); err != nil {
 		return err
 	}
-	if err := r.addSums(sums, manifestFile); err != nil {
+	if err := r.writeInstaller(); err != nil {
+		return err
+	}
+	if err := r.addSums(sums, manifestFile, installerFile); err != nil {
 		return err
 	}
 	return r.writeChecksums(sums)
@@ -122,13 +125,19 @@ func (r *release) addSums(sums map[string]string, names ...string) error {
 	return nil
 }
 
-const pluginPackage = "github.com/rollout-pin/kubectl-rollout-pin/plugin"
+const module = "github.com/rollout-pin/kubectl-rollout-pin"
 
 // build compiles the program. Neither paths of this machine nor the time of
 // the build end up in it.
 func (r *release) build(ctx context.Context, p platform, out string) error {
-	flags := fmt.Sprintf("-s -w -buildid= -X %[1]s.buildVersion=%[2]s -X %[1]s.buildCommit=%[3]s -X %[1]s.buildDate=%[4]s",
-		pluginPackage, r.version, r.commit, r.date.Format(time.RFC3339))
+	flags := strings.Join([]string{
+		"-s -w -buildid=",
+		"-X " + module + "/plugin.buildVersion=" + r.version,
+		"-X " + module + "/plugin.buildCommit=" + r.commit,
+		"-X " + module + "/plugin.buildDate=" + r.date.Format(time.RFC3339),
+		"-X " + module + "/plugin.buildImage=" + r.imageReference(),
+		"-X " + module + "/internal/util/project.Repository=" + r.repository,
+	}, " ")
 	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false",
 		"-gcflags=all=-dwarf=false", "-ldflags", flags, "-o", out, "./cmd/kubectl-rollout_pin")
 	cmd.Dir = r.root

@@ -103,7 +103,7 @@ func (r *release) config() v1.Config {
 			"org.opencontainers.image.revision":    r.commit,
 			"org.opencontainers.image.created":     r.date.Format(time.RFC3339),
 			"org.opencontainers.image.licenses":    "Apache-2.0",
-			"org.opencontainers.image.source":      "https://github.com/rollout-pin/kubectl-rollout-pin",
+			"org.opencontainers.image.source":      r.homepage(),
 		},
 	}
 }

@@ -1,6 +1,7 @@
 // Command release makes everything that a release of the plugin consists of:
 // archives for each platform, checksums, software bills of materials, the Krew
-// manifest and the container image. The result depends on the sources alone:
+// manifest, the install script and the container image.
+// The result depends on the sources alone:
 // building twice gives the same bytes.
 package main
 
@@ -33,9 +34,11 @@ type release struct {
 	version string // v1.2.3
 	commit  string
 	date    time.Time // of the commit: the only time in the results
-	targets []platform
-	image   bool
-	log     io.Writer
+	// repository is the URL that publishes the release, and imageName its image without a tag.
+	repository, imageName string
+	targets               []platform
+	image                 bool
+	log                   io.Writer
 }
 
 func run(ctx context.Context, args []string, out io.Writer) error {
@@ -44,6 +47,8 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	fs.StringVar(&r.root, "root", "../..", "folder of the project")
 	fs.StringVar(&r.out, "out", "../../dist", "folder for the results")
 	fs.StringVar(&r.version, "version", "", "version with a leading v (default: from git)")
+	fs.StringVar(&r.repository, "repository", "", "URL of the repository that publishes the release (default: from GitHub Actions, or the origin)")
+	fs.StringVar(&r.imageName, "image-name", "", "where the image is pushed, without a tag (default: ghcr.io for a repository on GitHub)")
 	only := fs.String("only", "", "comma list of OS/ARCH (default: all platforms)")
 	fs.BoolVar(&r.image, "image", true, "make the container image as well")
 	if err := fs.Parse(args); err != nil {
@@ -54,6 +59,9 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 		return err
 	}
 	if err := r.describe(ctx); err != nil {
+		return err
+	}
+	if err := r.findOrigin(ctx); err != nil {
 		return err
 	}
 	return r.make(ctx)
@@ -81,7 +89,7 @@ func (r *release) describe(ctx context.Context) error {
 		r.version = tag
 		return nil
 	}
-	r.version = "v0.0.0-snapshot." + r.date.Format("20060102150405")
+	r.version = snapshotPrefix + r.date.Format("20060102150405")
 	return nil
 }
 

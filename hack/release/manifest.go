@@ -1,22 +1,19 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
+	"strings"
 	"text/template"
 )
 
-const manifestFile = "rollout-pin.yaml"
-
-// manifestData is what krew/rollout-pin.yaml.tmpl is filled with.
-type manifestData struct {
-	Version   string
-	Platforms []manifestPlatform
-}
-
-type manifestPlatform struct{ OS, Arch, Archive, Sha256, Binary string }
+const (
+	manifestFile  = "rollout-pin.yaml"
+	installerFile = "install.sh"
+)
 
 // writeManifest renders the Krew manifest for the archives that were made.
 func (r *release) writeManifest(sums map[string]string) error {
@@ -27,22 +24,40 @@ func (r *release) writeManifest(sums map[string]string) error {
 	return writeFile(filepath.Join(r.out, manifestFile), text)
 }
 
+// manifest fills in the template as krew-release-bot does, with the checksums at hand.
 func (r *release) manifest(sums map[string]string) ([]byte, error) {
 	text, err := os.ReadFile(filepath.Join(r.root, "krew", "rollout-pin.yaml.tmpl"))
 	if err != nil {
 		return nil, err
 	}
-	tmpl, err := template.New("manifest").Option("missingkey=error").Parse(string(text))
+	addURIAndSha := func(url, tag string) string {
+		return fmt.Sprintf("uri: %s\n    sha256: %q", strings.ReplaceAll(url, "{{ .TagName }}", tag), sums[path.Base(url)])
+	}
+	tmpl, err := template.New("manifest").Funcs(template.FuncMap{"addURIAndSha": addURIAndSha}).
+		Parse(strings.ReplaceAll(string(text), "$REPOSITORY", r.homepage()))
 	if err != nil {
 		return nil, fmt.Errorf("manifest template: %w", err)
 	}
-	data := manifestData{Version: r.version}
-	for _, p := range r.targets {
-		data.Platforms = append(data.Platforms, manifestPlatform{p.os, p.arch, p.archive(), sums[p.archive()], p.binary()})
-	}
-	var buf bytes.Buffer
-	if err := tmpl.Execute(&buf, data); err != nil {
+	var manifest strings.Builder
+	if err := tmpl.Execute(&manifest, struct{ TagName string }{r.version}); err != nil {
 		return nil, fmt.Errorf("manifest template: %w", err)
 	}
-	return buf.Bytes(), nil
+	const platformStart = "  - selector:"
+	built := slices.DeleteFunc(strings.Split(manifest.String(), platformStart), func(platform string) bool {
+		return strings.Contains(platform, `sha256: ""`)
+	})
+	return []byte(strings.Join(built, platformStart)), nil
+}
+
+// writeInstaller writes the install script with this release as its default.
+func (r *release) writeInstaller() error {
+	script, err := os.ReadFile(filepath.Join(r.root, "gitops", "ci", installerFile))
+	if err != nil {
+		return err
+	}
+	stamp := strings.NewReplacer(
+		"\ndefault_repository=\n", "\ndefault_repository="+r.repository+"\n",
+		"\ndefault_version=latest\n", "\ndefault_version="+r.version+"\n",
+	)
+	return writeFile(filepath.Join(r.out, installerFile), []byte(stamp.Replace(string(script))))
 }

@@ -27,7 +27,7 @@ import (
 // built makes a release of one platform.
 func built(t *testing.T, dir string) {
 	t.Helper()
-	r := &release{root: "../..", out: dir, version: "v0.1.0", image: true, log: io.Discard}
+	r := &release{root: "../..", out: dir, version: "v0.1.0", repository: fork(), imageName: forkImage, image: true, log: io.Discard}
 	var err error
 	r.targets, err = platforms("linux/amd64")
 	require.NoError(t, err)
@@ -41,10 +41,11 @@ var once = sync.OnceValues(func() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	r := &release{root: "../..", out: dir, version: "v0.1.0", image: true, log: io.Discard}
+	r := &release{root: "../..", out: dir, version: "v0.1.0", repository: fork(), imageName: forkImage, image: true, log: io.Discard}
 	if r.targets, err = platforms("linux/amd64"); err != nil {
 		return "", err
 	}
+	publish(dir)
 	return dir, errors.Join(r.describe(context.Background()), r.make(context.Background()))
 })
 
@@ -123,6 +124,7 @@ func TestChecksumsCoverEveryFile(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join(dir, "rollout-pin*"))
 	require.NoError(t, err)
 	require.Len(t, files, 4)
+	files = append(files, filepath.Join(dir, installerFile))
 	for _, file := range files {
 		sum, err := sha256File(file)
 		require.NoError(t, err)
@@ -131,7 +133,7 @@ func TestChecksumsCoverEveryFile(t *testing.T) {
 }
 
 func TestManifestOfAllPlatforms(t *testing.T) {
-	r := &release{root: "../..", version: "v1.2.3", targets: supported()}
+	r := &release{root: "../..", version: "v1.2.3", repository: "https://github.com/acme/gate", targets: supported()}
 	sums := map[string]string{}
 	for _, p := range r.targets {
 		sums[p.archive()] = strings.Repeat("1e", 32)
@@ -151,7 +153,7 @@ func TestManifestOfAllPlatforms(t *testing.T) {
 	require.Equal(t, "v1.2.3", m.Spec.Version)
 	require.Len(t, m.Spec.Platforms, 6)
 	for _, p := range m.Spec.Platforms {
-		require.Contains(t, p.URI, "/v1.2.3/rollout-pin_")
+		require.Contains(t, p.URI, "https://github.com/acme/gate/releases/download/v1.2.3/rollout-pin_")
 		require.Len(t, p.Sha256, 64)
 		require.Contains(t, p.Bin, "kubectl-rollout_pin")
 	}
@@ -166,7 +168,7 @@ func TestKrewInstall(t *testing.T) {
 	dir := sharedRelease(t)
 	root := t.TempDir()
 	env := append(os.Environ(), "KREW_ROOT="+root, "KREW_NO_UPGRADE_CHECK=1", "HOME="+root, "KUBECONFIG="+filepath.Join(root, "none"),
-		"GIT_CONFIG_NOSYSTEM=1", "PATH="+filepath.Join(root, "bin")+string(os.PathListSeparator)+os.Getenv("PATH"))
+		"KREW_DEFAULT_INDEX_URI=file://"+filepath.Join(dir, "index"), "GIT_CONFIG_NOSYSTEM=1", "PATH="+filepath.Join(root, "bin")+string(os.PathListSeparator)+os.Getenv("PATH"))
 	run := func(program string, args ...string) string {
 		cmd := exec.Command(program, args...)
 		cmd.Env, cmd.Dir = env, dir
@@ -174,36 +176,31 @@ func TestKrewInstall(t *testing.T) {
 		require.NoError(t, err, "%s %v\n%s", program, args, out)
 		return string(out)
 	}
-	run(krew, "install", "--manifest=rollout-pin.yaml", "--archive=rollout-pin_linux_amd64.tar.gz")
-	require.Contains(t, run(kubectl, "rollout-pin", "version"), "v0.1.0")
-	require.Contains(t, run(kubectl, "rollout-pin", "explain", "--demo", "--fail-on", "never"), "ManagementDrift")
-	require.Contains(t, run(kubectl, "plugin", "list"), "kubectl-rollout_pin")
-
-	// A local index and a loopback server: update, install, upgrade.
+	// Krew clones its default index even to install from a URL, so a local one comes first.
 	index, git := filepath.Join(dir, "index"), func(args ...string) {
 		run("git", append([]string{"-C", filepath.Join(dir, "index"), "-c", "user.name=t", "-c", "user.email=t@example.com"}, args...)...)
 	}
 	require.NoError(t, os.MkdirAll(filepath.Join(index, "plugins"), 0o755))
-	server := httptest.NewServer(fileServer(dir))
-	defer server.Close()
-	publish := func(version string) {
+	addToIndex := func(version string) {
 		text, err := os.ReadFile(filepath.Join(dir, "rollout-pin.yaml"))
 		require.NoError(t, err)
-		local := strings.NewReplacer(
-			"https://github.com/rollout-pin/kubectl-rollout-pin/releases/download/v0.1.0", server.URL, "version: v0.1.0", "version: "+version,
-		).Replace(string(text))
+		local := strings.Replace(string(text), "version: v0.1.0", "version: "+version, 1)
 		require.NoError(t, os.WriteFile(filepath.Join(index, "plugins", "rollout-pin.yaml"), []byte(local), 0o644))
 		git("add", ".")
 		git("commit", "-q", "-m", version)
 	}
 	run("git", "init", "-q", index)
-	publish("v0.1.0")
+	addToIndex("v0.1.0")
+	run(krew, "install", "--manifest-url", fork()+"/releases/latest/download/rollout-pin.yaml")
+	require.Contains(t, run(kubectl, "rollout-pin", "version"), "v0.1.0")
+	require.Contains(t, run(kubectl, "rollout-pin", "explain", "--demo", "--fail-on", "never"), "ManagementDrift")
+	require.Contains(t, run(kubectl, "plugin", "list"), "kubectl-rollout_pin")
+
 	require.NoError(t, os.RemoveAll(root), "a fresh start: what is installed from a file cannot be upgraded")
-	env = append(env, "KREW_DEFAULT_INDEX_URI=file://"+index)
 	run(krew, "update")
 	run(krew, "install", "rollout-pin")
 	require.Contains(t, run(kubectl, "rollout-pin", "version"), "v0.1.0")
-	publish("v0.2.0")
+	addToIndex("v0.2.0")
 	run(krew, "update")
 	require.Contains(t, run(krew, "upgrade", "rollout-pin"), "rollout-pin")
 	require.Contains(t, run(krew, "list"), "rollout-pin")

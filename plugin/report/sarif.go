@@ -9,13 +9,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
-// homepage of the project; the pages of rules are below its docs.
-const homepage = "https://github.com/rollout-pin/kubectl-rollout-pin"
-
 // RuleURL is the page of a rule.
-func RuleURL(id string) string { return homepage + "/blob/main/docs/rules/" + id + ".md" }
+func RuleURL(id string) string { return project.Homepage() + "/blob/main/docs/rules/" + id + ".md" }
 
 // writeSARIF writes SARIF 2.1.0 with one run. Missing evidence becomes
 // notifications of the invocation, so that it is never taken for a pass.
@@ -59,7 +57,7 @@ func (c Context) driver(rules []fields) fields {
 		semantic = ""
 	}
 	driver := fields{
-		"name": "rollout-pin", "informationUri": homepage, "language": "en-US", "contents": []string{"localizedData", "nonLocalizedData"},
+		"name": "rollout-pin", "informationUri": project.Homepage(), "language": "en-US", "contents": []string{"localizedData", "nonLocalizedData"},
 		"version": c.Version, "semanticVersion": semantic, "rules": rules,
 	}.known()
 	driver["isComprehensive"] = false

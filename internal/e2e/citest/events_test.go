@@ -2,8 +2,11 @@ package citest
 
 import (
 	"maps"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
@@ -19,7 +22,8 @@ func TestMergeQueue(t *testing.T) {
 	j := newJob(t, release(t))
 	// The entry before ours has a rollout, which its own run judges.
 	j.must("git checkout -q --detach origin/main; git update-ref refs/remotes/origin/main HEAD^")
-	j.env, j.queueBase = append(j.env, "GITHUB_BASE_REF="), j.revision("HEAD")
+	j.env = append(j.env, "GITHUB_BASE_REF=")
+	j.context = values{"github.event.merge_group.base_sha": j.revision("HEAD")}
 	j.edit("replicas: 4", "replicas: 5")
 	j.must("git commit -qam scale")
 	out, err := j.github("")
@@ -70,4 +74,20 @@ func TestGeneratedWorkflowChecksTheFolder(t *testing.T) {
 	var file workflow
 	require.NoError(t, yaml.Unmarshal([]byte(ci.GitHubWorkflow("a: #b")), &file))
 	require.Equal(t, "a: #b", file.Jobs["rollouts"].Env["MANIFESTS"])
+}
+
+// Without inputs, the action installs the release of the repository and revision that it is called with.
+func TestActionInstallsItsOwnRelease(t *testing.T) {
+	files := fstest.MapFS{}
+	for name, file := range release(t) {
+		files["acme/gate/releases/download/v1.2.3/"+name] = file
+	}
+	j := newJob(t, files)
+	workflow := filepath.Join(j.temp, "workflow.yml")
+	text := strings.Replace(ci.GitHubWorkflow("clusters"), "OWNER/kubectl-rollout-pin/gitops/ci@VERSION", "acme/gate/gitops/ci@v1.2.3", 1)
+	require.NoError(t, os.WriteFile(workflow, []byte(text), 0o600))
+	j.edit("failureDomain: a", "failureDomain: b")
+	out, err := j.runner().GitHub(t, workflow)
+	require.Error(t, err)
+	require.Contains(t, out, "rollout/not-allowed")
 }

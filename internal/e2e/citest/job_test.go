@@ -10,16 +10,13 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
@@ -65,8 +62,9 @@ type job struct {
 	dir, temp  string
 	releaseURL string
 	env        []string
-	// queueBase is set for the event merge_group.
-	queueBase string
+	root       string
+	// context has the values of GitHub's expressions that depend on the event.
+	context values
 }
 
 // newJob checks out a branch without changes. Its target has since gained a rollout,
@@ -76,11 +74,11 @@ func newJob(t *testing.T, files fstest.MapFS) *job {
 	realtest.Program(t, "curl")
 	root, err := filepath.Abs("../../..")
 	require.NoError(t, err)
-	j := &job{t: t, dir: t.TempDir(), temp: t.TempDir(), releaseURL: serve(t, http.FileServerFS(files))}
+	j := &job{t: t, root: root, dir: t.TempDir(), temp: t.TempDir(), releaseURL: serve(t, http.FileServerFS(files))}
 	j.env = []string{
 		"PATH=" + os.Getenv("PATH"), "HOME=" + j.temp, "TMPDIR=" + j.temp, "ROOT=" + root, "GIT_CONFIG_NOSYSTEM=1",
-		"RUNNER_TEMP=" + j.temp, "GITHUB_ACTION_PATH=" + root + "/gitops/ci", "GITHUB_BASE_REF=main", "GITHUB_REPOSITORY=org/fleet",
-		"GITHUB_PATH=" + j.temp + "/path", "GITHUB_STEP_SUMMARY=" + j.temp + "/summary",
+		"GITHUB_SERVER_URL=" + j.releaseURL, "GITHUB_BASE_REF=main", "GITHUB_REPOSITORY=org/fleet",
+		"GITHUB_STEP_SUMMARY=" + j.temp + "/summary",
 	}
 	j.must(`git init -q -b main; git config user.name test; git config user.email test@example.com
 		mkdir clusters; cp "$ROOT/testdata/cases/gate/empty-input/base.yaml" clusters/shop.yaml
@@ -90,12 +88,7 @@ func newJob(t *testing.T, files fstest.MapFS) *job {
 	return j
 }
 
-func (j *job) run(script string, env ...string) (string, error) {
-	cmd := exec.Command("bash", "-eo", "pipefail", "-c", script)
-	cmd.Dir, cmd.Env = j.dir, slices.Concat(env, j.env)
-	out, err := cmd.CombinedOutput()
-	return string(out), err
-}
+func (j *job) run(script string) (string, error) { return j.runner().bash(script, nil) }
 
 func (j *job) must(script string) string {
 	j.t.Helper()
@@ -111,10 +104,7 @@ func (j *job) edit(from, to string) {
 	require.NoError(j.t, os.WriteFile(filepath.Join(j.dir, "clusters", "shop.yaml"), []byte(strings.Replace(text, from, to, 1)), 0o600))
 }
 
-func load[T any](t *testing.T, file string) (out T) {
+func load[T any](t *testing.T, file string) T {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "..", file))
-	require.NoError(t, err)
-	require.NoError(t, yaml.Unmarshal(text, &out))
-	return out
+	return readYAML[T](t, filepath.Join("..", "..", "..", file))
 }

@@ -1,13 +1,10 @@
 package citest
 
 import (
-	"cmp"
 	"encoding/json"
 	"maps"
 	"net/http"
-	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,62 +17,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
-type (
-	values = map[string]string
-	step   struct {
-		Name, Run string
-		Env, With values
-	}
-	action struct {
-		Inputs map[string]struct{ Default string }
-		Runs   struct{ Steps []step }
-	}
-	workflow struct {
-		Jobs map[string]struct {
-			Env   values
-			Steps []step
-		}
-	}
-	gitlabJob struct {
-		Variables values
-		Script    []string
-	}
-)
-
-var expression = regexp.MustCompile(`\$\{\{ \S+ \}\}`)
-
-func (j *job) expand(text, prefix string, known values) string {
-	return expression.ReplaceAllStringFunc(text, func(match string) string {
-		name := strings.TrimPrefix(strings.Fields(match)[1], prefix)
-		require.Contains(j.t, known, name)
-		return known[name]
-	})
+func (j *job) runner() Runner {
+	return Runner{Dir: j.dir, Env: j.env, PublishedAction: filepath.Join(j.root, "gitops", "ci")}
 }
 
-// step runs one step of the action, with the inputs that the shipped workflow gives it.
-func (j *job) step(name, sha256 string) (string, error) {
-	a, caller := load[action](j.t, "gitops/ci/action.yml"), load[workflow](j.t, "gitops/ci/rollouts.yml").Jobs["rollouts"]
-	with := caller.Steps[len(caller.Steps)-1].With
-	require.Subset(j.t, slices.Collect(maps.Keys(a.Inputs)), slices.Collect(maps.Keys(with)))
-	inputs := values{"release-url": j.releaseURL, "sha256": sha256, "github.token": "made-up", "github.event.pull_request.number": "7"}
-	inputs["github.event.merge_group.base_sha"] = j.queueBase
-	for key, input := range a.Inputs {
-		inputs[key] = cmp.Or(inputs[key], j.expand(with[key], "env.", caller.Env), input.Default)
-	}
-	s := a.Runs.Steps[slices.IndexFunc(a.Runs.Steps, func(s step) bool { return s.Name == name })]
-	require.NotContains(j.t, s.Run, "${{", "an expression in a script lets its value run as code")
-	var env []string
-	for key, value := range s.Env {
-		env = append(env, key+"="+j.expand(value, "inputs.", inputs))
-	}
-	return j.run(`[ ! -f "$GITHUB_PATH" ] || PATH=$(tail -1 "$GITHUB_PATH"):$PATH`+"\n"+s.Run, env...)
-}
-
+// github runs the example workflow, with a limit.
 func (j *job) github(sha256 string) (string, error) {
-	if out, err := j.step("Install", sha256); err != nil {
-		return out, err
-	}
-	return j.step("Check", sha256)
+	r := j.runner()
+	r.Inputs = values{"release-url": j.releaseURL, "sha256": sha256, "args": "--no-rollout --max-machines 50"}
+	r.Context = j.context
+	return r.GitHub(j.t, filepath.Join(r.PublishedAction, "rollouts.yml"))
 }
 
 func (j *job) gitlab(sha256 string) (string, error) {
@@ -85,14 +36,9 @@ func (j *job) gitlab(sha256 string) (string, error) {
 // gitlabWith runs the template with the variables of the extending job, the project and GitLab.
 func (j *job) gitlabWith(variables values) (string, error) {
 	realtest.Program(j.t, "sha256sum")
-	template := load[map[string]gitlabJob](j.t, "gitops/ci/gitlab.yml")[".rollout-pin"]
-	maps.Copy(template.Variables, values{"CI_PROJECT_DIR": j.dir, "CI_MERGE_REQUEST_TARGET_BRANCH_NAME": "main"})
-	maps.Copy(template.Variables, variables)
-	var env []string
-	for key, value := range template.Variables {
-		env = append(env, key+"="+os.Expand(value, func(name string) string { return template.Variables[name] }))
-	}
-	return j.run(strings.Join(template.Script, "\n"), env...)
+	all := values{"CI_MERGE_REQUEST_TARGET_BRANCH_NAME": "main", "CI_DEFAULT_BRANCH": "other"}
+	maps.Copy(all, variables)
+	return j.runner().GitLab(j.t, filepath.Join(j.root, "gitops", "ci", "gitlab.yml"), all)
 }
 
 var pipelines = map[string]struct {
@@ -141,7 +87,8 @@ func TestInstallVerifiesTheArchive(t *testing.T) {
 				out, err := p.run(j, c.sha256)
 				require.Error(t, err)
 				assert.Contains(t, out, c.says)
-				assert.Empty(t, j.must(`find "$TMPDIR" -name kubectl-rollout_pin`))
+				// The runner's own folder is beside TMPDIR.
+				assert.Empty(t, j.must(`find "$TMPDIR/.." -name kubectl-rollout_pin`))
 			})
 		}
 		out, err := p.run(newJob(t, fstest.MapFS{archiveName: archive}), string(sums.Data[:64]))
@@ -175,20 +122,20 @@ func TestCommentIsUpdatedInPlace(t *testing.T) {
 	api.HandleFunc("PATCH /repos/org/fleet/issues/comments/4000000001", write)
 
 	j := newJob(t, release(t))
+	j.context = values{"github.token": "made-up", "github.event.pull_request.number": "7", "github.event.pull_request.head.repo.full_name": "org/fleet"}
 	j.env = append(j.env, "GITHUB_API_URL="+serve(t, api))
 	for _, c := range [][3]string{{"failureDomain: a", "failureDomain: b", "shop-md-0"}, {"replicas: 4", "replicas: [", "could not check"}} {
 		j.edit(c[0], c[1])
 		out, err := j.github("")
 		require.Error(t, err, out)
-		out, err = j.step("Comment", "")
-		require.NoError(t, err)
-		require.Empty(t, out)
+		require.NotContains(t, out, "was not updated")
 		require.Len(t, comments, 101)
 		assert.Contains(t, comments[100].Body, c[2])
 	}
 
 	j.env = append(j.env, "GITHUB_REPOSITORY=org/no-access")
-	out, err := j.step("Comment", "")
+	j.must("git checkout -q .")
+	out, err := j.github("")
 	require.NoError(t, err, "the comment does not decide the job")
-	assert.Contains(t, out, "::warning::")
+	assert.Contains(t, out, "::warning::The pull request comment")
 }

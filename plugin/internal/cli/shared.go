@@ -63,4 +63,9 @@ func (sh *Shared) JSON(v any) error {
 }
 
 // Build identifies the binary.
-type Build struct{ Version, Commit, Date string }
+type Build struct {
+	Version, Commit, Date string
+	// Repository is the URL of its git repository, and Image the container image of its
+	// release. Each is empty if it is unknown.
+	Repository, Image string
+}

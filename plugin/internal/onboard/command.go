@@ -47,8 +47,9 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 		Long: `Show the management clusters, pools and unreadable units of a git repository, and
 replay its last commits to list those that the gate would have blocked.
 
-With --write, create the settings and a GitHub or GitLab job. No file is overwritten,
-the index is not touched, and nothing is downloaded without --fetch.`,
+With --write, create the settings and a GitHub or GitLab job, which installs this
+very release or commit of the plugin. No file is overwritten, the index is not touched,
+and nothing is downloaded without --fetch.`,
 		Example: `  # what would the gate have said about the last 30 commits?
   kubectl rollout-pin init --fetch
 
@@ -77,6 +78,8 @@ the index is not touched, and nothing is downloaded without --fetch.`,
 	fs.IntVar(&o.history, "history", 30, "number of commits to replay")
 	fs.BoolVar(&o.write, "write", false, "create the settings file and the CI job")
 	fs.StringVar(&o.ci, "ci", "", "job to write: github, gitlab or none (default: what the repository uses)")
+	fs.StringVar(&o.setup.Plugin.Repository, "plugin-repository", "", "git URL from which the job installs the plugin (default: the origin of this binary)")
+	fs.StringVar(&o.setup.Plugin.Version, "plugin-version", "", "release tag that the job downloads, or commit that it builds (default: that of this binary)")
 	fs.StringVarP(&o.output, "output", "o", "table", cli.OneOf("table", "wide", "json", "yaml"))
 	return cmd
 }
@@ -100,6 +103,9 @@ func (o *setupOptions) Complete(cmd *cobra.Command) error {
 	if err := o.findRepository(cmd.Context()); err != nil {
 		return err
 	}
+	if err := o.setup.Plugin.complete(o.Build); err != nil {
+		return err
+	}
 	c := o.check
 	o.setup.Unrelated, o.setup.IgnorePaths, o.setup.FetchAllow = c.Repository.Unrelated, slices.Clone(c.Ignore), c.Repository.FetchAllow
 	if text := strings.Join(o.setup.FetchAllow, " "); o.write && mask.Text(text) != text {
@@ -113,6 +119,7 @@ func (o *setupOptions) Complete(cmd *cobra.Command) error {
 	if err := c.Complete(cmd); err != nil {
 		return err
 	}
+	o.setup.SettingsGate = c.Limits.NoRollout
 	c.Limits.NoRollout = true
 	return c.OutputOptions.Validate()
 }

@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
@@ -24,14 +23,6 @@ const (
 	GitLab = "gitlab"
 	// NoCI writes only the settings.
 	NoCI = "none"
-)
-
-// The files, from the root of the repository.
-const (
-	githubWorkflow = ".github/workflows/rollouts.yml"
-	gitlabJob      = ".gitlab/rollout-pin.yml"
-	gitlabPipeline = ".gitlab-ci.yml"
-	gitlabInclude  = "include:\n- local: " + gitlabJob + "\n"
 )
 
 // DetectCI goes by the CI files of a repository, then by its remote. It is "" without a sign of either system.
@@ -65,6 +56,9 @@ type Setup struct {
 	// Root is the root of the repository, and Manifests the folder to check, as a path from it.
 	Root, Manifests string
 	CI              string
+	Plugin          Plugin
+	// SettingsGate is true if the settings of the work tree have noRollout.
+	SettingsGate bool
 	// These settings were given as flags, so the replay had them too.
 	Unrelated, IgnorePaths, FetchAllow []string
 	Proposals                          []Proposal
@@ -88,7 +82,10 @@ func (s Setup) Write() (files []File, notes []string, err error) {
 		return nil, nil, err
 	}
 	defer root.Close()
-	files = s.files()
+	pipeline := readGitLabConfig(root.FS())
+	if files, err = s.files(pipeline); err != nil {
+		return nil, nil, err
+	}
 	for i := range files {
 		if exists(s.Root, files[i].Path) {
 			continue
@@ -98,22 +95,35 @@ func (s Setup) Write() (files []File, notes []string, err error) {
 		}
 		files[i].Written = true
 	}
-	return files, s.nextSteps(root, files), nil
+	return files, s.nextSteps(root, files, pipeline), nil
 }
 
-func (s Setup) files() []File {
-	files := []File{{Path: config.FileName, text: s.settings()}}
-	// A new file would hide one with the other suffix.
-	if other := strings.TrimSuffix(config.FileName, ".yaml") + ".yml"; exists(s.Root, other) && !exists(s.Root, config.FileName) {
-		files[0].Path = other
-	}
+// files lists the settings, the job and what the job needs, in this order.
+func (s Setup) files(pipeline *gitlabConfig) (files []File, err error) {
 	switch s.CI {
 	case GitHub:
-		files = append(files, File{Path: githubWorkflow, text: ci.GitHubWorkflow(s.Manifests)})
+		files, err = s.githubFiles()
 	case GitLab:
-		files = append(files, File{Path: gitlabJob, text: ci.GitLabJob(s.Manifests)}, File{Path: gitlabPipeline, text: gitlabInclude})
+		files, err = s.gitlabFiles(pipeline)
 	}
-	return files
+	return append([]File{{Path: s.settingsFile(), text: s.settings()}}, files...), err
+}
+
+func (s Setup) settingsFile() string {
+	// A new file would hide one with the other suffix.
+	if other := strings.TrimSuffix(config.FileName, ".yaml") + ".yml"; exists(s.Root, other) && !exists(s.Root, config.FileName) {
+		return other
+	}
+	return config.FileName
+}
+
+// gateFlags make the job what was replayed. That takes a flag only if the settings are
+// kept, and do not switch the gate on.
+func (s Setup) gateFlags() []string {
+	if exists(s.Root, s.settingsFile()) && !s.SettingsGate {
+		return []string{"--no-rollout"}
+	}
+	return nil
 }
 
 func create(root *os.Root, file File) error {
@@ -147,17 +157,24 @@ func remove(root *os.Root, files []File) (err error) {
 	return err
 }
 
-func (s Setup) nextSteps(root *os.Root, files []File) []string {
+func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []string {
 	var steps []string
 	if settings := files[0]; !settings.Written {
 		steps = append(steps, "Check that "+settings.Path+" has noRollout: true and fetch: true, and the settings that you gave as flags.")
 	} else if len(s.Proposals) > 0 {
 		steps = append(steps, "Review the proposals for unrelated in "+settings.Path+".")
 	}
+	newJob := s.CI != NoCI && files[1].Written
+	if newJob {
+		steps = append(steps, s.Plugin.note(files[1].Path))
+	}
 	switch s.CI {
 	case GitHub:
-		steps = append(steps, "Commit the files, and make the job a required check of the default branch.")
+		steps = append(steps, "Commit the files, and make the job rollouts a required check of the default branch.")
 	case GitLab:
+		if newJob {
+			steps = append(steps, pipeline.note())
+		}
 		if text, _ := root.ReadFile(gitlabPipeline); !strings.Contains(string(text), gitlabJob) {
 			steps = append(steps, "Add `- local: "+gitlabJob+"` to the list `include` in "+gitlabPipeline+".")
 		}

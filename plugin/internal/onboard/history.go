@@ -42,6 +42,9 @@ type Commit struct {
 	// Verdict is that of `check`, and Reasons are the findings that fail it.
 	Verdict string   `json:"verdict,omitempty"`
 	Reasons []string `json:"reasons,omitempty"`
+	// File is the place of the first reason, and Next what to do about a blocked commit.
+	File string `json:"file,omitempty"`
+	Next string `json:"next,omitempty"`
 	// NewHosts are the hosts that the parent did not use, and that no setting allows.
 	NewHosts []string `json:"newHosts,omitempty"`
 
@@ -119,9 +122,13 @@ func (c *Commit) Record(a Answer, mask func(string) string) {
 		c.Reasons = append(c.Reasons, mask(f.Rule+": "+f.Message))
 	}
 	c.Reasons = lists.Distinct(c.Reasons)
+	if c.Result != Passes {
+		file, next := a.advice(slices.Concat(known, a.Failing), Short(c.Parent))
+		c.File, c.Next = mask(strings.TrimPrefix(file, c.Parent+":")), mask(next)
+	}
 	for _, gap := range a.Gaps {
 		if gap.Blocks() && c.Result != Passes {
-			c.globs = append(c.globs, unrelatedGlob(gap.Unit.Unit, gap.Gap))
+			c.globs = append(c.globs, unrelatedGlobs(gap.Unit.Unit, gap.Gap)...)
 		}
 	}
 }

@@ -53,8 +53,16 @@ func TestWhatIsProposed(t *testing.T) {
 		units := pipelinetest.Units(t, pipelinetest.Options(), "-- app.yaml --\n"+app)
 		u := units[len(units)-1]
 		require.NotEmpty(t, u.Gaps, source)
-		assert.Equal(t, want, unrelatedGlob(u, u.Gaps[0]), source)
+		assert.Equal(t, want, proposedGlob(u, u.Gaps[0], units), source)
 	}
+}
+
+func TestChartOfTwoUnitsIsNotProposed(t *testing.T) {
+	const source = "source: {repoURL: 'https://example.com/other', chart: platform}"
+	apps := pipelinetest.Object(manifest.Application, "name: a", source) + "\n---\n" + pipelinetest.Object(manifest.Application, "name: b", source)
+	units := pipelinetest.Units(t, pipelinetest.Options(), "-- apps.yaml --\n"+apps)
+	u := units[len(units)-1]
+	assert.Equal(t, u.Key(), proposedGlob(u, u.Gaps[0], units))
 }
 
 func TestPartialCloneIsNotReplayed(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -46,30 +47,69 @@ var (
 	machineValues = regexp.MustCompile(`(?i)(machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)"?:`)
 )
 
-var plainName = regexp.MustCompile(`^[\w.-]+$`)
+// plainName is the name of a chart, as opposed to a path such as ".".
+var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 
-// unrelatedGlob names what is missing as narrowly as one entry can. It is "" if the setting is not
-// the remedy, or if there is a sign that the unit makes machines.
-func unrelatedGlob(u *render.Unit, gap render.Gap) string {
+// unrelatedGlobs lists the entries that would excuse a gap, the narrowest first. It is empty
+// if the setting is not the remedy, or if there is a sign that the unit makes machines.
+func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	if gap.Cause == render.Latent || !strings.Contains(gap.How, "--unrelated") || machineName.MatchString(u.Name+" "+gap.Name) {
-		return ""
+		return nil
 	}
 	if u.Definition != nil {
 		spec := manifest.Canonical(u.Definition.Find("spec"))
 		if machineValues.MatchString(spec) || kinds.Mentioned(spec) {
-			return ""
+			return nil
 		}
 	}
+	var globs []string
 	if plainName.MatchString(gap.Name) {
-		return gap.Name // a chart, whichever releases use it
+		globs = append(globs, gap.Name)
 	}
-	if slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.MachineRelated(o.Object) }) {
-		return ""
+	if holdsMachines(u) {
+		return globs // the missing chart may be unrelated, but not the whole unit
 	}
-	if u.Definition == nil {
-		return globEscaper.Replace(u.Name)
+	switch {
+	case u.Definition != nil:
+		return append(globs, globEscaper.Replace(u.Key()))
+	case u.Name != ".":
+		globs = append(globs, globEscaper.Replace(u.Name))
 	}
-	return globEscaper.Replace(u.Key())
+	return append(globs, globEscaper.Replace(u.Kind+"/"+u.Name))
+}
+
+func holdsMachines(u *render.Unit) bool {
+	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.MachineRelated(o.Object) })
+}
+
+// proposedGlob is the narrowest entry that excuses a gap and matches no other unit, or "".
+func proposedGlob(u *render.Unit, gap render.Gap, all []*render.Unit) string {
+	var others []*render.Unit
+	for _, other := range all {
+		// Each management cluster may have its own copy of a unit.
+		isCopy := other.ID == u.ID && slices.Equal(unrelatedGlobs(other, gap), unrelatedGlobs(u, gap))
+		if isCopy {
+			continue
+		}
+		if installsPools(u, other) {
+			return ""
+		}
+		others = append(others, other)
+	}
+	for _, glob := range unrelatedGlobs(u, gap) {
+		if !slices.ContainsFunc(others, func(other *render.Unit) bool { return other.NamedBy(glob) }) {
+			return glob
+		}
+	}
+	return ""
+}
+
+// installsPools reports whether a unit reads a chart that describes machines, as a Fleet bundle may.
+func installsPools(u, chart *render.Unit) bool {
+	if chart.Kind != string(discover.Chart) || !slices.Contains(u.Inputs, chart.File) {
+		return false
+	}
+	return holdsMachines(chart) || chart.Content.Has(manifest.Clusters|manifest.Machines)
 }
 
 var globEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "{", `\{`)

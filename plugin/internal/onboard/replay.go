@@ -45,6 +45,15 @@ func (r *replayer) open(ctx context.Context) (err error) {
 	return err
 }
 
+// unlinkKinds stops reading the kinds that only the previous commit needed.
+func (r *replayer) unlinkKinds(ctx context.Context) error {
+	if len(r.check.LinkedKinds) == 0 {
+		return nil
+	}
+	r.check.LinkedKinds = nil
+	return r.open(ctx)
+}
+
 func (r *replayer) mask(text string) string { return mask.Text(r.check.MaskSecrets(text)) }
 
 // replay records the gate's answer in each commit. They are given newest first.
@@ -58,6 +67,9 @@ func (r *replayer) replay(ctx context.Context, commits []Commit) error {
 		}
 		commits[i].Subject = r.mask(commits[i].Subject)
 		commits[i].Record(answer, r.mask)
+		if commits[i].Result != Passes && commits[i].File == "" {
+			commits[i].File = r.mask(firstChangedFile(ctx, r.check.Filenames[0], commits[i]))
+		}
 		progress.Step()
 	}
 	return nil
@@ -66,6 +78,9 @@ func (r *replayer) replay(ctx context.Context, commits []Commit) error {
 func (r *replayer) judge(ctx context.Context, commit Commit) Answer {
 	c := r.check
 	c.Clock, c.Approvals = commit.Time, check.ApprovalOptions{}
+	if err := r.unlinkKinds(ctx); err != nil {
+		return Answer{Err: err}
+	}
 	change, newHosts, err := r.compare(ctx, commit)
 	if err != nil {
 		return Answer{Err: err}
@@ -156,6 +171,9 @@ func (r *replayer) input(ctx context.Context, ref string, hosts *sync.Map) (in p
 }
 
 func (r *replayer) survey(ctx context.Context) (Survey, error) {
+	if err := r.unlinkKinds(ctx); err != nil {
+		return Survey{}, err
+	}
 	in, err := r.input(ctx, "", new(sync.Map))
 	if err != nil {
 		return Survey{}, err
@@ -164,5 +182,5 @@ func (r *replayer) survey(ctx context.Context) (Survey, error) {
 	if err != nil {
 		return Survey{}, r.check.MaskError(err)
 	}
-	return NewSurvey(side, r.mask), nil
+	return NewSurvey(side, r.check.MachineKinds, r.mask), nil
 }

@@ -21,7 +21,19 @@ import (
 type Survey struct {
 	// ManagementClusters are those that get a cluster or a pool.
 	ManagementClusters []ManagementCluster `json:"managementClusters"`
-	Unreadable         []Unreadable        `json:"unreadable"`
+	// OtherKinds count the objects that the gate guards although they are no pools, such as
+	// the clusters of EKS Anywhere or Rancher.
+	OtherKinds []KindCount  `json:"otherKinds"`
+	Unreadable []Unreadable `json:"unreadable"`
+}
+
+// KindCount is the number of objects of a kind.
+type KindCount struct {
+	Kind  string `json:"kind"`
+	Group string `json:"group"`
+	// Manager is the product that the kind belongs to, if it is a known one.
+	Manager string `json:"manager,omitempty"`
+	Objects int    `json:"objects"`
 }
 
 // ManagementCluster is named by its folder and destination, or "" if nothing tells it from others.
@@ -58,11 +70,14 @@ type Unreadable struct {
 }
 
 // NewSurvey describes a rendered revision. mask hides the values of Secrets in names and messages.
-func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
+func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string) string) Survey {
 	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}}
 	byName := map[string]*ManagementCluster{}
 	installed := map[string]*checks.Builder{}
-	for _, u := range target.Compare(side.Selected(), nil, false).Head {
+	units := target.Compare(side.Selected(), nil, false).Head
+	rendered := lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit })
+	s.OtherKinds = countOtherKinds(units, machineKinds, mask)
+	for _, u := range units {
 		for _, o := range u.Objects {
 			showsRelease := !install.CoreRelease(o.Object).Version.IsZero()
 			if !showsRelease && !kinds.HasVerdict(o.GroupKind()) {
@@ -82,7 +97,7 @@ func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
 			byName[name].add(o.Object, mask)
 		}
 		for _, gap := range obstacles(u.Unit) {
-			s.Unreadable = append(s.Unreadable, unreadable(u, gap, mask))
+			s.Unreadable = append(s.Unreadable, unreadable(u, gap, proposedGlob(u.Unit, gap, rendered), mask))
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
@@ -96,6 +111,25 @@ func NewSurvey(side *pipeline.Side, mask func(string) string) Survey {
 	}
 	s.Unreadable = report.NonNil(lists.Distinct(s.Unreadable))
 	return s
+}
+
+func countOtherKinds(units []*target.Unit, machineKinds []kinds.Link, mask func(string) string) []KindCount {
+	counts := map[checks.GroupKind]int{}
+	for _, u := range units {
+		for _, o := range u.Objects {
+			switch gk := o.GroupKind(); {
+			case kinds.HasVerdict(gk):
+			case kinds.MachineRelated(o.Object), kinds.AnyHasKind(machineKinds, gk), kinds.Manager(gk) != "":
+				counts[gk]++
+			}
+		}
+	}
+	out := []KindCount{}
+	for gk, n := range counts {
+		out = append(out, KindCount{Kind: mask(gk.Kind), Group: mask(gk.Group), Manager: kinds.Manager(gk), Objects: n})
+	}
+	slices.SortFunc(out, func(a, b KindCount) int { return cmp.Or(cmp.Compare(a.Group, b.Group), cmp.Compare(a.Kind, b.Kind)) })
+	return out
 }
 
 func (m *ManagementCluster) add(o *checks.Object, mask func(string) string) {
@@ -139,14 +173,14 @@ func obstacles(u *render.Unit) []render.Gap {
 	return all
 }
 
-func unreadable(u *target.Unit, gap render.Gap, mask func(string) string) Unreadable {
+func unreadable(u *target.Unit, gap render.Gap, glob string, mask func(string) string) Unreadable {
 	out := Unreadable{
 		Unit: mask(u.String()), ManagementCluster: mask(u.Target.String()),
 		Position: gap.Position, Reason: mask(gap.Reason), Remedy: mask(gap.How),
 		NeedsDownload: errors.Is(gap.Err, fetch.ErrDisabled),
 	}
 	out.File = mask(out.File)
-	if glob := unrelatedGlob(u.Unit, gap); mask(glob) == glob {
+	if mask(glob) == glob {
 		out.glob = glob
 	}
 	return out

@@ -25,7 +25,7 @@ const (
 // Print writes the report for people. With wide, no list is cut short.
 func (r *Report) Print(w io.Writer, wide bool) error {
 	p := &printer{wide: wide}
-	p.pools(r.Survey)
+	p.found(r)
 	p.unreadable(r.Unreadable)
 	p.history(r.Commits)
 	p.files(r.Files)
@@ -59,15 +59,36 @@ func (p *printer) list(indent string, items []string, few int) {
 	}
 }
 
-func (p *printer) pools(s Survey) {
+// found says what the gate protects.
+func (p *printer) found(r *Report) {
+	const noPools = "Found no pools of Cluster API or HyperShift"
 	switch {
-	case s.Pools() == 0 && len(s.Unreadable) > 0:
-		p.line("Found no pools of Cluster API or HyperShift in what could be read. They may be in the units below.")
-		return
-	case s.Pools() == 0:
-		p.line("Found no pools of Cluster API or HyperShift, so the gate has nothing to protect here.")
+	case r.Pools() > 0:
+		p.pools(r.Survey)
+		p.otherKinds(lists.Filter(r.OtherKinds, func(k KindCount) bool { return k.Manager != "" }))
+	case len(r.OtherKinds) > 0:
+		p.line(noPools + ", but other objects that the gate guards.")
+		p.otherKinds(r.OtherKinds)
+	case len(r.Unreadable) > 0:
+		p.line(noPools + " in what could be read. They may be in the units below.")
+	case slices.ContainsFunc(r.Commits, func(c Commit) bool { return c.Result != Passes }):
+		p.line(noPools + " in the work tree.")
+	default:
+		p.line(noPools + ", so the gate has nothing to protect here.")
+	}
+}
+
+func (p *printer) otherKinds(all []KindCount) {
+	if len(all) == 0 {
 		return
 	}
+	p.line("The gate cannot count the machines behind these, so a change that may replace some needs an approval:")
+	p.list("  ", lists.Map(all, func(k KindCount) string {
+		return fmt.Sprintf("%s (%s): %s", k.Kind, cmp.Or(k.Manager, k.Group, "core"), plural.Count(k.Objects, "object"))
+	}), fewUnits)
+}
+
+func (p *printer) pools(s Survey) {
 	p.line("Found " + plural.Count(s.Pools(), "pool") + " for " + plural.Count(len(s.ManagementClusters), "management cluster") + ":")
 	table := tabwriter.NewWriter(&p.out, 0, 0, 3, ' ', 0)
 	fmt.Fprintln(table, "  MANAGEMENT CLUSTER\tCLUSTERS\tPOOLS\tNAMES")
@@ -142,6 +163,10 @@ func (p *printer) history(commits []Commit) {
 		for _, c := range same {
 			p.line("  " + Short(c.ID) + " " + c.Time.Format("2006-01-02") + " " + c.Subject)
 			p.list("    ", c.Reasons, fewReasons)
+			if c.File != "" {
+				p.line("    File: " + c.File)
+			}
+			p.line("    Next: " + c.Next)
 		}
 	}
 	introducing := lists.Filter(commits, func(c Commit) bool { return len(c.NewHosts) > 0 })

@@ -63,7 +63,7 @@ of the gated object, or in --namespace. Flags after -- are added to the Job's co
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.hook.Image, "image", "", "container image of rollout-pin")
+	flags.StringVar(&o.hook.Image, "image", o.Build.Image, "container image of rollout-pin; a release defaults to its own")
 	flags.StringArrayVar(&o.hook.PullSecrets, "image-pull-secret", nil, "Secret in the Job's namespace to pull the image with; repeatable")
 	flags.StringArrayVar(&o.apiGroups, "api-group", nil, "API group of another provider, whose objects the Job may get; repeatable")
 	flags.IntSliceVar(&o.hook.Ports, "egress-port", nil, "another TCP port that the Job may connect to, such as the API server's; repeatable")
@@ -88,6 +88,9 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 	}
 	if o.hook.Args = args; o.reportOnly {
 		o.hook.Args = append(o.hook.Args, "--report-only")
+	}
+	if o.hook.Image == "" {
+		return errors.New("this build has no published image: name the container image of rollout-pin with --image REPOSITORY:TAG")
 	}
 	if _, err := reference.Parse(o.hook.Image); err != nil {
 		return fmt.Errorf("--image %q: name the container image of rollout-pin, as REPOSITORY:TAG", o.hook.Image)

@@ -24,7 +24,7 @@ func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
 	argo := &install.ArgoCD{}
 	o := &initArgoCDOptions{preflightInitOptions: preflightInitOptions{Shared: sh, hook: install.Hook{ArgoCD: argo}}}
 	cmd := o.command(newPreflightArgoCDCommand, o.parse)
-	cmd.Use = "argocd --application NAME --image IMAGE [-- JOB_FLAG...]"
+	cmd.Use = "argocd --application NAME [--image IMAGE] [-- JOB_FLAG...]"
 	cmd.Short = "Generate a PreSync hook for an Argo CD Application"
 	cmd.Example = `  # in the root of the repository
   kubectl rollout-pin preflight init argocd --application clusters -n clusters --image "$IMAGE" --write`

@@ -29,7 +29,7 @@ func newInitFluxCommand(sh *cli.Shared) *cobra.Command {
 	flux := &install.Flux{Secrets: map[string][]string{}}
 	o := &initFluxOptions{preflightInitOptions: preflightInitOptions{Shared: sh, hook: install.Hook{Flux: flux}}}
 	cmd := o.command(newPreflightFluxCommand, o.parse)
-	cmd.Use = "flux --kustomization NAMESPACE/NAME --image IMAGE [-- JOB_FLAG...]"
+	cmd.Use = "flux --kustomization NAMESPACE/NAME [--image IMAGE] [-- JOB_FLAG...]"
 	cmd.Short = "Generate a preflight for a Flux Kustomization"
 	cmd.Example = `  # in the root of the repository
   kubectl rollout-pin preflight init flux --kustomization flux-system/clusters --image "$IMAGE" --write`

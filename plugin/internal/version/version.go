@@ -21,6 +21,9 @@ type versionInfo struct {
 	GoVersion string `json:"goVersion"`
 	Platform  string `json:"platform"`
 	Rules     int    `json:"rules"`
+	// Repository and Image say where the binary comes from, if it knows.
+	Repository string `json:"repository,omitempty"`
+	Image      string `json:"image,omitempty"`
 	// ClusterAPI is the version whose code says what rolls.
 	ClusterAPI string `json:"clusterAPI"`
 	// Contracts are the upstream contracts that the rules were written against.
@@ -71,7 +74,7 @@ func (o *versionOptions) Run(context.Context) error {
 
 func readVersion(b cli.Build) versionInfo {
 	return versionInfo{
-		Version: b.Version, Commit: b.Commit, Date: b.Date,
+		Version: b.Version, Commit: b.Commit, Date: b.Date, Repository: b.Repository, Image: b.Image,
 		GoVersion: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH,
 		Rules: len(catalog.Rules()), ClusterAPI: rollout.ClusterAPI,
 		Contracts: contracts{

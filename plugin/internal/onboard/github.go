@@ -1,0 +1,54 @@
+package onboard
+
+import (
+	_ "embed" // for the template
+	"fmt"
+	"path"
+	"strconv"
+	"strings"
+	"text/template"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
+)
+
+const (
+	githubWorkflow = ".github/workflows/rollouts.yml"
+	// copiedAction gets the action if GitHub cannot fetch it from the plugin's repository.
+	copiedAction = ".github/actions/rollout-pin"
+)
+
+//go:embed workflow.yml.tmpl
+var workflowTemplate string
+
+func (s Setup) githubFiles() ([]File, error) {
+	tmpl, err := template.New(githubWorkflow).Delims("[[", "]]").Funcs(template.FuncMap{"quote": strconv.Quote}).Parse(workflowTemplate)
+	if err != nil {
+		return nil, fmt.Errorf("workflow template: %w", err)
+	}
+	job := struct {
+		Plugin
+		Manifests, Action, Args string
+	}{s.Plugin, s.Manifests, "./" + copiedAction, strings.Join(s.gateFlags(), " ")}
+	name, onGitHub := strings.CutPrefix(s.Plugin.Repository, "https://github.com/")
+	published := onGitHub && s.Plugin.Version != ""
+	if published {
+		job.Action = name + "/gitops/ci@" + s.Plugin.Version
+	}
+	var workflow strings.Builder
+	if err := tmpl.Execute(&workflow, job); err != nil {
+		return nil, fmt.Errorf("workflow template: %w", err)
+	}
+	files := []File{{Path: githubWorkflow, text: workflow.String()}}
+	// A workflow that exists is kept, and does not call the copy.
+	if published || exists(s.Root, githubWorkflow) {
+		return files, nil
+	}
+	for _, name := range []string{"action.yml", "comment.sh", "install.sh"} {
+		text, err := ci.Files.ReadFile(name)
+		if err != nil {
+			return nil, fmt.Errorf("copy the action: %w", err)
+		}
+		files = append(files, File{Path: path.Join(copiedAction, name), text: string(text)})
+	}
+	return files, nil
+}
