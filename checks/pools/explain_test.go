@@ -146,6 +146,7 @@ func TestTopologies(t *testing.T) {
 	plane := func(version, runs string) string {
 		return "---\napiVersion: controlplane.cluster.x-k8s.io/v1beta2\nkind: KubeadmControlPlane\nmetadata: {name: plane, namespace: default}\nspec: {version: " + version + "}\nstatus: {version: " + runs + "}\n"
 	}
+	const ignoresPins = "---\napiVersion: clusterctl.cluster.x-k8s.io/v1alpha3\nkind: Provider\nmetadata: {name: cluster-api, namespace: default}\nversion: v1.15.0-rc.0\n"
 	busy := strings.ReplaceAll(strings.Join(strings.Split(samplePool, "---\n")[1:3], "---\n"), "md-0", "first")
 	for name, test := range map[string]struct{ cluster, more, want string }{
 		"same version":              {"topology: {version: v1.33.1}", "", "Settled"},
@@ -155,6 +156,7 @@ func TestTopologies(t *testing.T) {
 		"deferred":                  {entries("", later), "", "Waiting spec.topology.version defer"},
 		"another is deferred":       {entries(later, ""), "", "WillRoll spec.topology.version"},
 		"pinned":                    {entries("", ", version: v1.33.1"), "", "Settled"},
+		"pinned in vain":            {entries("", ", version: v1.33.1"), ignoresPins, "WillRoll spec.topology.version"},
 		"control plane is not told": {entries("", ""), plane("v1.33.1", "v1.33.1"), "Waiting spec.topology.version controlPlane"},
 		"control plane upgrades":    {entries("", ""), plane("v1.34.0", "v1.33.1"), "Waiting spec.topology.version controlPlane"},
 		"control plane is done":     {entries("", ""), plane("v1.34.0", "v1.34.0"), "WillRoll spec.topology.version"},

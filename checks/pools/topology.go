@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 )
 
 // readTopology finds a version that the Cluster asks for and the pool does not have
@@ -19,7 +20,7 @@ func (p *Pool) readTopology() {
 		return
 	}
 	wanted := p.owner.Get("spec", "topology", "version")
-	if pin := p.entry().Get("version"); pin.Exists() {
+	if pin := p.pin(); pin.Exists() {
 		wanted = pin
 	}
 	from, to := version.Read(p.Versions.Wanted), version.Read(wanted.Text())
@@ -32,6 +33,22 @@ func (p *Pool) readTopology() {
 	}
 	p.Versions.Wanted = p.pending.To
 	p.Why = append(p.Why, *p.pending)
+}
+
+// pin is the worker version pin of the pool. It is absent if the controllers are known to ignore it.
+func (p *Pool) pin() checks.Value {
+	pin := p.entry().Get("version")
+	if !pin.Exists() {
+		return pin
+	}
+	release := install.Release{Version: version.Read(p.fleet.Controllers)}
+	if release.Version.IsZero() {
+		release, _ = install.CoreReleases(p.fleet.Snapshot)
+	}
+	if release.HoldsNoPin() {
+		return checks.Value{}
+	}
+	return pin
 }
 
 // inTopology reports whether the topology controller manages the pool. A Cluster with

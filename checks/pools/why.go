@@ -45,7 +45,7 @@ func (p *Pool) askedBy(path string) *Editor {
 	if p.owner == nil || !p.owner.Get("spec", "topology").Exists() || !strings.HasSuffix(path, "spec.version") {
 		return nil
 	}
-	if pin := p.entry().Get("version"); pin.Exists() {
+	if pin := p.pin(); pin.Exists() {
 		return editor(p.owner, pin.Path())
 	}
 	return editor(p.owner, "spec.topology.version")
