@@ -67,9 +67,8 @@ func (k VersionKey) Of(doc Content) (Version, error) {
 }
 
 // Objects pairs the objects of two outputs by identity, or by names that differ only
-// in a hash, and judges each by its own version.
-// An unchanged object without a version is fine; a changed one is
-// not. An object that is only on one side has nothing to be compared with.
+// in a hash, and judges each by its own version. An unchanged object without a version is
+// fine; a changed one is not. An object that is only on one side has nothing to be compared with.
 func Objects(base, head Output, key VersionKey) []*Comparison {
 	var out []*Comparison
 	for _, p := range pairHashedNames(pairDocuments(base.Documents, head.Documents)) {

@@ -1,8 +1,7 @@
 // Command release makes everything that a release of the plugin consists of:
 // archives for each platform, checksums, software bills of materials, the Krew
-// manifest, the install script and the container image.
-// The result depends on the sources alone:
-// building twice gives the same bytes.
+// manifest, the install script and the container image. The result depends on the
+// sources and their origin alone: building twice gives the same bytes.
 package main
 
 import (
