@@ -1,0 +1,108 @@
+package render_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+func fluxUnit(name, spec string) string {
+	return pipelinetest.Object(manifest.Kustomization, "name: "+name, spec)
+}
+
+func variable(replicas string) string {
+	return "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: sizes}, data: {replicas: '" + replicas + "'}}\n"
+}
+
+func TestWhichUnitsCount(t *testing.T) {
+	workers := pipelinetest.Workers("replicas: 1")
+	substituted := fluxUnit("pools", "path: ./pools, postBuild: {substituteFrom: [{kind: ConfigMap, name: sizes}]}")
+	template := "-- pools/a.yaml --\n" + strings.Replace(workers, "{replicas: 1}", "\n  replicas: ${replicas}", 1)
+	pipelinetest.Run(t, pipelinetest.Options(), map[string]pipelinetest.Case{
+		"a delivered file is no unit of its own": {
+			Files: "-- flux.yaml --\n" + fluxUnit("u", "path: ./pools, targetNamespace: team") + "-- pools/a.yaml --\n" + workers,
+			Want:  []string{"team/workers {replicas:1}"},
+		},
+		"a base is no unit beside its overlay": {
+			Files: "-- base/kustomization.yaml --\nresources: [a.yaml]\n-- base/a.yaml --\n" + workers + "-- prod/kustomization.yaml --\n{resources: [../base], namespace: prod}\n",
+			Want:  []string{"prod/workers {replicas:1}"},
+		},
+		"a child counts only as its parent patches it": {
+			Files: "-- flux.yaml --\n" + fluxUnit("parent", `path: ./units, patches: [{target: {name: child}, patch: '[{"op": "add", "path": "/spec/targetNamespace", "value": "patched"}]'}]`) +
+				"-- units/child.yaml --\n" + fluxUnit("child", "path: ./pools") + "-- pools/a.yaml --\n" + workers,
+			Want: []string{"patched/workers {replicas:1}"},
+		},
+		"a unit that delivers itself counts once": {
+			Files: "-- fleet/sync.yaml --\n" + fluxUnit("u", "path: ./fleet") + "-- fleet/a.yaml --\n" + workers,
+			Want:  []string{"default/workers {replicas:1}"},
+		},
+		"one unit takes the values that another delivers": {
+			Files: "-- flux.yaml --\n" + substituted + fluxUnit("settings", "path: ./settings") + "-- settings/a.yaml --\n" + variable("3") + template,
+			Want:  []string{"default/workers {replicas:3}"},
+		},
+		"delivered values win over a loose file": {
+			Files: "-- flux/units.yaml --\n" + substituted + fluxUnit("settings", "path: ./settings") + "-- settings/a.yaml --\n" + variable("3") + "-- old/a.yaml --\n" + variable("9") + template,
+			Want:  []string{"default/workers {replicas:3}"},
+		},
+		"two values that are equally near are not known": {
+			Files: "-- flux/units.yaml --\n" + substituted + "-- a/a.yaml --\n" + variable("3") + "-- b/a.yaml --\n" + variable("9") + template,
+			Want:  []string{"default/workers {replicas:${replicas}} unknown: spec.replicas"},
+		},
+		"a file that its unit leaves out reaches no cluster": {
+			Files: "-- flux.yaml --\n" + fluxUnit("u", "path: ./pools") + "-- pools/kustomization.yaml --\nresources: []\n-- pools/a.yaml --\n" + workers,
+			Want:  []string{"latent, nothing applied: not applied..."},
+		},
+		"without a controller, such a file may be applied by hand": {
+			Files: "-- pools/kustomization.yaml --\nresources: []\n-- pools/a.yaml --\n" + workers,
+			Want:  []string{"latent, any objects: not applied..."},
+		},
+	})
+}
+
+func TestObjectsThatNoRuleCanRead(t *testing.T) {
+	const file = "-- a.yaml --\n"
+	pipelinetest.Run(t, pipelinetest.Options(), map[string]pipelinetest.Case{
+		"no name":         {Files: file + pipelinetest.Object(pipelinetest.Pool, "", ""), Want: []string{"nameless, any objects: a MachineDeployment without metadata.name..."}},
+		"a template name": {Files: file + pipelinetest.Object(pipelinetest.Pool, "name: '{{ name }}'", ""), Want: []string{"unavailable, any objects: a template that is not rendered"}},
+		"workers as text": {Files: file + pipelinetest.Object(manifest.Cluster, "name: a", "topology: {workers: none}"), Want: []string{"broken, any objects: spec.topology.workers must be a map"}},
+		"pools as a map": {
+			Files: file + pipelinetest.Object(manifest.Cluster, "name: a", "topology: {workers: {machinePools: {a: b}}}"),
+			Want:  []string{"broken, any objects: spec.topology.workers.machinePools must be a list"},
+		},
+	})
+}
+
+func TestWhatUnrelatedNames(t *testing.T) {
+	files := "-- flux.yaml --\n" + fluxUnit("parent", "path: ./units") + "-- units/u.yaml --\n" + fluxUnit("u", "path: ./apps/web") + "-- apps/web/a.yaml --\n" + pipelinetest.Workers("")
+	for glob, want := range map[string]bool{
+		"u": true, "default/u": true, "Kustomization/u": true, "apps/web": true, "apps/*": true, "./apps/web/": true, "parent": true,
+		"other": false, "HelmRelease/u": false, "web": false,
+	} {
+		options := pipelinetest.Options()
+		options.Unrelated = []string{glob}
+		assert.Equal(t, want, pipelinetest.Unit(t, options, files, "u").Excluded, glob)
+	}
+}
+
+func TestUnitsThatNestWithoutEndAreRefused(t *testing.T) {
+	var files strings.Builder
+	for i := range 20 {
+		fmt.Fprintf(&files, "-- %d/unit.yaml --\n%s", i, fluxUnit(fmt.Sprint("u", i), fmt.Sprint("path: ./", i+1)))
+	}
+	_, err := pipelinetest.Options().Renderer().Graph(t.Context(), render.Input{Tree: pipelinetest.Tree(files.String()), Paths: []string{"."}})
+	assert.ErrorContains(t, err, "nested more than 16 deep")
+}
+
+func TestAGapIsTheWorstUnlessItSaysOtherwise(t *testing.T) {
+	var gap render.Gap
+	assert.Equal(t, render.Unavailable, gap.Cause)
+	assert.Equal(t, render.AnyObjects, gap.Extent)
+	assert.False(t, (&render.Unit{Gaps: []render.Gap{gap}}).Rendered())
+	assert.True(t, (&render.Unit{Gaps: []render.Gap{{Cause: render.Latent}}}).Rendered())
+}

@@ -1,0 +1,91 @@
+package render_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// recorder plans one unit that records a text and counts its renders.
+type recorder struct {
+	coverage render.Coverage
+	text     string
+	renders  int
+}
+
+func (*recorder) Kind(checks.GroupKind) render.Kind { return render.Kind{} }
+
+func (p *recorder) Layout(g *render.Graph, c discover.Candidate) []*render.Recipe {
+	r := g.NewRecipe(c)
+	r.Immediate = true
+	r.Record(p.coverage, p.text)
+	r.AddStep(func(*render.Output) { p.renders++ })
+	return []*render.Recipe{r}
+}
+
+func TestWhatEachCoverageCovers(t *testing.T) {
+	type changes struct{ approval, digest, incidental, output bool }
+	for name, tc := range map[string]struct {
+		coverage render.Coverage
+		want     changes
+	}{
+		"InApproval": {render.InApproval, changes{approval: true, digest: true, output: true}},
+		"InDigest":   {render.InDigest, changes{digest: true, output: true}},
+		"InCacheKey": {render.InCacheKey, changes{output: true}},
+		"Incidental": {render.Incidental, changes{incidental: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			planner, renderer := &recorder{coverage: tc.coverage}, pipelinetest.Options().Renderer()
+			renderer.Planner = planner
+			unitWith := func(text string) *render.Unit {
+				planner.text = text
+				g, err := renderer.Graph(t.Context(), render.Input{Tree: pipelinetest.Tree("-- a.yaml --\n" + pipelinetest.Workers("")), Paths: []string{"."}})
+				require.NoError(t, err)
+				return g.Units()[0]
+			}
+			a, b := unitWith("a"), unitWith("b")
+			assert.Equal(t, tc.want, changes{a.Approval != b.Approval, a.Digest != b.Digest, a.Incidental != b.Incidental, planner.renders == 2})
+		})
+	}
+}
+
+func TestWhichFilesMayChangeAnOutput(t *testing.T) {
+	for name, want := range map[string]bool{
+		"chart/values.yaml":          true,
+		"chart/files/setup.sh":       true,
+		"chart/.helmignore":          true,
+		"app/.argocd-source-a.yaml":  true,
+		".sourceignore":              true,
+		"chart/README":               false,
+		"docs/pools.md":              false,
+		"chart/LICENSE":              false,
+		"chart/templates/NOTES.txt":  false,
+		"chart/.editorconfig":        false,
+		".github/workflows/ci.yaml":  false,
+		"rollout-approvals/one.yaml": false,
+	} {
+		assert.Equal(t, want, render.MayRead(name), name)
+	}
+}
+
+func TestWhichFieldsCanReplaceMachines(t *testing.T) {
+	for field, want := range map[string]bool{
+		"spec":                               true,
+		"spec.template.spec.version":         true,
+		"metadata.name":                      true,
+		"metadata.labels.team":               false,
+		"spec.template.metadata.annotations": false,
+		"spec.replicas":                      false,
+		"spec.scaling.maxSize":               false,
+		"status.phase":                       false,
+	} {
+		assert.Equal(t, want, render.AffectsMachines(manifest.Keys(field)), field)
+	}
+}
