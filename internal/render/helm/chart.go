@@ -35,7 +35,7 @@ type Chart struct {
 type sourceFile struct {
 	path    string
 	program *sandbox.Program              // of a template that parses
-	written []byte                        // that template before it was instrumented
+	written []byte                        // of any template, before it was instrumented
 	schema  *valuesSchema                 // of values.schema.json
 	parsed  func() (*partial.File, error) // of a template with a program
 }
@@ -157,7 +157,7 @@ var (
 func (c *Chart) Templates() map[string][]byte {
 	out := map[string][]byte{}
 	for _, source := range c.files {
-		if source.program != nil {
+		if source.program != nil || source.written != nil { // one that does not parse may hold pools too
 			out[source.path] = source.written
 		}
 	}

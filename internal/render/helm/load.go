@@ -302,13 +302,14 @@ func (l *chartLoader) prepareFiles(c *chart.Chart, dir string) error {
 	}
 	for _, f := range c.Templates {
 		file := l.files[f]
+		file.written = f.Data
 		p, err := sandbox.Instrument(file.path, string(f.Data))
 		if errors.Is(err, sandbox.ErrRefused) {
 			return sandboxError(err)
 		}
 		// A syntax error is left to Helm, which ignores those of disabled subcharts.
 		if err == nil {
-			file.program, file.written, f.Data = p, f.Data, []byte(p.Text)
+			file.program, f.Data = p, []byte(p.Text)
 			file.parsed = sync.OnceValues(func() (*partial.File, error) { return partial.Parse(file.path, p.Source) })
 		}
 	}
