@@ -168,7 +168,7 @@ func (p *Plan) run(trim bool) (text []byte, err error) {
 // are variables, whose type depends on their quoting.
 func asJSON(built resmap.ResMap) (text []byte, ok bool) {
 	for _, resource := range built.Resources() {
-		document, err := marshalJSON(resource)
+		document, err := resource.MarshalJSON()
 		if err != nil || bytes.Contains(document, []byte("${")) {
 			return nil, false
 		}

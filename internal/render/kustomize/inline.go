@@ -1,23 +1,17 @@
 package kustomize
 
 import (
-	"encoding/json"
 	"path"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
-	"sigs.k8s.io/kustomize/api/resource"
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
-
-// Shortcuts skip work of kustomize that cannot change the objects it builds.
 
 // inlineBases gives a kustomization that names the files of its plain bases itself. Kustomize
 // merges and sorts its whole transformer configuration twice for each base, which takes longer
@@ -84,49 +78,4 @@ func (l *layer) onlyListsResources() bool {
 		}
 	}
 	return len(l.dropped) == 0
-}
-
-// marshalJSON gives what Resource.MarshalJSON does, if possible without its detour through YAML text.
-func marshalJSON(r *resource.Resource) ([]byte, error) {
-	node := r.YNode()
-	if node == nil || node.Kind != yaml.MappingNode || !survivesEncoding(node) {
-		return r.MarshalJSON()
-	}
-	var fields map[string]any
-	if err := node.Decode(&fields); err != nil {
-		return nil, err
-	}
-	return json.Marshal(fields)
-}
-
-// survivesEncoding reports whether a node is sure to keep its value when it is written as YAML
-// and read again. One that a patch has left with a quoted style and the tag of a number does not.
-func survivesEncoding(n *yaml.Node) bool {
-	switch n.Kind {
-	case yaml.MappingNode, yaml.SequenceNode:
-		changes := slices.ContainsFunc(n.Content, func(child *yaml.Node) bool { return !survivesEncoding(child) })
-		return !changes && n.Style&yaml.TaggedStyle == 0
-	case yaml.ScalarNode:
-		return scalarSurvives(n)
-	}
-	return false
-}
-
-func scalarSurvives(n *yaml.Node) bool {
-	if n.Style&^(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle) != 0 {
-		return false
-	}
-	if strings.ContainsFunc(n.Value, func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) }) {
-		return false
-	}
-	switch n.Tag {
-	case "!!str":
-		return true
-	case "!!int", "!!bool":
-		return n.Style == 0
-	case "":
-		first, _ := utf8.DecodeRuneInString(n.Value)
-		return unicode.IsLetter(first) // the encoder may quote a date or an empty value
-	}
-	return false
 }
