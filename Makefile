@@ -82,7 +82,8 @@ controllers:
 SAMPLE ?= 40
 RULES ?= ./checks/nodepool ./checks/topology ./checks/machinepool/flow ./checks/rollout
 mutate:
-	ulimit -v 12000000 && cd hack/mutate && go run . -seed $(SEED) -sample $(SAMPLE) $(RULES)
+	tested=$$(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(RULES) | sed "s|^$$(go list -m)|.|") && \
+		ulimit -v 12000000 && cd hack/mutate && go run . -seed $(SEED) -sample $(SAMPLE) $$tested
 
 # Every fuzz target for a minute each: a run for the night.
 FUZZTIME ?= 60s

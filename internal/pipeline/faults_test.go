@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	files "github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 func TestWhichGapsEndARunWithoutABase(t *testing.T) {
@@ -55,7 +56,8 @@ func TestWhenAnotherRepositoryIsNeeded(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var asked atomic.Bool
-			options := pipelinetest.Options()
+			// As in a check, the parser drops workloads.
+			options, _ := files.Options{Namespace: "default", Kinds: func(gk checks.GroupKind) bool { return gk.Group != "apps" }}.Pipeline()
 			options.Remote = pipelinetest.Published(t, nil)
 			options.Remote.Git = func(context.Context, string, string) (string, string, error) {
 				asked.Store(true)

@@ -52,7 +52,7 @@ func TestWhichUnitsCount(t *testing.T) {
 		},
 		"two values that are equally near are not known": {
 			Files: "-- flux/units.yaml --\n" + substituted + "-- a/a.yaml --\n" + variable("3") + "-- b/a.yaml --\n" + variable("9") + template,
-			Want:  []string{"default/workers {replicas:${replicas}} unknown: spec.replicas"},
+			Want:  []string{"default/workers {} unknown: spec.replicas"},
 		},
 		"a file that its unit leaves out reaches no cluster": {
 			Files: "-- flux.yaml --\n" + fluxUnit("u", "path: ./pools") + "-- pools/kustomization.yaml --\nresources: []\n-- pools/a.yaml --\n" + workers,

@@ -115,14 +115,14 @@ func (d *Check) unknowns(m impact) string {
 		parts = append(parts, someOf(list, 1, evaluate.Change.Title)+" could not be evaluated")
 	}
 	gateLacksEvidence := func(f checks.Finding) bool { return f.Rule == "rollout/not-known" }
-	if len(parts) == 0 && (d.readInPart() || slices.ContainsFunc(d.Result.Findings, gateLacksEvidence)) {
+	if len(parts) == 0 && (d.lacksEvidence() || slices.ContainsFunc(d.Result.Findings, gateLacksEvidence)) {
 		return "evidence is missing"
 	}
 	return strings.Join(parts, ", ")
 }
 
-// readInPart reports whether a side lacks objects or fields that any verdict may rest on.
-func (d *Check) readInPart() bool {
+// lacksEvidence reports whether a side lacks objects or fields that any verdict may rest on.
+func (d *Check) lacksEvidence() bool {
 	if d.noted("live-read", "empty-input", "snapshot-fields", "snapshot-checksums") > 0 {
 		return true
 	}
@@ -140,7 +140,7 @@ const asFarAsKnown = " as far as is known"
 // proviso follows each statement that a Cluster or NodePool keeps its machines. The rules
 // cannot tell which pools a change reaches that they did not evaluate.
 func (d *Check) proviso() string {
-	if len(d.unaccounted())+len(d.unrendered(true)) > 0 || d.readInPart() {
+	if len(d.unaccounted())+len(d.unrendered(true)) > 0 || d.lacksEvidence() {
 		return asFarAsKnown
 	}
 	return ""

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // Carvel's kapp does not edit an object with this annotation. It creates a copy under a new name,
@@ -18,10 +19,12 @@ const kappVersioned = "kapp.k14s.io/versioned"
 type kapp struct {
 	// overlaidKinds get the annotation from a ytt overlay. Finding them reads every manifest.
 	overlaidKinds func() []string
+	// renames has the answers of scope.renamed, which several rules ask for.
+	renames manifest.Memo[[2]*checks.Object, bool]
 }
 
 func newKapp(change *pipeline.Change) *kapp {
-	return &kapp{sync.OnceValue(func() []string { return change.KindsOverlaidWith(kappVersioned) })}
+	return &kapp{overlaidKinds: sync.OnceValue(func() []string { return change.KindsOverlaidWith(kappVersioned) })}
 }
 
 // versions is for both sides of an edited template.
@@ -37,8 +40,10 @@ func (s *scope) renamed(o *checks.Object) bool {
 		return false
 	}
 	old := find(o.Reference(), s.base)
-	if old == nil || len(changedFields(old, o)) == 0 {
+	if old == nil {
 		return false
 	}
-	return s.kapp.versions(old, o)
+	return s.kapp.renames.Get([2]*checks.Object{old, o}, func() bool {
+		return len(changedFields(old, o)) > 0 && s.kapp.versions(old, o)
+	})
 }

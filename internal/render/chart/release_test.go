@@ -31,9 +31,9 @@ const (
 func TestWhyAReleaseFails(t *testing.T) {
 	required := pool(`size: {{ required "set size" .Values.size }}`)
 	pipelinetest.Run(t, pipelinetest.Options(), map[string]pipelinetest.Case{
-		"a template does not parse":        {Files: released(pool("size: {{ end }}"), ""), Want: []string{"broken, any objects: ..."}},
-		"its values are all known":         {Files: released(required, ""), Want: []string{"rejects values, any objects: ..."}},
-		"nothing says what its values are": {Files: pipelinetest.Chart("pool", required), Want: []string{"lacks values, any objects: ..."}},
+		"a template of pools does not parse": {Files: released(pool("size: {{ end }}"), ""), Want: []string{"broken, any objects: ..."}},
+		"its values are all known":           {Files: released(required, ""), Want: []string{"rejects values, any objects: ..."}},
+		"nothing says what its values are":   {Files: pipelinetest.Chart("pool", required), Want: []string{"lacks values, any objects: ..."}},
 		"an add-on holds no pool even then": {
 			Files: released("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ end }}", ""),
 			Want:  []string{"broken, only listed: ..."},
@@ -58,7 +58,7 @@ func TestWhatIsNotKnownOfARelease(t *testing.T) {
 		},
 		"a field from a lookup": {
 			Files: released(lookup+pool(`size: {{ if $found }}a{{ else }}b{{ end }}`), ""),
-			Want:  []string{"default/workers {size:b} unknown: spec.size", "latent, only fields: a field that can replace machines depends on a `lookup` of ConfigMap default/facts"},
+			Want:  []string{"default/workers {size:ENC[not known]} unknown: spec.size", "latent, only fields: a field that can replace machines depends on a `lookup` of ConfigMap default/facts"},
 		},
 		"a field from the version of the cluster": {
 			Files: released(pool(`size: {{ if semverCompare ">1.0.0" .Capabilities.KubeVersion.Version }}a{{ end }}`), ""),

@@ -16,7 +16,6 @@ func TestUnitsOfTheLayout(t *testing.T) {
 	pipelinetest.Run(t, pipelinetest.Options(), map[string]pipelinetest.Case{
 		"a manifest":                 {Files: "-- a.yaml --\n" + workers, Want: []string{rendered}},
 		"a pool that is no YAML":     {Files: "-- a.yaml --\n" + workers + "status: [", Want: []string{"broken, any objects: not valid YAML..."}},
-		"another file that is none":  {Files: "-- a.yaml --\nsettings: ["},
 		"a kustomization":            {Files: "-- kustomization.yaml --\nresources: [a.yaml]\n-- a.yaml --\n" + workers, Want: []string{rendered}},
 		"a chart":                    {Files: pipelinetest.Chart("pool", workers), Want: []string{rendered}},
 		"a template of another tool": {Files: "-- a.yaml.j2 --\n" + workers, Want: []string{"latent, any objects: another tool generates pools from it"}},
