@@ -4,6 +4,7 @@ import (
 	"maps"
 	"reflect"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -87,7 +88,10 @@ func codeOfResult(name string, args []any, given code) code {
 			return given
 		}
 	case "b64dec", "b32dec", "decryptAES":
-		return given | unseenActions
+		if u, ok := args[len(args)-1].(*unknown); ok && (u.verbatim || u.typed) {
+			return given | unseenActions // it is one value, which its stand-in shows if it is visible
+		}
+		return given | unseenActions | modifyingActions
 	}
 	return given.unseen()
 }
@@ -158,12 +162,33 @@ func (e *Evaluator) skip(template, dot any, modifies bool) *unknown {
 	for _, b := range e.branches {
 		output.causes.Sources |= b.when.causes.Sources
 	}
-	if modifies {
+	if modifies && !e.isLargeContext(dot) {
 		reachable := derive(output, "reachable")
 		reachable.contents = e.contentsOf(dot)
 		e.modify(reachable, modification{operation: "a template that depends on a hidden input", value: dot, deep: true})
 	}
 	return output
+}
+
+// isLargeContext reports whether a value holds too many maps to make them all unknown. Large
+// charts keep scratch values in their root context, so nothing of them would stay known. The
+// writes of a skipped template are then not followed, which the manual states as a limit.
+func (e *Evaluator) isLargeContext(dot any) bool {
+	found := map[uintptr]bool{}
+	for queue := []any{dot}; len(queue) > 0 && len(found) <= maxAliases; queue = queue[1:] {
+		e.visit(0)
+		if m, _ := asMap(queue[0]); m != nil && !found[address(m)] {
+			found[address(m)] = true
+			queue = slices.AppendSeq(queue, maps.Values(m))
+		}
+		switch v := queue[0].(type) {
+		case []any:
+			queue = append(queue, v...)
+		case *choice:
+			queue = append(queue, v.then, v.otherwise)
+		}
+	}
+	return len(found) > maxAliases
 }
 
 // includeAny calls a template whose name may be unknown.

@@ -82,6 +82,8 @@ func TestAnEditThatCanReachAFieldIsSeen(t *testing.T) {
 		"an anchor":                          {before: "a: &a {{ .secret }}EDIT", field: "*a"},
 		"a comment sign in a quoted text":    {field: "\"a\n  # {{ .secret }}EDIT\n  b\""},
 
+		"a key that is left out of a hidden map": {field: `{{ omit .open "EDIT" | toYaml | nindent 2 }}`},
+
 		"a write through values":       {before: `{{ range values .pools }}{{ $_ := set . "size" "EDIT" }}{{ end }}`, field: "{{ .pools.web.size }}"},
 		"a write through a hidden key": {before: `{{ $_ := set (get .pools .secret) "size" "EDIT" }}`, field: "{{ .pools.web.size }}"},
 		"a merge through a hidden key": {before: `{{ $_ := merge (index .pools .secret) (dict "size" "EDIT") }}`, field: "{{ .pools.web.size }}"},
@@ -106,6 +108,9 @@ func TestAnEditThatCanReachAFieldIsSeen(t *testing.T) {
 		},
 		"a write by such a text": {
 			before: "{{ $m := dict }}{{ $_ := tpl (get (dict \"a\" `{{ set . \"size\" \"EDIT\" }}`) .secret) $m }}", field: "{{ $m.size }}",
+		},
+		"a write by an encoded text": {
+			before: "{{ $m := dict }}{{ $_ := tpl (get (dict \"a\" (b64enc `{{ set . \"size\" \"EDIT\" }}`)) .secret | b64dec) $m }}", field: "{{ $m.size }}",
 		},
 		"a template whose name is computed": {
 			before: `{{ define "x.large" }}EDIT{{ end }}{{ define "x.small" }}{{ end }}`, field: `{{ include (print "x." .open.web.size) 1 }}`,

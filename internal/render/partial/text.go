@@ -300,6 +300,8 @@ func (e *Evaluator) leaves(v any, path []string) (out []leaf) {
 			out = append(out, leaf{path, e.summarize(m[key])})
 		} else if !isMissing(m[key]) {
 			out = append(out, e.leaves(m[key], append(path, key))...)
+		} else if rest := m[restKey]; rest != nil { // the further entries lack this one
+			out = append(out, leaf{path, derive(e.summarize(rest), "without", key)})
 		}
 	}
 	list, _ := v.([]any)
