@@ -29,6 +29,9 @@ func (p *Pool) healthFacts() health.Facts {
 		Edits:       lists.Map(p.Why, Cause.String),
 		Attributed:  slices.ContainsFunc(p.Why, p.isEdit),
 	}
+	if p.is(WillRoll) && p.old() == 0 {
+		facts.NextStep = "the topology controller has not written the new version to the pool"
+	}
 	if !facts.Machineless {
 		facts.Counts = p.counts()
 	}

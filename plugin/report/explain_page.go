@@ -278,7 +278,7 @@ func (s Style) secretsSection(p *nodepool.Pool) pageSection {
 // undeterminedText names the possible states, and the one input that would settle it.
 func undeterminedText(p *nodepool.Pool) string {
 	const named = 4
-	text := "The secret state is " + nodepool.JoinStates(p.Candidates)
+	text := "The secret state is one of " + nodepool.JoinStates(p.Candidates)
 	if len(p.Candidates) > named {
 		text = count(len(p.Candidates), "secret state") + " are possible"
 	}

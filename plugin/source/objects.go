@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
@@ -118,8 +119,10 @@ func (c *collector) filled(o *checks.Object) {
 
 func (c *collector) wants(o *checks.Object) bool {
 	switch {
-	case c.kinds == nil, c.kinds(o.GroupKind()):
+	case c.kinds == nil:
 		return true
+	case c.kinds(o.GroupKind()):
+		return !health.IsRoutineEvent(o) // a dump has very many
 	case ambiguous(o), wantedManager(c.kinds, o):
 		return true
 	}

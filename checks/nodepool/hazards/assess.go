@@ -24,6 +24,9 @@ func facts(p *nodepool.Pool) health.Facts {
 	if p.Automated {
 		out.Counts = counts(p)
 	}
+	if p.Workload != nil && p.WillWrite() == nodepool.Yes {
+		out.NextStep = "the operator has not written the change to " + p.WorkloadName()
+	}
 	for _, c := range pools.WhyOfNodePool(p) {
 		out.Edits = append(out.Edits, c.String())
 		out.Attributed = out.Attributed || c.By != nil || c.Path == "spec.release.image"

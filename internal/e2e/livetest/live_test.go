@@ -94,7 +94,7 @@ func TestExplainWithTheRole(t *testing.T) {
 
 func TestExplainWithoutSecrets(t *testing.T) {
 	p := start(t)
-	got := run(t, explain("--kubeconfig", user(t, p, "explain.yaml", "secrets"))...)
+	got := run(t, explain("--kubeconfig", user(t, p, "explain-no-secrets.yaml"))...)
 	require.Zero(t, got.code, got.errOut)
 	missing := withoutPlaces(t, got)["notEvaluated"].([]any)
 	require.Len(t, missing, 1)

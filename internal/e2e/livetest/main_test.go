@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -164,8 +163,8 @@ func kubeconfig(t *testing.T, p *plane, name string, groups ...string) string {
 	return file
 }
 
-// user has the roles of a file of gitops/rbac, less the resources left out.
-func user(t *testing.T, p *plane, file string, without ...string) string {
+// user has the roles of a file of gitops/rbac.
+func user(t *testing.T, p *plane, file string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("..", "..", "..", "gitops", "rbac", file))
 	require.NoError(t, err)
@@ -175,11 +174,6 @@ func user(t *testing.T, p *plane, file string, without ...string) string {
 	role.SetName(name)
 	rules, _, err := unstructured.NestedSlice(role.Object, "rules")
 	require.NoError(t, err)
-	rules = slices.DeleteFunc(rules, func(r any) bool {
-		resources, _, _ := unstructured.NestedStringSlice(r.(map[string]any), "resources")
-		return slices.ContainsFunc(resources, func(r string) bool { return slices.Contains(without, r) })
-	})
-	require.NoError(t, unstructured.SetNestedSlice(role.Object, rules, "rules"))
 	require.NoError(t, p.client.Create(t.Context(), role))
 	binding := &unstructured.Unstructured{Object: map[string]any{
 		"roleRef":  map[string]any{"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": name},

@@ -68,6 +68,8 @@ type Facts struct {
 	Machineless, Converged bool
 	// Rolls is true if machines are being replaced, or will be at the next reconcile.
 	Rolls bool
+	// NextStep says what a controller has to do before a rollout begins, "" once it has begun.
+	NextStep string
 	// InputEdited is when an input outside the pool was edited that the controller has not
 	// acted on yet, zero otherwise.
 	InputEdited time.Time

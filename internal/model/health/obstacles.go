@@ -159,6 +159,10 @@ func (r *Report) standstill() []Blocker {
 		c := Condition{Reason: unseen.Reason, Message: unseen.Message, Changed: earliest(unseen.since, r.Stuck.since)}
 		return []Blocker{Failure(unseen.Object, c, ByOperator, "check that its controller is running, and read its logs")}
 	}
+	if r.facts.NextStep != "" && r.Stuck.Ailment == Stall && len(problems) == 0 {
+		c := Condition{Reason: "NoProgress", Message: "for " + r.age(r.Stuck.since) + ", " + r.facts.NextStep, Changed: r.Stuck.since}
+		return []Blocker{newBlocker(r.Pool, c, byTime)}
+	}
 	if r.Stuck.Ailment != 0 {
 		problems = append(problems, r.Stuck.Evidence...)
 		problems = append(problems, r.Stuck.Problem)

@@ -18,6 +18,14 @@ func isEvent(gk checks.GroupKind) bool {
 	return gk == EventKind || gk == checks.GroupKind{Group: "events.k8s.io", Kind: "Event"}
 }
 
+// IsRoutineEvent is true for an Event that no cause can use: one that is no warning, or about a Pod.
+func IsRoutineEvent(o *checks.Object) bool {
+	if o.Kind != "Event" || !isEvent(o.GroupKind()) {
+		return false
+	}
+	return o.Find("type").Text() != "Warning" || regarding(o).Find("kind").Text() == "Pod"
+}
+
 // Reads reports whether a kind outside Cluster API and HyperShift can hold a cause.
 func Reads(gk checks.GroupKind) bool {
 	return isEvent(gk) || slices.ContainsFunc(provider.Links(), func(l provider.Link) bool { return targetOf(l) == gk })
@@ -69,7 +77,7 @@ func (x *Relations) addOwned(o *checks.Object) {
 }
 
 func (x *Relations) addEvent(e *checks.Object) {
-	if e.Find("type").Text() != "Warning" {
+	if IsRoutineEvent(e) {
 		return
 	}
 	about := regarding(e)

@@ -72,6 +72,8 @@ func (r *Report) waitingFor() string {
 		return "the controller to see the latest edit"
 	case exceeds(c.Total, c.UpToDate):
 		return plural.Count(*c.Total-*c.UpToDate, "outdated machine") + " to be replaced or updated"
+	case exceeds(c.Desired, c.Total):
+		return plural.Count(*c.Desired-*c.Total, "machine") + " to be created"
 	case exceeds(c.Desired, c.Available):
 		return plural.Count(*c.Desired-*c.Available, "machine") + " to become available"
 	case exceeds(c.Total, c.Desired):
