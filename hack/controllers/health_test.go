@@ -31,6 +31,8 @@ func (w *world) checkHealth(t *testing.T, m moment, got report, now time.Time) {
 	t.Helper()
 	alone := explainDump(t, w.poolsAlone(t), now).Overview
 	require.Len(t, alone, len(got.Overview))
+	// Without Machines, a standstill shows only after the limit of a whole pool.
+	later := explainDump(t, w.poolsAlone(t), now.Add(2*time.Hour)).Overview
 	for i, pool := range got.Overview {
 		t.Logf("%s: %s %v; alone: %s %v", pool.Name, pool.Health, pool.Cause, alone[i].Health, alone[i].Cause)
 		assert.Contains(t, healthOfState[pool.State], pool.Health, "%+v", pool)
@@ -41,6 +43,7 @@ func (w *world) checkHealth(t *testing.T, m moment, got report, now time.Time) {
 		require.NotEmpty(t, m.cause, "no fault was injected: %+v", pool)
 		assert.Regexp(t, m.cause, pool.Cause.Object+" "+pool.Cause.Reason+" "+pool.Cause.Message)
 		assert.NotEqual(t, "Healthy", alone[i].Health, "alone: %+v", alone[i])
+		assert.True(t, later[i].failing(), "alone, and later: %+v", later[i])
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -153,6 +154,12 @@ func (r *Report) standstill() []Blocker {
 	for _, p := range r.Overdue {
 		if r.holdsWork(p) {
 			problems = append(problems, p)
+		}
+	}
+	for _, p := range r.running() {
+		// Cluster API says this in the pool's own status, once a Machine has been deleting for 15 minutes.
+		if len(r.Machines) == 0 && strings.Contains(p.Condition.Message, "in deletion since more than") {
+			problems = slices.Insert(problems, 0, p)
 		}
 	}
 	if unseen, ok := r.unseenEdit(); ok && r.Stuck.Ailment == Stall {
