@@ -1,5 +1,7 @@
 package source
 
+import "bytes"
+
 // skippable looks at the object at the current place without parsing it. It
 // reports where the object ends if its apiVersion and kind are plain to see and
 // say that nobody wants it.
@@ -98,4 +100,25 @@ func blanks(data []byte, i int) int {
 		i++
 	}
 	return i
+}
+
+// withoutManagedFields empties these lists in an API server's compact JSON, in place. They
+// are often most of an object's text, which a tree would keep after trimming. The key
+// cannot match inside a string, where its quotes are escaped.
+func withoutManagedFields(data []byte) []byte {
+	key := []byte(`,"managedFields":[`)
+	out := data[:0]
+	for {
+		i := bytes.Index(data, key)
+		if i < 0 {
+			return append(out, data...)
+		}
+		open := i + len(key) - 1
+		end := new(jsonSkimmer).skim(data, open)
+		if end == 0 {
+			return append(out, data...)
+		}
+		out = append(out, data[:open+1]...)
+		data = data[end-1:]
+	}
 }

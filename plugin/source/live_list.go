@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 )
 
 // pageSize is how many objects one request asks for, as kubectl does.
@@ -39,6 +40,7 @@ func (c *Cluster) pages(ctx context.Context, r Resource, namespace string, out *
 
 func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit int) ([]*checks.Object, error) {
 	var out []*checks.Object
+	shapes := new(tree.Shapes)
 	for next := ""; ; {
 		req := c.request(r, namespace)
 		if limit > 0 {
@@ -56,13 +58,13 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 		if r.Kind == "Event" {
 			req.Param("fieldSelector", "type=Warning")
 		}
-		page, err := c.read(ctx, req)
+		page, err := c.read(ctx, r, req)
 		if err != nil {
 			return nil, err
 		}
 		items := page.Get("items").Items()
 		for _, item := range items {
-			out = append(out, c.object(r, item))
+			out = append(out, c.object(r, item, shapes))
 		}
 		if c.Read != nil {
 			c.Read(len(items))
@@ -92,7 +94,7 @@ func (c *Cluster) request(r Resource, namespace string, name ...string) *rest.Re
 // read runs a request and makes a tree of the answer. The answer is streamed:
 // the client logs, at high verbosity, only answers that it reads itself, and
 // this one may hold secrets.
-func (c *Cluster) read(ctx context.Context, req *rest.Request) (v checks.Value, err error) {
+func (c *Cluster) read(ctx context.Context, r Resource, req *rest.Request) (v checks.Value, err error) {
 	body, err := req.Stream(ctx)
 	if err != nil {
 		return v, err
@@ -101,6 +103,9 @@ func (c *Cluster) read(ctx context.Context, req *rest.Request) (v checks.Value, 
 	data, err := io.ReadAll(body)
 	if err != nil {
 		return v, fmt.Errorf("read the answer: %w", err)
+	}
+	if !managed(r.Kind) {
+		data = withoutManagedFields(data)
 	}
 	limits := Limits{}.orDefaults()
 	reader := newJSONReader(chunk{data: data, line: 1, rendered: true}, "answer of the cluster", limits.Depth, nil)
@@ -112,22 +117,36 @@ func (c *Cluster) read(ctx context.Context, req *rest.Request) (v checks.Value, 
 }
 
 // object is an item of a list, which leaves out what the list says already.
-func (c *Cluster) object(r Resource, v checks.Value) *checks.Object {
+func (c *Cluster) object(r Resource, v checks.Value, shapes *tree.Shapes) *checks.Object {
 	v = v.Alone()
 	if r.Metadata {
-		v = metadataOnly(v)
+		v = metadataOnly(v, shapes)
+	} else if managed(r.Kind) {
+		v = withoutFieldsTypes(v, shapes)
 	}
 	o := checks.ObjectOf(v, checks.Origin{Context: c.Context})
 	o.APIVersion, o.Kind = path.Join(r.Group, r.Version), r.Kind
-	trim(o, nil)
+	trim(o, shapes)
 	return o
+}
+
+// withoutFieldsTypes drops a constant from managedFields. Objects that were trimmed can
+// share their shapes, which take more memory than the text.
+func withoutFieldsTypes(v checks.Value, shapes *tree.Shapes) checks.Value {
+	var drop []checks.Value
+	for _, entry := range v.Find("metadata", "managedFields").Items() {
+		if constant := entry.Find("fieldsType"); constant.Present() {
+			drop = append(drop, constant)
+		}
+	}
+	return v.Trim(drop, nil, shapes)
 }
 
 // metadataFields are those of metadata that rules look at.
 var metadataFields = []string{"name", "namespace", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels", "annotations"}
 
 // metadataOnly keeps what rules look at: there can be very many such objects.
-func metadataOnly(v checks.Value) checks.Value {
+func metadataOnly(v checks.Value, shapes *tree.Shapes) checks.Value {
 	var drop []checks.Value
 	for key, field := range v.Fields() {
 		if key != "metadata" {
@@ -139,7 +158,7 @@ func metadataOnly(v checks.Value) checks.Value {
 			drop = append(drop, field)
 		}
 	}
-	return v.Trim(drop, nil, nil)
+	return v.Trim(drop, nil, shapes)
 }
 
 // Get reads one object whole; ok is false when it is not there or refused.
@@ -154,12 +173,12 @@ func (c *Cluster) Get(ctx context.Context, r Resource, namespace, name string) (
 // get returns nil for what is not there.
 func (c *Cluster) get(ctx context.Context, r Resource, namespace, name string) (*checks.Object, error) {
 	r.Metadata = false
-	v, err := c.read(ctx, c.request(r, namespace, name))
+	v, err := c.read(ctx, r, c.request(r, namespace, name))
 	if apierrors.IsNotFound(err) {
 		return nil, nil //nolint:nilnil // nothing is there, and nothing went wrong
 	}
 	if err != nil {
 		return nil, fmt.Errorf("get %s %s/%s: %w", r, namespace, name, err)
 	}
-	return c.object(r, v), nil
+	return c.object(r, v, nil), nil
 }

@@ -18,7 +18,7 @@ func edited(o *checks.Object) bool {
 // managed reports whether objects of the kind can be such.
 func managed(kind string) bool {
 	switch kind {
-	case "NodePool", "HostedCluster", "ConfigMap", "Cluster", "MachineDeployment":
+	case "NodePool", "HostedCluster", "ConfigMap", "Cluster", "ClusterClass", "MachineDeployment":
 		return true
 	}
 	return strings.HasSuffix(kind, "ControlPlane") || strings.HasSuffix(kind, "Template") || strings.HasSuffix(kind, "MachinePool")
