@@ -24,7 +24,7 @@ type helpGroup struct {
 }
 
 var commandGroups = []helpGroup{
-	{"Investigate running pools", []string{"explain"}},
+	{"Investigate running pools", []string{"explain", "wait"}},
 	{"Check a change", []string{"init", "check", "approve"}},
 	{"Check modules and renders", []string{"lint", "render-version"}},
 	{"Check in a build or a cluster", []string{"fn", "preflight", "admission", "snapshot"}},

@@ -25,6 +25,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/snapshot"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/wait"
 )
 
 // NewRootCommand builds the command tree under the given display name.
@@ -59,6 +60,7 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
 func commands(sh *cli.Shared) []*cobra.Command {
 	return []*cobra.Command{
 		explain.NewCommand(sh),
+		wait.NewCommand(sh),
 		renderversion.NewCommand(sh),
 		fn.NewCommand(sh),
 		snapshot.NewCommand(sh),

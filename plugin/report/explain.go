@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -24,6 +25,8 @@ type Explain struct {
 	// Result is about the run as a whole, for example files that could not be
 	// read.
 	Result checks.Result
+	// At is the time that the pools are judged at.
+	At time.Time
 	// Read says how much was read.
 	Read *checks.ReadStats
 	Table

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // APIVersion of every report.
@@ -107,6 +108,7 @@ func Formats() []Format {
 		{Name: "configmap", Report: writeConfigMap},
 		{Name: "mermaid", Report: filtered(writeMermaid, Sanitize), Only: []string{"check", "explain"}},
 		{Name: "html", Report: filtered(writeHTML, Sanitize), Only: []string{"check", "explain", "report merge"}},
+		{Name: "prometheus", Report: filtered(writePrometheus, mask.Text), Only: []string{"explain"}},
 		{Name: CompatibleLint, Report: filtered(writeCompatibleLint, sanitizeJSON), Only: []string{"lint"}},
 	}
 }

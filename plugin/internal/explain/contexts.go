@@ -92,15 +92,13 @@ func (o *Options) explainContexts(ctx context.Context) error {
 // sideBySide is how many clusters are read at once.
 const sideBySide = 8
 
-// silence is how long one request of several clusters may take where
-// --request-timeout does not say it: one that never answers must not hold the others.
+// silence is how long a request may take without --request-timeout, where a server that
+// never answers would hold other clusters or later polls.
 const silence = "1m"
 
 // lookAround reads the clusters side by side.
 func (o *Options) lookAround(ctx context.Context) ([]*view, []error) {
-	if t := o.InputOptions.Config.Timeout; t == nil || *t == "" || *t == "0" {
-		o.InputOptions.Config.Timeout = new(silence)
-	}
+	o.limitRequests()
 	o.progress = cli.NewProgress(o.InputOptions.ErrOut, fmt.Sprintf("reading %d clusters", len(o.contexts)))
 	defer o.progress.Stop()
 	views, failures := make([]*view, len(o.contexts)), make([]error, len(o.contexts))
@@ -113,7 +111,7 @@ func (o *Options) lookAround(ctx context.Context) ([]*view, []error) {
 // join makes one document. What annotations accept is decided cluster by
 // cluster: pools of two clusters may have the same name.
 func (o *Options) join(views []*view) (*report.Explain, error) {
-	all := &report.Explain{Table: o.table, Contexts: true, Read: &checks.ReadStats{}, Shard: o.shard}
+	all := &report.Explain{At: o.Clock, Table: o.table, Contexts: true, Read: &checks.ReadStats{}, Shard: o.shard}
 	missing := map[poolName]int{}
 	var runs [][]checks.Finding
 	for _, v := range views {

@@ -85,6 +85,9 @@ nodes on any payload change, and others defer management-side changes until the 
   # print a line whenever something changes
   kubectl rollout-pin explain workers -n clusters --watch
 
+  # serve the health of all pools to Prometheus
+  kubectl rollout-pin explain -A --watch --metrics-address :9464
+
   # what changed since yesterday's dump, and past rollouts
   kubectl rollout-pin explain -A --since yesterday.tar.gz
   kubectl rollout-pin explain md/shop-md-0 --history
@@ -94,7 +97,7 @@ nodes on any payload change, and others defer management-side changes until the 
 
   # try it without a cluster
   kubectl rollout-pin explain --demo`,
-		SuggestFor: []string{"get", "describe", "status", "why", "history", "wait", "events", "top", "pools", "nodepools", "np", "md"},
+		SuggestFor: []string{"get", "describe", "status", "why", "history", "events", "top", "pools", "nodepools", "np", "md"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.Complete(args); err != nil {
 				return err
@@ -110,8 +113,7 @@ nodes on any payload change, and others defer management-side changes until the 
 	o.InputOptions.AddFlags(fs)
 	o.SelectionOptions.AddFlags(fs)
 	o.OutputOptions.AddFlags(fs)
-	fs.StringVar(&o.hostedCluster, "hosted-cluster", "", "only pools of this HostedCluster: NAME or NAMESPACE/NAME")
-	fs.StringVar(&o.selection.cluster, "cluster", "", "only pools of this Cluster: NAME or NAMESPACE/NAME; use --context to select a kubeconfig cluster")
+	o.addClusterFlags(fs)
 	fs.StringSliceVar(&o.selection.states, "state", nil, "only pools in one of these states, separated by commas")
 	o.answerFilter.addFlags(fs)
 	fs.StringVar(&o.Generation, "operator-generation", "auto", "HyperShift operator design: auto, A (any payload change rolls nodes), B (management-side changes wait for the next rollout) or C (like B, and the workload records the target)")

@@ -190,7 +190,7 @@ func objectsOf(own []*pools.Pool) []*checks.Object {
 // document is the report of the view.
 func (v *view) document() *report.Explain {
 	stats := v.snapshot.Stats()
-	doc := &report.Explain{Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard}
+	doc := &report.Explain{At: v.Clock, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard}
 	doc.Result.NotEvaluated = unreadable(v.snapshot)
 	doc.Result.Merge(v.upgradeResult())
 	if v.unread != "" {

@@ -23,15 +23,15 @@ func TestFollowerSaysWhatChanged(t *testing.T) {
 	at := time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)
 	pools := demoPools(t, 2)
 	v := watched(t, pools)
-	require.NoError(t, f.take(v, at))
-	require.NoError(t, f.take(v, at))
+	require.NoError(t, f.take(v.document(), at, v.redactor()))
+	require.NoError(t, f.take(v.document(), at, v.redactor()))
 	assert.Equal(t, 2, strings.Count(out.String(), "\n"), "nothing changed after the first look")
 	out.Reset()
 	old := *pools[0]
 	old.State, old.EffectiveHash, old.Verdicts = "Steady", "00000001", nil
 	v.pools = pools[1:]
-	f.last[pools[1].ID()] = pulseOf(&old)
-	require.NoError(t, f.take(v, at))
+	f.last[pools[1].ID()] = pulseOf(&old, v.redactor())
+	require.NoError(t, f.take(v.document(), at, v.redactor()))
 	assert.Contains(t, out.String(), "payload 00000001 becomes "+cmp.Or(pools[1].EffectiveHash, "not known"))
 	assert.Contains(t, out.String(), report.Clean(pools[0].ID())+" is gone")
 	assert.Contains(t, f.summary(), "3 polls, 2 changes")
@@ -51,10 +51,10 @@ func TestFollowerIsCalm(t *testing.T) {
 	f := &follower{out: &out, limit: 2, last: map[string]pulse{}}
 	at := time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)
 	v := watched(t, demoPools(t, 5000))
-	require.NoError(t, f.take(v, at))
+	require.NoError(t, f.take(v.document(), at, v.redactor()))
 	lines := strings.Count(out.String(), "\n")
 	assert.Less(t, lines, 30, out.String())
-	assert.Regexp(t, `(?m)^2026-09-20T10:00:00Z \d+ pools: Steady \(\S+, \S+, and [\d,]+ more\)$`, out.String())
+	assert.Regexp(t, `(?m)^2026-09-20T10:00:00Z \d+ pools: Healthy, Steady \(\S+, \S+, and [\d,]+ more\)$`, out.String())
 
 	out.Reset()
 	for i := range v.pools[:400] {
@@ -62,7 +62,7 @@ func TestFollowerIsCalm(t *testing.T) {
 		moved.State, moved.EffectiveHash, moved.Rollout.BlockedBy = "NewRollout", fmt.Sprint(i), nil
 		v.pools[i] = &moved
 	}
-	require.NoError(t, f.take(v, at))
+	require.NoError(t, f.take(v.document(), at, v.redactor()))
 	assert.Less(t, strings.Count(out.String(), "\n"), lines)
 	assert.Contains(t, out.String(), "pools: Steady becomes NewRollout (")
 }

@@ -1,0 +1,15 @@
+# Serves the health of all pools of a management cluster as Prometheus metrics:
+#
+#   kubectl apply -f gitops/rbac/explain-no-secrets.yaml
+#   kubectl apply -k gitops/monitoring
+#
+# Set the namespace and the image first. alerts.yaml is a rule file for Prometheus.
+namespace: clusters
+resources:
+- rbac.yaml
+- deployment.yaml
+- service.yaml
+images:
+- name: rollout-pin
+  newName: registry.example.com/rollout-pin
+  newTag: v0.1.0

@@ -1,0 +1,95 @@
+package gitops
+
+import (
+	"context"
+	"io"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/client-go/rest"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
+)
+
+// restingPool has no machines, so it is Healthy whenever it exists. Only --revision keeps
+// wait from returning.
+func restingPool(name, version string) string {
+	const status = "status: {replicas: 0, conditions: [{type: Available, status: \"True\"}]}\nspec:\n  clusterName"
+	return strings.Replace(pool(name, version, "0"), "spec:\n  clusterName", status, 1)
+}
+
+func (p *plane) wait(t *testing.T, args ...string) *waittest.Run {
+	transport, err := rest.TransportFor(p.cfg)
+	require.NoError(t, err)
+	run := func(ctx context.Context, argv []string, _ io.Reader, out, _ io.Writer) int {
+		cmd := exec.CommandContext(ctx, p.program, argv[1:]...)
+		cmd.Stdout, cmd.Stderr = out, out
+		_ = cmd.Run() // the exit code tells
+		return cmd.ProcessState.ExitCode()
+	}
+	return waittest.Start(t, run, &waittest.Cluster{URL: p.cfg.Host, Transport: transport}, append([]string{"wait", "-n", "waiting", "--interval", "100ms"}, args...)...)
+}
+
+func TestWaitForRevision(t *testing.T) {
+	t.Parallel()
+	f := startFlux(t, "1s")
+	f.run(t, "", f.kubectl, "create", "namespace", "waiting")
+	f.apply(t, "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: shop, namespace: waiting}}")
+	version := func(name string) string {
+		return f.run(t, "", f.kubectl, "get", "machinedeployment", name, "-n", "waiting", "-o", "jsonpath={.spec.template.spec.version}")
+	}
+	pools := func(name string, fields ...string) string {
+		return kustomization(name, append(fields, "prune: true", "targetNamespace: waiting")...)
+	}
+	// deliver starts wait before the sync, and returns when it has succeeded.
+	deliver := func(t *testing.T, name string) string {
+		t.Helper()
+		commit := f.commit(t)
+		run := f.wait(t, name, "--revision", commit)
+		require.True(t, run.Running(), run.Output())
+		require.Contains(t, run.Output(), "has not applied "+commit[:12])
+		f.notify(t, commit)
+		run.Exits(0)
+		return commit
+	}
+	f.write(t, "root/web.yaml", pools("web"))
+	f.write(t, "web/pool.yaml", restingPool("web", "v1.32.1"))
+	f.apply(t, kustomization("root", "prune: true"))
+	first := deliver(t, "md/web")
+	require.Equal(t, "v1.32.1", version("web"))
+
+	step(t, "an edit", func(t *testing.T) {
+		f.write(t, "web/pool.yaml", restingPool("web", "v1.32.2"))
+		deliver(t, "md/web")
+		require.Equal(t, "v1.32.2", version("web"))
+	})
+	step(t, "an earlier commit", func(t *testing.T) { f.wait(t, "web", "--revision", first[:7]).Exits(0) })
+	step(t, "a patch from the parent", func(t *testing.T) {
+		f.write(t, "root/web.yaml", pools("web",
+			`patches: [{target: {kind: MachineDeployment}, patch: '[{"op": "replace", "path": "/spec/template/spec/version", "value": "v1.32.3"}]'}]`))
+		deliver(t, "md/web")
+		require.Equal(t, "v1.32.3", version("web"))
+	})
+	step(t, "a pool of a new Kustomization, whose health check never ends", func(t *testing.T) {
+		f.write(t, "root/gpu.yaml", pools("gpu", "timeout: 30m", "healthChecks: [{apiVersion: v1, kind: ConfigMap, name: absent, namespace: waiting}]"))
+		f.write(t, "gpu/pool.yaml", restingPool("gpu", "v1.32.4"))
+		deliver(t, "md")
+		require.Equal(t, "v1.32.4", version("gpu"))
+	})
+	step(t, "a commit that does not build", func(t *testing.T) {
+		f.write(t, "web/pool.yaml", "kind: [")
+		commit := f.commit(t)
+		f.notify(t, commit)
+		run := f.wait(t, "web", "--revision", commit)
+		run.Prints("failed to decode")
+		require.True(t, run.Running(), run.Output())
+	})
+	step(t, "a pool that Flux does not deliver", func(t *testing.T) {
+		f.run(t, restingPool("manual", "v1.32.1"), f.kubectl, "apply", "-n", "waiting", "-f", "-")
+		run := f.wait(t, "manual", "--revision", first)
+		run.Exits(2)
+		require.Contains(t, run.Output(), "delivers the pools")
+	})
+}

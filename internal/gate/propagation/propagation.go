@@ -1,0 +1,245 @@
+// Package propagation tells whether the latest edits have reached a pool.
+//
+// A pool's health describes the spec that the pool has. Right after an edit of its
+// ClusterClass, Cluster, HostedCluster or ConfigMaps it still has the old one, and looks
+// healthy. Where a controller records what it has seen, that decides. The topology
+// controller records nothing about classes and templates, so its result is computed and
+// compared. Where neither is possible, the controller is given a fixed time.
+package propagation
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+// Stage says how far an edit has come.
+type Stage int
+
+const (
+	// Arrived means that the pool's health describes the latest edit.
+	Arrived Stage = iota
+	// Unseen means that a controller has yet to look at the edit, which may repair the pool.
+	Unseen
+	// Underway means that the controllers have seen the edit, and are not done with it.
+	Underway
+	// Failed means that a controller has seen the edit, and cannot pass it on.
+	Failed
+)
+
+// Delay is where an edit is on its way to a pool. The zero value is no delay.
+type Delay struct {
+	Stage Stage
+	// Object is "Kind/name".
+	Object, Reason, Message string
+}
+
+func delay(stage Stage, o *checks.Object, reason, format string, args ...any) Delay {
+	return Delay{Stage: stage, Object: o.Kind + "/" + o.Name, Reason: reason, Message: fmt.Sprintf(format, args...)}
+}
+
+// Pool is a pool with the name of its Cluster or HostedCluster.
+type Pool struct {
+	*checks.Object
+	Cluster string
+}
+
+// Fetch reads single objects, in the given API versions where there are any. It leaves
+// out what is absent or refused.
+type Fetch func(ctx context.Context, refs []checks.Reference, versions map[checks.GroupKind]string) ([]*checks.Object, error)
+
+// Input is one reading of a management cluster.
+type Input struct {
+	Snapshot *checks.Snapshot
+	Now      time.Time
+	Pools    []Pool
+	// Whole are the Clusters of which every pool is wanted, also those that do not exist
+	// yet. Of Partly, a new pool may be wanted: that shows once it exists.
+	Whole, Partly []*checks.Object
+	Fetch         Fetch
+}
+
+// Result has the edits that have not arrived.
+type Result struct {
+	// Pools has the delays of existing pools. Clusters has those of pools that are yet
+	// to be created.
+	Pools, Clusters map[checks.Reference]Delay
+	// Inputs are the objects through which an edit can reach the pools.
+	Inputs []*checks.Object
+	// Notes say what could not be verified.
+	Notes []string
+}
+
+// Tracer follows edits over successive readings. The zero value is ready for use.
+type Tracer struct {
+	firstSeen map[checks.Reference]sighting
+	// compared has the last comparison of each pool with its class.
+	compared map[checks.Reference]comparison
+}
+
+// sighting is when a version of an object was first read.
+type sighting struct {
+	version string
+	at      time.Time
+}
+
+// trace is the work on one reading.
+type trace struct {
+	*Tracer
+	Input
+	Result
+	fetched  map[checks.Reference]*checks.Object
+	versions map[checks.GroupKind]string
+}
+
+// Trace finds the delays of one reading.
+func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
+	if t.firstSeen == nil {
+		t.firstSeen, t.compared = map[checks.Reference]sighting{}, map[checks.Reference]comparison{}
+	}
+	tr := &trace{Tracer: t, Input: in, fetched: map[checks.Reference]*checks.Object{}, versions: map[checks.GroupKind]string{}}
+	tr.Result = Result{Pools: map[checks.Reference]Delay{}, Clusters: map[checks.Reference]Delay{}}
+	var hosted, own []Pool
+	for _, p := range in.Pools {
+		if p.GroupKind() == nodepool.NodePoolKind {
+			hosted = append(hosted, p)
+		} else {
+			own = append(own, p)
+		}
+	}
+	if err := tr.nodePools(ctx, hosted); err != nil {
+		return Result{}, err
+	}
+	if err := tr.clusterPools(ctx, own); err != nil {
+		return Result{}, err
+	}
+	tr.newPools()
+	tr.Inputs = tr.inputs()
+	return tr.Result, nil
+}
+
+// inputs are the pools' Clusters and HostedClusters, and what was fetched.
+func (t *trace) inputs() []*checks.Object {
+	found := map[*checks.Object]bool{}
+	for _, o := range t.fetched {
+		found[o] = true
+	}
+	for _, p := range t.Input.Pools {
+		kind := pools.ClusterKind
+		if p.GroupKind() == nodepool.NodePoolKind {
+			kind = nodepool.HostedClusterKind
+		}
+		owner, _ := t.Snapshot.Get(kind, p.Namespace, p.Cluster)
+		found[owner] = true
+	}
+	delete(found, nil)
+	return slices.SortedFunc(maps.Keys(found), func(a, b *checks.Object) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+}
+
+// record keeps the first of the delays, which are in the order in which an edit travels.
+func (t *trace) record(p Pool, delays ...Delay) {
+	if d := first(delays...); d.Stage != Arrived {
+		t.Result.Pools[p.Reference()] = d
+	}
+}
+
+func first(delays ...Delay) Delay {
+	for _, d := range delays {
+		if d.Stage != Arrived {
+			return d
+		}
+	}
+	return Delay{}
+}
+
+// fetch reads those of the objects that were not asked for yet.
+func (t *trace) fetch(ctx context.Context, refs []checks.Reference) error {
+	var wanted []checks.Reference
+	for _, ref := range refs {
+		if _, asked := t.fetched[ref]; !asked && ref.Name != "" {
+			t.fetched[ref] = nil
+			wanted = append(wanted, ref)
+		}
+	}
+	if len(wanted) == 0 {
+		return nil
+	}
+	found, err := t.Fetch(ctx, wanted, t.versions)
+	for _, o := range found {
+		t.fetched[o.Reference()] = o
+	}
+	return err
+}
+
+func referenceIn(namespace string, ref checks.Value) checks.Reference {
+	return checks.Reference{GroupKind: checks.RefKind(ref), Namespace: namespace, Name: ref.Get("name").Text()}
+}
+
+func generation(o *checks.Object) int {
+	n, _ := o.Get("metadata", "generation").Int()
+	return n
+}
+
+func deleting(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
+
+// unseen is the delay of an object whose controller reports only earlier generations.
+// An object that reports no generation at all has none.
+func unseen(o *checks.Object) Delay {
+	if o == nil {
+		return Delay{}
+	}
+	seen, _ := o.Get("status", "observedGeneration").Int()
+	for _, c := range health.Conditions(o) {
+		seen = max(seen, c.ObservedGeneration)
+	}
+	if seen == 0 || seen >= generation(o) {
+		return Delay{}
+	}
+	return notObserved(o)
+}
+
+func notObserved(o *checks.Object) Delay {
+	return delay(Unseen, o, "NotObserved", "its controller has not seen generation %d yet", generation(o))
+}
+
+// editedAt is the latest time at which an object can have been edited. Writes of the status
+// count, because an edit that only removes a field leaves no time of its own.
+func (t *trace) editedAt(o *checks.Object) time.Time {
+	version := o.Get("metadata", "uid").Text() + "/" + o.Get("metadata", "generation").Text()
+	if generation(o) == 0 {
+		version += o.Get("metadata", "resourceVersion").Text()
+	}
+	seen := t.firstSeen[o.Reference()]
+	if seen.version != version {
+		seen = sighting{version, t.Now}
+		t.firstSeen[o.Reference()] = seen
+	}
+	at := o.Get("metadata", "creationTimestamp").Time()
+	if generation(o) != 1 {
+		at = lastWrite(o, at)
+	}
+	if at.After(seen.at) {
+		return seen.at
+	}
+	return at
+}
+
+// lastWrite is the latest time in managedFields, if that is after the given one.
+func lastWrite(o *checks.Object, at time.Time) time.Time {
+	for _, entry := range o.Get("metadata", "managedFields").Items() {
+		if written := entry.Get("time").Time(); written.After(at) {
+			at = written
+		}
+	}
+	return at
+}

@@ -1,0 +1,91 @@
+package synced
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+)
+
+var applicationKind = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
+
+// argoResources are the objects that an Application manages, whatever its tracking method.
+func argoResources(o *checks.Object) []checks.Reference {
+	return lists.Map(o.Get("status", "resources").Items(), func(r checks.Value) checks.Reference {
+		kind := checks.GroupKind{Group: r.Get("group").Text(), Kind: r.Get("kind").Text()}
+		return checks.Reference{GroupKind: kind, Namespace: r.Get("namespace").Text(), Name: r.Get("name").Text()}
+	})
+}
+
+func argoUnits(s *checks.Snapshot) []*unit {
+	return lists.Map(s.List(applicationKind, ""), application)
+}
+
+// oneOrMany reads a field that is a list, under its plural, in an Application with several sources.
+func oneOrMany(v checks.Value, field string) []checks.Value {
+	if many := v.Get(field + "s").Items(); len(many) > 0 {
+		return many
+	}
+	return []checks.Value{v.Get(field)}
+}
+
+func application(o *checks.Object) *unit {
+	u := &unit{Object: o, applied: map[string][]string{}}
+	sync, operation := o.Get("status", "sync"), o.Get("status", "operationState")
+	synced, phase := sync.Get("status").Text() == "Synced", operation.Get("phase").Text()
+	// sync.revision is what was compared. It was applied only if nothing differs.
+	var results []checks.Value
+	if synced {
+		results = append(results, sync)
+	}
+	// A selective sync applies only some resources, and is not recorded in the history.
+	history := o.Get("status", "history").Items()
+	slices.Reverse(history)
+	results = append(results, history...)
+
+	sources := oneOrMany(o.Get("spec"), "source")
+	for i, source := range sources {
+		id := sourceID(source.Get("repoURL").Text(), source.Get("targetRevision").Text())
+		revisions := u.applied[id]
+		for _, result := range results {
+			if list := oneOrMany(result, "revision"); i < len(list) {
+				revisions = append(revisions, list[i].Text())
+			}
+		}
+		u.applied[id] = present(revisions...)
+	}
+
+	if phase == "Failed" || phase == "Error" {
+		u.trouble = operation.Get("message").Text()
+	}
+	switch {
+	case !sameSources(sources, oneOrMany(sync.Get("comparedTo"), "source")):
+		u.busy = "has not compared its latest spec"
+	case !synced && (len(history) == 0 || !sameSources(sources, oneOrMany(history[0], "source"))):
+		u.busy = "has not synced its latest spec"
+	case !synced && phase == "Running":
+		u.busy = "is syncing"
+	}
+	automated := o.Get("spec", "syncPolicy", "automated").Exists()
+	u.fresh = automated && !synced && len(history) == 0 && u.trouble == ""
+	return u
+}
+
+// sameSources ignores empty fields, which Argo CD drops when it copies a source.
+func sameSources(a, b []checks.Value) bool {
+	return slices.EqualFunc(a, b, func(a, b checks.Value) bool { return contains(a, b) && contains(b, a) })
+}
+
+// contains reports whether a has every value that b sets.
+func contains(a, b checks.Value) bool {
+	for key, field := range b.Fields() {
+		if !contains(a.Get(key), field) {
+			return false
+		}
+	}
+	if b.IsList() {
+		return slices.EqualFunc(a.Items(), b.Items(), contains)
+	}
+	text := b.Text()
+	return text == "" || text == "false" || text == a.Text()
+}

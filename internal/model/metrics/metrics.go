@@ -1,0 +1,138 @@
+// Package metrics defines the gauges about pools, and writes them in Prometheus's text format.
+package metrics
+
+import (
+	"fmt"
+	"io"
+	"regexp"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/common/expfmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+// Reading is what one attempt to read the pools gave.
+type Reading struct {
+	// Failed is true if a cluster could not be read.
+	Failed bool
+	// At is the time of the last successful read, zero if there was none.
+	At    time.Time
+	Pools []Pool
+	// Findings counts those that are not suppressed.
+	Findings map[Finding]int
+}
+
+// Pool is a pool of any kind.
+type Pool struct {
+	Context, Kind, Namespace, Name, Cluster string
+	// SecretState is empty except for NodePools.
+	SecretState string
+	Assessment  health.Assessment
+}
+
+// Finding is a class of findings.
+type Finding struct{ Rule, Severity string }
+
+// poolGauge avoids the labels namespace and cluster, which scrape jobs set to their own.
+func poolGauge(name, help string, labels ...string) *prometheus.Desc {
+	identity := []string{"context", "kind", "pool_namespace", "pool", "pool_cluster"}
+	return prometheus.NewDesc("rollout_pin_pool_"+name, help, append(identity, labels...), nil)
+}
+
+var (
+	poolHealth    = poolGauge("health", "Health of the pool, with the reason of its cause. Always 1.", "health", "reason")
+	healthSeconds = poolGauge("health_duration_seconds", "How long the pool has had its health, if the cluster records that.")
+	desired       = poolGauge("desired_machines", "Machines that the pool should have.")
+	upToDate      = poolGauge("up_to_date_machines", "Machines that match the pool's spec.")
+	available     = poolGauge("available_machines", "Machines that are available.")
+	secretState   = poolGauge("secret_state", "Secret state of a NodePool. Always 1.", "state")
+
+	findings = prometheus.NewDesc("rollout_pin_findings", "Findings that are not suppressed.", []string{"rule", "severity"}, nil)
+	success  = prometheus.NewDesc("rollout_pin_read_success", "Whether the last attempt read every cluster.", nil, nil)
+	lastRead = prometheus.NewDesc("rollout_pin_last_successful_read_timestamp_seconds", "Unix time of the last successful read, 0 if there was none.", nil, nil)
+)
+
+// ContentType is that of the text which Write gives.
+func ContentType() string { return string(expfmt.NewFormat(expfmt.TypeTextPlain)) }
+
+// Write prints the gauges of a reading, sorted.
+func Write(w io.Writer, r Reading) error {
+	registry := prometheus.NewRegistry()
+	if err := registry.Register(collector(r)); err != nil {
+		return fmt.Errorf("register metrics: %w", err)
+	}
+	families, err := registry.Gather()
+	if err != nil {
+		return fmt.Errorf("gather metrics: %w", err)
+	}
+	for _, family := range families {
+		if _, err := expfmt.MetricFamilyToText(w, family); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+type collector Reading
+
+// Describe announces nothing: the series differ from one reading to the next.
+func (collector) Describe(chan<- *prometheus.Desc) {}
+
+func (c collector) Collect(out chan<- prometheus.Metric) {
+	var succeeded, at float64
+	if !c.Failed {
+		succeeded = 1
+	}
+	if !c.At.IsZero() {
+		at = float64(c.At.Unix())
+	}
+	out <- gauge(success, succeeded)
+	out <- gauge(lastRead, at)
+	for f, n := range c.Findings {
+		out <- gauge(findings, float64(n), f.Rule, f.Severity)
+	}
+	for _, p := range c.Pools {
+		p.collect(out, c.At)
+	}
+}
+
+func (p Pool) collect(out chan<- prometheus.Metric, now time.Time) {
+	set := func(desc *prometheus.Desc, value float64, labels ...string) {
+		out <- gauge(desc, value, append([]string{p.Context, p.Kind, p.Namespace, p.Name, p.Cluster}, labels...)...)
+	}
+	a := p.Assessment
+	set(poolHealth, 1, string(a.Health), reasonOf(a))
+	if !a.Since.IsZero() {
+		set(healthSeconds, max(0, now.Sub(a.Since).Truncate(time.Second).Seconds()))
+	}
+	if p.SecretState != "" {
+		set(secretState, 1, p.SecretState)
+	}
+	for desc, count := range map[*prometheus.Desc]*int{desired: a.Counts.Desired, upToDate: a.Counts.UpToDate, available: a.Counts.Available} {
+		if count != nil {
+			set(desc, float64(*count))
+		}
+	}
+}
+
+func gauge(desc *prometheus.Desc, value float64, labels ...string) prometheus.Metric {
+	m, err := prometheus.NewConstMetric(desc, prometheus.GaugeValue, value, labels...)
+	if err != nil {
+		return prometheus.NewInvalidMetric(desc, err)
+	}
+	return m
+}
+
+// word matches conventional reasons. Some controllers put a sentence or a name into
+// theirs, which would make the number of series grow without bound.
+var word = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,63}$`)
+
+func reasonOf(a health.Assessment) string {
+	cause, _ := a.Cause()
+	if cause.Reason != "" && !word.MatchString(cause.Reason) {
+		return "Other"
+	}
+	return cause.Reason
+}

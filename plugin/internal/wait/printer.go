@@ -1,0 +1,169 @@
+package wait
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/term"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// printer reports changes of progress: as lines, as JSON, or on a terminal as a display.
+type printer struct {
+	genericiooptions.IOStreams
+	json bool
+	// display is nil unless the output is a terminal.
+	display *display
+
+	steps             map[feed.ID]string
+	unsynced, failure string
+	noted             map[string]bool
+}
+
+func newPrinter(streams genericiooptions.IOStreams, json bool) *printer {
+	p := &printer{IOStreams: streams, json: json, noted: map[string]bool{}}
+	file, ok := streams.Out.(*os.File)
+	if ok && !json && term.IsTerminal(int(file.Fd())) && os.Getenv("TERM") != "dumb" && os.Getenv("CI") == "" {
+		p.display = &display{out: file, size: func() (int, int, error) { return term.GetSize(int(file.Fd())) }}
+	}
+	return p
+}
+
+func (p *printer) show(r *reading) error {
+	p.display.clear()
+	for _, note := range r.notes {
+		if !p.noted[note] {
+			p.noted[note] = true
+			fmt.Fprintln(p.ErrOut, "warning:", report.Clean(note))
+		}
+	}
+	events := p.changes(r)
+	switch {
+	case p.display != nil:
+		p.display.draw(headline(r), r.remaining())
+		return nil
+	case !p.json:
+		return p.writeLines(r.at, events)
+	}
+	for _, e := range events {
+		e.Time = r.at
+		if err := feed.WriteJSON(p.Out, e); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func headline(r *reading) string {
+	if r.unsynced != "" {
+		return "Waiting for the commit"
+	}
+	healthy := lists.Filter(r.pools, func(s status) bool { return s.Health == health.Healthy })
+	return fmt.Sprintf("Healthy pools: %d of %d", len(healthy), len(r.pools))
+}
+
+// changes compares a reading with the one before. Pools are left out until the commit is
+// applied: their health would be that of the old spec.
+func (p *printer) changes(r *reading) []feed.Event {
+	if r.err != nil {
+		if r.err.Error() == p.failure {
+			return nil
+		}
+		p.failure = r.err.Error()
+		return []feed.Event{{Type: feed.Error, Message: p.failure}}
+	}
+	p.failure = ""
+	var out []feed.Event
+	if r.unsynced != p.unsynced {
+		p.unsynced = r.unsynced
+		message := "the commit is applied"
+		if r.unsynced != "" {
+			message = r.unsynced
+		}
+		out = append(out, feed.Event{Type: feed.Revision, Message: message})
+	}
+	if r.unsynced != "" {
+		return out
+	}
+	steps := map[feed.ID]string{}
+	for _, s := range r.all() {
+		steps[s.ID] = s.step()
+		if steps[s.ID] != p.steps[s.ID] {
+			out = append(out, feed.Event{Type: feed.Changed, Pool: s.Pool, Message: s.String()})
+		}
+	}
+	for _, id := range slices.SortedFunc(maps.Keys(p.steps), func(a, b feed.ID) int { return strings.Compare(a.String(), b.String()) }) {
+		if _, there := steps[id]; !there && id.Kind != "Cluster" {
+			out = append(out, feed.Event{Type: feed.Gone, Pool: feed.Pool{ID: id}, Message: "is gone"})
+		}
+	}
+	p.steps = steps
+	return out
+}
+
+// manyAlike is the number of pools from which the same change takes one line.
+const manyAlike = 10
+
+func (p *printer) writeLines(now time.Time, events []feed.Event) error {
+	var text strings.Builder
+	at := now.UTC().Format(time.RFC3339)
+	for _, alike := range lists.Groups(events, func(e feed.Event) string { return e.Message }) {
+		message := report.Clean(alike[0].Message)
+		names := lists.Map(alike, func(e feed.Event) string { return e.ID.String() })
+		switch {
+		case alike[0].Type == feed.Error:
+			fmt.Fprintf(p.ErrOut, "%s error: %s; trying again\n", at, message)
+		case alike[0].Type == feed.Revision:
+			fmt.Fprintf(&text, "%s %s\n", at, message)
+		case len(alike) >= manyAlike:
+			fmt.Fprintf(&text, "%s %d pools: %s (%s)\n", at, len(alike), message, report.Some(names, cli.DefaultLimit))
+		default:
+			for _, name := range names {
+				fmt.Fprintf(&text, "%s %s %s\n", at, report.Clean(name), message)
+			}
+		}
+	}
+	_, err := io.WriteString(p.Out, text.String())
+	return err
+}
+
+// fail ends the command with the causes of the failures.
+func (p *printer) fail(failures []status) error {
+	var lines []string
+	for _, s := range failures {
+		lines = append(lines, s.ID.String()+" "+s.String())
+		for _, detail := range s.details {
+			lines = append(lines, "  "+detail)
+		}
+		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(s.Kind), s.Name, s.Namespace))
+	}
+	healths := lists.Set(lists.Map(failures, func(s status) string { return string(s.Health) }))
+	return p.finish(cli.ExitFindings, countPools(len(failures))+" "+strings.Join(healths, " or "), lines)
+}
+
+// finish prints the result with the lines that explain it, and returns its exit code.
+func (p *printer) finish(code int, result string, lines []string) error {
+	p.display.clear()
+	var err error
+	if p.json {
+		message := strings.Join(append([]string{result}, lines...), "\n")
+		err = feed.WriteJSON(p.Out, feed.Event{Time: time.Now(), Type: feed.Result, Message: message, ExitCode: &code})
+	} else {
+		_, err = fmt.Fprintln(p.Out, strings.Join(append([]string{"Result: " + result}, lists.Map(lines, report.Clean)...), "\n  "))
+	}
+	if err != nil || code == cli.ExitOK {
+		return err
+	}
+	return cli.ExitError{Code: code}
+}

@@ -1,0 +1,116 @@
+package wait
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+)
+
+func pool(name string, h health.Health, available int) status {
+	return status{Pool: feed.Pool{ID: feed.ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: h, Available: &available}}
+}
+
+func only(s status) reading { return reading{pools: []status{s}} }
+
+func TestVerdicts(t *testing.T) {
+	healthy, rolling, stuck := only(pool("a", health.Healthy, 2)), only(pool("a", health.Progressing, 1)), only(pool("a", health.Stuck, 1))
+	edited := only(pool("a", health.Stuck, 1))
+	edited.pools[0].generation++
+	unread, unsynced := healthy, stuck
+	unread.err, unsynced.unsynced = errors.New("refused"), "not applied"
+	for name, c := range map[string]struct {
+		// readings are 20 seconds apart.
+		readings []reading
+		want     verdict
+	}{
+		"one healthy reading":           {[]reading{healthy}, confirming},
+		"two":                           {[]reading{healthy, healthy}, succeeded},
+		"two, but not in a row":         {[]reading{healthy, rolling, healthy}, confirming},
+		"an old reading":                {[]reading{healthy, unread}, waiting},
+		"a suspended pool":              {[]reading{only(pool("a", health.Suspended, 2))}, waiting},
+		"a pool without status":         {[]reading{only(pool("a", health.Unknown, 0))}, waiting},
+		"a short failure":               {[]reading{stuck, stuck}, waiting},
+		"a lasting failure":             {[]reading{stuck, stuck, stuck}, failed},
+		"a failure with progress":       {[]reading{stuck, stuck, only(pool("a", health.Stuck, 2))}, waiting},
+		"a failure with an edit":        {[]reading{stuck, stuck, edited}, waiting},
+		"a failure before the commit":   {[]reading{unsynced, unsynced, unsynced, stuck}, waiting},
+		"a failure that comes and goes": {[]reading{stuck, rolling, stuck}, waiting},
+	} {
+		p, got := &progress{}, waiting
+		for i, r := range c.readings {
+			r.at = time.Unix(int64(20*i), 0)
+			got = p.take(&r)
+		}
+		assert.Equal(t, c.want, got, name)
+	}
+}
+
+func TestDelays(t *testing.T) {
+	for _, c := range []struct {
+		have  health.Health
+		stage propagation.Stage
+		want  health.Health
+	}{
+		{health.Healthy, propagation.Arrived, health.Healthy},
+		{health.Healthy, propagation.Unseen, health.Progressing},
+		{health.Healthy, propagation.Underway, health.Progressing},
+		{health.Healthy, propagation.Failed, health.Stuck},
+		{health.Stuck, propagation.Unseen, health.Progressing},
+		{health.Stuck, propagation.Underway, health.Stuck},
+		{health.Suspended, propagation.Unseen, health.Suspended},
+		{health.Suspended, propagation.Failed, health.Suspended},
+	} {
+		got := pool("a", c.have, 1).delayed(propagation.Delay{Stage: c.stage}, strings.TrimSpace)
+		assert.Equal(t, c.want, got.Health, "%+v", c)
+	}
+}
+
+func manyPools() *reading {
+	r := &reading{}
+	for i := range 100 {
+		r.pools = append(r.pools, pool(fmt.Sprint("p", i), health.Progressing, 1))
+	}
+	return r
+}
+
+func TestLinesTellEachChangeOnce(t *testing.T) {
+	streams, _, out, _ := genericiooptions.NewTestIOStreams()
+	p, r := newPrinter(streams, false), manyPools()
+	require.NoError(t, p.show(r))
+	r.pools[3].Cause = feed.Cause{Object: "Machine/m", Message: "one\n::error::two \x1b[2J"}
+	require.NoError(t, p.show(r))
+	r.pools[3].Cause.Message = "the same, for longer"
+	require.NoError(t, p.show(r))
+	lines := strings.Split(strings.TrimSpace(out.String()), "\n")
+	require.Len(t, lines, 2)
+	assert.Contains(t, lines[0], "100 pools: Progressing (1 available)")
+	assert.Contains(t, lines[1], `NodePool clusters/p3 Progressing (1 available): Machine/m: one\n`)
+	assert.NotContains(t, lines[1], "\x1b")
+}
+
+func TestDisplayFitsTheScreen(t *testing.T) {
+	var out bytes.Buffer
+	d := &display{out: &out, size: func() (int, int, error) { return 30, 12, nil }}
+	r := manyPools()
+	d.draw(headline(r), r.remaining())
+	rows := strings.Split(strings.TrimSuffix(out.String(), "\n"), "\n")
+	assert.Equal(t, "Healthy pools: 0 of 100", rows[0])
+	assert.Equal(t, "  and 96 more", rows[len(rows)-1])
+	for _, row := range rows {
+		assert.Less(t, len(row), 30)
+	}
+	out.Reset()
+	d.clear()
+	assert.Equal(t, fmt.Sprintf("\r\x1b[%dA\x1b[J", len(rows)), out.String())
+}

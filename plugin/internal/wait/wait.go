@@ -1,0 +1,187 @@
+// Package wait is the `wait` command.
+package wait
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/synced"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+)
+
+// Options are the flags of `wait`.
+type Options struct {
+	*cli.Shared
+	observer    *explain.Observer
+	timeout     time.Duration
+	interval    feed.Interval
+	keepWaiting bool
+	revision    string
+	format      string
+
+	// commit is empty without --revision.
+	commit synced.Commit
+}
+
+// NewCommand builds `wait`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	o := &Options{Shared: sh}
+	cmd := &cobra.Command{
+		Use:   "wait [[KIND/]NAME...]",
+		Short: "Wait until pools are healthy, and fail with the cause when one is stuck",
+		Long: `Wait until the latest edits have passed through the ClusterClass, Cluster, HostedCluster
+and NodePool to the machines, and every selected pool is Healthy. It selects pools as
+explain does; cluster/NAME includes the pools that an edit creates.
+
+Exit codes: 0 all are Healthy or deleted, 1 a pool is Stuck or Degraded, 2 wrong usage,
+no matching pool or no access to the cluster, 3 the time ran out.`,
+		Example: `  # after kubectl apply
+  kubectl rollout-pin wait cluster/shop -n prod
+
+  # after a merge: first wait for Flux or Argo CD to apply the commit
+  kubectl rollout-pin wait -A --revision "$(git rev-parse HEAD)" --timeout 2h
+
+  # a NodePool, with one JSON object for each change
+  kubectl rollout-pin wait np/workers -n clusters -o json`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.Complete(args, cmd.Flags().Changed("revision")); err != nil {
+				return err
+			}
+			if err := o.Validate(); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	o.observer = explain.NewObserver(sh, cmd)
+	fs := cmd.Flags()
+	fs.DurationVar(&o.timeout, "timeout", 30*time.Minute, "how long to wait; 0 for no limit")
+	o.interval.AddFlag(fs, 5*time.Second, "polling interval")
+	fs.BoolVar(&o.keepWaiting, "keep-waiting", false, "keep waiting when a pool is Stuck or Degraded")
+	fs.StringVar(&o.revision, "revision", "", "first wait until the Flux or Argo CD objects that deliver the pools have applied this commit")
+	fs.StringVarP(&o.format, "output", "o", "text", "Output format. One of: (text, json). json prints one object per line.")
+	return cmd
+}
+
+// Complete resolves arguments and flags. An empty --revision is an error, since it is
+// usually a variable that was not set.
+func (o *Options) Complete(args []string, hasRevision bool) error {
+	if hasRevision {
+		var err error
+		if o.commit, err = synced.ParseCommit(o.revision); err != nil {
+			return fmt.Errorf("--revision %q: %w", o.revision, err)
+		}
+	}
+	return o.observer.Complete(args)
+}
+
+// Validate checks the flags.
+func (o *Options) Validate() error {
+	switch {
+	case o.timeout < 0:
+		return fmt.Errorf("--timeout %s: give a positive duration, or 0 for no limit", o.timeout)
+	case o.interval.Duration < 100*time.Millisecond:
+		return fmt.Errorf("--interval %s: give 100ms or more", o.interval)
+	case o.format != "text" && o.format != "json":
+		return fmt.Errorf("unknown output format %q: use text or json", o.format)
+	}
+	return nil
+}
+
+var errTimeout = errors.New("the time ran out")
+
+// Run polls until there is a result.
+func (o *Options) Run(ctx context.Context) error {
+	cluster, err := cli.OpenCluster(o.Config)
+	if errors.Is(err, cli.ErrNoCluster) {
+		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig")
+	}
+	if err != nil {
+		return err
+	}
+	started := time.Now()
+	r := &reader{observer: o.observer, cluster: cluster, commit: o.commit}
+	p := &progress{keepWaiting: o.keepWaiting}
+	out := newPrinter(o.IOStreams, o.format == "json")
+	// The timeout leaves the first read alone: without it there is nothing to report.
+	current, err := r.read(ctx, started)
+	if err != nil {
+		return err
+	}
+	if o.timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadlineCause(ctx, started.Add(o.timeout), errTimeout)
+		defer cancel()
+	}
+	for begun := started; ; {
+		verdict := p.take(current)
+		if err := out.show(current); err != nil {
+			return err
+		}
+		switch verdict {
+		case succeeded:
+			return out.finish(cli.ExitOK, successLine(current, len(p.seen)), nil)
+		case failed:
+			return out.fail(p.lasting(current.at))
+		case confirming: // read again at once, even if the time has run out
+			begun = time.Now()
+			current, err = r.next(context.WithoutCancel(ctx), begun, current)
+		case waiting:
+			if !sleep(ctx, o.interval.After(begun)) {
+				return o.giveUp(ctx, out, current)
+			}
+			begun = time.Now()
+			var next *reading
+			next, err = r.next(ctx, begun, current)
+			if ctx.Err() != nil {
+				return o.giveUp(ctx, out, current)
+			}
+			current = next
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// sleep reports whether the whole time has passed.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}
+
+// giveUp ends the command at the timeout or at a signal.
+func (o *Options) giveUp(ctx context.Context, out *printer, last *reading) error {
+	if !errors.Is(context.Cause(ctx), errTimeout) {
+		return out.finish(cli.ExitFailed, "interrupted; the rollout continues", last.remaining())
+	}
+	if failures := last.failures(); len(failures) > 0 && !o.keepWaiting {
+		return out.fail(failures)
+	}
+	return out.finish(cli.ExitIncomplete, fmt.Sprintf("timed out after %s", o.timeout), last.remaining())
+}
+
+func successLine(r *reading, seen int) string {
+	text := countPools(len(r.pools)) + " Healthy"
+	if gone := seen - len(r.pools); gone > 0 {
+		text += ", " + countPools(gone) + " gone"
+	}
+	return text
+}
+
+func countPools(n int) string {
+	if n == 1 {
+		return "1 pool is"
+	}
+	return fmt.Sprintf("%d pools are", n)
+}

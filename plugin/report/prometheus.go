@@ -1,0 +1,36 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
+)
+
+func writePrometheus(w io.Writer, doc Document, _ Context) error {
+	d, ok := doc.(*Explain)
+	if !ok {
+		return fmt.Errorf("%s has no metrics", doc.Command())
+	}
+	r := metrics.Reading{At: d.At, Findings: map[metrics.Finding]int{}}
+	r.Failed = slices.ContainsFunc(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == UnreachableContext })
+	for _, p := range d.Pools {
+		r.Pools = append(r.Pools, metrics.Pool{
+			Context: p.Object.Origin.Context, Kind: nodePoolKind, Namespace: p.Namespace, Name: p.Name, Cluster: p.ClusterName,
+			SecretState: string(p.State), Assessment: p.Health().Assessment,
+		})
+	}
+	for _, p := range d.ClusterPools {
+		r.Pools = append(r.Pools, metrics.Pool{
+			Context: p.Context, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name, Cluster: p.Cluster, Assessment: p.Health().Assessment,
+		})
+	}
+	for _, f := range d.Findings() {
+		if f.Suppressed == nil {
+			r.Findings[metrics.Finding{Rule: f.Rule, Severity: string(f.Severity)}]++
+		}
+	}
+	return metrics.Write(w, r)
+}
