@@ -70,12 +70,14 @@ oracle:
 	cd hack/oracle && go test -timeout 60m . -v -args -seed $(SEED) -changes $(CHANGES)
 
 # What rolls and why, against Cluster API's controllers at work on a real API server:
-#   make controllers SEED=4711 CHANGES=10 ROLLOUTS=10
+#   make controllers SEED=4711 CHANGES=10 ROLLOUTS=10 WAITS=10
 controllers: CHANGES = 100
 ROLLOUTS ?= 50
+WAITS ?= 50
 controllers:
 	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd hack/controllers && \
-		go test -timeout 120m -parallel 10 . -v -args -share 1 -seed $(SEED) -changes $(CHANGES) -rollouts $(ROLLOUTS)
+		go test -timeout 120m -parallel 10 . -v -args -share 1 -seed $(SEED) -changes $(CHANGES) -rollouts $(ROLLOUTS) \
+		-waits $(WAITS) -running 30
 
 # Which changed conditions of the rules does no test notice? Another SEED draws others.
 # A change can make a test eat all memory.

@@ -30,6 +30,8 @@ func TestControllers(t *testing.T) {
 	t.Run("cases", p.testCases)
 	t.Run("rollouts", p.testRollouts)
 	t.Run("changes", p.testChanges)
+	t.Run("wait", p.testWait)
+	t.Run("waves", p.testWaves)
 }
 
 // testCases lets the controllers decide each case of `check`.

@@ -49,6 +49,8 @@ type plane struct {
 	client    client.Client
 	workloads *workloads
 	memory    *memory
+	// server is the URL of the API server.
+	server string
 	// loops are the reconcilers in their order; owners follow them.
 	loops, owners []loop
 	// kinds are all that belong to Cluster API.
@@ -70,6 +72,7 @@ func startPlane(t *testing.T) *plane {
 		addWebhooks(t, env, part, filepath.Join(module, part, "config/webhook/manifests.yaml"))
 	}
 	env.CRDs = append(env.CRDs, standIns("DockerCluster", "DockerClusterTemplate", "DockerMachine", "DockerMachineTemplate")...)
+	env.CRDs = append(env.CRDs, kustomizationCRD())
 	cfg, err := env.Start()
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, env.Stop()) })
@@ -89,7 +92,7 @@ func startPlane(t *testing.T) *plane {
 	}
 	ca := &secret.Certificate{Purpose: secret.ClusterCA}
 	require.NoError(t, ca.Generate())
-	p := &plane{memory: m, workloads: &workloads{memory: m, clients: map[client.ObjectKey]client.Client{}}, ca: ca.KeyPair}
+	p := &plane{server: cfg.Host, memory: m, workloads: &workloads{memory: m, clients: map[client.ObjectKey]client.Client{}}, ca: ca.KeyPair}
 	for _, crd := range env.CRDs {
 		version := crd.Spec.Versions[len(crd.Spec.Versions)-1].Name
 		p.kinds = append(p.kinds, schema.GroupVersionKind{Group: crd.Spec.Group, Version: version, Kind: crd.Spec.Names.Kind})

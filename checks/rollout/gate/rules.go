@@ -3,6 +3,7 @@ package gate
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -98,10 +99,34 @@ var tooMany = Rule{Meta: checks.Meta{
 		f := in.find(r, fmt.Sprintf("the change rolls %s%d machines, and %d are allowed", least, n, *in.MaxMachines))
 		f.Subject = ""
 		f.Fix = &checks.Fix{Description: "split the change, or raise --max-machines for it"}
+		if in.editsClass() {
+			f.Fix.Description = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move some Clusters to it at a time (docs/waves.md); or raise --max-machines"
+		}
 		out.Report(f)
 		return // one limit, one finding: at what rolls first
 	}
 }}
+
+// editsClass reports whether a pool rolls whose ClusterClass, or a template of it, was edited.
+func (in *Input) editsClass() bool {
+	isClass := func(ref checks.Reference) bool { return ref.Kind == "ClusterClass" }
+	for r := range in.caused {
+		if r.Replaces() && slices.ContainsFunc(r.Inputs, isClass) && slices.ContainsFunc(r.Inputs, in.edited) {
+			return true
+		}
+	}
+	return false
+}
+
+func (in *Input) edited(ref checks.Reference) bool {
+	if in.Base == nil {
+		return false
+	}
+	old, had := in.Base.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	now, has := in.New.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	keepAll := func(string, checks.Value) bool { return false }
+	return had && has && old.Get("spec").Canonical(keepAll) != now.Get("spec").Canonical(keepAll)
+}
 
 // machines counts what rolls, with all that may roll when maybe is true; open tells
 // that the size of a pool among them is not known.
