@@ -15,6 +15,8 @@ import (
 type sample struct {
 	cpu, wall float64 // seconds
 	resident  float64 // megabytes, of the largest process
+	// growth is by how many percent a long run's peak memory rose after its first rounds.
+	growth float64
 }
 
 // row is a work with the medians of its runs.
@@ -36,6 +38,8 @@ type command struct {
 	warm bool
 	// prepare writes the inputs.
 	prepare func() error
+	// drive, if set, runs a command that does not end by itself.
+	drive func(*exec.Cmd) (growth float64, err error)
 }
 
 // measure runs the command with an empty cache directory.
@@ -59,7 +63,13 @@ func (c command) run(cache string) (sample, error) {
 	cmd.Dir, cmd.Stderr = c.dir, &stderr
 	cmd.Env = append(cmd.Environ(), "XDG_CACHE_HOME="+cache, "ROLLOUT_PIN_CACHE="+cache)
 	start := time.Now()
-	if err := cmd.Run(); cmd.ProcessState == nil {
+	var growth float64
+	var err error
+	if c.drive != nil {
+		if growth, err = c.drive(cmd); err != nil {
+			return sample{}, fmt.Errorf("%s: %w: %s", cmd, err, &stderr)
+		}
+	} else if err := cmd.Run(); cmd.ProcessState == nil {
 		return sample{}, err
 	}
 	state := cmd.ProcessState
@@ -67,7 +77,7 @@ func (c command) run(cache string) (sample, error) {
 		return sample{}, fmt.Errorf("%s: unexpected %s: %s", cmd, state, &stderr)
 	}
 	usage, _ := state.SysUsage().(*syscall.Rusage)
-	return sample{cpu: (state.UserTime() + state.SystemTime()).Seconds(), wall: time.Since(start).Seconds(), resident: float64(usage.Maxrss) / 1024}, nil
+	return sample{cpu: (state.UserTime() + state.SystemTime()).Seconds(), wall: time.Since(start).Seconds(), resident: float64(usage.Maxrss) / 1024, growth: growth}, nil
 }
 
 // compare runs a work and its peer in turn. The inputs were just written, so the first
@@ -107,11 +117,12 @@ func compare(w work, runs int, idle sample) (row, error) {
 }
 
 func medians(samples []sample) sample {
-	var cpu, wall, resident []float64
+	var cpu, wall, resident, growth []float64
 	for _, s := range samples {
 		cpu, wall, resident = append(cpu, s.cpu), append(wall, s.wall), append(resident, s.resident)
+		growth = append(growth, s.growth)
 	}
-	return sample{median(cpu), median(wall), median(resident)}
+	return sample{median(cpu), median(wall), median(resident), median(growth)}
 }
 
 func median(list []float64) float64 {

@@ -28,7 +28,11 @@ func (r row) String() string {
 	} else if len(r.peer.args) > 0 {
 		peer, ratio = fmt.Sprintf("%.2f s", r.they.cpu), fmt.Sprintf("%.2f", r.ratio)
 	}
-	return fmt.Sprintf("| `%s` | %s | %.2f s | %.2f s | %s | %s | %.0f MB |", r.id, r.name, r.we.wall, r.we.cpu, peer, ratio, r.we.resident)
+	memory := fmt.Sprintf("%.0f MB", r.we.resident)
+	if r.growth > 0 {
+		memory += fmt.Sprintf(", growth %.0f %%", r.we.growth)
+	}
+	return fmt.Sprintf("| `%s` | %s | %.2f s | %.2f s | %s | %s | %s |", r.id, r.name, r.we.wall, r.we.cpu, peer, ratio, memory)
 }
 
 func hardware() string {
@@ -57,6 +61,7 @@ func (r row) judge() (goal, met string) {
 	}
 	check(r.seconds, r.we.cpu, "%.0f s")
 	check(r.work.resident, r.we.resident, "%.0f MB")
+	check(r.growth, r.we.growth, "growth %.0f %%")
 	switch {
 	case len(goals) == 0:
 		return "-", "not compared"

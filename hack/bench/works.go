@@ -15,6 +15,8 @@ type work struct {
 	// ratio of the CPU times, CPU seconds and resident megabytes above those of
 	// `version` that are not to be exceeded; 0 for none.
 	ratio, seconds, resident float64
+	// growth is the limit of a sample's, in percent.
+	growth float64
 }
 
 // suite knows the programs, and the directory of the inputs.
@@ -54,7 +56,7 @@ func (s suite) gate(l layout, clusters int, branch string, flags ...string) comm
 }
 
 func (s suite) works() []work {
-	return slices.Concat(s.repositoryWorks(), s.addOnWorks(), s.scriptWorks(), []work{s.historyWork()}, s.fileWorks())
+	return slices.Concat(s.repositoryWorks(), s.addOnWorks(), s.scriptWorks(), []work{s.historyWork()}, s.fileWorks(), []work{s.watchWork()})
 }
 
 func (s suite) repositoryWorks() []work {
