@@ -74,21 +74,15 @@ func (t *trace) candidates(members []member, classes map[checks.Reference]*class
 		case t.Now.Sub(c.edited) < backlogTime:
 			out = append(out, c)
 		case last.differs != "":
-			t.gaveUp(c, last)
+			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, last.differs))
 		}
 	}
 	return out
 }
 
-func (t *trace) gaveUp(c candidate, result comparison) {
-	t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, result.differs))
-}
-
 func (t *trace) delayOf(c candidate, result comparison) Delay {
 	fresh := t.Now.Sub(c.edited) < topologyTime
 	switch {
-	case result.differs != "" && !fresh && topologyEntry(c.Object).Get("time").Time().After(c.edited):
-		t.gaveUp(c, result) // the controller has written the pool since
 	case result.differs != "":
 		return delay(Unseen, c.cluster, "ClassNotApplied", "the topology controller has not written %s yet", result.differs)
 	case result.opaque != "" && fresh:
