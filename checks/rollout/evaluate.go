@@ -41,6 +41,9 @@ type Input struct {
 	// Renamed reports whether the deploy tool creates a changed object under a new name
 	// instead of updating it. It may be nil.
 	Renamed func(*checks.Object) bool
+	// Resize corrects Machines and Most of a pool whose written size may not be its real one,
+	// before the pool is taken for empty. It may be nil.
+	Resize func(*Rollout)
 }
 
 // Kinds that the verdicts speak about or rest on.
@@ -106,10 +109,11 @@ func answers(in Input) ([]Rollout, checks.Result) {
 	result := checks.Run(Rules(), m)
 	result.NotEvaluated = append(result.NotEvaluated, m.dangling()...)
 	for _, o := range in.Removed {
-		m.pools = append(m.pools, m.pruned(o))
+		p := m.pruned(o)
+		m.complete(p)
+		m.pools = append(m.pools, p)
 	}
 	for _, p := range m.pools {
-		p.Inputs = m.inputs(p)
 		p.deleteUnsized()
 		result.NotEvaluated = append(result.NotEvaluated, p.missing...)
 	}

@@ -19,8 +19,11 @@ func (t *topology) gap() (checks.NotEvaluated, bool) {
 		where := map[bool]string{true: "the input and the base", false: "the base"}[v == &t.after]
 		switch {
 		case v.blueprint == nil:
-			n.ID, n.Because = "cluster-class", fmt.Sprintf("ClusterClass %s/%s is not in %s, so the effect on its templates is not known", class.namespace, class.name, where)
+			n.ID, n.Because = "cluster-class", fmt.Sprintf("ClusterClass %s/%s is not in %s, so the effect of %s is not known", class.namespace, class.name, where, t.editedFields())
 			n.How = "add the ClusterClass with its templates to --base, or use --base live"
+			if !t.oneSided() {
+				n.How = supplyClass(class)
+			}
 		case v.blueprint.Blueprint != nil && len(v.blueprint.Missing) > 0:
 			n.ID, n.Because = "template-missing", fmt.Sprintf("templates of ClusterClass %s/%s are not in %s: %s", class.namespace, class.name, where, strings.Join(v.blueprint.Missing, ", "))
 			n.How = "add the templates to --base, or use --base live"
@@ -50,7 +53,7 @@ func (m *model) goes(template string) bool {
 func (t *topology) proven(p *pool) bool {
 	b, a := t.before.blueprint, t.after.blueprint
 	known := b != nil && a != nil && !b.External && !a.External && !t.after.unpatched
-	return known && slices.Equal(b.Missing, a.Missing) || t.sameInputs(p)
+	return known && slices.Equal(b.Missing, a.Missing) || t.sameInputs(p) || t.keepsWithoutClass(p)
 }
 
 // sameInputs reports whether nothing changes that could reach a pool, whatever is

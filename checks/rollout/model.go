@@ -78,6 +78,7 @@ func newModel(in Input) *model {
 	m.addPlain()
 	m.addAffectedMachinePools()
 	for _, p := range m.pools {
+		m.complete(p)
 		if p.Empty() && p.Replaces() {
 			p.Rolls, p.How, p.Due, p.Because = No, "", time.Time{}, []Cause{}
 		}
@@ -86,6 +87,14 @@ func newModel(in Input) *model {
 	sortPools(m.pools)
 	sortPools(m.plain)
 	return m
+}
+
+// complete gives a verdict its inputs and its real size.
+func (m *model) complete(p *pool) {
+	p.Inputs = m.inputs(p)
+	if m.Resize != nil {
+		m.Resize(&p.Rollout)
+	}
 }
 
 func sortPools(pools []*pool) {

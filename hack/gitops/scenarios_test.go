@@ -68,7 +68,7 @@ func (g gated) approveAsTold(t *testing.T, message string, which int) {
 	commands := strings.Split(message, approve)
 	require.Len(t, commands, 3, message)
 	args, _, _ := strings.Cut(commands[which], "\n")
-	g.shell(t, approve+args)
+	g.shell(t, approve+strings.Replace(args, "'WHY'", "planned", 1))
 }
 
 // step ends the test on failure, because each step builds on the last.

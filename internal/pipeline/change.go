@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -47,6 +48,8 @@ type Change struct {
 	// revisions is true if both sides are revisions of the same paths.
 	revisions bool
 	outcomes  []*apply.Outcome
+	// outdated keeps the results of renderOutdated between the rounds of a comparison.
+	outdated map[string]*render.Unit
 }
 
 // Compare renders as much of both revisions as the mode needs, and compares them.
@@ -63,6 +66,9 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		c.Units = target.Compare(r.Head.Units(), r.Base.Units(), false)
 		for _, u := range c.Units.Base {
 			u.InputsChanged = u.Peer == nil && slices.ContainsFunc(u.Inputs, c.fileChanged)
+		}
+		if err := c.findDropped(); err != nil {
+			return nil, err
 		}
 		c.outcomes = apply.All(c.Units, options)
 		needed := c.needed()
@@ -110,15 +116,26 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	if mode.Prune {
 		options.Unowned = apply.Delete
 	}
-	if options.Stored != nil && !mode.Live {
-		before = append(before, render.Plain(lists.Filter(options.Stored.All(), applied)))
+	observed := new(inventory.Inventory)
+	if options.Stored != nil && len(before) == 0 { // a preflight brings the units of its base
+		var err error
+		if observed, err = inventory.Find(now, options.Stored, mode.Live); err != nil {
+			return nil, err
+		}
+		before, options.Unseen = slices.Clone(observed.Units), observed.Unseen
+	}
+	if options.Stored != nil && (!mode.Live || len(observed.Units) > 0) {
+		before = append(before, unattributed(options.Stored, observed))
 	}
 	// Without controllers on both sides, the base is the state of one cluster.
 	delivers := func(u *render.Unit) bool { return u.Definition != nil }
 	single := base != nil && (base.Plain != nil || !slices.ContainsFunc(before, delivers))
 	c.Units = target.Compare(now, before, single)
 	for _, u := range c.Units.Base {
-		u.InputsChanged = true
+		u.InputsChanged, u.Observed = true, observed.Has(u.Unit)
+	}
+	if err := c.findDropped(); err != nil {
+		return nil, err
 	}
 	c.outcomes = apply.All(c.Units, options)
 	c.finish()
@@ -133,6 +150,17 @@ func needsUnit(s *checks.Snapshot) bool {
 	})
 }
 
+// unattributed makes a unit of the stored objects that belong to no unit of the input.
+func unattributed(stored *checks.Snapshot, observed *inventory.Inventory) *render.Unit {
+	attributed := map[checks.Reference]bool{}
+	for _, u := range observed.Units {
+		for _, o := range u.Objects {
+			attributed[o.Reference()] = true
+		}
+	}
+	return render.Plain(lists.Filter(stored.All(), func(o *checks.Object) bool { return applied(o) && !attributed[o.Reference()] }))
+}
+
 // applied reports whether an object of a dump may come from a manifest, and not from a controller.
 func applied(o *checks.Object) bool {
 	_, owned := o.Label("topology.cluster.x-k8s.io/owned")
@@ -144,7 +172,7 @@ func applied(o *checks.Object) bool {
 
 // Whole reports whether what the base lacks does not exist.
 func (c *Change) Whole() bool {
-	return c.Live || c.revisions || c.Prune || c.base != nil && slices.ContainsFunc(c.Units.Base, func(u *target.Unit) bool { return u.Definition != nil && len(u.Objects) > 0 })
+	return c.Live || c.revisions || c.Prune || c.base != nil && slices.ContainsFunc(c.Units.Base, func(u *target.Unit) bool { return u.Definition != nil && !u.Observed && len(u.Objects) > 0 })
 }
 
 // HasBase is false if nothing exists yet.

@@ -30,19 +30,25 @@ func (f ChangedFile) Ignored() bool { return f.head.Ignored(f.name) }
 // InBase is false for a new file.
 func (f ChangedFile) InBase() bool { return f.base.Tree.IsFile(f.name) }
 
-// MovedFiles names the removed files whose content a new file has.
-func (c *Change) MovedFiles() map[string]bool {
-	added := map[string]bool{}
-	for _, f := range c.Files {
+// InHead is false for a removed file.
+func (f ChangedFile) InHead() bool { return f.head.Tree.IsFile(f.name) }
+
+// Copies lists for each removed file the new files that have its content.
+func (c *Change) Copies() map[string][]string {
+	added := map[string][]string{}
+	for name, f := range c.Files {
 		if !f.InBase() {
-			added[f.head.Tree.ID(f.name)] = true
+			id := f.head.Tree.ID(f.name)
+			added[id] = append(added[id], name)
 		}
 	}
-	moved := map[string]bool{}
+	copies := map[string][]string{}
 	for name, f := range c.Files {
-		moved[name] = f.InBase() && !f.head.Tree.IsFile(f.name) && added[f.base.Tree.ID(f.name)]
+		if f.InBase() && !f.InHead() {
+			copies[name] = added[f.base.Tree.ID(f.name)]
+		}
 	}
-	return moved
+	return copies
 }
 
 // NameInHead is the file of a position in the base, without the name of the revision.

@@ -86,7 +86,7 @@ func fromObjects(ctx context.Context, o Options, objects []*checks.Object) (*Sid
 	if err != nil {
 		return nil, err
 	}
-	side := &Side{Graphs: []*render.Graph{g}}
+	side := &Side{Graphs: []*render.Graph{g}, ctx: ctx}
 	return side, side.Render(func(*render.Unit) bool { return true })
 }
 
@@ -164,6 +164,6 @@ func (l *location) current(ctx context.Context, in Input) *revision.Tree {
 
 func (s *Side) add(ctx context.Context, r *render.Renderer, in render.Input) error {
 	g, err := r.Graph(ctx, in)
-	s.Graphs = append(s.Graphs, g)
+	s.Graphs, s.ctx = append(s.Graphs, g), ctx
 	return err
 }

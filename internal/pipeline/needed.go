@@ -97,7 +97,9 @@ func mayConcernOthers(o *apply.Outcome) bool {
 	switch {
 	case !o.Changes():
 		return false
-	case manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0, o.GroupKind == manifest.Namespace, o.GroupKind == manifest.CRD:
+	case manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0, manifest.IsNamespace(o.GroupKind), o.GroupKind == manifest.CRD:
+		return true
+	case kinds.IsHost(o.GroupKind), kinds.InProductGroup(o.GroupKind):
 		return true
 	}
 	return isWrapper(o)

@@ -3,6 +3,8 @@
 package pipeline
 
 import (
+	"context"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -59,6 +61,9 @@ type Side struct {
 	Graphs []*render.Graph
 	// Extra are units that the caller made, parents first.
 	Extra []*render.Unit
+
+	// ctx is that of the graphs, which render on demand.
+	ctx context.Context
 }
 
 // Units lists all units of the side, which may be nil.

@@ -40,8 +40,9 @@ type Graph struct {
 	// looseValues are the files outside of charts that may hold values.
 	looseValues []string
 	given       string
-	ownURLs     []string
-	memo        manifest.Memo[any, any]
+	// ownURLs probably mean this repository, and knownURLs certainly do.
+	ownURLs, knownURLs []string
+	memo               manifest.Memo[any, any]
 	// wantsAllSources is true after OpenSources.
 	wantsAllSources bool
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -114,6 +113,9 @@ func (r *Recipe) locate(src GitSource, url, probe string) (*Source, error) {
 	if path.Join("/", probe) == "/" && !g.mayBeOwn(src) {
 		found = false // every repository has a root, so that proves nothing
 	}
+	if isGitURL(src.URL) && g.isForeign(url) {
+		found = false
+	}
 	own := certain || found
 	if own && !src.Branch && g.GitDir != "" {
 		ref := src.Ref
@@ -147,20 +149,6 @@ func (r *Recipe) locate(src GitSource, url, probe string) (*Source, error) {
 	return nil, &RemoteError{"its source " + cmp.Or(url, src.Name) + " is not in this repository", url, err}
 }
 
-// mayBeOwn reports whether a source may be this repository, judging by its name and URL alone.
-func (g *Graph) mayBeOwn(src GitSource) bool {
-	switch {
-	case g.IsOwnURL(src.URL), src.Name == "flux-system":
-		return true
-	case IsOCI(src.URL):
-		return false
-	}
-	return len(g.ownURLs) == 0
-}
-
-// IsOwnURL reports whether a URL evidently means this repository.
-func (g *Graph) IsOwnURL(url string) bool { return slices.Contains(g.ownURLs, fetch.NormalizeURL(url)) }
-
 // Revisions lists the git sources that the unit has opened.
 func (r *Recipe) Revisions() []Revision { return r.revisions }
 
@@ -183,32 +171,6 @@ func (g *Graph) RootOf(probe string) (root string, found bool) {
 }
 
 func (g *Graph) otherHas(name string) bool { return g.Other != nil && g.Other.Exists(name) }
-
-// findOwnURLs collects the URLs that evidently mean this repository.
-func (g *Graph) findOwnURLs() {
-	g.ownURLs = slices.Clone(g.RemoteURLs)
-	for _, o := range lists.Concat(g.layout, (*node).objects) {
-		paths := g.Planner.Kind(o.GroupKind()).Paths
-		if paths == nil {
-			continue
-		}
-		for _, p := range paths(g, o) {
-			url := fetch.NormalizeURL(p.URL)
-			if !slices.Contains(g.ownURLs, url) && g.showsOwn(url, p.Path) {
-				g.ownURLs = append(g.ownURLs, url)
-			}
-		}
-	}
-}
-
-// showsOwn reports whether a URL is that of a fork, or its path below the root exists here.
-func (g *Graph) showsOwn(url, probe string) bool {
-	if slices.ContainsFunc(g.RemoteURLs, func(remote string) bool { return path.Base(remote) == path.Base(url) }) {
-		return true
-	}
-	_, found := g.RootOf(probe)
-	return found && path.Join("/", probe) != "/"
-}
 
 // Folder resolves the folder that a definition names. It is not ok if there is nothing
 // to render.

@@ -20,7 +20,6 @@ var clusterKnows = []question{
 	{"running-worker-version", "which versions the pools run"},
 	{"cluster-stability", "whether a rollout under way refuses a new version"},
 	{"class-kubernetes-versions", "which versions the ClusterClass allows"},
-	{"cluster-class", "what the templates of the ClusterClass are"},
 	{"crd-serves-pin", "whether its CRD keeps pins"},
 	{"bootstrap-kind", "how Machines of pinned pools are bootstrapped"},
 }

@@ -220,7 +220,25 @@ func NodePoolResources() []Resource {
 
 // CheckResources is everything that `check --base live` reads.
 func CheckResources() []Resource {
-	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource}, controllerResources)
+	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource}, controllerResources, deliveryResources, inputResources)
+}
+
+// deliveryResources show what the units of the input have delivered, and so what they prune.
+var deliveryResources = []Resource{
+	{Group: "kustomize.toolkit.fluxcd.io", Name: "kustomizations", Kind: "Kustomization", List: true, Evidence: "inventory"},
+	{Group: "helm.toolkit.fluxcd.io", Name: "helmreleases", Kind: "HelmRelease", List: true, Evidence: "inventory"},
+	{Group: "argoproj.io", Name: "applications", Kind: "Application", List: true, Evidence: "inventory"},
+	{Group: "argoproj.io", Name: "applicationsets", Kind: "ApplicationSet", List: true, Evidence: "inventory"},
+}
+
+// inputResources are read one by one, if pools depend on them or a unit prunes them.
+var inputResources = []Resource{
+	{Version: "v1", Name: "namespaces", Kind: "Namespace", Get: true, ClusterScoped: true, Evidence: "inventory"},
+	{Group: "project.openshift.io", Name: "projects", Kind: "Project", Get: true, ClusterScoped: true, Evidence: "inventory"},
+	{Group: "metal3.io", Name: "baremetalhosts", Kind: "BareMetalHost", Get: true, Evidence: TemplateEvidence},
+	{Group: "agent-install.openshift.io", Name: "agents", Kind: "Agent", Get: true, Evidence: TemplateEvidence},
+	{Group: "bitnami.com", Name: "sealedsecrets", Kind: "SealedSecret", Get: true, Evidence: TemplateEvidence},
+	{Group: "external-secrets.io", Name: "externalsecrets", Kind: "ExternalSecret", Get: true, Evidence: TemplateEvidence},
 }
 
 // controllerResources install controllers. Those of the input are read, to see a version change.

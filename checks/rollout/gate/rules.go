@@ -55,7 +55,7 @@ var notKnown = Rule{Meta: checks.Meta{
 		case r.Rolls == rollout.Unknown && (in.closed() || exceeds):
 			remedy := supplyEvidence
 			if r.How == rollout.Deleted {
-				remedy = "restore the manifest"
+				remedy = "restore the manifest, or keep the pool with two commits: first switch pruning off for it, then move or remove it"
 			}
 			out.Report(in.refuse(r, "it is not known whether "+outcome(r), remedy))
 		case r.Replaces() && r.Machines == nil && exceeds:
@@ -78,14 +78,18 @@ var notKnown = Rule{Meta: checks.Meta{
 var tooMany = Rule{Meta: checks.Meta{
 	ID: "rollout/too-many", Severity: checks.Error,
 	Title:  "More machines would roll than is allowed",
-	Why:    "With --max-machines a change must not replace more machines than that, for whatever reason: a shared template or ClusterClass reaches further than a diff shows.",
+	Why:    "With --max-machines a change must not replace more machines than that, approved or not. Pools that may roll count too, and those of unknown size count as their maximum. A shared template or ClusterClass reaches further than a diff shows.",
 	Fix:    "Split the change, or raise the limit for it.",
 	Source: source,
 	Fails:  example("--max-machines 3", "v1.32.4", ""),
 	Passes: example("--max-machines 4", "v1.32.4", ""),
 }, Check: func(in *Input, out *checks.Sink) {
+	if in.MaxMachines == nil {
+		return
+	}
 	n, open := in.machines(false)
-	if in.MaxMachines == nil || n <= *in.MaxMachines {
+	if n <= *in.MaxMachines {
+		in.reportPermittedExcess(out)
 		return
 	}
 	for r := range in.caused {
@@ -126,6 +130,30 @@ func (in *Input) edited(ref checks.Reference) bool {
 	now, has := in.New.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	keepAll := func(string, checks.Value) bool { return false }
 	return had && has && old.Get("spec").Canonical(keepAll) != now.Get("spec").Canonical(keepAll)
+}
+
+// reportPermittedExcess holds to the limit the pools that may roll and have a permission. Without
+// one, they are reported as not known.
+func (in *Input) reportPermittedExcess(out *checks.Sink) {
+	most, open := in.machines(true)
+	if !open && most <= *in.MaxMachines {
+		return
+	}
+	for r := range in.caused {
+		certain := r.Replaces() && r.Machines != nil
+		if certain || !in.Permits(r) {
+			continue
+		}
+		f := in.find(r, fmt.Sprintf("the change may roll %d machines, and %d are allowed", most, *in.MaxMachines))
+		f.Fix = &checks.Fix{Description: "split the change, compare with the cluster (--base live), or raise --max-machines for it"}
+		if open {
+			f.Message = fmt.Sprintf("the change may roll an unknown number of machines, and %d are allowed", *in.MaxMachines)
+			f.Fix.Description = "compare with the cluster (--base live), or give each pool its size or its autoscaling maximum"
+		}
+		f.Subject = ""
+		out.Report(f)
+		return
+	}
 }
 
 // machines counts what rolls, with all that may roll when maybe is true; open tells

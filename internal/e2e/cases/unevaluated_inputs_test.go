@@ -201,3 +201,26 @@ func TestNewTemplateIsNotReportedAsEvaluated(t *testing.T) {
 	assert.Zero(t, code)
 	assert.Equal(t, []accountedChange{{Type: "file", Name: template, Disposition: "no effect"}}, changes)
 }
+
+func TestCopyInAnotherChartIsNoMove(t *testing.T) {
+	before := unevaluatedInputs()
+	for _, file := range []string{"values-prod.yaml", "templates/gpu.yaml"} {
+		copied := before.with("other/Chart.yaml", edit(before["chart/Chart.yaml"], "name: ", "name: other-")).with("other/"+file, before["chart/"+file])
+		assertGate(t, before, copied, true)
+		assertGate(t, before, copied.without("chart/"+file), false)
+	}
+}
+
+func TestApprovalOfARemovalBindsTheMovedFile(t *testing.T) {
+	before := unevaluatedInputs()
+	for from, to := range map[string]string{"generator/pool.yaml.j2": "generator/workers.yaml.j2", "chart/values-prod.yaml": "chart/values-live.yaml"} {
+		dir := commitAndEdit(t, before, before.without(from).with(to, second(before[from])))
+		answer, err := pool.run(request{dir, []string{"approve", "-f", ".", "--base-ref", "HEAD", "--reason", "planned"}, nil})
+		require.NoError(t, err)
+		require.Zero(t, answer.Code, "%s", answer.Stderr)
+		require.Zero(t, runGate(t, dir).code, from)
+
+		require.NoError(t, os.WriteFile(filepath.Join(dir, to), []byte(edit(before[from], "first", "third")), 0o600))
+		assert.Equal(t, 1, runGate(t, dir).code, from)
+	}
+}

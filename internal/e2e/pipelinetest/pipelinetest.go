@@ -3,6 +3,7 @@ package pipelinetest
 
 import (
 	"fmt"
+	"os/exec"
 	"path"
 	"testing"
 
@@ -43,6 +44,42 @@ func Units(t testing.TB, options pipeline.Options, text string) []*render.Unit {
 	side := pipeline.Side{Graphs: []*render.Graph{g}}
 	require.NoError(t, side.Render(func(*render.Unit) bool { return true }))
 	return side.Units()
+}
+
+// Side reads a folder in txtar format, as check does.
+func Side(t testing.TB, text string) *pipeline.Side {
+	t.Helper()
+	dir := t.TempDir()
+	require.NoError(t, txtar.Write(txtar.Parse([]byte(text)), dir))
+	options, in := inputOf(dir)
+	side, err := pipeline.Load(t.Context(), options, in)
+	require.NoError(t, err)
+	return side
+}
+
+// Revisions commits one repository in txtar format, and makes another its work tree.
+func Revisions(t testing.TB, before, after string) *pipeline.Revisions {
+	t.Helper()
+	dir := t.TempDir()
+	git := func(args ...string) {
+		cmd := exec.CommandContext(t.Context(), "git", append([]string{"-C", dir, "-c", "user.name=test", "-c", "user.email=test@example.com"}, args...)...)
+		out, err := cmd.CombinedOutput()
+		require.NoError(t, err, "%s", out)
+	}
+	require.NoError(t, txtar.Write(txtar.Parse([]byte(before)), dir))
+	git("init", "-q")
+	git("add", ".")
+	git("commit", "-qm", "before")
+	git("rm", "-rq", ".")
+	require.NoError(t, txtar.Write(txtar.Parse([]byte(after)), dir))
+	options, in := inputOf(dir)
+	revisions, err := pipeline.LoadRevisions(t.Context(), options, in, in, "HEAD")
+	require.NoError(t, err)
+	return revisions
+}
+
+func inputOf(dir string) (pipeline.Options, pipeline.Input) {
+	return source.Options{Filenames: []string{dir}, Recursive: true, Namespace: "default", Variables: source.NewVariables()}.Pipeline()
 }
 
 // Object writes a manifest. Metadata and spec are the content of flow mappings.

@@ -23,6 +23,8 @@ type Input struct {
 	Complete bool
 	// Selects limits the pools; nil selects all.
 	Selects func(*checks.Object) bool
+	// Resize is that of rollout.Input.
+	Resize func(*rollout.Rollout)
 	// Gates are the feature gates of Cluster API.
 	Gates      map[string]bool
 	Parameters nodepool.Parameters

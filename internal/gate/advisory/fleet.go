@@ -30,6 +30,11 @@ type pool struct {
 // existingPools lists the selected pools that have machines.
 func existingPools(in Input) []*pool {
 	all := append(clusterPools(in), nodePools(in)...)
+	if in.Resize != nil {
+		for _, p := range all {
+			in.Resize(&p.verdict)
+		}
+	}
 	return slices.DeleteFunc(all, func(p *pool) bool {
 		return p.verdict.Empty() || in.Selects != nil && !in.Selects(p.object)
 	})

@@ -113,6 +113,19 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	return answer, matched
 }
 
+// Valid finds an entry that approves a subject now or later.
+func (m *Matcher) Valid(s Subject) (Entry, bool) {
+	if m.Live {
+		s.Target = ""
+	}
+	for _, e := range m.Ledger.Entries(s.ID, s.Target) {
+		if !e.Expired(m.Now) && !m.Ledger.Spent(e) && s.Mismatch(e, m.Live) == "" {
+			return e, true
+		}
+	}
+	return Entry{}, false
+}
+
 func (m *Matcher) window(e Entry) gate.Approval {
 	switch {
 	case e.Expired(m.Now):

@@ -72,9 +72,14 @@ type Supplement struct {
 	// Shown is true if the digest covers what can be seen of the change, which is all that an
 	// entry of an earlier release can hold.
 	Shown bool
+	// IfHeld is true for an input that released entries lack, and that must not invalidate them.
+	IfHeld bool
 }
 
 func (s Supplement) requiredOf(e Entry) bool {
+	if s.IfHeld {
+		return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == s.Name })
+	}
 	if s.Shown && e.Generation == 0 {
 		return false
 	}

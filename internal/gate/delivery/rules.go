@@ -7,7 +7,9 @@ import (
 )
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []checks.Meta { return []checks.Meta{unstable, onlyInBase, scaleDown, notCovered} }
+func Rules() []checks.Meta {
+	return []checks.Meta{unstable, onlyInBase, scaleDown, notCovered, disjointWindows}
+}
 
 func pool(name, template string) string {
 	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", name, `spec:

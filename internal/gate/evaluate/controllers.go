@@ -24,7 +24,7 @@ func (s *scope) applyControllerChanges() {
 		return
 	}
 	s.controllers = advisory.Assess(advisory.Input{
-		Changes: changes, Existing: s.existing(), Desired: s.desired, Complete: s.live && s.whole, Selects: s.judges,
+		Changes: changes, Existing: s.existing(), Desired: s.desired, Complete: s.live && s.whole, Selects: s.judges, Resize: s.resize,
 		Gates: s.Settings.Gates, Parameters: nodepool.Parameters{Now: s.Now},
 	})
 	s.Merge(s.controllers.Result())

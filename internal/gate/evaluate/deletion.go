@@ -92,9 +92,12 @@ func (d deliveries) markMayBeDeleted(r verdict.Pool, owner deletion) {
 		r.Because, r.UnderWay = removal(owner.Outcome, owner.why), false
 	}
 	r.Revise(to)
+	if last := lastManifest(owner.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
+		r.Machines = nil // an inventory gave only its name
+	}
 	d.NotEvaluated = append(d.NotEvaluated, checks.NotEvaluated{
 		ID: "removed", Object: owner.Old[0].Ref(), Because: "its machines may be deleted: " + owner.why,
-		How: "make sure that this is intended; to move an object safely, switch pruning off for it in an earlier commit",
+		How: "make sure that this is intended; to keep it, make two commits: first switch pruning off for it, and after that has synced, move or remove it",
 	})
 }
 

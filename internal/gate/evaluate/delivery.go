@@ -84,12 +84,14 @@ func (d deliveries) note(o *apply.Outcome) {
 	}
 	switch {
 	case o.Action == apply.Keep && kinds.HasVerdict(o.GroupKind):
-		d.notes = append(d.notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+".")
+		d.notes = append(d.notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+". It would still be deleted by "+o.DeletedLaterBy()+".")
 	case o.Action < apply.MayDelete:
 	case o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
-		d.judged = append(d.judged, verdict.OfNodePool(nodepools.Change{
-			Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed, Machines: object.Find("spec", "replicas").Count(),
-		}, d.desired, d.base))
+		removed := nodepools.Change{Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed}
+		if !object.Rendered() || !o.IgnoresSize() {
+			removed.Machines = cmp.Or(object.Find("spec", "replicas").Count(), object.Find("status", "replicas").Count())
+		}
+		d.judged = append(d.judged, verdict.OfNodePool(removed, d.desired, d.base))
 	case d.hasUnlistedMachines(o):
 		cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
 		d.judged = append(d.judged, verdict.Of(&rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}))

@@ -22,6 +22,7 @@ func TestGapDispositions(t *testing.T) {
 		"unrelated":                  {gapChange{changed: true, named: true}, Excluded},
 		"unrelated, pools visible":   {gapChange{changed: true, named: true, hidesVisiblePools: true}, Unaccounted},
 		"nothing exists":             {gapChange{changed: true, firstApply: true}, NoEffect},
+		"new cluster of a product":   {gapChange{changed: true, newCluster: true}, NoEffect},
 		"objects stay":               {gapChange{changed: true, stays: "it is suspended"}, NoEffect},
 		"not delivered":              {gapChange{changed: true, reach: undelivered}, NoEffect},
 		"chart without machines":     {gapChange{changed: true, reach: noMachineOutput}, NoEffect},

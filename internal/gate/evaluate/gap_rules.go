@@ -45,6 +45,8 @@ type gapChange struct {
 	classChanges bool
 	// firstApply is true if nothing exists yet.
 	firstApply bool
+	// newCluster is true for the cluster of a product that does not exist yet.
+	newCluster bool
 	// stays, if set, says why the objects of a removed unit stay in the cluster.
 	stays string
 	reach reach
@@ -59,6 +61,8 @@ func (c gapChange) disposition() (Disposition, string) {
 		return NoEffect, "it is unchanged"
 	case c.firstApply:
 		return NoEffect, "nothing exists yet"
+	case c.newCluster:
+		return NoEffect, "it is a new cluster, which only creates machines"
 	case c.stays != "" && !c.classChanges:
 		return NoEffect, c.stays
 	case c.reach == undelivered:
@@ -75,7 +79,7 @@ func (f *gapFinder) facts(g Gap) gapChange {
 	u := g.Unit
 	c := gapChange{
 		reason: g.Reason, named: g.Excluded, changed: g.Changed, classChanges: slices.ContainsFunc(g.classes, mayRoll), firstApply: !f.HasBase(),
-		hidesVisiblePools: g.Cause == render.Latent && showsPools(u), stays: u.Stays,
+		hidesVisiblePools: g.Cause == render.Latent && showsPools(u), stays: u.Stays, newCluster: f.isNewCluster(u),
 	}
 	switch {
 	case g.Extent == render.NothingApplied, u.Idle && u.Peer == nil:
@@ -88,6 +92,21 @@ func (f *gapFinder) facts(g Gap) gapChange {
 		c.reach = noMachineFiles
 	}
 	return c
+}
+
+// isNewCluster reports whether a unit is the cluster of a product, and the base would have it if it existed.
+func (f *gapFinder) isNewCluster(u *target.Unit) bool {
+	if u.Definition == nil || u.Peer != nil || kinds.RoleOf(u.Definition.GroupKind()) != kinds.Product || f.BaseIsPlain() {
+		return false
+	}
+	whole := f.Whole()
+	for _, old := range f.Units.Base {
+		if old.ID == u.ID {
+			return false // it is removed, moves, or was applied by hand
+		}
+		whole = whole || old.Kind == u.Kind
+	}
+	return whole
 }
 
 func mayRoll(edit pipeline.ClassEdit) bool {
@@ -116,9 +135,20 @@ func (f *gapFinder) findInUse() []checks.Reference {
 	return lists.Distinct(out)
 }
 
+func (f *gapFinder) findHostKinds() []checks.GroupKind {
+	objects := lists.Concat(f.Scopes, func(s *pipeline.Scope) []*checks.Object { return s.Desired.All() })
+	return kinds.NewInputs(objects).HostKinds()
+}
+
 func (f *gapFinder) holdsInUse(holds []kinds.Link) bool {
 	for _, link := range holds {
+		if link.Kind == manifest.Project.Kind && link.HasKind(manifest.Project) && link.Name != "" {
+			link = kinds.Link{Kind: manifest.Namespace.Kind, Name: link.Name}
+		}
 		if slices.ContainsFunc(f.inUse(), link.Names) {
+			return true
+		}
+		if link.Kind != "" && slices.ContainsFunc(f.hostKinds(), link.HasKind) {
 			return true
 		}
 		for _, named := range f.machineKinds {

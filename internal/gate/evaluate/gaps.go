@@ -47,15 +47,18 @@ type gapFinder struct {
 	machineKinds []kinds.Link
 	// inUse are the ConfigMaps, Secrets and Namespaces that pools depend on.
 	inUse func() []checks.Reference
-	// moved are the files of the base whose content a new file has.
-	moved func() map[string]bool
-	found []Gap
+	// hostKinds are those of the servers on which machines may run.
+	hostKinds func() []checks.GroupKind
+	// copies has the new files with the content of each removed one.
+	copies func() map[string][]string
+	found  []Gap
 }
 
 // findGaps lists the gaps of both sides. A unit that the change breaks is an error.
 func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error) {
 	f := &gapFinder{Change: change, classes: change.ClassEdits(), machineKinds: machineKinds}
-	f.inUse, f.moved = sync.OnceValue(f.findInUse), sync.OnceValue(change.MovedFiles)
+	f.inUse, f.copies = sync.OnceValue(f.findInUse), sync.OnceValue(change.Copies)
+	f.hostKinds = sync.OnceValue(f.findHostKinds)
 	for _, u := range change.Units.Head {
 		if !u.InScope() {
 			continue

@@ -120,6 +120,7 @@ func (g *gatekeeper) runScope(s *scope, in *gate.Input) error {
 		return approval.Written{Object: cmp.Or(object, find(ref, s.opened)), Tokens: tokens, Hidden: s.hiddenBranches(ref)}
 	})
 	s.pointFindingsAtEdits(in.Rollouts)
+	s.Merge(checks.Result{Findings: disjointWindows(s.windowsOf(in))})
 	return err
 }
 

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -92,6 +93,9 @@ var harmlessInClass = slices.Concat(
 var (
 	harmlessInTemplate = patterns("spec.template.metadata")
 	harmlessInMachine  = slices.Concat(below("spec.", inPlace), below("spec.template.spec.", inPlace), patterns("spec.deletePolicy"))
+	// harmlessInHost says how to reach a server, or is read only when it is provisioned or released.
+	harmlessInHost        = patterns("spec.bmc", "spec.description", "spec.rootDeviceHints", "spec.automatedCleaningMode")
+	harmlessInSecretMaker = patterns("spec.refreshInterval", "spec.template.metadata", "spec.target.template.metadata")
 )
 
 func below(prefix string, fields []string) []pattern {
@@ -117,13 +121,46 @@ func (c *objectChange) harmless() bool {
 func (c *objectChange) harmlessField(f field) bool {
 	switch c.role {
 	case kinds.Class:
-		return f.within(harmlessInClass) || addsOrRemovesWorkerClass(f) || documentsVariable(f)
+		return f.within(harmlessInClass) || addsOrRemovesWorkerClass(f) || documentsVariable(f) || c.addsUnusedVariables(f)
 	case kinds.Template:
 		return f.within(harmlessInTemplate)
 	case kinds.Machine:
-		return f.within(harmlessInMachine) || setsReplicas(f)
+		return f.within(harmlessInMachine) || setsReplicas(f) || c.harmlessInMachineSet(f)
+	}
+	switch gk := c.object().GroupKind(); {
+	case kinds.IsHost(gk):
+		return f.within(harmlessInHost)
+	case manifest.MakesSecret(gk):
+		return f.within(harmlessInSecretMaker)
 	}
 	return false
+}
+
+// addsUnusedVariables reports whether a field is new variables of a class that no existing Cluster
+// has or gets: they are optional, have no default, and no patch reads them.
+func (c *objectChange) addsUnusedVariables(f field) bool {
+	if f.old.Exists() || !f.within(patterns("spec.variables")) {
+		return false
+	}
+	var variables []checks.Value
+	switch len(f.path) {
+	case len([]string{"spec", "variables"}):
+		variables = f.new.Items()
+	case len([]string{"spec", "variables", "item"}):
+		variables = []checks.Value{f.new}
+	default:
+		return false
+	}
+	patches := manifest.Canonical(c.new.Find("spec", "patches"))
+	for _, variable := range variables {
+		name := variable.Find("name").Text()
+		read := regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `\b`).MatchString(patches)
+		hasDefault := variable.Find("schema", "openAPIV3Schema", "default").Present()
+		if read || hasDefault || manifest.True(variable.Find("required")) {
+			return false
+		}
+	}
+	return true
 }
 
 // setsReplicas is false for a dropped size, whose default deletes machines.

@@ -63,24 +63,14 @@ func (f *gapFinder) hidMachineChange(u *target.Unit, gap render.Gap) bool {
 		return gap.Extent == render.AnyObjects
 	case u.Definition != nil:
 		return true
-	case u.Idle, f.inNewUnit(gap):
+	case u.Idle, f.inNewUnit(u, gap):
 		return false
 	case gap.Reason == chart.UnusedValues:
-		return f.contentLost(file) && !readByAnother(slices.Concat(f.Units.Base, f.Units.Head), u, file)
+		return f.contentLost(u, file) && !readByAnother(slices.Concat(f.Units.Base, f.Units.Head), u, file)
 	case gap.Reason == chart.Unexercised:
-		return f.contentLost(file) && !exercisedByAnother(f.Units.Base, u, gap) && !f.reported(file) && !f.reported(gap.File)
+		return f.contentLost(u, file) && !exercisedByAnother(f.Units.Base, u, gap) && !f.reported(file) && !f.reported(gap.File)
 	}
-	return u.Peer == nil && slices.ContainsFunc(u.Inputs, f.contentLost)
-}
-
-// inNewUnit reports whether a gap moved along with its unit, which changed in another place.
-func (f *gapFinder) inNewUnit(gap render.Gap) bool {
-	return slices.ContainsFunc(f.Units.Head, func(u *target.Unit) bool { return u.Peer == nil && hasGap(u, gap) })
-}
-
-// contentLost is fileDiffers for a file of the base that did not just move.
-func (f *gapFinder) contentLost(name string) bool {
-	return f.fileDiffers(name) && !f.moved()[name]
+	return u.Peer == nil && slices.ContainsFunc(u.Inputs, func(name string) bool { return f.contentLost(u, name) })
 }
 
 // fileDiffers is true for any file unless two revisions are compared.

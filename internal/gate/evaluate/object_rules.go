@@ -156,6 +156,8 @@ func (c *objectChange) creation() (Disposition, string) {
 		return Unaccounted, "no rule gave it a verdict"
 	case c.role == kinds.Product && c.base == partialBase:
 		return Unaccounted, c.relation + ", and it is not known whether it exists"
+	case c.relation == kinds.HostsMachines:
+		return NoEffect, "it is a new host, on which no machine runs yet"
 	case c.role == kinds.Unrelated && c.relation != configuresNodes:
 		return Unaccounted, c.relation + ", and it is new" // what it embeds or feeds may exist
 	}

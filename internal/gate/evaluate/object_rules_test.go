@@ -47,6 +47,7 @@ func annotated(key string) string {
 
 func TestObjectDispositions(t *testing.T) {
 	const workers = "spec: {workers: {machineDeployments: [{class: a, bootstrap: {templateRef: {name: one}}}"
+	const variables = "spec: {patches: [{enabledIf: '{{ .gpu }}'}], variables: [{name: a}"
 	const hostedCluster = "HostedCluster" + hosted + "spec: {platform: {type: AWS}, release: {image: 'r:4.20.1-multi'}, "
 	for name, c := range map[string]struct {
 		// old is empty for a creation, and new for a deletion.
@@ -105,6 +106,12 @@ func TestObjectDispositions(t *testing.T) {
 		"default of a variable": {
 			class + "spec: {variables: [{schema: {default: {description: a}}}]}", class + "spec: {variables: [{schema: {default: {description: b}}}]}", objectChange{}, Unaccounted, "no Cluster",
 		},
+		"optional variable added": {class + variables + "]}", class + variables + ", {name: b}]}", objectChange{}, NoEffect, "none of"},
+		"required variable added": {class + variables + "]}", class + variables + ", {name: b, required: true}]}", objectChange{}, Unaccounted, "no Cluster"},
+		"variable with a default": {
+			class + variables + "]}", class + variables + ", {name: b, schema: {openAPIV3Schema: {default: 1}}}]}", objectChange{}, Unaccounted, "no Cluster",
+		},
+		"variable that a patch reads": {class + variables + "]}", class + variables + ", {name: gpu}]}", objectChange{}, Unaccounted, "no Cluster"},
 		"patches reordered": {
 			class + "spec: {patches: [{name: a}, {name: b}]}", class + "spec: {patches: [{name: b}, {name: a}]}", objectChange{}, Unaccounted, "no Cluster",
 		},

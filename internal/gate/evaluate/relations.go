@@ -32,6 +32,10 @@ type relations struct {
 	// unrendered are the inputs of parts that are not rendered, and rendered those of the rest.
 	unrendered []unitLink
 	rendered   func() []unitLink
+	// inputs are those of the pools and clusters that exist.
+	inputs func() *kinds.Inputs
+	// baseIsPlain is true if the base may be a cluster or a dump.
+	baseIsPlain bool
 }
 
 // unitLink is an input of a unit.
@@ -60,7 +64,18 @@ func newRelations(change *pipeline.Change, scopes []*scope, machineKinds []kinds
 		}
 	}
 	r.rendered = sync.OnceValue(func() []unitLink { return renderedLinks(units) })
+	r.inputs = sync.OnceValue(func() *kinds.Inputs { return kinds.NewInputs(existingObjects(scopes)) })
+	r.baseIsPlain = change.BaseIsPlain()
 	return r
+}
+
+func existingObjects(scopes []*scope) []*checks.Object {
+	var out []*checks.Object
+	for _, s := range scopes {
+		out = append(out, s.existing().All()...)
+		out = append(out, s.Deleted()...)
+	}
+	return out
 }
 
 func linksOf(u *target.Unit, links []kinds.Link) []unitLink {
@@ -115,7 +130,11 @@ func (r *relations) classify(c *objectChange) {
 		c.relation = configuresNodes
 		return
 	}
-	if link, found := findLink(r.unrendered, ref); found {
+	c.relation = r.indirectRelation(c)
+	if c.relation != "" {
+		return
+	}
+	if link, found := findLink(r.unrendered, ref, manifest.SecretOf(o)); found {
 		c.relation, c.selectable = "it is an input of "+link.unit+", which is not rendered", link.Name == ""
 	} else if link, found := findLink(r.rendered(), ref); found {
 		c.renderedBy = link.unit
@@ -124,9 +143,28 @@ func (r *relations) classify(c *objectChange) {
 	}
 }
 
-func findLink(links []unitLink, ref checks.Reference) (unitLink, bool) {
+// indirectRelation asks about both sides: an edit may give the Secret of an ExternalSecret another name.
+func (r *relations) indirectRelation(c *objectChange) string {
+	if c.object().GroupKind() == manifest.Secret {
+		notInDump := r.baseIsPlain && c.action == created
+		if c.base == clusterBase || notInDump {
+			return "" // a cluster is never asked for the values, so each Secret would look changed
+		}
+	}
+	for _, o := range []*checks.Object{c.old, c.new} {
+		if o == nil {
+			continue
+		}
+		if relation := r.inputs().Relation(o.Reference(), manifest.SecretOf(o)); relation != "" {
+			return relation
+		}
+	}
+	return ""
+}
+
+func findLink(links []unitLink, names ...checks.Reference) (unitLink, bool) {
 	for _, link := range links {
-		if link.Names(ref) {
+		if slices.ContainsFunc(names, link.Names) {
 			return link, true
 		}
 	}

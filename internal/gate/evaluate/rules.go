@@ -66,7 +66,7 @@ func (s *scope) judgeRollouts() {
 		New: s.desired, Base: s.base, Whole: s.whole, Rejected: s.rejected,
 		Removed: lists.Filter(s.Removed, s.reports), Gone: s.goneForGood(),
 		Now: s.Now, Gates: s.Settings.Gates, Pins: s.pinsHold(),
-		Selects: s.judges, Renamed: s.renamed,
+		Selects: s.judges, Renamed: s.renamed, Resize: s.resize,
 		Refused: func(c *checks.Object) bool { return refused[c] },
 	})
 	s.Rollouts = verdicts

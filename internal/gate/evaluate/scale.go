@@ -76,6 +76,7 @@ func (s *scope) countScaleDowns() {
 	if s.base == nil {
 		return
 	}
+	s.addShrinkingMachineSets()
 	for _, p := range s.judged {
 		p.ScaledDown = s.scaleDownOf(p.Rollout)
 	}

@@ -46,6 +46,8 @@ type scope struct {
 	controllers advisory.Assessment
 	// after and before are the references between objects, found when first needed.
 	after, before *manifest.Dependencies
+	// withRemoved is the base with the pools that leave. It is made when first needed.
+	withRemoved *checks.Snapshot
 	// templates says who uses and embeds templates. It is found when first needed.
 	templates *templateUse
 }
@@ -78,6 +80,7 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests
 	s.Findings = slices.DeleteFunc(s.Findings, opened.Unfounded)
 	s.decide()
 
+	s.resizeNodePools()
 	s.applyDelivery()
 	s.applyControllerChanges()
 	s.countScaleDowns()

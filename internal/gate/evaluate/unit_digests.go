@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -35,8 +36,9 @@ func (d *unitDigests) of(folder, key string) string { return d.find(folder, key)
 // supplements is for approval.Matcher.Supplements.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
+	successors := d.successors(key)
 	if u == nil {
-		return nil
+		return successors
 	}
 	now, before := u.Supplements(), map[string]string{}
 	if u.Peer != nil {
@@ -46,7 +48,42 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(now)), maps.Keys(before))) {
 		out = append(out, approval.Supplement{Name: name, Digest: now[name], Changed: d.change.ComparesRevisions() && now[name] != before[name]})
 	}
-	return append(out, d.changedValuesFiles(u)...)
+	return slices.Concat(out, d.changedValuesFiles(u), successors)
+}
+
+// successors ties the approval of a removed template or values file to the new files that are not
+// evaluated either: it may have been moved and edited.
+func (d *unitDigests) successors(key string) []approval.Supplement {
+	if !d.change.ComparesRevisions() {
+		return nil
+	}
+	if !slices.ContainsFunc(d.change.Units.Base, func(u *target.Unit) bool { return u.Key() == key && d.losesFile(u) }) {
+		return nil
+	}
+	var digests []string
+	for _, u := range d.change.Units.Head {
+		for _, gap := range u.Gaps {
+			file, changed := d.change.Files[gap.File]
+			if u.Definition == nil && gap.Cause == render.Latent && changed && !file.InBase() {
+				digests = append(digests, gap.Digest)
+			}
+		}
+	}
+	return []approval.Supplement{{Name: "the new files that may replace it", Digest: manifest.Hash(lists.Set(digests)...), Changed: true, IfHeld: true}}
+}
+
+// losesFile reports whether a file is removed whose effect on a unit of the layout was not evaluated.
+func (d *unitDigests) losesFile(old *target.Unit) bool {
+	if old.Definition != nil {
+		return false
+	}
+	for _, gap := range old.Gaps {
+		file, changed := d.change.Files[d.change.NameInHead(gap.File)]
+		if gap.Cause == render.Latent && changed && !file.InHead() {
+			return true
+		}
+	}
+	return false
 }
 
 // changedValuesFiles are the edited and removed files with which a script may install a chart.

@@ -112,7 +112,7 @@ func Split(pools []Pool) (rollouts []rollout.Rollout, nodePools []nodepools.Chan
 		}
 		n := *p.nodePool
 		n.Rolls, n.How = nodepool.Answer(p.Rolls), cmp.Or(p.How, "none")
-		n.ScaledDown, n.Upgrade, n.Allowed = p.ScaledDown, p.Upgrade, p.Allowed
+		n.Machines, n.ScaledDown, n.Upgrade, n.Allowed = p.Machines, p.ScaledDown, p.Upgrade, p.Allowed
 		nodePools = append(nodePools, n)
 	}
 	return rollouts, nodePools

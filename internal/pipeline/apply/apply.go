@@ -63,6 +63,8 @@ type Options struct {
 	Live bool
 	// Unowned is the action for an object without a known controller that only the base has.
 	Unowned Action
+	// Unseen are the objects of the base of which only the names are known, from an inventory.
+	Unseen map[checks.Reference]bool
 }
 
 // All decides about every entry.
@@ -158,7 +160,7 @@ func (options Options) update(o *Outcome) {
 		o.Action, o.Why = Recreate, why
 	}
 	for _, was := range o.Base {
-		if !options.Live {
+		if !options.Live && !was.Unit.Observed {
 			o.Doubt = cmp.Or(o.Doubt, released(was, now))
 		}
 		if action, why := options.handover(was, o.Head); action > o.Action {

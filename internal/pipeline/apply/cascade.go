@@ -31,7 +31,7 @@ func cascade(outcomes []*Outcome, base []*target.Unit) {
 		switch {
 		case o.Action < MayDelete || len(o.Base) == 0 || o.Base[0].Unit.Definition == nil:
 			// kubectl does not prune one that merely left a folder.
-		case o.GroupKind == manifest.Namespace && o.Name != "default":
+		case manifest.IsNamespace(o.GroupKind) && o.Name != "default":
 			d.namespaces[o.Name] = append(d.namespaces[o.Name], o)
 		case o.GroupKind == manifest.CRD:
 			gk := checks.GroupKind{Group: o.Old[0].Find("spec", "group").Text(), Kind: o.Old[0].Find("spec", "names", "kind").Text()}
@@ -80,7 +80,7 @@ func (d deletions) endangers(u *target.Unit) string {
 	spec := u.Definition.Find("spec")
 	for _, o := range d.namespaces[cmp.Or(spec.Find("targetNamespace").Text(), spec.Find("destination", "namespace").Text())] {
 		if o.Target == u.Target {
-			return "Namespace " + o.Name + " is removed"
+			return o.Kind + " " + o.Name + " is removed"
 		}
 	}
 	return ""

@@ -15,9 +15,55 @@ import (
 
 // fate decides about an object that a unit of the base delivered and no longer does.
 func (options Options) fate(was *target.Unit, o *checks.Object) (Action, string) {
+	action, why := options.fateByHead(was, o)
+	early := prunedOutdated(was, o)
+	switch {
+	case action == Delete && options.Unseen[o.Reference()]:
+		return MayDelete, why + ", unless it opts out: the base has only its name"
+	case action == Delete && was.Observed && hidesName(was.Peer, o.GroupKind()):
+		return MayDelete, why + ", unless it is the " + o.Kind + " whose name is not known"
+	case action == Delete && was.Observed && was.Peer != nil && hasUnrenderedPart(was.Peer):
+		return MayDelete, why + ", unless the part that is not rendered has it"
+	case action == Keep && early == Delete:
+		return MayDelete, outdatedSync(was)
+	case action == Keep && early == MayDelete && was.Peer != nil:
+		return MayDelete, outdatedSync(was)
+	}
+	return action, why
+}
+
+func hasUnrenderedPart(u *target.Unit) bool {
+	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gap.Extent == render.OnlyListed && !gap.Excluded })
+}
+
+// hidesName reports whether a unit, which may be nil, delivers an object of a kind under a name
+// that depends on a missing or encrypted value.
+func hidesName(u *target.Unit, gk checks.GroupKind) bool {
+	if u == nil {
+		return false
+	}
+	names := func(field string) bool { return field == "metadata.name" || field == "metadata.namespace" }
+	for _, o := range u.Objects {
+		if o.GroupKind() != gk {
+			continue
+		}
+		for _, p := range o.Placeholders {
+			if p.Use >= checks.Open && names(p.Field) {
+				return true
+			}
+		}
+		if slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool { return names(field.Field) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// fateByHead is the fate of an object once every unit has its new definition.
+func (options Options) fateByHead(was *target.Unit, o *checks.Object) (Action, string) {
 	now := was.Peer
 	switch {
-	case now != nil && lostOutput(now):
+	case now != nil && !was.Observed && lostOutput(now):
 		return MayDelete, now.String() + " no longer renders, and may no longer deliver it"
 	case was.Definition == nil && options.Unowned == Delete:
 		return Delete, "it is no longer in the input, and --prune is set"
@@ -41,6 +87,8 @@ func (options Options) fate(was *target.Unit, o *checks.Object) (Action, string)
 		return MayDelete, was.String() + " is removed from the repository but stays in the cluster, where it still prunes"
 	case action == Keep:
 		return Keep, was.String() + " stays in the cluster: " + why
+	case options.Unseen[was.Definition.Reference()] && !fluxKeeps(o) && !helmKeeps(o):
+		return MayDelete, was.String() + " is removed, and the base lacks its definition, which says whether its objects go with it"
 	case !cascades(was, o):
 		return Keep, was.String() + " is removed without its objects"
 	case action == MayDelete && why != "":
@@ -118,6 +166,9 @@ func (options Options) handover(was target.Member, head []target.Member) (Action
 			return MayDelete, why + "; that races with its adoption by " + head[0].Unit.String()
 		}
 		return Unchanged, ""
+	}
+	if prunedOutdated(unit, o) == Delete {
+		return MayDelete, outdatedSync(unit)
 	}
 	if why := reinstalled(unit); why != "" && !helmKeeps(o) {
 		return Recreate, why

@@ -51,7 +51,7 @@ func (options Options) disturbs(o *Outcome, u *target.Unit) bool {
 	switch {
 	case !o.Changes():
 		return false
-	case o.GroupKind == manifest.Namespace, o.GroupKind == manifest.CRD:
+	case manifest.IsNamespace(o.GroupKind), o.GroupKind == manifest.CRD:
 		return o.Action >= MayDelete
 	case !slices.Contains(u.Reads, o.Reference) || !options.keepsRunning(u):
 		return false

@@ -13,9 +13,9 @@ import (
 )
 
 // Transitions are changes of a unit since the base whose effect no render shows: of a field
-// that is not modeled, of what held its updates back, or of a source that cannot be read.
+// that is not modeled, of what held its updates or deletions back, or of a source that cannot be read.
 func Transitions(u *target.Unit) []render.Gap {
-	if u.Peer == nil || u.Definition == nil {
+	if u.Peer == nil || u.Peer.Observed || u.Definition == nil {
 		return nil
 	}
 	var gaps []render.Gap
@@ -39,6 +39,10 @@ func Transitions(u *target.Unit) []render.Gap {
 	mayDeliverMachines := u.Content&^manifest.Values != 0 || len(u.Gaps) > 0
 	if mayDeliverMachines && Suspended(u.Peer) && !Suspended(u) {
 		const reason = "it is resumed, which applies every change since it was suspended"
+		add(reason, "compare with the cluster, using --base live", reason)
+	}
+	if startsPruning(u) {
+		const reason = "pruning is switched on, which deletes whatever left git earlier and is still in the cluster"
 		add(reason, "compare with the cluster, using --base live", reason)
 	}
 	if readsOtherRevision(u, u.Peer) || readsOtherRevision(u.Peer, u) {

@@ -21,7 +21,7 @@ import (
 func (c *Comparison) assign() {
 	folders := map[string]bool{}
 	head, base := Awake(c.Head), Awake(c.Base)
-	if len(installations(base)) > 1 {
+	if len(installations(base)) > 1 || movesInstallation(head, base) {
 		for _, home := range append(installations(base), installations(head)...) {
 			folders[home] = true
 		}
@@ -68,6 +68,15 @@ func (u *Unit) belowFlux() bool {
 
 func installations(units []*Unit) []string {
 	return lists.Set(lists.Pick(units, func(u *Unit) (string, bool) { return u.Home, u.Bootstrap }))
+}
+
+// movesInstallation reports whether the only Flux installation leaves its folder for one of several.
+func movesInstallation(head, base []*Unit) bool {
+	before, after := installations(base), installations(head)
+	if len(before) != 1 || len(after) < 2 {
+		return false
+	}
+	return before[0] != "." && !slices.Contains(after, before[0])
 }
 
 // telling yields the names that show which cluster a unit belongs to.

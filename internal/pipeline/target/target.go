@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
@@ -33,6 +34,8 @@ type Unit struct {
 	Target Key
 	// Peer is the same unit on the other side, and Owner the parent on this side.
 	Peer, Owner *Unit
+	// Children are the units that it defines.
+	Children []*Unit
 	// Dormant is true for files that a unit delivers on the other side and none on this
 	// one. They are in the repository, but reach no cluster.
 	Dormant bool
@@ -42,6 +45,23 @@ type Unit struct {
 	Endangered string
 	// Stays, if set, says why the objects of a removed unit stay as they are.
 	Stays string
+	// Observed is true for a unit of the base that is made of a cluster's objects, and not rendered.
+	Observed bool
+	// Dropped are the objects of a unit of the base that it stops delivering if it gets the files
+	// of the head before its new definition.
+	Dropped map[checks.Reference]bool
+}
+
+// MayHidePools reports whether a unit may deliver pools that its output lacks.
+func MayHidePools(u *render.Unit) bool {
+	for _, gap := range u.Gaps {
+		switch {
+		case gap.Excluded, gap.Extent == render.OnlyListed, gap.Extent == render.NothingApplied:
+		case gap.Cause != render.Latent, gap.Extent == render.AnyObjects, u.Kind == manifest.ApplicationSet.Kind:
+			return true
+		}
+	}
+	return false
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.
@@ -88,7 +108,11 @@ func Compare(head, base []*render.Unit, single bool) *Comparison {
 func wrap(units []*render.Unit) []*Unit {
 	wrapped := make(map[*render.Unit]*Unit, len(units))
 	return lists.Map(units, func(u *render.Unit) *Unit {
-		wrapped[u] = &Unit{Unit: u, Owner: wrapped[u.Parent]}
+		owner := wrapped[u.Parent]
+		wrapped[u] = &Unit{Unit: u, Owner: owner}
+		if owner != nil {
+			owner.Children = append(owner.Children, wrapped[u])
+		}
 		return wrapped[u]
 	})
 }

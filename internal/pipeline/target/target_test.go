@@ -19,6 +19,10 @@ func TestCompare(t *testing.T) {
 	application := func(cluster string) string {
 		return pipelinetest.Object(manifest.Application, "name: "+cluster, "source: {path: pools}, destination: {name: "+cluster+"}")
 	}
+	flux := func(dir, pools string) string {
+		return "-- " + dir + "/sync.yaml --\n" + pipelinetest.Object(manifest.Kustomization, "name: flux-system", "path: "+dir) +
+			pipelinetest.Object(manifest.Kustomization, "name: pools", "path: "+pools)
+	}
 	apps := "-- apps.yaml --\n" + application("east") + application("west")
 	listed := pool("app/pools", "x") + "-- app/pools/kustomization.yaml --\nresources: [pool.yaml]\n-- app/kustomization.yaml --\n"
 	for name, c := range map[string]struct {
@@ -29,6 +33,7 @@ func TestCompare(t *testing.T) {
 		"two environments":       {pool("eu", "x") + pool("us", "z"), pool("eu", "x"), []string{"eu [x] [x]", "us [z] []"}},
 		"a renamed environment":  {pool("eu", "x") + pool("us", "z"), pool("eu", "x") + pool("america", "w"), []string{"eu [x] [x]", "america [z] [w]"}},
 		"a new copy":             {pool("eu", "x"), pool("eu", "x") + pool("us", "z"), []string{" [x] [x z]"}},
+		"a second installation":  {pool("pools", "x") + flux("hub", "pools"), pool("pools", "z") + flux("hubs/eu", "pools") + flux("hubs/dev", "none"), []string{"hubs/eu [x] [z]"}},
 		"two destinations":       {apps + pool("pools", "x"), apps + pool("pools", "z"), []string{"east [x] [z]", "west [x] [z]"}},
 		"taken out of resources": {listed + "resources: [pools]", listed + "resources: []", []string{" [x] []"}},
 	} {

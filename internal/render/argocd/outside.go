@@ -271,8 +271,10 @@ func (c candidate) reach(gap render.Gap) render.Gap {
 			machines = true
 		case gk == manifest.CRD && kinds.InAPI(o.Find("spec", "group").Text()):
 			machines = true
-		case manifest.ContentOf(gk) == manifest.Values, gk == manifest.Namespace:
+		case manifest.ContentOf(gk) == manifest.Values, kinds.IsHost(gk):
 			holds = append(holds, heldAs(o))
+		case manifest.IsNamespace(gk):
+			holds = append(holds, kinds.Link{Kind: manifest.Namespace.Kind, Name: heldAs(o).Name})
 		default:
 			continue
 		}

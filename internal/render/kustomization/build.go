@@ -4,6 +4,7 @@ package kustomization
 
 import (
 	"errors"
+	"fmt"
 	"path"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -43,6 +44,9 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	r.Cyclic = plan.Cyclic
 	for _, o := range plan.Omitted {
 		r.Record(render.InDigest, o.Digest)
+		if o.Wrapped != nil {
+			r.Record(render.InCacheKey, fmt.Sprint(*o.Wrapped))
+		}
 		b.suppliers = append(b.suppliers, supplierOf(r, s, o, options))
 	}
 	remotePatches(r, plan)
@@ -86,6 +90,9 @@ func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.
 	}
 	if o.Component {
 		gap.Err = errors.Join(ErrComponentOmitted, gap.Err)
+	}
+	if o.Wrapped != nil {
+		gap.Extent, gap.Holds = render.OnlyListed, o.Wrapped.Objects
 	}
 	gap.Position = o.Position
 	gap.Digest = manifest.Hash(append(b.settings, o.Digest)...)

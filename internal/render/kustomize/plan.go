@@ -53,6 +53,8 @@ type Plan struct {
 	awaitsPatches bool
 	// transforms is false if the build only concatenates its resources.
 	transforms bool
+	// wrapped is true for a folder that a PolicyGenerator lists.
+	wrapped bool
 }
 
 // Omission is a remote resource, a plugin, a chart or a missing file.
@@ -72,6 +74,8 @@ type Omission struct {
 	URL   string
 	// Component is true if Base is an entry of components. It cannot be built by itself: see Mount.
 	Component bool
+	// Wrapped, if set, bounds the output of a plugin.
+	Wrapped *Wrapped
 
 	in   *layer
 	item checks.Value

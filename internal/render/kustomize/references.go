@@ -225,7 +225,11 @@ func (p *Plan) plugin(l *layer, item checks.Value) {
 			p.encrypted = append(p.encrypted, &secret)
 		}
 	default:
-		p.omit(l, item, Omission{Reason: "it uses a kustomize plugin, which is not run", Name: name, Digest: item.Text() + p.contents(l, append(refs, item))})
+		o := Omission{Reason: "it uses a kustomize plugin, which is not run", Name: name, Digest: item.Text() + p.contents(l, append(refs, item))}
+		if f.Stats.Documents > 0 && !p.wrapped {
+			o.Wrapped = p.wrappedBy(l, name)
+		}
+		p.omit(l, item, o)
 	}
 }
 

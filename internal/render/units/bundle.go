@@ -9,8 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // fleetBundle plans a Rancher Fleet bundle. Without a chart, its manifests are units of their
@@ -47,5 +50,72 @@ func unrenderedBundle(r *render.Recipe, file string) {
 		}
 	})
 	r.Consult(g.WorkTree(), files...)
-	r.AddGap(render.Gap{Reason: "Rancher Fleet bundles with charts and helmfiles are not supported", How: render.RenderIt, Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config)})
+	gap := render.Gap{Reason: "Rancher Fleet bundles with charts and helmfiles are not supported", How: render.RenderIt, Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config)}
+	local := localChart(r, file, files)
+	if local == nil {
+		r.AddGap(gap)
+		return
+	}
+	r.AddStep(func(out *render.Output) {
+		loaded, err := local.Load()
+		if err != nil {
+			out.Gaps = append(out.Gaps, gap)
+			return
+		}
+		texts := configuringTexts(g, files)
+		out.Gaps = append(out.Gaps, chart.Bound(r, gap, loaded, hidesValues(config, texts), texts...))
+	})
+}
+
+// localChart is the chart of a Fleet bundle, if all targets get the same one and the files of the
+// bundle hold all of it.
+func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
+	g := r.Graph
+	if !strings.HasPrefix(path.Base(file), "fleet.") {
+		return nil
+	}
+	config := g.Store().File(g.Tree, file).Document()
+	options := []checks.Value{config.Find("helm", "repo")}
+	for _, customization := range config.Find("targetCustomizations").Items() {
+		options = append(options, customization.Find("helm", "chart"), customization.Find("helm", "repo"))
+	}
+	dir := path.Join(path.Dir(file), config.Find("helm", "chart").Text())
+	if slices.ContainsFunc(options, func(v checks.Value) bool { return v.Text() != "" }) || !g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
+		return nil
+	}
+	if slices.ContainsFunc(files, kustomize.IsFile) {
+		return nil // Fleet builds it on top of the chart's output
+	}
+	// A trial keeps the chart out of the digest, under which users have stored approvals.
+	trial := r.Trial(nil)
+	c := chart.Local(trial, g.WorkTree(), dir)
+	for _, name := range lists.Filter(trial.Inputs(), render.Configures) {
+		if !slices.Contains(files, name) {
+			return nil
+		}
+	}
+	if trial.Remote {
+		return nil
+	}
+	return c
+}
+
+// configuringTexts are the files of a bundle that may hold values or overlays.
+func configuringTexts(g *render.Graph, files []string) []string {
+	var texts []string
+	for _, name := range files {
+		if discover.IsManifest(name) && !revision.IsArchive(name) && !strings.Contains(name, "/templates/") {
+			text, _ := g.Tree.ReadFile(name) // Fleet could not read it either
+			texts = append(texts, string(text))
+		}
+	}
+	return texts
+}
+
+// hidesValues reports whether values come from the cluster, from Fleet's templates or from ciphertext.
+func hidesValues(config checks.Value, texts []string) bool {
+	if strings.Contains(manifest.Canonical(config), `"valuesFrom":`) {
+		return true
+	}
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, "${") || render.WhyHidden(text) != "" })
 }

@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -20,6 +21,7 @@ var (
 	ConfigMap         = checks.GroupKind{Kind: "ConfigMap"}
 	Secret            = checks.GroupKind{Kind: "Secret"}
 	Namespace         = checks.GroupKind{Kind: "Namespace"}
+	Project           = checks.GroupKind{Group: "project.openshift.io", Kind: "Project"}
 	CRD               = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 	Cluster           = checks.GroupKind{Group: ClusterAPI, Kind: "Cluster"}
 	ClusterClass      = checks.GroupKind{Group: ClusterAPI, Kind: "ClusterClass"}
@@ -63,9 +65,21 @@ func IsUnit(o *checks.Object) bool {
 	return DefinesUnit(o.GroupKind())
 }
 
+// IsNamespace reports whether deleting an object of the kind deletes the namespace of its name.
+func IsNamespace(gk checks.GroupKind) bool { return gk == Namespace || gk == Project }
+
 // MakesSecret reports whether a controller turns objects of the kind into a Secret.
 func MakesSecret(gk checks.GroupKind) bool {
 	return gk == checks.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"} || gk == checks.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
+}
+
+// SecretOf names the Secret that a controller makes of an object, or else the object itself.
+func SecretOf(o *checks.Object) checks.Reference {
+	ref := o.Reference()
+	if MakesSecret(ref.GroupKind) {
+		ref.GroupKind, ref.Name = Secret, cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)
+	}
+	return ref
 }
 
 // Content says which sorts of objects a file or a unit may hold. It decides what is

@@ -102,6 +102,8 @@ func (o *approveOptions) Validate() (err error) {
 		return nil
 	case o.reason == "":
 		return errors.New("--reason is required: say why the machines may be replaced")
+	case strings.EqualFold(strings.Trim(o.reason, `'"`), check.PlaceholderReason):
+		return errors.New("--reason " + check.PlaceholderReason + " is a placeholder: replace it with why the machines may be replaced")
 	case len(o.reason) > maxReason:
 		return fmt.Errorf("--reason is longer than %d bytes: refer to a ticket instead", maxReason)
 	case mask.Text(o.reason) != o.reason:

@@ -15,6 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
+// PlaceholderReason stands in the printed commands, for the user to replace.
+const PlaceholderReason = "WHY"
+
 // approveCommands are the command lines that would approve what is pending. A hook or a
 // function cannot name its input, so it also prints the digests that it would accept.
 func (o *Options) approveCommands() []string {
@@ -23,7 +26,7 @@ func (o *Options) approveCommands() []string {
 		if a.DeliveredFrom != "" {
 			args = append(args, "--dir", cli.ShellWord(a.DeliveredFrom))
 		}
-		return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason 'WHY'"
+		return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason '" + PlaceholderReason + "'"
 	}
 	if o.canNameInput() {
 		return []string{command(o.comparisonArgs()...)}

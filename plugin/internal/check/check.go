@@ -45,6 +45,8 @@ type Options struct {
 	Approvals ApprovalOptions
 	// Gaps are those of the last evaluation.
 	Gaps []evaluate.Gap
+	// refusedReads are those of the last comparison with a cluster that may hide a deletion.
+	refusedReads []checks.Problem
 }
 
 const checkExample = `  # would the live cluster accept this change, and what would roll?
@@ -221,6 +223,7 @@ func (o *Options) Report(ctx context.Context) (*report.Check, error) {
 	if err != nil {
 		return nil, o.MaskError(err)
 	}
+	missing = append(missing, o.refusedReads...)
 	doc, err := o.Evaluate(ctx, change, append(missing, probe.Empty(change.Scopes[0].Desired, o.Ref != "")...))
 	if err == nil {
 		o.explainEmpty(doc, change)

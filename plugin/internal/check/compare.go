@@ -30,6 +30,8 @@ func Reads(gk checks.GroupKind) bool {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Product, role == kinds.NodeManager, gk == cli.InputProviderKind:
 		return true
+	case kinds.IsHost(gk), kinds.InProductGroup(gk), manifest.IsNamespace(gk), manifest.MakesSecret(gk):
+		return true
 	case manifest.DefinesUnit(gk), rollout.Misplaced(gk), install.Reads(gk):
 		return true
 	}
@@ -134,10 +136,11 @@ func (o *Options) compare(ctx context.Context, files source.Options) (*pipeline.
 		return nil, err
 	}
 	if o.Approvals.Desired = now.Approvals(); mode.Live {
-		before = new(pipeline.Side)
-		if before.Plain, err = o.LoadLive(ctx, &o.InputOptions, now.Snapshot()); err != nil {
+		live, err := o.LoadLive(ctx, &o.InputOptions, now.Snapshot(), now.Selected())
+		if err != nil {
 			return nil, err
 		}
+		before, o.refusedReads = &pipeline.Side{Plain: live.Snapshot}, live.Missing
 	}
 	change, err := pipeline.Compare(now, before, mode)
 	if err == nil && o.Kind() == cli.BaseFiles && o.Limits.Active() {

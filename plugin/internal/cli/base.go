@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -102,7 +103,9 @@ func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Op
 			b.Snapshot, err = source.Load(ctx, opts)
 		}
 	case BaseLive:
-		b.Snapshot, err = o.LoadLive(ctx, in, desired)
+		var live LiveState
+		live, err = o.LoadLive(ctx, in, desired, nil)
+		b.Snapshot = live.Snapshot
 	}
 	return b, err
 }
@@ -132,8 +135,8 @@ func (o *BaseOptions) FindRevision(ctx context.Context, in *InputOptions) (err e
 }
 
 // LoadLive reads the base from the cluster. If no flag asked for that, its error names the alternatives.
-func (o *BaseOptions) LoadLive(ctx context.Context, in *InputOptions, desired *checks.Snapshot) (*checks.Snapshot, error) {
-	s, err := in.LiveBase(ctx, desired)
+func (o *BaseOptions) LoadLive(ctx context.Context, in *InputOptions, desired *checks.Snapshot, units []*render.Unit) (LiveState, error) {
+	s, err := in.liveState(ctx, desired, units)
 	if err == nil || len(o.Bases) > 0 {
 		return s, err
 	}
@@ -142,9 +145,9 @@ func (o *BaseOptions) LoadLive(ctx context.Context, in *InputOptions, desired *c
 		ways = "--base-ref " + ref + ", " + ways
 	}
 	if errors.Is(err, ErrNoCluster) {
-		return nil, fmt.Errorf("there is no cluster to compare with: use %s", ways)
+		return s, fmt.Errorf("there is no cluster to compare with: use %s", ways)
 	}
-	return nil, fmt.Errorf("%w\nto compare without a cluster, use %s", err, ways)
+	return s, fmt.Errorf("%w\nto compare without a cluster, use %s", err, ways)
 }
 
 // usualBase names the revision that the input is usually compared with, "" if it has none.

@@ -152,11 +152,14 @@ func (o *InputOptions) LiveBase(ctx context.Context, desired *checks.Snapshot) (
 // their live state, an edit would look like a new object.
 func (o *InputOptions) comparedByName(desired *checks.Snapshot) []checks.Reference {
 	var out []checks.Reference
+	related := kinds.NewInputs(desired.All())
 	for _, object := range desired.All() {
 		switch gk := object.GroupKind(); {
 		case kinds.InAPI(gk.Group), manifest.IsUnit(object):
 		case gk == manifest.Secret: // its values are never read
 		case gk == InputProviderKind, o.HasMachineKind(gk), kinds.MachineRelated(object):
+			out = append(out, object.Reference())
+		case related.Relation(object.Reference(), manifest.SecretOf(object)) != "":
 			out = append(out, object.Reference())
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -36,7 +37,7 @@ func (d *Deliveries) ReachesMachines(unit *checks.Object) bool {
 	if isRemote(unit) {
 		return false
 	}
-	refs, _ := inventory(unit) // the Job reports an invalid one
+	refs, _ := inventory.Entries(unit) // the Job reports an invalid one
 	return slices.ContainsFunc(refs, func(ref checks.Reference) bool { return kinds.Describes(ref.GroupKind) }) ||
 		slices.ContainsFunc(d.pools, (&owner{Object: unit}).installed)
 }

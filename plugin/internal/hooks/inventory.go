@@ -3,11 +3,10 @@ package hooks
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 )
 
 // topologyOwned labels the objects that Cluster API generates from a Cluster.
@@ -28,7 +27,7 @@ func readOwners(ctx context.Context, read Reader, root *checks.Object, follow fu
 	seen := map[checks.Reference]bool{root.Reference(): true}
 	for i := 0; i < len(owners); i++ {
 		parent := owners[i]
-		if parent.inventory, err = inventory(parent.Object); err != nil {
+		if parent.inventory, err = inventory.Entries(parent.Object); err != nil {
 			return nil, err
 		}
 		for _, ref := range parent.inventory {
@@ -46,30 +45,6 @@ func readOwners(ctx context.Context, read Reader, root *checks.Object, follow fu
 		}
 	}
 	return owners, nil
-}
-
-// inventory returns the objects that a controller lists as its own.
-func inventory(o *checks.Object) ([]checks.Reference, error) {
-	var refs []checks.Reference
-	for _, entry := range o.Get("status", "inventory", "entries").Items() {
-		// An id is NAMESPACE_NAME_GROUP_KIND. Only the name can contain underscores.
-		parts := strings.Split(entry.Get("id").Text(), "_")
-		n := len(parts)
-		if n < 4 {
-			return nil, fmt.Errorf("%s has the invalid inventory entry %q", describe(o.Reference()), entry.Get("id").Text())
-		}
-		refs = append(refs, reference(parts[n-2], parts[n-1], parts[0], strings.Join(parts[1:n-2], "_")))
-	}
-	for _, entry := range o.Get("status", "resources").Items() {
-		ref := reference(entry.Get("group").Text(), entry.Get("kind").Text(), entry.Get("namespace").Text(), entry.Get("name").Text())
-		if o.GroupKind() == manifest.ApplicationSet {
-			ref.GroupKind = manifest.Application
-		}
-		if !manifest.True(entry.Get("hook")) {
-			refs = append(refs, ref)
-		}
-	}
-	return refs, nil
 }
 
 // isRemote reports whether an owner applies its objects to another cluster.

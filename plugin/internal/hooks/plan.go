@@ -83,15 +83,21 @@ func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired
 			}
 		}
 	}
+	namespaces := map[string]bool{}
+	for ref, gone := range removed {
+		if gone && manifest.IsNamespace(ref.GroupKind) {
+			namespaces[ref.Name] = true
+		}
+	}
 	return append(found, lists.Filter(pools, func(o *checks.Object) bool {
-		return !contains(desired, o.Reference()) && (removed[o.Reference()] || removed[checks.Reference{GroupKind: manifest.Namespace, Name: o.Namespace}])
+		return !contains(desired, o.Reference()) && (removed[o.Reference()] || namespaces[o.Namespace])
 	})...), nil
 }
 
 // takesMachinesAlong reports whether deleting an object that is no pool may delete machines.
 func takesMachinesAlong(gk checks.GroupKind) bool {
 	roles := []kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}
-	return gk == manifest.Namespace || slices.Contains(roles, kinds.RoleOf(gk))
+	return manifest.IsNamespace(gk) || kinds.IsHost(gk) || slices.Contains(roles, kinds.RoleOf(gk))
 }
 
 // listPools lists the metadata of all clusters, pools and classes. A refusal is an error.

@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -208,11 +209,15 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 	if err := yaml.Unmarshal(roles["check.yaml"], &role); err != nil {
 		return nil, err
 	}
-	get := map[string][]string{"": {"namespaces"}, "argoproj.io": {"applications", "applicationsets"}}
+	// A preflight gets its own units by name, and needs no list of all.
+	role.Rules = slices.DeleteFunc(role.Rules, func(rule rbacv1.PolicyRule) bool {
+		return slices.ContainsFunc(inventory.Kinds, func(gk checks.GroupKind) bool { return gk.Group == rule.APIGroups[0] })
+	})
+	get := map[string][]string{"argoproj.io": {"applications", "applicationsets"}}
 	if h.Flux != nil {
 		// These are not limited by name, or each new HelmRelease would need an RBAC change.
 		get = map[string][]string{
-			"":                            {"namespaces", "configmaps"},
+			"":                            {"configmaps"},
 			"kustomize.toolkit.fluxcd.io": {"kustomizations"},
 			"helm.toolkit.fluxcd.io":      {"helmreleases"},
 			"source.toolkit.fluxcd.io":    {"gitrepositories", "ocirepositories", "buckets", "externalartifacts", "helmrepositories", "helmcharts"},

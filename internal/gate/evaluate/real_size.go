@@ -1,0 +1,117 @@
+package evaluate
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// A written size is not the real size if an autoscaler owns it, or the delivery tool ignores it.
+// Such a pool is never empty, and counts as its maximum, unless a cluster shows its size.
+
+// autoscalerAnnotations hand the size of a pool to an autoscaler.
+var autoscalerAnnotations = []string{
+	"cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size",
+	autoscalerMax,
+	"cluster.x-k8s.io/replicas-managed-by",
+}
+
+// resizeNodePools does afterwards what the rules of Cluster API ask for themselves.
+func (s *scope) resizeNodePools() {
+	for _, p := range s.judged {
+		if p.IsNodePool() {
+			s.resize(p.Rollout)
+		}
+	}
+}
+
+// resize replaces a written size that may not be real.
+func (s *scope) resize(r *rollout.Rollout) {
+	if s.change == nil || s.base == nil {
+		return
+	}
+	if s.change.ComparesRevisions() && !s.Reached(definitionOf(r)) {
+		return
+	}
+	if s.withRemoved == nil {
+		s.withRemoved = s.base.With(s.Removed...)
+	}
+	base := s.withRemoved
+	before, after := sizeIn(r, base), sizeIn(r, s.desired, base)
+	if before.in == nil || !countsWrittenSize(r, before, after) || !s.sizeDrifts(r, before, after, base) {
+		return
+	}
+	if !before.in.Rendered() {
+		r.Machines = cmp.Or(before.running, before.replicas.Count(), r.Machines)
+		return
+	}
+	r.Most = 0
+	for _, maximum := range []*int{number(before.maximum), number(after.maximum)} {
+		if maximum != nil && r.Machines != nil {
+			r.Most = max(r.Most, *maximum, *r.Machines)
+		}
+	}
+	r.Machines = nil
+}
+
+// countsWrittenSize is false where the rules found another number, such as that of observed machines.
+func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
+	switch {
+	case r.Machines == nil, r.Kind == manifest.Cluster.Kind:
+		return false
+	case r.Label() == "control plane" && *r.Machines == 0: // it is hosted
+		return false
+	}
+	for _, written := range []*int{before.replicas.Count(), after.replicas.Count()} {
+		if written != nil && *written == *r.Machines {
+			return true
+		}
+	}
+	// A plain pool without replicas gets a default.
+	return r.Group != "" && before.in.Rendered() && !before.replicas.Exists()
+}
+
+func (s *scope) sizeDrifts(r *rollout.Rollout, before, after size, base *checks.Snapshot) bool {
+	ofTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind
+	if o := s.Outcome(definitionOf(r)); o != nil && o.IgnoresSize() {
+		return !ofTopology || r.Pool != ""
+	}
+	for _, side := range []size{before, after} {
+		holder := side.in.Value
+		if ofTopology {
+			holder = r.TopologyEntry(side.in)
+		}
+		if autoscaled(holder) {
+			return true
+		}
+	}
+	for _, input := range r.Inputs {
+		if o := find(input, s.desired, base); o != nil && scalesItself(o) {
+			return true
+		}
+	}
+	return false
+}
+
+func autoscaled(pool checks.Value) bool {
+	for _, key := range autoscalerAnnotations {
+		if value := pool.Find("metadata", "annotations", key); value.Exists() && value.Text() != "false" {
+			return true
+		}
+	}
+	return pool.Find("spec", "autoScaling").Exists()
+}
+
+// scalesItself reports whether a cloud's own autoscaler sizes an infrastructure pool. On AWS the
+// limits only bound the replicas of the MachinePool.
+func scalesItself(o *checks.Object) bool {
+	if kinds.RoleOf(o.GroupKind()) != kinds.InfrastructurePool || strings.HasPrefix(o.Kind, "AWS") {
+		return false
+	}
+	scaling := cmp.Or(o.Find("spec", "scaling"), o.Find("spec", "autoscaling"))
+	return scaling.Exists() && scaling.Find("enableAutoscaling").Text() != "false"
+}

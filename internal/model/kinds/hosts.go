@@ -1,0 +1,40 @@
+package kinds
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// hostProviders has the kinds that stand for a physical server, with the providers that put
+// machines on them. The kinds of a provider begin with its name.
+var hostProviders = map[checks.GroupKind][]string{
+	{Group: "metal3.io", Kind: "BareMetalHost"}:          {"Metal3", "Agent"},
+	{Group: "agent-install.openshift.io", Kind: "Agent"}: {"Agent"},
+}
+
+// IsHost reports whether objects of a kind stand for the servers of a bare-metal provider.
+func IsHost(gk checks.GroupKind) bool { return len(hostProviders[gk]) > 0 }
+
+// usesHosts reports whether an object belongs or refers to a provider that puts machines on hosts of a kind.
+func usesHosts(o *checks.Object, host checks.GroupKind) bool {
+	if !InAPI(o.Group()) {
+		return false
+	}
+	spec := o.Find("spec")
+	names := []string{
+		o.Kind,
+		spec.Find("platform", "type").Text(),
+		spec.Find("infrastructureRef", "kind").Text(),
+		spec.Find("template", "spec", "infrastructureRef", "kind").Text(),
+		spec.Find("machineTemplate", "infrastructureRef", "kind").Text(),
+		spec.Find("machineTemplate", "spec", "infrastructureRef", "kind").Text(),
+	}
+	for _, provider := range hostProviders[host] {
+		if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, provider) }) {
+			return true
+		}
+	}
+	return false
+}

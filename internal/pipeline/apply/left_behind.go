@@ -1,0 +1,60 @@
+package apply
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Argo CD keeps tracking an object that left git, and prunes it once it may. Flux and Helm
+// forget such an object.
+
+// DeletedLaterBy says what would still delete an object that is kept.
+func (o *Outcome) DeletedLaterBy() string {
+	for _, m := range o.Base {
+		u := m.Unit
+		for u.Peer == nil && u.Owner != nil && u.Owner.Definition != nil {
+			u = u.Owner
+		}
+		if u.Peer != nil && byArgoCD(u) {
+			return "switching pruning on for " + u.String() + ", or a manual sync that prunes"
+		}
+		if byArgoCD(m.Unit) {
+			return "a new Application of the same name that prunes"
+		}
+	}
+	return "removing its Cluster or Namespace"
+}
+
+func byArgoCD(u *target.Unit) bool {
+	return u.Definition != nil && u.Definition.Group() == manifest.Application.Group
+}
+
+// startsPruning reports whether Argo CD begins to prune for a unit that can have left machines behind.
+func startsPruning(u *target.Unit) bool {
+	if !byArgoCD(u) {
+		return false
+	}
+	before, _ := prune(u.Peer, new(checks.Object))
+	after, _ := prune(u, new(checks.Object))
+	if before == Delete || after != Delete {
+		return false
+	}
+	return deliversMachines(u) || deliversMachines(u.Peer)
+}
+
+// deliversMachines reports whether a unit, or one below it, may deliver pools or clusters.
+func deliversMachines(u *target.Unit) bool {
+	if u.Content.Has(manifest.Clusters|manifest.Machines) && u.Pending {
+		return true
+	}
+	for _, o := range u.Objects {
+		if manifest.ContentOf(o.GroupKind()).Has(manifest.Clusters|manifest.Machines) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
+			return true
+		}
+	}
+	return target.MayHidePools(u.Unit) || slices.ContainsFunc(u.Children, deliversMachines)
+}

@@ -1,0 +1,57 @@
+package apply
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// IgnoresSize reports whether the delivery tool lets the replicas of an object drift from its
+// manifest, on either side.
+func (o *Outcome) IgnoresSize() bool {
+	for _, m := range slices.Concat(o.Head, o.Base) {
+		if skipped(m) != "" || slices.ContainsFunc(driftingFields(m), coversReplicas) {
+			return true
+		}
+	}
+	return false
+}
+
+// driftingFields are the JSON pointers and jq expressions of all ignore rules for an object, also
+// of those that a sync does not respect: the field drifts until then.
+func driftingFields(m target.Member) []string {
+	var fields []string
+	switch {
+	case deliveredBy(m, manifest.Kustomization), deliveredBy(m, manifest.HelmRelease):
+		spec := m.Unit.Definition.Find("spec")
+		for _, rule := range slices.Concat(spec.Find("ignore").Items(), spec.Find("driftDetection", "ignore").Items()) {
+			if fluxSelects(rule.Find("target"), m.Object.Object) {
+				fields = append(fields, manifest.Texts(rule.Find("paths"))...)
+			}
+		}
+	case deliveredBy(m, manifest.Application):
+		for _, rule := range m.Unit.Definition.Find("spec", "ignoreDifferences").Items() {
+			if argoSelects(rule, m.Object.Object) {
+				fields = append(fields, argoFields(rule)...)
+			}
+		}
+	}
+	return fields
+}
+
+func argoFields(rule checks.Value) []string {
+	fields := slices.Concat(manifest.Texts(rule.Find("jsonPointers")), manifest.Texts(rule.Find("jqPathExpressions")))
+	for _, manager := range manifest.Texts(rule.Find("managedFieldsManagers")) {
+		if strings.Contains(manager, "autoscaler") {
+			fields = append(fields, "/spec/replicas")
+		}
+	}
+	return fields
+}
+
+func coversReplicas(field string) bool {
+	return strings.Contains(field, "replicas") || slices.Contains([]string{"", "/spec", ".spec"}, field)
+}

@@ -1,0 +1,123 @@
+package inventory
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file reads what Flux, Helm and Argo CD record in a cluster.
+
+// Entries lists the objects that the status of a Flux or Argo CD object names as its own.
+func Entries(o *checks.Object) ([]checks.Reference, error) {
+	var refs []checks.Reference
+	for _, entry := range o.Find("status", "inventory", "entries").Items() {
+		// An id is NAMESPACE_NAME_GROUP_KIND. Only the name can contain underscores.
+		id := entry.Find("id").Text()
+		parts := strings.Split(id, "_")
+		n := len(parts)
+		if n < 4 {
+			return nil, fmt.Errorf("%s %s/%s has the invalid inventory entry %q", o.Kind, o.Namespace, o.Name, id)
+		}
+		gk := checks.GroupKind{Group: parts[n-2], Kind: parts[n-1]}
+		refs = append(refs, checks.Reference{GroupKind: gk, Namespace: parts[0], Name: strings.Join(parts[1:n-2], "_")})
+	}
+	for _, entry := range o.Find("status", "resources").Items() {
+		gk := checks.GroupKind{Group: entry.Find("group").Text(), Kind: entry.Find("kind").Text()}
+		if o.GroupKind() == manifest.ApplicationSet {
+			gk = manifest.Application
+		}
+		if !manifest.True(entry.Find("hook")) {
+			refs = append(refs, checks.Reference{GroupKind: gk, Namespace: entry.Find("namespace").Text(), Name: entry.Find("name").Text()})
+		}
+	}
+	return refs, nil
+}
+
+// fluxOwner is the Kustomization or HelmRelease that the labels of an object name.
+func fluxOwner(o *checks.Object, gk checks.GroupKind) (checks.Reference, bool) {
+	namespace, _ := o.Label(gk.Group + "/namespace")
+	name, found := o.Label(gk.Group + "/name")
+	return checks.Reference{GroupKind: gk, Namespace: namespace, Name: name}, found
+}
+
+// release is a Helm release.
+type release struct{ name, namespace string }
+
+func helmRelease(o *checks.Object) release {
+	name, _ := o.Annotation("meta.helm.sh/release-name")
+	namespace, _ := o.Annotation("meta.helm.sh/release-namespace")
+	return release{name, namespace}
+}
+
+const trackingID = "argocd.argoproj.io/tracking-id"
+
+// trackedBy is the Application in the tracking annotation, as NAME or NAMESPACE_NAME. It is empty
+// if the annotation is a copy of that of another object.
+func trackedBy(o *checks.Object) string {
+	id, _ := o.Annotation(trackingID)
+	parts := strings.SplitN(id, ":", 3)
+	if len(parts) != 3 || parts[1] != o.Group()+"/"+o.Kind {
+		return ""
+	}
+	namespace, name, _ := strings.Cut(parts[2], "/")
+	if name != o.Name {
+		return ""
+	}
+	if o.Namespace != "" && namespace != o.Namespace {
+		return ""
+	}
+	return parts[0]
+}
+
+// trackingLabels are Argo CD's default before version 3, and that of its Helm chart.
+var trackingLabels = []string{"app.kubernetes.io/instance", "argocd.argoproj.io/instance"}
+
+// generatingSet is the ApplicationSet that owns an Application.
+func generatingSet(o *checks.Object) (checks.Reference, bool) {
+	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
+		if checks.RefKind(owner) == manifest.ApplicationSet {
+			return checks.Reference{GroupKind: manifest.ApplicationSet, Namespace: o.Namespace, Name: owner.Find("name").Text()}, true
+		}
+	}
+	return checks.Reference{}, false
+}
+
+// Controllers put these on the objects that they create.
+var (
+	generatedLabels      = []string{"topology." + kinds.ClusterAPI + "/owned"}
+	generatedAnnotations = []string{kinds.ClusterAPI + "/cloned-from-name", kinds.HyperShift + "/nodePool", kinds.HyperShift + "/cluster"}
+	// ofPoolLabels show that a Machine or MachineSet belongs to a pool or a control plane.
+	ofPoolLabels = []string{kinds.ClusterAPI + "/deployment-name", kinds.ClusterAPI + "/control-plane-name", kinds.ClusterAPI + "/pool-name"}
+)
+
+// Generated reports whether a controller created an object. It may have copied the labels and
+// annotations of a delivered one.
+func Generated(o *checks.Object) bool {
+	for _, key := range generatedAnnotations {
+		if _, found := o.Annotation(key); found {
+			return true
+		}
+	}
+	if hasLabel(o, generatedLabels) {
+		return true
+	}
+	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
+		if kinds.RoleOf(checks.RefKind(owner)) == kinds.Machine && !kinds.IsTemplate(o.GroupKind()) {
+			return true
+		}
+	}
+	return kinds.RoleOf(o.GroupKind()) == kinds.Machine && hasLabel(o, ofPoolLabels)
+}
+
+func hasLabel(o *checks.Object, keys []string) bool {
+	for _, key := range keys {
+		if _, found := o.Label(key); found {
+			return true
+		}
+	}
+	return false
+}

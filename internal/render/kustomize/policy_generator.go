@@ -1,0 +1,109 @@
+package kustomize
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"regexp"
+	"slices"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// The PolicyGenerator of Open Cluster Management is a plugin, and is not run. It only wraps the
+// files that it lists in policies, so these say what its output can hold.
+
+type policyGenerator struct {
+	APIVersion string `yaml:"apiVersion"`
+	Kind       string
+	Policies   []struct {
+		Manifests []struct {
+			Path    string
+			Patches []yaml.Node
+		}
+	}
+}
+
+// Wrapped is what a plugin's output holds, if that is known to be nothing machine-related and no unit.
+type Wrapped struct {
+	// Objects are those that a pool may refer to, or whose kind the setting machineKinds names.
+	Objects []kinds.Link
+}
+
+// wrappedBy returns nil unless a file has only PolicyGenerators, whose manifests are all at hand.
+func (p *Plan) wrappedBy(l *layer, file string) *Wrapped {
+	text, err := p.tree.ReadFile(file)
+	if err != nil || mayHoldMachines(text) {
+		return nil
+	}
+	out := new(Wrapped)
+	decoder := yaml.NewDecoder(bytes.NewReader(text))
+	for {
+		var generator policyGenerator
+		err := decoder.Decode(&generator)
+		if errors.Is(err, io.EOF) {
+			return out
+		}
+		if err != nil || generator.Kind != "PolicyGenerator" || checks.GroupOf(generator.APIVersion) != "policy.open-cluster-management.io" {
+			return nil
+		}
+		for _, policy := range generator.Policies {
+			for _, entry := range policy.Manifests {
+				if !p.wrap(out, p.locate(l, entry.Path), len(entry.Patches) > 0) {
+					return nil
+				}
+			}
+		}
+	}
+}
+
+// wrap adds a file or a folder. It is not ok if that is missing or may hold machines.
+func (p *Plan) wrap(into *Wrapped, name string, patched bool) (ok bool) {
+	if name == "" || !p.tree.Exists(name) {
+		return false
+	}
+	files, renamed := p.tree.Files(name), patched
+	if File(p.tree, name) != "" {
+		// The folder may hold the generator itself, so its plan must not look into plugins.
+		built := &Plan{tree: p.tree, store: p.store, read: map[string]bool{}, wrapped: true}
+		built.enter(name, nil, checks.Value{})
+		if built.Err != nil || len(built.Omitted)+len(built.RemotePatches) > 0 {
+			return false
+		}
+		files, renamed = built.Inputs, true
+	}
+	for _, file := range files {
+		text, err := p.tree.ReadFile(file)
+		if err != nil || mayHoldMachines(text) {
+			return false
+		}
+		into.add(p.store.File(p.tree, file).Objects, text, renamed)
+	}
+	return true
+}
+
+func mayHoldMachines(text []byte) bool {
+	content := manifest.Mentioned(string(text))
+	return content&^manifest.Values != 0 || bytes.Contains(text, []byte("kind: "+manifest.Ciphertext))
+}
+
+var valuesKind = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)
+
+// add takes the objects of a file. A ConfigMap or Secret that is not among them may have any name.
+func (w *Wrapped) add(objects []*checks.Object, text []byte, renamed bool) {
+	unnamed := len(valuesKind.FindAll(text, -1))
+	for _, o := range objects {
+		ref := manifest.SecretOf(o)
+		w.Objects = append(w.Objects, kinds.Link{Group: ref.Group, Kind: ref.Kind, Name: ref.Name})
+		if !renamed && slices.Contains([]checks.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
+			unnamed--
+		}
+	}
+	if unnamed > 0 {
+		w.Objects = append(w.Objects, kinds.Link{Kind: manifest.ConfigMap.Kind}, kinds.Link{Kind: manifest.Secret.Kind})
+	}
+}

@@ -1,0 +1,128 @@
+package render
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// This file decides which URLs mean this repository. A path that exists here suggests so, but
+// only until the repository's own URL is known: repositories often share a layout.
+
+// bootstrapName is that of the source and the Kustomization which flux bootstrap creates.
+const bootstrapName = "flux-system"
+
+// namedPath is a path that a definition reads from a git source.
+type namedPath struct {
+	// url is normalized.
+	url, path string
+	// isGit is false for an OCI artifact or a bucket, which may be built from this repository.
+	isGit      bool
+	definition *Object
+}
+
+// findOwnURLs collects the URLs that evidently mean this repository.
+func (g *Graph) findOwnURLs() {
+	var named []namedPath
+	for _, o := range lists.Concat(g.layout, (*node).objects) {
+		if paths := g.Planner.Kind(o.GroupKind()).Paths; paths != nil {
+			for _, p := range paths(g, o) {
+				named = append(named, namedPath{fetch.NormalizeURL(p.URL), p.Path, isGitURL(p.URL), o})
+			}
+		}
+	}
+	g.knownURLs = g.findKnownURLs(lists.Filter(named, func(p namedPath) bool { return p.isGit }))
+	g.ownURLs = slices.Clone(g.RemoteURLs)
+	for _, p := range named {
+		foreign := p.isGit && g.isForeign(p.url)
+		if !foreign && !slices.Contains(g.ownURLs, p.url) && g.showsOwn(p.url, p.path) {
+			g.ownURLs = append(g.ownURLs, p.url)
+		}
+	}
+}
+
+// findKnownURLs lists the URLs under which the definitions certainly name this repository: those
+// of its remotes or their forks, and that from which Flux or Argo CD delivers its own definition.
+func (g *Graph) findKnownURLs(named []namedPath) []string {
+	var remotes, forks, bootstrap, selfDelivered []string
+	for _, p := range named {
+		switch {
+		case slices.Contains(g.RemoteURLs, p.url):
+			remotes = append(remotes, p.url)
+		case g.isFork(p.url):
+			forks = append(forks, p.url)
+		}
+		root, found := g.RootOf(p.path)
+		dir := path.Join(root, path.Join("/", p.path))
+		switch {
+		case !found || !revision.Within(p.definition.Origin.File, dir):
+		case p.definition.Name == bootstrapName && p.definition.GroupKind() == manifest.Kustomization:
+			bootstrap = append(bootstrap, p.url)
+		case dir != root:
+			selfDelivered = append(selfDelivered, p.url)
+		}
+	}
+	if len(remotes) == 0 {
+		remotes = forks
+	}
+	if known := slices.Concat(remotes, bootstrap); len(known) > 0 {
+		return lists.Set(known)
+	}
+	return lists.Set(selfDelivered)
+}
+
+// isForeign reports whether a normalized git URL is known to be that of another repository.
+func (g *Graph) isForeign(url string) bool {
+	if len(g.knownURLs) == 0 || slices.Contains(g.RemoteURLs, url) {
+		return false
+	}
+	for _, known := range g.knownURLs {
+		mirror := path.Base(known) == path.Base(url) && hostOf(known) != hostOf(url)
+		if known == url || mirror {
+			return false
+		}
+	}
+	return true
+}
+
+func hostOf(normalized string) string {
+	host, _, _ := strings.Cut(normalized, "/")
+	return host
+}
+
+// isGitURL is also false for a URL that a variable completes.
+func isGitURL(url string) bool {
+	return fetch.Host(url) != "" && !IsOCI(url) && !strings.ContainsAny(url, "${")
+}
+
+func (g *Graph) isFork(url string) bool {
+	return slices.ContainsFunc(g.RemoteURLs, func(remote string) bool { return path.Base(remote) == path.Base(url) })
+}
+
+// showsOwn reports whether a URL is that of a fork, or its path below the root exists here.
+func (g *Graph) showsOwn(url, probe string) bool {
+	if g.isFork(url) {
+		return true
+	}
+	_, found := g.RootOf(probe)
+	return found && path.Join("/", probe) != "/"
+}
+
+// mayBeOwn reports whether a source may be this repository, judging by its name and URL alone.
+func (g *Graph) mayBeOwn(src GitSource) bool {
+	switch {
+	case g.IsOwnURL(src.URL), src.Name == bootstrapName:
+		return true
+	case IsOCI(src.URL):
+		return false
+	}
+	return len(g.ownURLs) == 0
+}
+
+// IsOwnURL reports whether a URL evidently means this repository.
+func (g *Graph) IsOwnURL(url string) bool { return slices.Contains(g.ownURLs, fetch.NormalizeURL(url)) }
