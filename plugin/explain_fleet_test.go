@@ -72,7 +72,7 @@ const drive = `<script>
 const $ = id => document.getElementById(id), seen = [$("status").textContent];
 const look = text => { $("find").value = text; $("find").dispatchEvent(new Event("input", {bubbles: true})); seen.push($("status").textContent); };
 look("GPU-000"); look("no such pool"); look("");
-$("only-Steady").click(); seen.push($("status").textContent, $("rows").querySelectorAll("tr:not([data-state=Steady])").length);
+$("only-Healthy").click(); seen.push($("status").textContent, $("rows").querySelectorAll("tr:not([data-health=Healthy])").length);
 $("only-all").click(); look("mystery"); $("rows").querySelector("button").click();
 seen.push($("rows").querySelector("button").getAttribute("aria-expanded"), $("rows").querySelector(".detail").textContent);
 document.title = JSON.stringify(seen);
@@ -87,7 +87,7 @@ func TestFleetPageInBrowser(t *testing.T) {
 	data := string(drawn(t, "html", fleetOf(t, 5000)))
 	file := filepath.Join(t.TempDir(), "fleet.html")
 	require.NoError(t, os.WriteFile(file, []byte(data), 0o600))
-	assert.Equal(t, 100, strings.Count(string(browse(t, browser, file, "--dump-dom")), "<tr data-state="), "its own policy lets the script run")
+	assert.Equal(t, 100, strings.Count(string(browse(t, browser, file, "--dump-dom")), "<tr data-health="), "its own policy lets the script run")
 
 	// The policy of the page would refuse the script of the test.
 	data = regexp.MustCompile(`<meta http-equiv="Content-Security-Policy"[^>]*>`).ReplaceAllString(data, "")
@@ -101,7 +101,7 @@ func TestFleetPageInBrowser(t *testing.T) {
 	}
 	for _, want := range []string{
 		`"5,000 of 5,000 pools, 100 shown"`, `"0 of 5,000 pools, 0 shown"`, `,0,`, `"true"`,
-		"The input is consistent with 3 states: Steady, ManagementDrift, NewRollout.", "What happens next",
+		"The secret state is one of Steady, ManagementDrift, NewRollout", "2 of 2 machines are available",
 	} {
 		assert.Contains(t, title, want)
 	}

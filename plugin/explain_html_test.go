@@ -258,7 +258,7 @@ func TestHTMLInBrowser(t *testing.T) {
 	p := parsePage(t, out)
 	p.requireSound(t)
 	doc := demoReport(t)
-	assert.Equal(t, len(doc.Pools)+len(doc.ClusterPools), strings.Count(string(out), `<tr data-state=`))
+	assert.Equal(t, len(doc.Pools)+len(doc.ClusterPools), strings.Count(string(out), `<tr data-health=`))
 	for _, c := range []struct {
 		name       string
 		width, hue int
