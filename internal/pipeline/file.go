@@ -51,8 +51,8 @@ func (c *Change) Copies() map[string][]string {
 	return copies
 }
 
-// NameInHead is the file of a position in the base, without the name of the revision.
-func (c *Change) NameInHead(file string) string {
+// WithoutRevision is the file of a position in the base, without the name of the revision.
+func (c *Change) WithoutRevision(file string) string {
 	for _, g := range c.base.Graphs {
 		file = strings.TrimPrefix(file, g.Prefix)
 	}

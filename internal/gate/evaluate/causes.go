@@ -65,7 +65,7 @@ func (s *scope) pointFindingsAtEdits(pools []rollout.Rollout) {
 }
 
 func (s *scope) inDiff(at checks.Position) bool {
-	_, changed := s.change.Files[s.change.NameInHead(at.File)]
+	_, changed := s.change.Files[s.change.WithoutRevision(at.File)]
 	return changed
 }
 
@@ -76,7 +76,7 @@ func (s *scope) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) checks.Po
 	best, most := cause.Position, -1
 	files := lists.Filter(s.filesBehind(outcomes), func(file string) bool { return s.inDiff(checks.Position{File: file}) })
 	if len(files) == 0 {
-		files = s.ignoreFilesAbove(s.change.NameInHead(cause.File))
+		files = s.ignoreFilesAbove(s.change.WithoutRevision(cause.File))
 	}
 	for _, file := range files {
 		if most < 0 { // an archive has no lines
@@ -121,7 +121,7 @@ func (s *scope) filesBehind(outcomes []*apply.Outcome) []string {
 			units = append(units, u.Peer, u.Owner)
 		}
 	}
-	return lists.Distinct(lists.Map(files, s.change.NameInHead))
+	return lists.Distinct(lists.Map(files, s.change.WithoutRevision))
 }
 
 // ignoreFilesAbove lists the changed files that can take a file out of Flux's source. No unit
@@ -150,12 +150,12 @@ func (s *scope) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*app
 	}
 	for _, o := range outcomes {
 		if r.How == rollout.Deleted && len(o.Base) > 0 {
-			c.paths = append(c.paths, s.change.NameInHead(o.Base[0].Origin.File))
+			c.paths = append(c.paths, s.change.WithoutRevision(o.Base[0].Origin.File))
 			for u := o.Base[0].Unit; u != nil && u.Definition != nil; u = u.Owner {
-				c.paths = append(c.paths, s.change.NameInHead(u.Definition.Origin.File))
+				c.paths = append(c.paths, s.change.WithoutRevision(u.Definition.Origin.File))
 			}
 		}
-		if len(o.Head) > 0 && len(o.Base) > 0 && o.Head[0].Origin.File != s.change.NameInHead(o.Base[0].Origin.File) {
+		if len(o.Head) > 0 && len(o.Base) > 0 && o.Head[0].Origin.File != s.change.WithoutRevision(o.Base[0].Origin.File) {
 			c.moved = append(c.moved, o.Head[0].Origin.File)
 		}
 		c.before += valuesAt(o.Old, cause.Path)

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -139,15 +140,28 @@ func (f *gapFinder) addBase(u *target.Unit) {
 		if hasGap(u.Peer, gap) {
 			continue
 		}
-		if gap.Cause == render.Latent && !f.hidMachineChange(u, gap) {
+		if gap.Cause == render.Latent && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
 		message := pipeline.Describe(u.Unit, gap) + " (in the base)"
-		if u.Peer == nil && u.Definition != nil {
+		switch {
+		case u.Peer == nil && u.Definition != nil:
 			message = u.String() + " is removed, and what it delivered was not rendered: " + gap.Reason
+		case f.removesTemplate(u, gap):
+			gap.Reason, gap.How = "a template is removed, and it is not known what it gave", render.ReviewIt
+			message = pipeline.Describe(u.Unit, gap)
 		}
 		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, approval: baseApprovalDigest(u)})
 	}
+}
+
+// removesTemplate reports whether a gap of the base stands for a template that the head lacks.
+func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
+	if gap.Reason != chart.Unexercised && u.Kind != string(discover.Template) {
+		return false
+	}
+	file, changed := f.Files[f.WithoutRevision(gap.File)]
+	return changed && !file.InHead()
 }
 
 func (f *gapFinder) add(g Gap) {

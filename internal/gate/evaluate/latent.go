@@ -52,10 +52,10 @@ func (f *gapFinder) editsNamesake(u *target.Unit, gap render.Gap) bool {
 	return edited
 }
 
-// hidMachineChange is for a latent gap that only the base has. Removing what was not
+// baseHidesMachineChange is for a latent gap that only the base has. Removing what was not
 // evaluated, or moving and editing it, can do as much as an edit in place.
-func (f *gapFinder) hidMachineChange(u *target.Unit, gap render.Gap) bool {
-	file := f.NameInHead(gap.File)
+func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
+	file := f.WithoutRevision(gap.File)
 	switch {
 	case f.holdsInUse(gap.Holds):
 		return true

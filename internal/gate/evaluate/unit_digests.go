@@ -78,7 +78,7 @@ func (d *unitDigests) losesFile(old *target.Unit) bool {
 		return false
 	}
 	for _, gap := range old.Gaps {
-		file, changed := d.change.Files[d.change.NameInHead(gap.File)]
+		file, changed := d.change.Files[d.change.WithoutRevision(gap.File)]
 		if gap.Cause == render.Latent && changed && !file.InHead() {
 			return true
 		}
@@ -97,7 +97,7 @@ func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 		if gap.Reason != chart.UnusedValues || hasGap(u, gap) {
 			continue
 		}
-		name := d.change.NameInHead(gap.File)
+		name := d.change.WithoutRevision(gap.File)
 		if _, changed := d.change.Files[name]; changed {
 			out = append(out, approval.Supplement{Name: "the values file " + name, Digest: valuesDigest(u, name), Changed: true, Shown: true})
 		}
