@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"os/exec"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,12 +12,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
+// alwaysAvailable gives every MachineDeployment a status by default: Flux applies none.
+const alwaysAvailable = `[{"op": "add", "path": "/spec/versions/0/schema/openAPIV3Schema/properties", "value": {"status": {
+	"type": "object", "x-kubernetes-preserve-unknown-fields": true,
+	"default": {"replicas": 0, "conditions": [{"type": "Available", "status": "True"}]}}}}]`
+
 // restingPool has no machines, so it is Healthy whenever it exists. Only --revision keeps
 // wait from returning.
-func restingPool(name, version string) string {
-	const status = "status: {replicas: 0, conditions: [{type: Available, status: \"True\"}]}\nspec:\n  clusterName"
-	return strings.Replace(pool(name, version, "0"), "spec:\n  clusterName", status, 1)
-}
+func restingPool(name, version string) string { return pool(name, version, "0") }
 
 func (p *plane) wait(t *testing.T, args ...string) *waittest.Run {
 	transport, err := rest.TransportFor(p.cfg)
@@ -35,6 +36,7 @@ func (p *plane) wait(t *testing.T, args ...string) *waittest.Run {
 func TestWaitForRevision(t *testing.T) {
 	t.Parallel()
 	f := startFlux(t, "1s")
+	f.run(t, "", f.kubectl, "patch", "crd", "machinedeployments.cluster.x-k8s.io", "--type=json", "--patch", alwaysAvailable)
 	f.run(t, "", f.kubectl, "create", "namespace", "waiting")
 	f.apply(t, "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: shop, namespace: waiting}}")
 	version := func(name string) string {
