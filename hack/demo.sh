@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs each example of the README once, on the samples in testdata/demo.
+# Runs the examples of the README that need no cluster, on the samples in testdata/demo.
 set -euo pipefail
 binary=$(cd "$(dirname "${1:?usage: demo.sh BINARY}")" && pwd)/$(basename "$1")
 cd "$(dirname "$0")/.."
@@ -15,8 +15,8 @@ run() { # run EXIT_CODE ARGUMENT...
   [ "$status" = "$1" ]
 }
 
-heading "Why a NodePool rolls or not, and which Secrets it keeps"
-run 0 explain --demo -n clusters gpu
+heading "Why a NodePool is stuck, and what happens to its Secrets"
+run 0 explain --demo -n clusters drained
 
 heading "Version pins and skew"
 run 1 check -f testdata/demo/pins/new.yaml --base testdata/demo/pins/base.yaml

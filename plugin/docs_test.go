@@ -66,7 +66,7 @@ func TestTranscriptsOfDocs(t *testing.T) {
 	bin := pluginInPath(t)
 	require.NoError(t, os.WriteFile(filepath.Join(bin, "kubectl"), []byte("#!/bin/sh\nshift\nexec kubectl-rollout_pin \"$@\"\n"), 0o755))
 	path := bin + string(os.PathListSeparator) + os.Getenv("PATH")
-	for _, page := range []string{"../README.md", "../docs/nodepools.md", "../docs/incident.md"} {
+	for _, page := range []string{"../README.md", "../docs/nodepools.md", "../docs/incident.md", "../docs/scripting.md"} {
 		t.Run(filepath.Base(page), func(t *testing.T) {
 			text, err := os.ReadFile(page)
 			require.NoError(t, err)

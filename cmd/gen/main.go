@@ -1,6 +1,6 @@
 // Command gen writes the files that are made from the code:
 //
-//	go run ./cmd/gen docs       # docs/rules from the catalog of rules, docs/providers.md, docs/reference.md
+//	go run ./cmd/gen docs       # docs/rules from the catalog of rules, the other generated pages, docs/report.svg
 //	go run ./cmd/gen rbac       # gitops/rbac from the table of what is read live
 //	go run ./cmd/gen preflight  # the hooks in gitops/flux and gitops/argocd
 //
@@ -34,6 +34,13 @@ func run(args []string) error {
 			return err
 		}
 		if err := writeChanged("docs/controller-upgrades.md", provider.ControllersMarkdown()); err != nil {
+			return err
+		}
+		image, err := picture()
+		if err != nil {
+			return err
+		}
+		if err := writeChanged("docs/report.svg", []byte(image)); err != nil {
 			return err
 		}
 		text, err := reference("testdata/cases")
