@@ -83,11 +83,12 @@ func Pending(s *checks.Snapshot, objects []*checks.Object, commit Commit, scope 
 	if len(sources) == 0 {
 		return wanted[0].lacks(commit), nil
 	}
+	later := appliedAfter(wanted, commit)
 	for _, u := range all {
 		delivers := scope != Missing && slices.Contains(wanted, u)
 		mayDeliver := scope == Missing || scope == Open && u.fresh
 		switch {
-		case (delivers || mayDeliver) && u.behind(sources, commit):
+		case (delivers || mayDeliver) && u.behind(sources, commit, later):
 			return u.lacks(commit), nil
 		case delivers && u.busy != "":
 			return u.String() + " " + u.busy, nil
@@ -154,10 +155,26 @@ func sourcesWith(units []*unit, commit Commit) []string {
 	return out
 }
 
-// behind reports whether a unit follows one of the sources, and has not applied the commit.
-func (u *unit) behind(sources []string, commit Commit) bool {
+// appliedAfter lists the revisions that some unit has applied after the commit. Flux keeps
+// only the latest revision of those that gave a Kustomization the same objects.
+func appliedAfter(units []*unit, commit Commit) []string {
+	var out []string
+	for _, u := range units {
+		for _, revisions := range u.applied {
+			if i := slices.IndexFunc(revisions, commit.is); i > 0 {
+				out = append(out, revisions[:i]...)
+			}
+		}
+	}
+	return out
+}
+
+// behind reports whether a unit follows one of the sources, and has applied neither the
+// commit nor a later revision.
+func (u *unit) behind(sources []string, commit Commit, later []string) bool {
+	includes := func(revision string) bool { return commit.is(revision) || slices.Contains(later, revision) }
 	for _, source := range sources {
-		if revisions, follows := u.applied[source]; follows && !slices.ContainsFunc(revisions, commit.is) {
+		if revisions, follows := u.applied[source]; follows && !slices.ContainsFunc(revisions, includes) {
 			return true
 		}
 	}
