@@ -24,8 +24,12 @@ func facts(p *nodepool.Pool) health.Facts {
 	if p.Automated {
 		out.Counts = counts(p)
 	}
-	if p.Workload != nil && p.WillWrite() == nodepool.Yes {
+	switch {
+	case p.Workload == nil:
+	case p.WillWrite() == nodepool.Yes:
 		out.NextStep = "the operator has not written the change to " + p.WorkloadName()
+	case p.Rollout.Complete == nodepool.Yes && len(unrecorded(p)) > 0:
+		out.NextStep = "the operator has not recorded that the rollout of " + p.WorkloadName() + " is complete"
 	}
 	for _, c := range pools.WhyOfNodePool(p) {
 		out.Edits = append(out.Edits, c.String())

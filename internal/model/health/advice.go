@@ -19,6 +19,7 @@ var advice = map[string]string{
 
 const (
 	providerHookAdvice = "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs"
+	providerIDAdvice   = "if the node has joined, compare its spec.providerID with the Machine's: the cloud controller manager or the kubelet sets it"
 	volumeAdvice       = "deletion continues once the volumes are detached: check the node's VolumeAttachments and the CSI driver"
 )
 

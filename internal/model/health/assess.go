@@ -68,7 +68,7 @@ type Facts struct {
 	Machineless, Converged bool
 	// Rolls is true if machines are being replaced, or will be at the next reconcile.
 	Rolls bool
-	// NextStep says what a controller has to do before a rollout begins, "" once it has begun.
+	// NextStep says what a controller has to do before a rollout begins or ends, "" while it runs.
 	NextStep string
 	// InputEdited is when an input outside the pool was edited that the controller has not
 	// acted on yet, zero otherwise.

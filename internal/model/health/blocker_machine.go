@@ -134,6 +134,27 @@ func isProviderHook(key string, value checks.Value) bool {
 	return slices.Contains(providerHooks, name)
 }
 
+// heldBy names a Machine's hooks of one phase, "" when it has none.
+func heldBy(m *checks.Object, prefix string) string {
+	var hooks []string
+	for key := range m.Get("metadata", "annotations").Fields() {
+		if strings.HasPrefix(key, prefix) {
+			hooks = append(hooks, key)
+		}
+	}
+	if len(hooks) == 0 {
+		return ""
+	}
+	slices.Sort(hooks)
+	return "it is held by annotation " + strings.Join(hooks, " and ")
+}
+
+// awaitsProviderID reports whether a Machine has an instance, but no Node with its provider
+// ID. Cluster API cannot tell a node that never joined from one that joined without the ID.
+func (r *Report) awaitsProviderID(m *checks.Object) bool {
+	return isMachine(m) && !hasNode(m) && r.condition(m, "InfrastructureReady").True()
+}
+
 // onlyProviderHooks reports whether a Machine has hooks of one phase, and all of them
 // belong to its control plane provider.
 func onlyProviderHooks(m *checks.Object, prefix string) bool {

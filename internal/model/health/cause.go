@@ -75,6 +75,9 @@ func (r *Report) explainFailure() {
 	if cause := a.Chain[0]; cause.Object != first.Object && !first.final && first.Reason != ByQuota && !deleting(cause.Object) {
 		a.Advice = []string{"start with " + cause.Object.Kind + " " + cause.Object.Name + " and the logs of its controller; the pool continues once that is repaired"}
 	}
+	if first.Reason == ByNode && r.awaitsProviderID(first.Object) {
+		a.Advice = append(a.Advice, providerIDAdvice)
+	}
 	if r.Deleting() {
 		a.Since = r.deletionStart()
 	} else {
@@ -130,6 +133,7 @@ func (r *Report) ownFailures(blockers []Blocker) []Link {
 func (r *Report) traceGroup(group []Blocker) []Link {
 	var best []Link
 	for _, b := range group[:min(len(group), sampled)] {
+		b.Condition.Message = b.words()
 		chain := []Link{r.withWarning(b.link())}
 		if b.Reason != ByDrain && b.Reason != ByHook && b.Reason != ByPause {
 			chain = r.trace(b.Problem)

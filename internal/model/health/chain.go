@@ -41,6 +41,21 @@ func (p Problem) link() Link {
 	return l
 }
 
+// words is the message of a blocker's condition, or what its reason means where the older
+// API version leaves the message empty.
+func (b Blocker) words() string {
+	c := b.Condition
+	switch {
+	case c.Message != "":
+		return c.Message
+	case b.Reason == ByHook:
+		return heldBy(b.Object, hookPrefix(c))
+	case isMachine(b.Object) && c.Reason == "NodeProvisioning":
+		return "its instance exists, but no Node has its provider ID"
+	}
+	return ""
+}
+
 // below is the heaviest chain of failures behind an object, the deepest link first. It
 // passes objects that report nothing.
 func (r *Report) below(o *checks.Object, depth int) []Link {

@@ -57,7 +57,9 @@ func (b Blocker) provesWork() bool {
 	case ByOperator, BySelector, ByUpdate:
 		return true
 	case ByInfrastructure, ByQuota:
-		return b.decisive && !isMachine(b.Object) // a provider cannot apply a change to its scaling group
+		// A provider cannot apply a change to its scaling group. A terminal failure stays in
+		// the status after the work is done.
+		return b.decisive && !b.final && !isMachine(b.Object)
 	}
 	return false
 }

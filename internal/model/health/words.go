@@ -33,6 +33,8 @@ func (r *Report) summary() string {
 		return "It should have " + plural.Count(*c.Desired, "machine") + "; the input does not say how many are available."
 	case *c.Desired == 0 && *c.Available == 0 && (c.Total == nil || *c.Total == 0):
 		return "It is scaled to zero."
+	case *c.Desired == 0 && *c.Available == 0:
+		return "It is scaling to zero, with " + plural.Count(*c.Total, "machine") + " left."
 	}
 	text := machinesAre(*c.Available, *c.Desired) + " available"
 	if *c.Available > *c.Desired {
