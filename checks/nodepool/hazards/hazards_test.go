@@ -123,7 +123,7 @@ func TestEveryHazardIsListedOnce(t *testing.T) {
 		seen[r.ID] = true
 		assert.True(t, strings.HasPrefix(r.ID, "nodepool/"), r.ID)
 	}
-	assert.Len(t, seen, 44)
+	assert.Len(t, seen, 45)
 }
 
 // A rule that panics becomes an internal error; the inputs of the conformance
