@@ -52,9 +52,9 @@ status:
 	}{
 		"comes up":              {nil, []string{}},
 		"failed":                {[]string{"1 of 2 completed", "VcpuLimitExceeded"}, []string{"Machine/workers-x does not become a node: VcpuLimitExceeded"}},
-		"late":                  {[]string{"10:25:00", "10:15:00"}, []string{"Machine/workers-x does not become a node: 1 of 2 completed"}},
+		"late":                  {[]string{"10:25:00", "10:15:00"}, []string{"Machine/workers-x does not become a node: Creating: 1 of 2 completed"}},
 		"late without a word":   {[]string{"10:25:00", "10:15:00", `, message: "1 of 2 completed"`, ""}, []string{"Machine/workers-x does not become a node: InfrastructureReady is False: Creating"}},
-		"a node":                {[]string{"10:25:00", "10:15:00", "  conditions:\n  - {type: Boot", "  nodeRef: {name: a}\n  conditions:\n  - {type: Boot"}, []string{"Machine/workers-x is unhealthy: 1 of 2 completed"}},
+		"a node":                {[]string{"10:25:00", "10:15:00", "  conditions:\n  - {type: Boot", "  nodeRef: {name: a}\n  conditions:\n  - {type: Boot"}, []string{"Machine/workers-x is unhealthy: Creating: 1 of 2 completed"}},
 		"of an earlier payload": {[]string{"10:25:00", "10:15:00", "{bootstrap: {dataSecretName: user-data-workers-c3481e6f}}\nstatus:", "{bootstrap: {dataSecretName: user-data-workers-7419af7f}}\nstatus:"}, []string{}},
 	} {
 		t.Run(name, func(t *testing.T) {
