@@ -316,7 +316,7 @@ func (s Style) payloadSection(pool *nodepool.Pool) pageSection {
 		texts = append(texts, "what changes on the nodes, from "+p.From+" to "+p.To+":")
 	}
 	for _, d := range p.Difference {
-		texts = append(texts, "- "+string(d.Change)+" "+d.Document+" ("+string(d.Class)+")")
+		texts = append(texts, "- "+d.Change+" "+d.Document+" ("+string(d.Class)+")")
 	}
 	if s.Wide || pool.Params.Payloads {
 		if p.Verified == nodepool.Yes || p.Verified == nodepool.No {

@@ -2,6 +2,7 @@ package payload
 
 import (
 	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
 )
 

@@ -182,7 +182,8 @@ func (r *Report) lookUp(first Blocker) {
 	switch {
 	case len(chain) == 0:
 	case waits:
-		a.Chain = append(chain, a.Chain[0])
+		chain = append(chain, a.Chain[0])
+		a.Chain = chain
 		a.Advice = []string{"repair " + chain[0].Object.Kind + " " + chain[0].Object.Name + " first; the pool then continues by itself"}
 	default:
 		a.Also = append(a.Also, chain[0])

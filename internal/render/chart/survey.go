@@ -22,9 +22,7 @@ type survey struct {
 	limits
 }
 
-var (
-	machineAPI = regexp.MustCompile(`[\w.]*(?:cluster\.x-k8s\.io|hypershift\.openshift\.io)/v\w+(?:/\w+)?`)
-)
+var machineAPI = regexp.MustCompile(`[\w.]*(?:cluster\.x-k8s\.io|hypershift\.openshift\.io)/v\w+(?:/\w+)?`)
 
 // MachineAPIs lists the API versions of Cluster API and HyperShift that a chart looks for.
 func MachineAPIs(g *render.Graph, c *helm.Chart) []string { return surveyOf(g, c).apiVersions }

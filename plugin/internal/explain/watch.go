@@ -75,7 +75,7 @@ func (o *Options) follow(ctx context.Context) error {
 		if w.exporter, err = startExporter(o.metricsAddress); err != nil {
 			return err
 		}
-		defer w.exporter.server.Close()
+		defer w.exporter.server.Close() //nolint:errcheck // the command is ending
 		fmt.Fprintf(o.InputOptions.ErrOut, "serving metrics at http://%s/metrics\n", w.exporter.address)
 	}
 	begun := time.Now()

@@ -120,7 +120,7 @@ func runKustomize(items []*kyaml.RNode, config buildConfig) (resmap.ResMap, erro
 		stream = append(stream, "---\n"+text...)
 	}
 	files := map[string][]byte{"items.yaml": stream}
-	kustomization := types.Kustomization{Resources: []string{"items.yaml"}, Vars: config.vars}
+	kustomization := types.Kustomization{Resources: []string{"items.yaml"}, Vars: config.vars} //nolint:staticcheck // kustomizations with vars still build
 	for n, content := range config.configurations {
 		name := fmt.Sprintf("configuration-%d.yaml", n)
 		files[name] = content
