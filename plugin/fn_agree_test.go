@@ -149,6 +149,9 @@ func (c *fnInvocation) addFile(name string, entry fs.DirEntry, err error) error 
 	if err != nil {
 		return err
 	}
+	if bytes.Contains(text, []byte("apiVersion: kustomize.toolkit.fluxcd.io/")) {
+		return fmt.Errorf("%s delivers a folder, which items do not have", name)
+	}
 	for decoder := yaml.NewDecoder(bytes.NewReader(text)); ; {
 		var document yaml.Node
 		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {

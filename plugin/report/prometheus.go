@@ -27,6 +27,10 @@ func writePrometheus(w io.Writer, doc Document, _ Context) error {
 			Context: p.Context, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name, Cluster: p.Cluster, Assessment: p.Health().Assessment,
 		})
 	}
+	for i := range r.Pools {
+		p := &r.Pools[i]
+		p.Context, p.Namespace, p.Name, p.Cluster = Clean(p.Context), Clean(p.Namespace), Clean(p.Name), Clean(p.Cluster)
+	}
 	for _, f := range d.Findings() {
 		if f.Suppressed == nil {
 			r.Findings[metrics.Finding{Rule: f.Rule, Severity: string(f.Severity)}]++
