@@ -47,6 +47,7 @@ var rules = map[string][]string{
 	},
 	"run": {
 		`(include "«name»" «context»)`, `(include $.Values.helper «context»)`, `(include (print $.Values.choice "") «context»)`,
+		`(include (get $.Values.helpers $.Values.choice) «context»)`, `(include (last (list «key» (toString $s))) «context»)`,
 		`(include "deep" (dict "m" «map» "v" «text»))`, `(tpl «code» «context»)`, `(tpl «code» «context»)`,
 	},
 	"code": {
@@ -79,13 +80,22 @@ var rules = map[string][]string{
 	"step": {
 		"{{ $s = «text» }}", "{{ $t = $s }}", "{{ $m = «map» }}", "{{ $n = «map» }}", "{{ $l = «list» }}", "{{ $b = «flag» }}",
 		"{{ $_ := set «map» «any key» «any» }}", "{{ $_ := set «map» «key» «text0» }}", "{{ $_ := set «selected» «key» «text0» }}", "{{ $_ := unset «map» «any key» }}",
-		"{{ $_ := «merge» «map» «map» }}", "{{ $_ := «run» }}", "{{ $_ := sortAlpha $l }}", "«step»«step»",
+		"{{ $_ := «merge» «map» «map» }}", "{{ $_ := «run» }}", "{{ $_ := sortAlpha $l }}", "«step»«step»", "«first use»",
 		"{{ if «flag» }}«step»{{ else }}«step»{{ end }}", "{{ if «any» }}«step»{{ end }}",
 		"{{ range $k, $v := «collection» }}«loop step»«loop step»«loop step»{{ end }}", "{{ range $k, $v := «collection» }}«loop step»{{ end }}",
 	},
+	"first use": {
+		`{{ if not $n.k }}{{ $_ := set $n "k" dict }}{{ end }}{{ if kindIs "map" $n.k }}«use»«use»{{ end }}`,
+		`{{ if not (hasKey $n "k") }}{{ $_ := set $n "k" (dict) }}{{ end }}{{ if kindIs "map" $n.k }}«use»{{ end }}`,
+		`{{ if «flag0» }}«first use»{{ end }}«step0»`, `{{ range «list0» }}«first use»{{ end }}`,
+	},
+	"use": {
+		"{{ $_ := set $n.k «key» «text0» }}", "{{ $_ := set $n.k «key» «text0» }}", "{{ $m = $n.k }}", "{{ $s = toJson $n.k }}", "{{ $_ := set $m «key» «text0» }}",
+		"{{ $_ := unset $n.k «key» }}", `{{ if «flag0» }}{{ $_ := unset $n "k" }}{{ end }}`, "",
+	},
 	"collection": {"«map»", "«list»", "$.Values.pools", "$.Values.items", `(splitList "," $.Values.secret)`, "(until (int $.Values.count))"},
 	"loop step": {
-		"«step»", "{{ $t = $s }}", "{{ $s = toString $k }}", "{{ $s = «text0» }}", "{{ $l = append $l $v }}", "{{ $_ := set $m (toString $k) $v }}", "{{ $b = not $b }}",
+		"«step»", "«first use»", "{{ $t = $s }}", "{{ $s = toString $k }}", "{{ $s = «text0» }}", "{{ $l = append $l $v }}", "{{ $_ := set $m (toString $k) $v }}", "{{ $b = not $b }}",
 		`{{ if kindIs "map" $v }}{{ $_ := set $v «key» «text0» }}{{ end }}`, `{{ if kindIs "map" $v }}{{ $m = «merge» $v «map0» }}{{ end }}`,
 		"{{ if «flag0» }}{{ break }}{{ end }}", "{{ if «flag0» }}{{ continue }}{{ end }}", "{{ if $b }}«step0»{{ end }}",
 	},
@@ -133,7 +143,7 @@ spec:
 
 	"visible": {`{helper: «name», size: «word», zone: «word», secret: visible, choice: «name», lines: visible, yaml: "{}", "on": false, count: 1,
  tags: {a: «word», b: «word»}, items: [«word»], pools: {a: {a: «word», b: «word»}, b: {k: {a: «word»}}},
- scripts: {a: '«script»', b: '«script»', k: '«script»'}}`},
+ helpers: {a: «name», b: «name», k: «name»}, scripts: {a: '«script»', b: '«script»', k: '«script»'}}`},
 	"hidden": {`{secret: "«word»,«word»,«word»", choice: «name», lines: "«word»\n«word»", yaml: "«name»: {«name»: «word»}", "on": «truth», count: «digit»«hidden more»«hidden pools»}`},
 	"truth":  {"true", "false"},
 	"digit":  {"0", "1", "2"},

@@ -77,14 +77,15 @@ func (e *Evaluator) furtherIterations(l *loop, of *unknown) loopEffect {
 		return nil, e.iteration(l, constant(true), key, element)
 	}
 	for range maxPasses {
-		logged, holdings := len(e.logged), len(e.holdingAges)
+		logged, holdings, retired := len(e.logged), len(e.holdingAges), len(e.retiredBirths)
 		pass := e.explore(when, body)
 		if pass.err != nil {
 			return changesNothing // a render with a further element fails
 		}
 		grew := c.addPlaces(pass, e.logged[logged:])
-		holdsMore := slices.ContainsFunc(e.holdingAges[holdings:], func(born int) bool { return born < c.start })
-		if !grew && !holdsMore {
+		holdsMore := slices.ContainsFunc(e.holdingAges[holdings:], c.precedesLoop)
+		retiredMore := slices.ContainsFunc(e.retiredBirths[retired:], c.precedesLoop)
+		if !grew && !holdsMore && !retiredMore {
 			return c.finish(pass)
 		}
 	}
@@ -92,14 +93,20 @@ func (e *Evaluator) furtherIterations(l *loop, of *unknown) loopEffect {
 	return changesNothing
 }
 
+func (c *carrier) precedesLoop(born int) bool { return born < c.start }
+
 func (c *carrier) setPlaceholders() {
 	c.carriedBits = c.firstBit + len(c.places)
 	for _, p := range c.places {
 		if p.log != nil {
 			c.log(p.log, p.placeholder)
-		} else {
-			c.rewrite(p.write, p.placeholder)
+			continue
 		}
+		var value any = p.placeholder
+		if lazy := c.lazyMapAt(p.write.place); lazy != nil {
+			value = c.choose(ask(p.placeholder, "is made", false), lazy, p.first)
+		}
+		c.rewrite(p.write, value)
 	}
 }
 
@@ -117,7 +124,9 @@ func (c *carrier) addPlaces(pass *branch, logged []*editLog) (grew bool) {
 			c.written[w.place] = p
 		}
 		values := []any{p.first, w.after}
-		c.hold(p.placeholder.contents, values, 0)
+		if c.lazyMapAt(w.place) == nil {
+			c.hold(p.placeholder.contents, values, 0)
+		}
 		grew = p.addCode(c.summarize(values).causes.code) || grew
 	}
 	for _, l := range logged {
@@ -184,7 +193,11 @@ func (c *carrier) finish(pass *branch) loopEffect {
 		result.causes = result.causes.With(pass.when.causes)
 		result.causes.code = result.causes.code.unseen()
 		result.invented, result.optional, result.contents = true, p.placeholder.optional, p.placeholder.contents
-		c.rewrite(p.write, c.choose(ask(result, "replaces place "+strconv.Itoa(i), false), result, p.first))
+		var value any = result
+		if lazy := c.lazyMapAt(p.write.place); lazy != nil {
+			value = lazy
+		}
+		c.rewrite(p.write, c.choose(ask(result, "replaces place "+strconv.Itoa(i), false), value, p.first))
 	}
 	return effect
 }

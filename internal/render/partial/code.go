@@ -202,8 +202,8 @@ func (e *Evaluator) includeAny(name, dot any) (any, error) {
 	u := e.summarize(name)
 	standIn := func(name string) (any, error) { return e.include(name, dot) }
 	other := func() (any, error) {
-		if u.verbatim { // a name that only a wholly hidden source has is not followed
-			return derive(u, "include"), nil
+		if texts := e.visibleTexts(u); texts != nil {
+			return e.includeOneOf(u, texts, dot)
 		}
 		return e.skip(u, dot, e.anyModifies()), nil
 	}

@@ -193,6 +193,9 @@ func (e *Evaluator) exists(entry any) condition {
 }
 
 func (e *Evaluator) hasEntries(m map[string]any) condition {
+	if e.isFilledLazyMap(m) {
+		return constant(true)
+	}
 	for key, entry := range m {
 		if key != restKey && e.exists(entry).is(true) {
 			return constant(true)

@@ -150,7 +150,7 @@ func (u *unknown) withEdits(when string) *unknown {
 	}
 	out := *u
 	out.id, out.causes, out.edits = hash(when, u.id, edits.id), u.causes.With(edits.causes), edits.id
-	out.filled, out.verbatim = false, false
+	out.filled, out.verbatim, out.among = false, false, nil
 	return &out
 }
 
@@ -350,7 +350,7 @@ func (e *Evaluator) noteWrite(c *contents, digest *unknown, noted map[*contents]
 }
 
 // maxLogged bounds the work of following writes, which can grow with the square of their number.
-const maxLogged = 20_000
+const maxLogged = 1_000_000
 
 func (e *Evaluator) log(l *editLog, digest *unknown) {
 	if len(e.logged) == maxLogged {
@@ -362,6 +362,7 @@ func (e *Evaluator) log(l *editLog, digest *unknown) {
 
 // update is a write of a template to a known map.
 func (e *Evaluator) update(m map[string]any, key string, value any) {
+	e.updateLazyMaps(m, key, value)
 	if before, existed := m[key]; existed && same(before, value) {
 		return
 	}

@@ -82,11 +82,15 @@ type Evaluator struct {
 	// holders are the unknown values that may be, or hold, a known map.
 	holders  map[uintptr][]holder
 	holdings map[holding]bool
-	// holdingAges and logged grow with each holding and each write, so that a loop finds its own.
-	holdingAges []int
-	logged      []*editLog
+	// These grow with each holding, write and retired lazy map, so that a loop finds its own.
+	holdingAges   []int
+	logged        []*editLog
+	retiredBirths []int
 	// carriedBits counts the placeholders of the loops around the evaluation.
 	carriedBits int
+	// The lazy maps, by the entry that holds each and by its own address.
+	lazyByEntry   map[place]*lazyMap
+	lazyByAddress map[uintptr]*lazyMap
 	// found are the results of `lookup` by the id of its arguments, and lookedUp by their maps.
 	found    map[string]*lookupResult
 	lookedUp map[uintptr]*lookupResult
@@ -98,6 +102,7 @@ func New(b *sandbox.Budget, functions template.FuncMap) *Evaluator {
 		budget: b, functions: maps.Clone(functions), templates: map[string]definition{},
 		calls: map[string]int{}, births: map[uintptr]birth{}, facts: map[string]bool{},
 		holders: map[uintptr][]holder{}, holdings: map[holding]bool{},
+		lazyByEntry: map[place]*lazyMap{}, lazyByAddress: map[uintptr]*lazyMap{},
 		found: map[string]*lookupResult{}, lookedUp: map[uintptr]*lookupResult{},
 	}
 	maps.Copy(e.functions, builtins)
@@ -333,6 +338,9 @@ func (e *Evaluator) command(dot any, word parse.Node, operands []parse.Node, pip
 	args = append(args, piped...)
 	switch n := word.(type) {
 	case *parse.IdentifierNode:
+		if setsEmptyDict(n.Ident, operands) {
+			args[2] = e.emptyMapFor(args[0], args[1], args[2])
+		}
 		return e.function(n.Ident, args)
 	case *parse.FieldNode:
 		return e.chain(dot, n.Ident, args)

@@ -103,6 +103,27 @@ func TestAnEditThatCanReachAFieldIsSeen(t *testing.T) {
 			field:  `{{ range (fromYaml .secret) }}{{ if $c }}EDIT{{ end }}{{ $c = $b }}{{ $b = $a }}{{ $a = true }}{{ end }}`,
 		},
 
+		"a map that a late iteration makes": {
+			before: `{{ range .open }}{{ if not $.cache }}{{ $_ := set $ "cache" dict }}{{ end }}{{ $_ := set $.cache "size" (.size | default "EDIT") }}{{ end }}`,
+			field:  "{{ .cache.size }}",
+		},
+		"a map that was made before its entry was removed": {
+			before: `{{ $old := dict }}{{ range (fromYaml .secret) }}{{ if not $.cache }}{{ $_ := set $ "cache" dict }}{{ end }}` +
+				`{{ if .keep }}{{ $old = $.cache }}{{ $_ := set $old "size" "EDIT" }}{{ $_ := unset $ "cache" }}{{ else }}{{ $_ := set $.cache "size" 1 }}{{ end }}{{ end }}`,
+			field: "{{ $old.size }}",
+		},
+		"a map that is made again while it is empty": {
+			before: `{{ if .on }}{{ $_ := set $ "cache" dict }}{{ end }}{{ $old := .cache | default dict }}{{ if not .cache }}{{ $_ := set $ "cache" dict }}{{ end }}` +
+				`{{ if .on }}{{ $_ := set $old "size" "EDIT" }}{{ end }}{{ $_ := set .cache "size" 1 }}`,
+			field: "{{ $old.size }}",
+		},
+
+		"a template that a hidden key selects": {
+			before: `{{ define "large" }}EDIT{{ end }}{{ define "small" }}{{ end }}`, field: `{{ include (get (dict "hidden" "small" "x" "large") .secret) 1 }}`,
+		},
+		"a template whose name is set after the selection": {
+			before: `{{ define "large" }}EDIT{{ end }}{{ $web := dict }}{{ $p := get (dict "x" $web) .secret }}{{ $_ := set $web "key" "large" }}`, field: `{{ include $p.key 1 }}`,
+		},
 		"a text that a hidden value selects for tpl": {
 			before: `{{ $texts := dict "a" "{{ .size }}" }}`, field: `{{ tpl (get $texts .secret) (dict "size" "EDIT") }}`,
 		},
@@ -136,7 +157,14 @@ func TestAnEditThatCannotReachAFieldIsNot(t *testing.T) {
 		"another variable of a loop":    {`{{ $a := 0 }}{{ $b := 0 }}{{ range .open }}{{ $a = "EDIT" }}{{ $b = .size }}{{ end }}`, "{{ $b }}"},
 		"a way through YAML":            {`{{ $m := dict "replicas" "EDIT" "key" .secret | toYaml | fromYaml }}`, "{{ $m.key }}"},
 		"the context of a hidden text":  {"", `{{ tpl .secret (dict "replicas" "EDIT") }}`},
-		"another anchor":                {"a: &a {{ .secret }}\nb: &b EDIT", "*a"},
+		"the context of a selected template": {
+			`{{ define "small" }}{{ .size }}{{ end }}`, `{{ include (get .open .secret).size (dict "size" 1 "replicas" "EDIT") }}`,
+		},
+		"the last value of a map that a loop makes": {
+			`{{ range .open }}{{ if not $.cache }}{{ $_ := set $ "cache" dict }}{{ end }}{{ $_ := set $.cache "size" "EDIT" }}{{ end }}{{ $_ := set .cache "size" 1 }}`,
+			"{{ .cache.size }}",
+		},
+		"another anchor": {"a: &a {{ .secret }}\nb: &b EDIT", "*a"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := "kind: A\n" + test.before + "\nv: " + test.field + "\n"

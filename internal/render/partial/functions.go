@@ -69,6 +69,9 @@ func (e *Evaluator) apply(name string, c class, args []any, operation func([]any
 	default:
 		u.contents = e.contentsOf(args...)
 	}
+	if slices.Contains(selectors, name) {
+		u.among = e.visibleTexts(args[0])
+	}
 	// These never turn a text into an empty one.
 	if slices.Contains([]string{"b64enc", "quote", "squote", "upper", "lower", "sha256sum"}, name) && len(args) == 1 {
 		source, _ := args[0].(*unknown)

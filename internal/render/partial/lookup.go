@@ -77,7 +77,7 @@ func (e *Evaluator) detachLookup(m map[string]any) {
 		return
 	}
 	if result.calls > 1 {
-		e.giveUp("a template modifies an object that it looks up more than once")
+		e.giveUp("a template may modify an object that it looks up more than once")
 	}
 	delete(e.found, result.id)
 }

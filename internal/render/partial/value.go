@@ -95,7 +95,9 @@ type unknown struct {
 	optional bool
 	// verbatim is true for a value, or a part of one, as a wholly hidden source may give it.
 	verbatim bool
-	shape    shape
+	// among, if set, are the visible texts that a part of such a value, or of a known one, may be or hold.
+	among []string
+	shape shape
 	// contents are nil if the value holds no map or list.
 	contents *contents
 	// edits is the digest of the writes to the contents that the id covers.
@@ -321,7 +323,7 @@ func derive(from *unknown, operation ...string) *unknown {
 // part is derive for what a value holds, which a template can modify through it.
 func part(of *unknown, within *contents, operation ...string) *unknown {
 	u := derive(of, operation...)
-	u.contents, u.verbatim = within, of.verbatim
+	u.contents, u.verbatim, u.among = within, of.verbatim, of.among
 	return taken(u)
 }
 
