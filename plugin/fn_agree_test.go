@@ -149,9 +149,6 @@ func (c *fnInvocation) addFile(name string, entry fs.DirEntry, err error) error 
 	if err != nil {
 		return err
 	}
-	if bytes.Contains(text, []byte("apiVersion: kustomize.toolkit.fluxcd.io/")) {
-		return fmt.Errorf("%s delivers a folder, which items do not have", name)
-	}
 	for decoder := yaml.NewDecoder(bytes.NewReader(text)); ; {
 		var document yaml.Node
 		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
@@ -160,12 +157,27 @@ func (c *fnInvocation) addFile(name string, entry fs.DirEntry, err error) error 
 			return err
 		}
 		switch item := document.Content[0]; {
+		case deliversFolder(item):
+			return fmt.Errorf("%s delivers a folder, which items do not have", name)
 		case item.Kind == yaml.MappingNode:
 			c.items = append(c.items, item)
 		case item.ShortTag() != "!!null":
 			return fmt.Errorf("%s has a document that is no object", name)
 		}
 	}
+}
+
+// deliversFolder reports whether an object is a Flux Kustomization whose path is in the working directory.
+func deliversFolder(item *yaml.Node) bool {
+	var object struct {
+		APIVersion string `yaml:"apiVersion"`
+		Spec       struct{ Path string }
+	}
+	if item.Decode(&object) != nil || !strings.HasPrefix(object.APIVersion, "kustomize.toolkit.fluxcd.io/") {
+		return false
+	}
+	_, err := os.Stat(filepath.Join(".", object.Spec.Path))
+	return err == nil
 }
 
 func runMain(args []string, stdin []byte) (code int, stdout []byte, stderr string) {

@@ -17,19 +17,14 @@ func writePrometheus(w io.Writer, doc Document, _ Context) error {
 	r := metrics.Reading{At: d.At, Findings: map[metrics.Finding]int{}}
 	r.Failed = slices.ContainsFunc(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == UnreachableContext })
 	for _, p := range d.Pools {
-		r.Pools = append(r.Pools, metrics.Pool{
-			Context: p.Object.Origin.Context, Kind: nodePoolKind, Namespace: p.Namespace, Name: p.Name, Cluster: p.ClusterName,
-			SecretState: string(p.State), Assessment: p.Health().Assessment,
-		})
+		pool := poolMetric(p.Object.Origin.Context, nodePoolKind, p.Namespace, p.Name, p.ClusterName)
+		pool.Assessment, pool.SecretState = p.Health().Assessment, string(p.State)
+		r.Pools = append(r.Pools, pool)
 	}
 	for _, p := range d.ClusterPools {
-		r.Pools = append(r.Pools, metrics.Pool{
-			Context: p.Context, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name, Cluster: p.Cluster, Assessment: p.Health().Assessment,
-		})
-	}
-	for i := range r.Pools {
-		p := &r.Pools[i]
-		p.Context, p.Namespace, p.Name, p.Cluster = Clean(p.Context), Clean(p.Namespace), Clean(p.Name), Clean(p.Cluster)
+		pool := poolMetric(p.Context, p.Kind, p.Namespace, p.Name, p.Cluster)
+		pool.Assessment = p.Health().Assessment
+		r.Pools = append(r.Pools, pool)
 	}
 	for _, f := range d.Findings() {
 		if f.Suppressed == nil {
@@ -37,4 +32,9 @@ func writePrometheus(w io.Writer, doc Document, _ Context) error {
 		}
 	}
 	return metrics.Write(w, r)
+}
+
+// poolMetric has the labels of a pool. The user's names get no control characters.
+func poolMetric(context, kind, namespace, name, cluster string) metrics.Pool {
+	return metrics.Pool{Context: Clean(context), Kind: kind, Namespace: Clean(namespace), Name: Clean(name), Cluster: Clean(cluster)}
 }

@@ -35,13 +35,8 @@ spec: {template: {spec: {version: first}}}
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			dir := commitAndEdit(t,
-				map[string]string{"fleet/changed.yaml": c.before, "fleet/pool.yaml": wrappedPool, "overlays/kapp.yaml": c.other},
-				map[string]string{"fleet/changed.yaml": c.after, "fleet/pool.yaml": wrappedPool, "overlays/kapp.yaml": c.other})
-			for _, flags := range [][]string{nil, {"--changed-only"}} {
-				report := runGate(t, dir, flags...)
-				assert.Equal(t, c.passes, report.code == 0, "%v: %v", flags, report.errors())
-			}
+			repository := fileSet{"fleet/pool.yaml": wrappedPool, "overlays/kapp.yaml": c.other}
+			assertGate(t, repository.with("fleet/changed.yaml", c.before), repository.with("fleet/changed.yaml", c.after), c.passes)
 		})
 	}
 }

@@ -40,9 +40,9 @@ func TestFileDispositions(t *testing.T) {
 		facts fileChange
 		want  Disposition
 	}{
-		"rendered":           {fileChange{reader: &Change{Disposition: Evaluated}}, Evaluated},
-		"ignored, but read":  {fileChange{reader: &Change{Disposition: Evaluated}, ignored: true}, Evaluated},
-		"of a blocking unit": {fileChange{reader: &Change{}}, Unaccounted},
+		"rendered":           {fileChange{reader: &reader{disposition: Evaluated}}, Evaluated},
+		"ignored, but read":  {fileChange{reader: &reader{disposition: Evaluated}, ignored: true}, Evaluated},
+		"of a blocking unit": {fileChange{reader: &reader{}}, Unaccounted},
 		"ignored":            {fileChange{ignored: true}, Excluded},
 		"stray pool":         {fileChange{stray: "MachineDeployment a", parsed: true}, Unaccounted},
 		"undelivered pool":   {fileChange{undelivered: true, parsed: true}, NoEffect},

@@ -16,11 +16,16 @@ import (
 // FileCounts sums up the changed files that the user selected.
 type FileCounts struct{ Changed, Unread, Excluded int }
 
+// reader is what a unit that reads a changed file makes of it.
+type reader struct {
+	disposition Disposition
+	reason      string
+}
+
 // fileChange is everything that the disposition of a file depends on.
 type fileChange struct {
-	// reader is the unit that reads the file, with the strictest disposition of its changed
-	// parts. It is nil if no unit does.
-	reader *Change
+	// reader is the strictest of the units that read the file. It is nil if no unit does.
+	reader *reader
 	// ignored is true if --ignore names the file.
 	ignored bool
 	// stray names a pool or unit that the file changes, although no unit reads it, or the
@@ -37,12 +42,8 @@ func (c fileChange) disposition() (Disposition, string) {
 	switch {
 	case c.reader != nil && c.stray != "":
 		return Unaccounted, "it changes " + c.stray + ", but the output of its chart does not show that"
-	case c.reader != nil && c.reader.Disposition == Evaluated && c.reader.Kind == string(discover.Template):
-		return NoEffect, "it is a template of another tool, and is new or only moved"
-	case c.reader != nil && c.reader.Disposition == Evaluated:
-		return Evaluated, "its objects are compared"
 	case c.reader != nil:
-		return c.reader.Disposition, "it belongs to " + c.reader.Title()
+		return c.reader.disposition, c.reader.reason
 	case c.ignored:
 		return Excluded, "it matches --ignore"
 	case c.stray != "":
@@ -73,7 +74,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 			c.undelivered = file.Content().Has(manifest.Clusters | manifest.Machines)
 		case c.reader == nil:
 			c.stray = strayObject(change, file, options)
-		case c.reader.Disposition == Evaluated && file.IsChartData():
+		case c.reader.disposition == Evaluated && file.IsChartData():
 			c.stray = notInOutput(change, name, options)
 		}
 		entry := Change{Type: File, Name: name, OfUnit: c.reader != nil && c.stray == ""}
@@ -102,7 +103,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 
 // fileReaders finds the units that read each changed file. Idle are the files that only
 // undelivered units read.
-func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*Change, idle map[string]bool) {
+func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*reader, idle map[string]bool) {
 	if len(change.Files) == 0 {
 		return nil, nil
 	}
@@ -115,7 +116,7 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*Chang
 			strictest[g.Unit] = g
 		}
 	}
-	readers, idle = map[string]*Change{}, map[string]bool{}
+	readers, idle = map[string]*reader{}, map[string]bool{}
 	delivered := map[string]bool{}
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
 		g, incomplete := strictest[u]
@@ -134,9 +135,12 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*Chang
 			idle[name] = !delivered[name]
 			switch {
 			case incomplete:
-				readers[name] = stricterReader(readers[name], unitChange(g))
-			case !u.Idle:
-				readers[name] = stricterReader(readers[name], Change{Kind: u.Kind, Disposition: Evaluated})
+				readers[name] = stricterReader(readers[name], reader{g.Disposition, "it belongs to " + unitChange(g).Title()})
+			case u.Idle:
+			case u.Kind == string(discover.Template):
+				readers[name] = stricterReader(readers[name], reader{NoEffect, "it is a template of another tool, and is new or only moved"})
+			default:
+				readers[name] = stricterReader(readers[name], reader{Evaluated, "its objects are compared"})
 			}
 		}
 	}
@@ -146,8 +150,8 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*Chang
 // readerOrder puts first what a user most needs to know about a file that several units read.
 var readerOrder = []Disposition{Unaccounted, Excluded, Evaluated, NoEffect}
 
-func stricterReader(known *Change, other Change) *Change {
-	if known != nil && slices.Index(readerOrder, known.Disposition) <= slices.Index(readerOrder, other.Disposition) {
+func stricterReader(known *reader, other reader) *reader {
+	if known != nil && slices.Index(readerOrder, known.disposition) <= slices.Index(readerOrder, other.disposition) {
 		return known
 	}
 	return &other
