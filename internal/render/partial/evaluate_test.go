@@ -14,7 +14,12 @@ import (
 
 // evaluate runs a template in which .secret is an encrypted text, .on an encrypted flag, and
 // .open a map that a wholly hidden source may change.
-func evaluate(t *testing.T, text string) (documents []Document, err error) {
+func evaluate(t *testing.T, text string) ([]Document, error) {
+	t.Helper()
+	return evaluateWith(t, text, func(*Evaluator) {})
+}
+
+func evaluateWith(t *testing.T, text string, configure func(*Evaluator)) (documents []Document, err error) {
 	t.Helper()
 	file, err := Parse("a.yaml", text)
 	require.NoError(t, err)
@@ -32,6 +37,7 @@ func evaluate(t *testing.T, text string) (documents []Document, err error) {
 			functions[name] = function
 		}
 		e := New(b, functions)
+		configure(e)
 		e.Add("a.yaml", file)
 		documents, err = e.Execute("a.yaml", dot, true)
 		return err
@@ -81,6 +87,21 @@ func TestAnEditThatCanReachAFieldIsSeen(t *testing.T) {
 		"a line whose parent is in a branch": {before: "a:\n{{- if not .on }}\nv:\n{{- end }}\n  b: EDIT", field: "1"},
 		"an anchor":                          {before: "a: &a {{ .secret }}EDIT", field: "*a"},
 		"a comment sign in a quoted text":    {field: "\"a\n  # {{ .secret }}EDIT\n  b\""},
+
+		"the number of items before a hidden one": {
+			field: "EDIT", old: "\n- a{{ range .open }}\n- b{{ end }}\n- a", changed: "\n- a\n- a{{ range .open }}\n- b{{ end }}",
+		},
+		"the indentation of a hidden text": {field: "|\n    a\n{{ .secret | indent EDIT }}", old: "4", changed: "6"},
+		"a blank line in a block":          {field: "|\n  {{ .secret }}\nEDIT  b", old: "", changed: "\n"},
+		"an anchor with a hidden name":     {before: "a: &{{ .secret }} EDIT", field: "*a"},
+
+		"a default that a hidden map may lack":     {field: `{{ (merge (fromYaml .secret) (dict "size" "EDIT")).size }}`},
+		"an entry that a hidden map may overwrite": {field: `{{ (mergeOverwrite (dict "size" "EDIT") (fromYaml .secret)).size }}`},
+		"a nested default":                         {field: `{{ (merge (deepCopy .open) (dict "web" (dict "zone" "EDIT"))).web.zone }}`},
+		"an entry under a hidden key":              {before: `{{ $m := dict "size" 1 }}{{ $_ := set $m .secret "EDIT" }}`, field: "{{ $m.size }}"},
+		"the keys of a map":                        {field: `{{ keys (dict "EDIT" .secret) }}`},
+		"an element before a hidden break":         {field: `{{ range list 1 "EDIT" }}{{ . }}{{ if $.on }}{{ break }}{{ end }}{{ end }}`},
+		"the text for an empty collection":         {field: `{{ range fromYaml .secret }}x{{ else }}EDIT{{ end }}`},
 
 		"a key that is left out of a hidden map": {field: `{{ omit .open "EDIT" | toYaml | nindent 2 }}`},
 
@@ -138,7 +159,7 @@ func TestAnEditThatCanReachAFieldIsSeen(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if test.old == "" {
+			if test.old+test.changed == "" {
 				test.old, test.changed = "a", "b"
 			}
 			text := "kind: A\n" + test.before + "\nv: " + test.field + "\n"
@@ -164,7 +185,18 @@ func TestAnEditThatCannotReachAFieldIsNot(t *testing.T) {
 			`{{ range .open }}{{ if not $.cache }}{{ $_ := set $ "cache" dict }}{{ end }}{{ $_ := set $.cache "size" "EDIT" }}{{ end }}{{ $_ := set .cache "size" 1 }}`,
 			"{{ .cache.size }}",
 		},
-		"another anchor": {"a: &a {{ .secret }}\nb: &b EDIT", "*a"},
+		"a default of a key that is set":  {"", `{{ (merge (dict "size" "large") (fromYaml .secret) (dict "size" "EDIT")).size }}`},
+		"a default of an encrypted text":  {"", `{{ .secret | b64enc | default "EDIT" }}`},
+		"an entry that is overwritten":    {"", `{{ (mergeOverwrite (dict "size" "EDIT") (dict "size" .secret)).size }}`},
+		"a default that the map fills":    {"", `{{ (merge (dict "size" .secret) (dict "size" "EDIT")).size }}`},
+		"a branch that fails":             {`{{ $v := 1 }}{{ if .on }}{{ $v = "EDIT" }}{{ fail "no" }}{{ end }}`, "{{ $v }}"},
+		"a branch that another excludes":  {"", `{{ if .on }}{{ if not .on }}EDIT{{ end }}{{ end }}x`},
+		"a part of a condition that held": {"", `{{ if and .on .open.more }}{{ if not .on }}EDIT{{ end }}{{ end }}x`},
+		"another element of a list":       {"", `{{ first (list .secret "EDIT") }}`},
+		"the keys of a map with a secret": {"", `{{ len (dict "a" .secret "b" "EDIT") }}`},
+		"a sibling in a branch":           {"{{- if not .on }}\na: EDIT\n{{- end }}", "1"},
+		"an anchor in a block of text":    {"a: &a 1\nb: |\n  &a {{ .secret }}EDIT", "*a"},
+		"another anchor":                  {"a: &a {{ .secret }}\nb: &b EDIT", "*a"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := "kind: A\n" + test.before + "\nv: " + test.field + "\n"
