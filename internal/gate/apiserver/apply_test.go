@@ -111,3 +111,16 @@ func TestTransportRefusesRealWrites(t *testing.T) {
 	_, err := client.Post(server.URL, "application/json", nil) //nolint:bodyclose // there is no response
 	require.ErrorContains(t, err, "not a dry run")
 }
+
+// The client has no server, so a request would fail the test.
+func TestDryRunSkipsAnObjectThatIsCreatedUnderANewName(t *testing.T) {
+	const pool = "apiVersion: infrastructure.cluster.x-k8s.io/v1\nkind: AcmeMachinePool\nmetadata: {name: a}\nspec: {zone: %s}\n"
+	change := Change{
+		Desired: parse(t, fmt.Sprintf(pool, "b")), Base: parse(t, fmt.Sprintf(pool, "a")),
+		Renamed: func(*checks.Object) bool { return true },
+	}
+	out := Apply(change, crd.NewCatalog(parse(t, definition).All()))
+	require.NoError(t, new(Client).DryRun(t.Context(), change, &out))
+	assert.Empty(t, out.Rejected)
+	assert.Empty(t, out.Result.NotEvaluated)
+}
