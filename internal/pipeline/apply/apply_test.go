@@ -1,71 +1,97 @@
 package apply_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 )
 
 func TestActions(t *testing.T) {
-	const (
-		none      = "-- pools/README.md --\n"
-		finalizer = ", finalizers: [resources-finalizer.argocd.argoproj.io]"
-		chart     = "-- pools/Chart.yaml --\n{apiVersion: v2, name: pools, version: 1.0.0}\n"
-	)
-	unit := func(gk checks.GroupKind, metadata, spec string) string {
-		return none + "-- unit.yaml --\n" + pipelinetest.Object(gk, metadata, spec)
-	}
-	flux := func(spec string) string { return unit(manifest.Kustomization, "name: u", "path: pools, "+spec) }
-	argo := func(metadata, policy string) string {
-		return unit(manifest.Application, "name: u"+metadata, "source: {path: pools, directory: {recurse: true}}, syncPolicy: {"+policy+"}")
-	}
-	release := func(spec string) string {
-		return chart + unit(manifest.HelmRelease, "name: u", "chart: {spec: {chart: pools}}, "+spec)
-	}
-	pool := func(annotations, image string) string {
-		return "-- pools/templates/pool.yaml --\n" + pipelinetest.Object(pipelinetest.Pool, "name: a, namespace: team, annotations: {"+annotations+"}", "image: "+image)
-	}
-	old, edited, pruning := pool("", "a"), pool("", "b"), flux("prune: true")
-	namespace := "-- pools/namespace.yaml --\n" + pipelinetest.Object(manifest.Namespace, "name: team", "")
-	crd := "-- pools/crd.yaml --\n" + pipelinetest.Object(manifest.CRD, "name: machinedeployments.cluster.x-k8s.io", "group: cluster.x-k8s.io, names: {kind: MachineDeployment}")
+	actions{
+		"a new object is created":              {edit(pruning, pruning+old), apply.Create, ""},
+		"an edited object is updated":          {edit(pruning+old, pruning+edited), apply.Update, ""},
+		"an equal object is left alone":        {edit(pruning+old, pruning+old), apply.Unchanged, ""},
+		"an edit without a controller counts":  {edit(old, edited), apply.Update, ""},
+		"the cluster already has the edit":     {edit(pruning+old, pruning+edited, stored(edited)), apply.Unchanged, ""},
+		"the cluster differs from both sides":  {edit(pruning+old, pruning+old, stored(edited)), apply.Update, ""},
+		"the cluster already has a new object": {edit(pruning, pruning+edited, stored(old)), apply.Update, ""},
+		"the base counts if a dump lacks it":   {edit(pruning+old, pruning+edited, stored(addOn)), apply.Update, ""},
+
+		"the first of two units prunes":  {edit(pruning+secondFlux("prune: false")+old, pruning+secondFlux("prune: false")), apply.Delete, "default/u"},
+		"the second of two units prunes": {edit(notPruning+secondFlux("prune: true")+old, notPruning+secondFlux("prune: true")), apply.Delete, "default/v"},
+		"the first of two that prune is named": {
+			edit(pruning+secondFlux("prune: true")+old, pruning+secondFlux("prune: true")), apply.Delete, "default/u",
+		},
+	}.run(t)
+}
+
+func TestChanges(t *testing.T) {
 	for name, c := range map[string]struct {
-		before, after string
-		want          apply.Action
+		outcome apply.Outcome
+		want    bool
 	}{
-		"new":                    {pruning, pruning + old, apply.Create},
-		"edited":                 {pruning + old, pruning + edited, apply.Update},
-		"no controller":          {old, none, apply.MayDelete},
-		"Flux prunes":            {pruning + old, pruning, apply.Delete},
-		"Flux stops pruning":     {pruning + old, flux("prune: false"), apply.Keep},
-		"Flux prune annotation":  {pruning + pool("kustomize.toolkit.fluxcd.io/prune: Disabled", "a"), pruning, apply.Keep},
-		"Flux unit removed":      {pruning + old, old, apply.Delete},
-		"Flux orphans":           {flux("prune: true, deletionPolicy: Orphan") + old, old, apply.Keep},
-		"Flux unit renamed":      {pruning + old, strings.Replace(pruning, "name: u", "name: v", 1) + old, apply.MayDelete},
-		"Flux ignores the field": {pruning + old, flux("ignore: [{paths: [/spec/image]}]") + edited, apply.Unchanged},
-		"Namespace pruned":       {pruning + old + namespace, pruning + old, apply.Delete},
-		"CRD pruned":             {pruning + old + crd, pruning + old, apply.Delete},
-		"Argo CD prunes":         {argo("", "") + old, argo("", "automated: {prune: true}"), apply.Delete},
-		"Argo CD does not prune": {argo("", "") + old, argo("", "automated: {}"), apply.Keep},
-		"Argo CD manual sync":    {argo("", "") + old, argo("", ""), apply.MayDelete},
-		"Argo CD cascades":       {argo(finalizer, "") + old, old, apply.Delete},
-		"Argo CD no finalizer":   {argo("", "") + old, old, apply.Keep},
-		"Argo CD replaces":       {argo("", "") + old, argo("", "syncOptions: [Force=true, Replace=true]") + edited, apply.Recreate},
-		"Helm deletes":           {release("") + old, release(""), apply.Delete},
-		"Helm keeps":             {release("") + pool("helm.sh/resource-policy: keep", "a"), release(""), apply.Keep},
-		"Helm release renamed":   {release("") + old, release("releaseName: other") + old, apply.Recreate},
+		"unchanged":                   {apply.Outcome{Action: apply.Unchanged}, false},
+		"absent from a partial input": {apply.Outcome{Action: apply.Absent}, false},
+		"created":                     {apply.Outcome{Action: apply.Create}, true},
+		"kept":                        {apply.Outcome{Action: apply.Keep}, true},
+		"deleted":                     {apply.Outcome{Action: apply.Delete}, true},
+		"unchanged, but in doubt":     {apply.Outcome{Doubt: "a value is hidden"}, true},
 	} {
-		options := pipelinetest.Options()
-		sides := target.Compare(pipelinetest.Units(t, options, c.after), pipelinetest.Units(t, options, c.before), false)
-		assert.Equal(t, []apply.Action{c.want}, lists.Pick(apply.All(sides, apply.Options{Unowned: apply.MayDelete}), func(o *apply.Outcome) (apply.Action, bool) {
-			return o.Action, o.GroupKind == pipelinetest.Pool
-		}), name)
+		t.Run(name, func(t *testing.T) { assert.Equal(t, c.want, c.outcome.Changes()) })
 	}
+}
+
+func TestANewObjectMayExistAlready(t *testing.T) {
+	const exists = "it may exist already: Kustomization default/u could not be rendered in the base"
+	latent := hasGap(render.Gap{Reason: "a file is not listed", Cause: render.Latent})
+	otherPart := hasGap(render.Gap{Reason: "a plugin is not run"})
+	texts{
+		"the base rendered":                  {edit(pruning, pruning+old), ""},
+		"the unit is new":                    {edit(folders, pruning+old), ""},
+		"only the base lacks a part":         {edit(pruning, pruning+old, inBase("u", missingPart)), exists},
+		"only the head lacks a part":         {edit(pruning, pruning+old, inHead("u", missingPart)), ""},
+		"both sides lack the same part":      {edit(pruning, pruning+old, inBase("u", missingPart), inHead("u", missingPart)), ""},
+		"the sides lack different parts":     {edit(pruning, pruning+old, inBase("u", missingPart), inHead("u", otherPart)), exists},
+		"a latent gap leaves out no objects": {edit(pruning, pruning+old, inBase("u", latent)), ""},
+	}.run(t, doubt)
+}
+
+func TestAMissingComponentMayExplainADifference(t *testing.T) {
+	component := hasGap(render.Gap{Reason: "a component", Err: kustomization.ErrComponentOmitted})
+	excluded := hasGap(render.Gap{Reason: "a component", Err: kustomization.ErrComponentOmitted, Excluded: true})
+	for name, c := range map[string]struct {
+		change change
+		want   apply.Action
+		doubt  string
+	}{
+		"only the head lacks it": {
+			edit(pruning+old, pruning+edited, inHead("u", component)), apply.Unchanged, "a component of Kustomization default/u is not available",
+		},
+		"nothing differs":             {edit(pruning+old, pruning+old, inHead("u", component)), apply.Unchanged, ""},
+		"both sides lack it":          {edit(pruning+old, pruning+edited, inHead("u", component), inBase("u", component)), apply.Update, ""},
+		"it is declared unrelated":    {edit(pruning+old, pruning+edited, inHead("u", excluded)), apply.Update, ""},
+		"the part is not a component": {edit(pruning+old, pruning+edited, inHead("u", missingPart)), apply.Update, ""},
+		"the unit is new":             {edit(folders, pruning+edited, stored(old), inHead("u", component)), apply.Update, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := c.change.outcome(t)
+			assert.Equal(t, c.want, o.Action)
+			assert.Equal(t, c.doubt, o.Doubt)
+		})
+	}
+}
+
+func TestWhatARemovedObjectLooksLikeAfterwards(t *testing.T) {
+	patching := flux("prune: false, patches: [{target: {kind: MachineDeployment}, patch: '- {op: add, path: /spec/zone, value: east}'}]")
+	texts{
+		"a deleted object has no manifest":           {edit(pruning+old, pruning), ""},
+		"a kept object stays as it was":              {edit(notPruning+old, notPruning), "spec: {image:old}"},
+		"an edit of its remaining file may reach it": {edit(argo("")+old, edited), "spec: {image:new}"},
+		"a file with variables is not the object":    {edit(argo("")+old, pool("image: '${IMAGE}'")), "spec: {image:old}"},
+		"a file without its patches is not either":   {edit(patching+old, edited), "spec: {image:old,zone:east}"},
+	}.run(t, appliedSpec)
 }

@@ -149,3 +149,36 @@ func TestAKeptPoolSaysWhatWouldDeleteIt(t *testing.T) {
 		assert.Contains(t, outcome.DeletedLaterBy(), want)
 	}
 }
+
+func TestSyncsOutdated(t *testing.T) {
+	const fleet = "sourceRef: {kind: GitRepository, name: fleet}, "
+	child := func(spec string) string { return root(fleet) + flux(spec) }
+	dependent := func(entry string) string { return child(fleet + "dependsOn: [{" + entry + "}]") }
+	withSource := func(ref string) string { return child("dependsOn: [{name: root}], sourceRef: {" + ref + "}") }
+	for name, c := range map[string]struct {
+		files string
+		want  bool
+	}{
+		"a Kustomization without a parent":     {pruning, true},
+		"one that does not wait":               {child(fleet), true},
+		"one that is suspended":                {child(fleet + "suspend: true"), false},
+		"one that depends on its parent":       {dependent("name: root"), false},
+		"the same, with the namespace written": {dependent("name: root, namespace: default"), false},
+		"one that depends on another unit":     {dependent("name: other"), true},
+		"one that depends on a namesake":       {dependent("name: root, namespace: other"), true},
+		"readyExpr ends the revision check":    {dependent("name: root, readyExpr: 'true'"), true},
+		"its source has another name":          {withSource("kind: GitRepository, name: other"), true},
+		"its source has another namespace":     {withSource("kind: GitRepository, name: fleet, namespace: other"), true},
+		"its source's namespace is written":    {withSource("kind: GitRepository, name: fleet, namespace: default"), false},
+		"its parent is an Application":         {file("root.yaml", application("root", "units", "")) + flux("dependsOn: [{name: root}]"), true},
+		"a HelmRelease":                        {release(""), true},
+		"a suspended HelmRelease":              {release("suspend: true"), false},
+		"an Application":                       {argo(""), true},
+		"a FluxInstance syncs nothing itself":  {unit(manifest.FluxInstance, "name: u", "sync: {kind: GitRepository, path: pools}"), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			sides, _ := edit(c.files, c.files).decide(t)
+			assert.Equal(t, c.want, apply.SyncsOutdated(named(t, sides.Base, "u")))
+		})
+	}
+}

@@ -1,47 +1,147 @@
 package target_test
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-func TestCompare(t *testing.T) {
-	pool := func(dir, image string) string {
-		return "-- " + dir + "/pool.yaml --\n" + pipelinetest.Object(pipelinetest.Pool, "name: a", "image: "+image)
-	}
-	application := func(cluster string) string {
-		return pipelinetest.Object(manifest.Application, "name: "+cluster, "source: {path: pools}, destination: {name: "+cluster+"}")
-	}
-	flux := func(dir, pools string) string {
-		return "-- " + dir + "/sync.yaml --\n" + pipelinetest.Object(manifest.Kustomization, "name: flux-system", "path: "+dir) +
-			pipelinetest.Object(manifest.Kustomization, "name: pools", "path: "+pools)
-	}
-	apps := "-- apps.yaml --\n" + application("east") + application("west")
-	listed := pool("app/pools", "x") + "-- app/pools/kustomization.yaml --\nresources: [pool.yaml]\n-- app/kustomization.yaml --\n"
+func TestKeyContains(t *testing.T) {
+	type key = target.Key
 	for name, c := range map[string]struct {
-		before, after string
-		want          []string
+		outer, inner key
+		want         bool
 	}{
-		"a moved folder":         {pool("a", "x"), pool("b", "z"), []string{" [x] [z]"}},
-		"two environments":       {pool("eu", "x") + pool("us", "z"), pool("eu", "x"), []string{"eu [x] [x]", "us [z] []"}},
-		"a renamed environment":  {pool("eu", "x") + pool("us", "z"), pool("eu", "x") + pool("america", "w"), []string{"eu [x] [x]", "america [z] [w]"}},
-		"a new copy":             {pool("eu", "x"), pool("eu", "x") + pool("us", "z"), []string{" [x] [x z]"}},
-		"a second installation":  {pool("pools", "x") + flux("hub", "pools"), pool("pools", "z") + flux("hubs/eu", "pools") + flux("hubs/dev", "none"), []string{"hubs/eu [x] [z]"}},
-		"two destinations":       {apps + pool("pools", "x"), apps + pool("pools", "z"), []string{"east [x] [z]", "west [x] [z]"}},
-		"taken out of resources": {listed + "resources: [pools]", listed + "resources: []", []string{" [x] []"}},
+		"itself":                          {key{Folder: "eu"}, key{Folder: "eu"}, true},
+		"an environment inside it":        {key{Folder: "eu"}, key{Folder: "eu/west"}, true},
+		"not the environment around it":   {key{Folder: "eu/west"}, key{Folder: "eu"}, false},
+		"not a folder with a longer name": {key{Folder: "eu"}, key{Folder: "europe"}, false},
+		"no folder contains every folder": {key{}, key{Folder: "eu"}, true},
+		"the same within a destination":   {key{Destination: "east"}, key{Destination: "east", Folder: "eu"}, true},
+		"not another destination":         {key{}, key{Destination: "east"}, false},
 	} {
-		options := pipelinetest.Options()
-		entries := target.Compare(pipelinetest.Units(t, options, c.after), pipelinetest.Units(t, options, c.before), false).Entries
-		image := func(m target.Member) string { return m.Get("spec", "image").Text() }
-		assert.ElementsMatch(t, c.want, lists.Pick(entries, func(e *target.Entry) (string, bool) {
-			return fmt.Sprint(e.Target, lists.Map(e.Base, image), lists.Map(e.Head, image)), e.GroupKind == pipelinetest.Pool
-		}), name)
+		t.Run(name, func(t *testing.T) { assert.Equal(t, c.want, c.outer.Contains(c.inner)) })
 	}
+}
+
+func TestMayHidePools(t *testing.T) {
+	const flux, set = "Kustomization", "ApplicationSet"
+	for name, c := range map[string]struct {
+		kind string
+		gaps []render.Gap
+		want bool
+	}{
+		"a unit without gaps":                  {flux, nil, false},
+		"a part that may hold anything":        {flux, []render.Gap{{}}, true},
+		"a part that is declared unrelated":    {flux, []render.Gap{{Excluded: true}}, false},
+		"a part whose objects are listed":      {flux, []render.Gap{{Extent: render.OnlyListed}}, false},
+		"a part that reaches no cluster":       {flux, []render.Gap{{Extent: render.NothingApplied}}, false},
+		"a missing part that changes fields":   {flux, []render.Gap{{Extent: render.OnlyFields}}, true},
+		"a latent part that changes fields":    {flux, []render.Gap{{Cause: render.Latent, Extent: render.OnlyFields}}, false},
+		"the same in an ApplicationSet":        {set, []render.Gap{{Cause: render.Latent, Extent: render.OnlyFields}}, true},
+		"a latent part that may hold anything": {flux, []render.Gap{{Cause: render.Latent}}, true},
+		"one harmful gap after a harmless one": {flux, []render.Gap{{Excluded: true}, {}}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			assert.Equal(t, c.want, target.MayHidePools(&render.Unit{ID: render.ID{Kind: c.kind}, Gaps: c.gaps}))
+		})
+	}
+}
+
+func TestAUnitIsChangedOrInScope(t *testing.T) {
+	type unit = render.Unit
+	for name, c := range map[string]struct {
+		unit, peer       *unit
+		changed, inScope bool
+	}{
+		"without a peer":             {unit: &unit{}, changed: true},
+		"selected, without a peer":   {unit: &unit{Selected: true}, changed: true, inScope: true},
+		"with the same inputs":       {unit: &unit{Digest: "a"}, peer: &unit{Digest: "a"}},
+		"with other inputs":          {unit: &unit{Digest: "a"}, peer: &unit{Digest: "b"}, changed: true},
+		"selected on this side":      {unit: &unit{Selected: true}, peer: &unit{}, inScope: true},
+		"selected on the other side": {unit: &unit{}, peer: &unit{Selected: true}, inScope: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := &target.Unit{Unit: c.unit}
+			if c.peer != nil {
+				u.Peer = &target.Unit{Unit: c.peer}
+			}
+			assert.Equal(t, c.changed, u.Changed(), "changed")
+			assert.Equal(t, c.inScope, u.InScope(), "in scope")
+		})
+	}
+}
+
+func TestAUnitFindsItsPeer(t *testing.T) {
+	type unit struct {
+		kind, name, home, digest, destination string
+		installation                          bool
+	}
+	build := func(u unit) *render.Unit {
+		return &render.Unit{ID: render.ID{Kind: u.kind, Name: u.name}, Home: u.home, Digest: u.digest, Destination: u.destination, Bootstrap: u.installation}
+	}
+	head := unit{name: "u", home: "eu", digest: "new"}
+	// Each of these says how a unit of the base differs from head.
+	var (
+		edited      = unit{name: "u", home: "eu", digest: "old"}
+		moved       = unit{name: "u", home: "us", digest: "new"}
+		renamed     = unit{name: "v", home: "us", digest: "new"}
+		movedEdited = unit{name: "u", home: "us", digest: "old"}
+		redirected  = unit{name: "u", home: "eu", digest: "new", destination: "east"}
+	)
+	for name, c := range map[string]struct {
+		base []unit
+		want *unit
+	}{
+		"an equal unit before an edited one":       {[]unit{edited, head}, &head},
+		"an edited unit before a moved one":        {[]unit{moved, edited}, &edited},
+		"the same inputs before the same name":     {[]unit{movedEdited, renamed}, &renamed},
+		"the same destination before another":      {[]unit{redirected, movedEdited}, &movedEdited},
+		"another destination as the last resort":   {[]unit{redirected}, &redirected},
+		"not another name with other inputs":       {[]unit{{name: "v", home: "eu", digest: "old"}}, nil},
+		"not another kind":                         {[]unit{{kind: "HelmRelease", name: "u", home: "eu", digest: "new"}}, nil},
+		"not the same inputs in another cluster":   {[]unit{{name: "v", home: "eu", digest: "new", destination: "east"}}, nil},
+		"not the same name in another environment": {[]unit{{name: "u", home: "us", digest: "new", installation: true}, {name: "w", home: "eu", installation: true}}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			base := lists.Map(c.base, build)
+			u := target.Compare([]*render.Unit{build(head)}, base, false).Head[0]
+			if c.want == nil {
+				assert.Nil(t, u.Peer)
+				return
+			}
+			require.NotNil(t, u.Peer)
+			assert.Equal(t, build(*c.want), u.Peer.Unit)
+			assert.Same(t, u, u.Peer.Peer)
+		})
+	}
+}
+
+func TestAUnitHasAtMostOnePeer(t *testing.T) {
+	alike := func(name string) *render.Unit {
+		return &render.Unit{ID: render.ID{Name: name}, Home: ".", Digest: "same"}
+	}
+	c := target.Compare([]*render.Unit{alike("a"), alike("b"), alike("c")}, []*render.Unit{alike("x"), alike("y")}, false)
+	assert.Same(t, c.Base[0], c.Head[0].Peer)
+	assert.Same(t, c.Base[1], c.Head[1].Peer)
+	assert.Nil(t, c.Head[2].Peer)
+}
+
+func TestUnitsKnowTheirOwnerAndChildren(t *testing.T) {
+	parent := &render.Unit{Home: "."}
+	c := target.Compare([]*render.Unit{parent, {Home: ".", Parent: parent}, {Home: ".", Parent: parent}}, nil, false)
+	assert.Nil(t, c.Head[0].Owner)
+	assert.Same(t, c.Head[0], c.Head[1].Owner)
+	assert.Equal(t, c.Head[1:], c.Head[0].Children)
+}
+
+func TestTheStateOfOneClusterIsOneTarget(t *testing.T) {
+	head := pool("eu", "eu") + pool("pools", "east") + application("apps", "east", "pools", "east")
+	c := target.Compare(units(t, head), units(t, pool("dump", "stored")), true)
+	assert.Equal(t, []string{"[stored] -> [eu east]"}, outline(c))
 }
