@@ -3,6 +3,7 @@ package wait
 import (
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -15,10 +16,13 @@ type display struct {
 	rows int
 }
 
+const eraseRowAbove = "\x1b[A\x1b[2K"
+
 // clear removes the block. It does nothing without a display.
 func (d *display) clear() {
 	if d != nil && d.rows > 0 {
-		fmt.Fprintf(d.out, "\r\x1b[%dA\x1b[J", d.rows)
+		// Row by row, because tmux keeps a copy of a screen that is erased from its top.
+		fmt.Fprint(d.out, "\r"+strings.Repeat(eraseRowAbove, d.rows))
 		d.rows = 0
 	}
 }

@@ -112,5 +112,5 @@ func TestDisplayFitsTheScreen(t *testing.T) {
 	}
 	out.Reset()
 	d.clear()
-	assert.Equal(t, fmt.Sprintf("\r\x1b[%dA\x1b[J", len(rows)), out.String())
+	assert.Equal(t, "\r"+strings.Repeat(eraseRowAbove, len(rows)), out.String())
 }
