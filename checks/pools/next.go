@@ -38,7 +38,7 @@ func (p *Pool) next() []string {
 		}
 		return p.remaining()
 	case Scaling:
-		return append(p.coming(), fmt.Sprintf("the controller continues until %d machines are available", deref(p.Rollout.Desired)))
+		return append(p.coming(), "the controller continues until "+are(deref(p.Rollout.Desired))+" available")
 	case Undetermined:
 		return nil
 	}

@@ -44,7 +44,11 @@ func (r *Report) summary() string {
 	case r.Assessment.Health == Healthy:
 		return text + " and up to date."
 	case c.UpToDate != nil && c.Total != nil && *c.UpToDate < *c.Total:
-		return fmt.Sprintf("%s; %d up to date, %d outdated.", text, *c.UpToDate, *c.Total-*c.UpToDate)
+		text += "; "
+		if *c.Total > max(*c.Desired, *c.Available) { // during a surge, the parts add up to neither
+			text += fmt.Sprintf("%d exist: ", *c.Total)
+		}
+		return fmt.Sprintf("%s%d up to date, %d outdated.", text, *c.UpToDate, *c.Total-*c.UpToDate)
 	}
 	return text + "."
 }
