@@ -34,6 +34,8 @@ type fnInvocation struct {
 	args  []string
 	spec  map[string]any
 	items []*yaml.Node
+	// input is the file or folder that is being read.
+	input string
 }
 
 func (c *fnInvocation) resourceList(t *testing.T) []byte {
@@ -111,6 +113,7 @@ func asFunction(args []string) (*fnInvocation, error) {
 		return nil, fmt.Errorf("the function has no %v", command)
 	}
 	for _, name := range *files {
+		call.input = name
 		if err := filepath.WalkDir(name, call.addFile); err != nil {
 			return nil, err
 		}
@@ -157,7 +160,7 @@ func (c *fnInvocation) addFile(name string, entry fs.DirEntry, err error) error 
 			return err
 		}
 		switch item := document.Content[0]; {
-		case deliversFolder(item):
+		case c.deliversFolder(item):
 			return fmt.Errorf("%s delivers a folder, which items do not have", name)
 		case item.Kind == yaml.MappingNode:
 			c.items = append(c.items, item)
@@ -167,8 +170,8 @@ func (c *fnInvocation) addFile(name string, entry fs.DirEntry, err error) error 
 	}
 }
 
-// deliversFolder reports whether an object is a Flux Kustomization whose path is in the working directory.
-func deliversFolder(item *yaml.Node) bool {
+// deliversFolder reports whether an object is a Flux Kustomization whose path is in the input.
+func (c *fnInvocation) deliversFolder(item *yaml.Node) bool {
 	var object struct {
 		APIVersion string `yaml:"apiVersion"`
 		Spec       struct{ Path string }
@@ -176,7 +179,7 @@ func deliversFolder(item *yaml.Node) bool {
 	if item.Decode(&object) != nil || !strings.HasPrefix(object.APIVersion, "kustomize.toolkit.fluxcd.io/") {
 		return false
 	}
-	_, err := os.Stat(filepath.Join(".", object.Spec.Path))
+	_, err := os.Stat(filepath.Join(c.input, object.Spec.Path))
 	return err == nil
 }
 
