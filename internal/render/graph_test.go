@@ -2,11 +2,14 @@ package render_test
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -105,4 +108,57 @@ func TestAGapIsTheWorstUnlessItSaysOtherwise(t *testing.T) {
 	assert.Equal(t, render.AnyObjects, gap.Extent)
 	assert.False(t, (&render.Unit{Gaps: []render.Gap{gap}}).Rendered())
 	assert.True(t, (&render.Unit{Gaps: []render.Gap{{Cause: render.Latent}}}).Rendered())
+}
+
+func TestWhichUnitsAreRenderedAtOnce(t *testing.T) {
+	for name, tc := range map[string]struct {
+		content                    manifest.Content
+		remote, valuesNeeded, want bool
+	}{
+		"one that may define units":            {content: manifest.Definitions, want: true},
+		"not if that takes a download":         {content: manifest.Definitions, remote: true},
+		"not one with only pools":              {content: manifest.Machines, valuesNeeded: true},
+		"one with values, if a unit needs any": {content: manifest.Values, valuesNeeded: true, want: true},
+		"not one with values that none needs":  {content: manifest.Values},
+		"not one with values in a download":    {content: manifest.Values, valuesNeeded: true, remote: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := repository{files: file("u.yaml", probe), plan: func(r *render.Recipe) {
+				r.Content, r.Remote = tc.content, tc.remote
+				if tc.valuesNeeded {
+					r.Find(sizes)
+				}
+			}}.graph(t)
+			assert.Equal(t, tc.want, !named(t, g.Units(), "probe").Pending)
+		})
+	}
+}
+
+func TestReleasesFailTogetherOnlyIfTheFirstTwoExceedALimit(t *testing.T) {
+	for name, tc := range map[string]struct {
+		errs map[string]error
+		want bool
+	}{
+		"both exceed one":             {map[string]error{"a": tree.ErrLimit, "b": tree.ErrLimit}, true},
+		"only one does":               {map[string]error{"a": tree.ErrLimit}, false},
+		"both fail for other reasons": {map[string]error{"a": os.ErrInvalid, "b": os.ErrInvalid}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			files := file("u.yaml", fluxUnit("probe, namespace: a", ""), fluxUnit("probe, namespace: b", ""), fluxUnit("probe, namespace: c", ""))
+			all := repository{files: files, plan: func(r *render.Recipe) {
+				r.UseChart(download("a"))
+				if err := tc.errs[r.Definition().Namespace]; err != nil {
+					r.AddGap(render.Gap{Err: err})
+				}
+			}}.rendered(t)
+			third := all[len(all)-1]
+			require.Equal(t, "c", third.Namespace)
+			assert.Equal(t, tc.want, !third.Rendered())
+		})
+	}
+}
+
+func TestAUnitThatRedefinesItsPathIsFollowed(t *testing.T) {
+	files := file("flux.yaml", fluxUnit("u", "path: ./first")) + file("first/u.yaml", fluxUnit("u", "path: ./pools, targetNamespace: team")) + file("pools/a.yaml", anyPool)
+	assert.Equal(t, []string{"team/workers {replicas:1}"}, pools(t, pipelinetest.Options(), files))
 }

@@ -89,3 +89,18 @@ func TestWhichFieldsCanReplaceMachines(t *testing.T) {
 		assert.Equal(t, want, render.AffectsMachines(manifest.Keys(field)), field)
 	}
 }
+
+func TestAnApprovalDoesNotChangeWhatItApproves(t *testing.T) {
+	approving := func(kind, value string) string {
+		return core(kind, "name: "+value+", labels: {"+manifest.ApprovalLabel+": 'true'}", "")
+	}
+	files := file("flux.yaml", fluxUnit("u", "path: ./pools")) +
+		file("pools/approval.yaml", approving("ConfigMap", "alone")) +
+		file("pools/approval-and-more.yaml", approving("ConfigMap", "mixed"), variable("1")) +
+		file("pools/approval-secret.yaml", approving("Secret", "wrong-kind"))
+	pipelinetest.RunEdits(t, pipelinetest.Options(), files, map[string]pipelinetest.Edit{
+		"a file of approvals":         {Old: "alone", New: "edited", Want: pipelinetest.KeepsBoth},
+		"a file with other objects":   {Old: "mixed", New: "edited", Want: pipelinetest.ChangesBoth},
+		"a Secret that has the label": {Old: "wrong-kind", New: "edited", Want: pipelinetest.ChangesBoth},
+	})
+}
