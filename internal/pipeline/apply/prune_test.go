@@ -50,7 +50,6 @@ func TestHelmPrunes(t *testing.T) {
 	actions{
 		"what the chart no longer has":       {removed(""), apply.Delete, "HelmRelease default/u " + prunes},
 		"not with the resource policy keep":  {removed(helmKeep), apply.Keep, doesNotPrune},
-		"whatever its case and spaces":       {removed("helm.sh/resource-policy: ' Keep '"), apply.Keep, doesNotPrune},
 		"despite kustomize-controller's key": {removed(fluxKey + "prune: disabled"), apply.Delete, prunes},
 	}.run(t)
 }
@@ -116,6 +115,7 @@ func TestAUnitIsRemoved(t *testing.T) {
 		"a HelmRelease":                         {removed(release(""), ""), apply.Delete, withObjects},
 		"a suspended HelmRelease":               {removed(release("suspend: true"), ""), apply.Keep, orphans},
 		"a HelmRelease whose object is kept":    {removed(release(""), helmKeep), apply.Keep, orphans},
+		"the same, in any case and with spaces": {removed(release(""), "helm.sh/resource-policy: ' Keep '"), apply.Keep, orphans},
 		"an Application with the finalizer":     {removed(argoWith(finalizer, ""), ""), apply.Delete, withObjects},
 		"an Application without it":             {removed(argo(""), ""), apply.Keep, orphans},
 		"an Application with another finalizer": {removed(argoWith("finalizers: [example.com/backup]", ""), ""), apply.Keep, orphans},
