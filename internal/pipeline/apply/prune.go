@@ -143,7 +143,7 @@ func cascades(u *target.Unit, o *checks.Object) bool {
 		policy := cmp.Or(spec.Find("deletionPolicy").Text(), "MirrorPrune")
 		return !fluxKeeps(o) && !manifest.True(spec.Find("suspend")) && policy != "Orphan" && (policy != "MirrorPrune" || spec.Find("prune").Text() != "false")
 	case manifest.HelmRelease:
-		return !helmKeeps(o) && !manifest.True(spec.Find("suspend"))
+		return !uninstallKeeps(o) && !manifest.True(spec.Find("suspend"))
 	case manifest.FluxInstance:
 		return false // the operator stops the controllers first
 	case manifest.Application:
@@ -170,7 +170,7 @@ func (options Options) handover(was target.Member, head []target.Member) (Action
 	if prunedOutdated(unit, o) == Delete {
 		return MayDelete, outdatedSync(unit)
 	}
-	if why := reinstalled(unit); why != "" && !helmKeeps(o) {
+	if why := reinstalled(unit); why != "" && !uninstallKeeps(o) {
 		return Recreate, why
 	}
 	if becomesHelmHook(was, head) && !helmKeeps(o) {

@@ -50,6 +50,7 @@ func TestHelmPrunes(t *testing.T) {
 	actions{
 		"what the chart no longer has":       {removed(""), apply.Delete, "HelmRelease default/u " + prunes},
 		"not with the resource policy keep":  {removed(helmKeep), apply.Keep, doesNotPrune},
+		"despite another spelling of that":   {removed("helm.sh/resource-policy: Keep"), apply.Delete, prunes},
 		"despite kustomize-controller's key": {removed(fluxKey + "prune: disabled"), apply.Delete, prunes},
 	}.run(t)
 }

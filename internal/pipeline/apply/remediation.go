@@ -42,7 +42,7 @@ func remediate(outcomes []*Outcome) {
 		}
 		uninstall := u.String() + " is uninstalled, because its remediation strategy is uninstall"
 		for _, o := range release {
-			if len(o.Old) == 0 || helmKeeps(o.Old[0]) {
+			if len(o.Old) == 0 || uninstallKeeps(o.Old[0]) {
 				continue
 			}
 			o.Uninstalls = "the upgrade is refused, so " + uninstall

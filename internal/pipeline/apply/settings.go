@@ -23,8 +23,17 @@ func fluxKeeps(o *checks.Object) bool {
 	return fluxSetting(o, "prune", "disabled") || fluxSetting(o, "reconcile", "disabled") || fluxSetting(o, "ssa", "Ignore")
 }
 
+const helmResourcePolicy = "helm.sh/resource-policy"
+
+// helmKeeps reports whether an object opts out of deletion by an upgrade, and by Argo CD.
 func helmKeeps(o *checks.Object) bool {
-	policy, _ := o.Annotation("helm.sh/resource-policy")
+	policy, _ := o.Annotation(helmResourcePolicy)
+	return policy == "keep"
+}
+
+// uninstallKeeps is helmKeeps for an uninstall. Only there does Helm ignore case and spaces.
+func uninstallKeeps(o *checks.Object) bool {
+	policy, _ := o.Annotation(helmResourcePolicy)
 	return strings.EqualFold(strings.TrimSpace(policy), "keep")
 }
 
