@@ -48,6 +48,7 @@ func annotated(key string) string {
 func TestObjectDispositions(t *testing.T) {
 	const workers = "spec: {workers: {machineDeployments: [{class: a, bootstrap: {templateRef: {name: one}}}"
 	const variables = "spec: {patches: [{enabledIf: '{{ .gpu }}'}], variables: [{name: a}"
+	const owned = "metadata: {name: a, ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, name: a}]}, "
 	const hostedCluster = "HostedCluster" + hosted + "spec: {platform: {type: AWS}, release: {image: 'r:4.20.1-multi'}, "
 	for name, c := range map[string]struct {
 		// old is empty for a creation, and new for a deletion.
@@ -143,6 +144,34 @@ func TestObjectDispositions(t *testing.T) {
 			cluster + "spec: {controlPlaneRef: {name: a}}", cluster + "spec: {controlPlaneRef: {name: b}}", objectChange{coverage: verdictInput}, Unaccounted, "controlPlaneRef",
 		},
 		"machine set scaled": {"MachineSet" + core + "spec: {replicas: 1}", "MachineSet" + core + "spec: {replicas: 2}", objectChange{}, NoEffect, "none of"},
+
+		"new, and read by a verdict":       {"", asg + one, objectChange{coverage: verdictInput}, Evaluated, "verdicts"},
+		"new, with a hidden value":         {"", asg + one, objectChange{doubt: "it is encrypted"}, Unaccounted, "encrypted"},
+		"new template with a hidden value": {"", template + one, objectChange{doubt: "it is encrypted"}, NoEffect, "new"},
+		"new node configuration":           {"", "ConfigMap v1 data: {a: b}", objectChange{relation: configuresNodes, doubt: "it is encrypted"}, NoEffect, "new"},
+		"template deleted under a verdict": {template + one, "", objectChange{coverage: verdictInput}, Evaluated, "verdicts"},
+		"deleted, users filtered":          {asg + one, "", objectChange{users: excludedUsers}, Excluded, "selection"},
+		"unused bootstrap config deleted":  {config + one, "", objectChange{}, NoEffect, "no pool"},
+		"tags without pools in a cluster": {
+			network + "spec: {additionalTags: {a: b}}", network + "spec: {additionalTags: {a: c}}", objectChange{base: clusterBase}, NoEffect, "none of",
+		},
+		"network field that a controller filled in": {
+			network + "metadata: {name: a, resourceVersion: '1'}, spec: {size: 1, additionalTags: {a: b}}", network + "spec: {size: 1, additionalTags: {a: c}}",
+			objectChange{base: clusterBase}, NoEffect, "none of",
+		},
+		"unknown network field in a cluster": {
+			network + "metadata: {name: a, resourceVersion: '1'}, " + one, network + two, objectChange{base: clusterBase}, Unaccounted, "size",
+		},
+		"network of a cluster":       {cluster + "spec: {clusterNetwork: {apiServerPort: 1}}", cluster + "spec: {clusterNetwork: {apiServerPort: 2}}", objectChange{}, NoEffect, "none of"},
+		"first variables of a class": {class + "spec: {}", class + "spec: {variables: [{name: a}]}", objectChange{}, NoEffect, "none of"},
+		"new field of a variable":    {class + variables + "]}", class + strings.Replace(variables, "name: a", "name: a, required: true", 1) + "]}", objectChange{}, Unaccounted, "no Cluster"},
+		"machine set with an owner": {
+			"MachineSet" + core + owned + "spec: {template: {spec: {version: a}}}", "MachineSet" + core + owned + "spec: {template: {spec: {version: b}}}", objectChange{}, Unaccounted, "version",
+		},
+		"annotation without a domain":    {product + one, product + annotated("rotate"), objectChange{}, NoEffect, "metadata"},
+		"annotation of a similar domain": {product + one, product + annotated("notcozystack.io/rotate"), objectChange{}, NoEffect, "metadata"},
+		"two dumps of a class":           {class + one, class + two, objectChange{recorded: true}, Unaccounted, "no Cluster"},
+		"two dumps of a product":         {product + one, product + two, objectChange{recorded: true, relation: "it makes machines"}, Unaccounted, "spec.size"},
 
 		"pull secret":  {hostedCluster + "pullSecret: {name: a}}", hostedCluster + "pullSecret: {name: b}}", objectChange{}, Unaccounted, "no pool"},
 		"channel":      {hostedCluster + "channel: a}", hostedCluster + "channel: b}", objectChange{}, NoEffect, "none of"},

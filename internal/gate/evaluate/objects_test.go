@@ -1,0 +1,56 @@
+package evaluate_test
+
+import "testing"
+
+func TestTheUsersOfAChangedObject(t *testing.T) {
+	larger := func(manifests string) sides { return replacing(synced(manifests, ""), "m5.large", "m5.xlarge") }
+	const noUsers = "no pool that uses it was found"
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"their verdicts cover it":    {change: larger(machinePool + instances), blocked: notAllowed, says: "evaluated: AWSMachinePool fleet/instances"},
+		"without any, it blocks":     {change: larger(instances), blocked: noUsers},
+		"a new one does not count":   {change: sides{synced(instances, ""), larger(machinePool + instances).after}, blocked: noUsers},
+		"unselected ones exclude it": {change: larger(machinePool + instances), option: leavingOut("spot"), says: "excluded: AWSMachinePool fleet/instances: its users are outside the selection"},
+		"it is unselected itself":    {change: larger(instances), option: leavingOut("instances"), says: "excluded: AWSMachinePool fleet/instances: it is outside the selection"},
+		"a template of a class needs them": {
+			change:  replacing(synced(clusterClass+object(infrastructure, "DockerClusterTemplate", "network-1", "spec: {template: {spec: {loadBalancer: {imageTag: one}}}}"), ""), "imageTag: one", "imageTag: two"),
+			blocked: "DockerClusterTemplate fleet/network-1",
+		},
+		"a Cluster in another namespace is pointed out": {
+			change:  replacing(synced(clusterClass+with(topologyCluster, "vendor", "standard", "namespace: fleet", "namespace: team"), ""), "plane-1", "plane-2"),
+			blocked: "Cluster team/blog looks for a class of this name in namespace team",
+		},
+		"a Cluster of another class is not": {
+			change: replacing(synced(clusterClass+topologyCluster, ""), "plane-1", "plane-2"), blocked: "no Cluster that uses it was found", omits: "looks for a class",
+		},
+	})
+	input := file("pool.yaml", with(instances, "m5.large", "m5.xlarge"))
+	testScenarios(t, partialFolders, map[string]scenario{
+		"a dump shows that there are none": {change: sides{file("dump.yaml", stored(instances)), input}, says: "the cluster has no pool that uses it"},
+		"manifests do not":                 {change: sides{file("pool.yaml", instances), input}, blocked: noUsers},
+		"a dump supplies them":             {change: sides{file("dump.yaml", stored(instances)+stored(machinePool)), input}, blocked: notAllowed},
+	})
+}
+
+func TestWhetherANewObjectMayExist(t *testing.T) {
+	product := func(name string) string {
+		return file(name+".yaml", object("apps.cozystack.io/v1alpha1", "Kubernetes", name, "spec: {}"))
+	}
+	pools := file("pool.yaml", web)
+	testScenarios(t, partialFolders, map[string]scenario{
+		"it may if the base has none of its kind": {change: adding(pools, product("blog")), blocked: "it is not known whether it exists"},
+		"it does not if the base has others":      {change: adding(product("shop"), product("blog")), says: "it is new"},
+	})
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"it does not with --prune": {change: adding(pools, product("blog")), says: "it is new"},
+	})
+}
+
+func TestOnlyTheSecondDefinitionOfAnObjectChanges(t *testing.T) {
+	product := object("apps.cozystack.io/v1alpha1", "Kubernetes", "shop", "spec: {size: small}")
+	twice := func(second string) string {
+		return file("pools/a.yaml", product) + file("pools/b.yaml", second)
+	}
+	testScenarios(t, revisions, map[string]scenario{
+		"it blocks": {change: sides{twice(product), twice(with(product, "small", "large"))}, blocked: "Kubernetes fleet/shop"},
+	})
+}

@@ -1,0 +1,29 @@
+package evaluate_test
+
+import "testing"
+
+func TestAClassEditBesideUnrenderedUnits(t *testing.T) {
+	one, two := clusterClass+remoteRelease("red", ""), clusterClass+remoteRelease("red", "")+remoteRelease("blue", "")
+	edited := func(manifests string) sides { return replacing(reconciled(manifests, ""), "plane-1", "plane-2") }
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"one unit is approved by itself": {
+			change: edited(one), blocked: "it may hold Clusters of a ClusterClass that changes", says: "approvals needed: 1",
+		},
+		"several are one finding and one approval": {
+			change: edited(two), blocked: "ClusterClass standard changes, and 2 units that were not rendered", says: "approvals needed: 1",
+		},
+		"a unit that changes too needs its own": {
+			change: replacing(reconciled(two+remoteRelease("green", ""), ""), "plane-1", "plane-2", "1.0.0", "2.0.0"), blocked: "2 units that were not rendered", says: "approvals needed: 2",
+		},
+		"a harmless edit reaches none": {change: replacing(reconciled(two, ""), "  controlPlane: {", "  controlPlane: {metadata: {labels: {team: red}}, "), omits: "HelmRelease"},
+	})
+}
+
+func TestARenderedUnitIsListedIfItChanges(t *testing.T) {
+	fleet := released(web, "values: {note: one}") + synced(service, "")
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"only the changed one": {
+			change: replacing(fleet, "note: one", "note: two"), says: "evaluated: HelmRelease fleet/shop: its objects are compared", omits: "Application",
+		},
+	})
+}

@@ -1,0 +1,96 @@
+package evaluate
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+)
+
+func TestJoiningTheVerdictsOfTwoTargets(t *testing.T) {
+	type answer struct {
+		name, rolls string
+		scaledDown  int
+	}
+	verdicts := func(a answer) *Verdicts {
+		return &Verdicts{
+			Rollouts:  []rollout.Rollout{{Group: "cluster.x-k8s.io", Kind: "MachineDeployment", Cluster: a.name, Name: a.name, Rolls: rollout.Answer(a.rolls), ScaledDown: a.scaledDown}},
+			NodePools: []nodepools.Change{{Name: a.name, Rolls: nodepool.Answer(a.rolls), ScaledDown: a.scaledDown}},
+		}
+	}
+	stays, rolls, shrinks, another := answer{"web", "no", 0}, answer{"web", "yes", 0}, answer{"web", "no", 2}, answer{"gpu", "no", 0}
+	for name, c := range map[string]struct {
+		east, west answer
+		want       []answer
+	}{
+		"different pools are sorted":        {stays, another, []answer{another, stays}},
+		"an unaffected pool is listed once": {stays, stays, []answer{stays}},
+		"a rollout hides its namesake":      {stays, rolls, []answer{rolls}},
+		"so does a scale-down":              {stays, shrinks, []answer{shrinks}},
+		"two rollouts both count":           {rolls, rolls, []answer{rolls, rolls}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var joined Verdicts
+			for i, a := range []answer{c.east, c.west} {
+				joined.Join(verdicts(a), fmt.Sprint(i), func(checks.Reference) bool { return true })
+			}
+			var pools, nodePools []answer
+			for _, r := range joined.Rollouts {
+				pools = append(pools, answer{r.Name, string(r.Rolls), r.ScaledDown})
+			}
+			for _, n := range joined.NodePools {
+				nodePools = append(nodePools, answer{n.Name, string(n.Rolls), n.ScaledDown})
+			}
+			assert.Equal(t, c.want, pools)
+			assert.Equal(t, c.want, nodePools)
+		})
+	}
+}
+
+func TestOnlyAnAmbiguousNameGetsItsFolder(t *testing.T) {
+	for name, c := range map[string]struct{ ambiguous, ofCluster, ofPool, ofFinding string }{
+		"no name":                      {},
+		"the name of a pool":           {"MachineDeployment", "", "east", ""},
+		"the name of a pool's Cluster": {"Cluster", "east", "east", "east"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			shop := parse(t, cluster+one)
+			var joined Verdicts
+			joined.Join(&Verdicts{
+				Clusters: []upgrade.Judged{{Change: &topology.Change{New: &topology.Cluster{Object: shop}}}},
+				Rollouts: []rollout.Rollout{{Group: "cluster.x-k8s.io", Kind: "MachineDeployment", Name: "web", Cluster: shop.Name}},
+				Result:   checks.Result{Findings: []checks.Finding{{Object: shop.Ref()}}},
+			}, "east", func(ref checks.Reference) bool { return ref.Kind == c.ambiguous })
+			assert.Equal(t, c.ofCluster, joined.Clusters[0].Folder)
+			assert.Equal(t, c.ofPool, joined.Rollouts[0].Folder)
+			assert.Equal(t, c.ofFinding, joined.Findings[0].Folder)
+		})
+	}
+}
+
+func TestAnErrorAboutANamesake(t *testing.T) {
+	judged := &upgrade.Judged{Change: &topology.Change{New: &topology.Cluster{Object: parse(t, cluster+one)}}}
+	judged.Folder = "east"
+	for name, c := range map[string]struct {
+		folder, file string
+		want         bool
+	}{
+		"in the Cluster's own target":    {"east", "b.yaml", false},
+		"in another target":              {"west", "a.yaml", true},
+		"in the Cluster's own file":      {"", "a.yaml", false},
+		"in the file of another Cluster": {"", "b.yaml", true},
+		"in a patch":                     {"", "patch.yaml", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			finding := checks.Finding{Folder: c.folder, Position: checks.Position{File: c.file}}
+			assert.Equal(t, c.want, aboutNamesake(finding, judged, []string{"a.yaml", "b.yaml"}))
+		})
+	}
+}
