@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"context"
+	"path"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -15,3 +16,17 @@ func RevisionsOf(ctx context.Context, o Options, head, base *revision.Tree) (*Re
 	r := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
 	return r, r.add(ctx, o.Renderer(), input(head), input(base), "main")
 }
+
+// RevisionsBelow is RevisionsOf for "-f folder": the rest of the repository is context.
+func RevisionsBelow(ctx context.Context, o Options, head, base *revision.Tree, folder string) (*Revisions, error) {
+	l := &location{top: "repository", cwd: ".", git: true, named: []namedPath{{folder, folder}}}
+	in := Input{Recursive: true, Context: true, Variables: map[string]string{}, Ignored: func(name string) bool { return path.Base(name) == "ignored.yaml" }}
+	r := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
+	return r, r.add(ctx, o.Renderer(), l.input(in, head), l.input(in, base), "main")
+}
+
+// Rules whose inputs are easier to state than to render.
+var (
+	Touched = touched
+	Builds  = builds
+)

@@ -1,21 +1,17 @@
 package pipeline_test
 
 import (
-	"context"
-	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	files "github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 func TestWhichGapsEndARunWithoutABase(t *testing.T) {
@@ -39,35 +35,44 @@ func TestWhichGapsEndARunWithoutABase(t *testing.T) {
 	}
 }
 
-func TestWhenAnotherRepositoryIsNeeded(t *testing.T) {
-	deployment := pipelinetest.Object(checks.GroupKind{Group: "apps", Kind: "Deployment"}, "name: web", "replicas: 1")
-	custom := pipelinetest.Object(checks.GroupKind{Group: "example.com", Kind: "Widget"}, "name: web", "replicas: 1")
+func TestHowAGapIsDescribed(t *testing.T) {
+	layout := func(kind discover.Kind) *render.Unit {
+		return &render.Unit{ID: render.ID{Kind: string(kind), Name: "pools"}}
+	}
+	defined := &render.Unit{ID: render.ID{Kind: "Kustomization", Namespace: "default", Name: "pools"}, Definition: new(render.Object)}
 	for name, tc := range map[string]struct {
-		objects string
-		edit    [2]string
-		needed  bool
+		unit  *render.Unit
+		cause render.Cause
+		want  string
 	}{
-		"not for documentation":                  {deployment, [2]string{"our fleet", "the fleet"}, false},
-		"not for a workload":                     {deployment, addReplica, false},
-		"it may define a custom kind":            {custom, addReplica, true},
-		"its units may read a ConfigMap":         {configMap("banner"), editBanner, true},
-		"its units may patch a pool":             {workers + template + cluster, addReplica, true},
-		"it may generate a unit for each folder": {deployment, [2]string{"-- README.md --", "-- new/README.md --\n-- README.md --"}, true},
+		"the position says enough for a manifest": {layout(discover.Manifests), render.Broken, "why"},
+		"and for a kustomization":                 {layout(discover.Kustomize), render.Broken, "why"},
+		"and for a link":                          {layout(discover.Link), render.Broken, "why"},
+		"a chart is named":                        {layout(discover.Chart), render.Broken, string(discover.Chart) + " pools was not rendered: why"},
+		"a unit of Flux is named":                 {defined, render.Unavailable, "Kustomization default/pools was not rendered: why"},
+		"a latent gap leaves the unit rendered":   {defined, render.Latent, "Kustomization default/pools was not fully evaluated: why"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var asked atomic.Bool
-			// As in a check, the parser drops workloads.
-			options, _ := files.Options{Namespace: "default", Kinds: func(gk checks.GroupKind) bool { return gk.Group != "apps" }}.Pipeline()
-			options.Remote = pipelinetest.Published(t, nil)
-			options.Remote.Git = func(context.Context, string, string) (string, string, error) {
-				asked.Store(true)
-				return "", "", fetch.ErrDisabled
-			}
-			shared := "-- fleet/shared.yaml --\n" + source("GitRepository", "shared", "https://git.example.com/shared") +
-				pipelinetest.Object(manifest.Kustomization, "name: shared", "path: ./elsewhere, sourceRef: {kind: GitRepository, name: shared}")
-			base, head := edited(t, fleet(tc.objects)+shared, tc.edit)
-			rendersOther(t, options, base, head)
-			assert.Equal(t, tc.needed, asked.Load())
+			assert.Equal(t, tc.want, pipeline.Describe(tc.unit, render.Gap{Cause: tc.cause, Reason: "why"}))
+		})
+	}
+}
+
+func TestTheErrorOfAGap(t *testing.T) {
+	defined := &render.Unit{ID: render.ID{Kind: "HelmRelease", Namespace: "default", Name: "pools"}, Definition: new(render.Object)}
+	for name, tc := range map[string]struct {
+		unit  *render.Unit
+		cause render.Cause
+		want  string
+	}{
+		"it has the file and the line":          {new(render.Unit), render.Broken, "a.yaml:3: why"},
+		"it names the unit that reads the file": {defined, render.Broken, "a.yaml:3: why (in HelmRelease default/pools)"},
+		"it has advice if the input is valid":   {new(render.Unit), render.Unavailable, "a.yaml:3: why; how"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			err := pipeline.Fault(tc.unit, render.Gap{Position: checks.Position{File: "a.yaml", Line: 3}, Cause: tc.cause, Reason: "why", How: "how", Err: tree.ErrLimit})
+			require.EqualError(t, err, tc.want)
+			assert.ErrorIs(t, err, tree.ErrLimit)
 		})
 	}
 }

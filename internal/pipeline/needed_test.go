@@ -2,6 +2,7 @@ package pipeline_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -10,9 +11,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -230,6 +234,124 @@ func TestAChartWithDependencies(t *testing.T) {
 			}
 			base, head := edited(t, files, [2]string{"our fleet", "the fleet"})
 			assert.Equal(t, needed, rendersOther(t, pipelinetest.Options(), vendored(base), vendored(head)))
+		})
+	}
+}
+
+// controller installs a release of Cluster API.
+var controller = pipelinetest.Object(checks.GroupKind{Group: "operator.cluster.x-k8s.io", Kind: "CoreProvider"}, "name: cluster-api", "version: v1.33.0")
+
+// renderedUnits leaves out plain files, which are read in any case.
+func renderedUnits(change *pipeline.Change) []string {
+	return lists.Pick(change.Units.Head, func(u *target.Unit) (string, bool) { return u.Name, !u.Pending && u.Kind != string(discover.Manifests) })
+}
+
+func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
+	const (
+		nothing   = ""
+		templates = "template"
+		related   = "template cluster values"
+		all       = "template cluster values workload"
+	)
+	delivered := func(name, objects string) string {
+		return file(name+".yaml", fluxKustomization(name, "path: ./"+name)) + file(name+"/objects.yaml", objects)
+	}
+	unchanged := delivered("template", strings.Replace(template, "small", "large", 1)) + delivered("cluster", pipelinetest.Object(manifest.Cluster, "name: test", "")) +
+		delivered("values", configMap("settings")) + delivered("workload", strings.Replace(web, "web", "api", 1))
+	of := func(group, kind string) string {
+		return pipelinetest.Object(checks.GroupKind{Group: group, Kind: kind}, "name: a", "replicas: 1")
+	}
+	embedded := fmt.Sprintf("{pool: %q}", workers)
+	wrapper := pipelinetest.Object(checks.GroupKind{Group: "example.com", Kind: "Bundle"}, "name: a", "manifests: "+embedded)
+	deployed := strings.Replace(web, "name: web", "name: capi-controller-manager, labels: {cluster.x-k8s.io/provider: cluster-api}", 1)
+	deployed = strings.Replace(deployed, "replicas: 1", "template: {spec: {containers: [{name: manager, image: 'registry.k8s.io/cluster-api/cluster-api-controller:v1.33.0'}]}}", 1)
+	for name, tc := range map[string]struct {
+		objects string
+		edit    [2]string
+		want    string
+	}{
+		"a workload needs nothing":                   {web, addReplica, nothing},
+		"a comment needs nothing":                    {workers + "# our fleet", editReadme, nothing},
+		"a new controller needs nothing":             {web, [2]string{web, deployed}, nothing},
+		"an updated Cluster needs no other Cluster":  {classCluster, editVersion, templates},
+		"a ConfigMap needs no Cluster":               {configMap("banner"), editBanner, templates},
+		"a new Cluster needs the other Clusters":     {web, [2]string{web, classCluster}, related},
+		"so does a Cluster beside a NodePool":        {classCluster + of(manifest.HyperShift, "NodePool"), editVersion, related},
+		"so does a Cluster with several homes":       {classCluster + kustomized("staging", pipelinetest.Object(manifest.Cluster, "name: staging", "")), editVersion, related + " staging"},
+		"so does a pool":                             {workers, addReplica, related},
+		"so does a Namespace":                        {of("", "Namespace"), addReplica, related},
+		"so does a CRD":                              {of(manifest.CRD.Group, manifest.CRD.Kind), [2]string{"name: a}", "name: b}"}, related},
+		"so does a host":                             {of("metal3.io", "BareMetalHost"), addReplica, related},
+		"so does a kind in the group of a product":   {of("k0rdent.mirantis.com", "Credential"), addReplica, related},
+		"so does a ConfigMap that embeds a pool":     {strings.Replace(configMap("a"), "{text: hello}", embedded, 1), addReplica, related},
+		"so does a new object that embeds a pool":    {web, [2]string{web, wrapper}, related},
+		"so does the removal of such an object":      {wrapper, [2]string{wrapper, web}, related},
+		"so does an updated controller":              {deployed, editVersion, related},
+		"a ClusterClass needs every unit":            {class, [2]string{"name: small", "name: large"}, all},
+		"a pin needs any unit that has a controller": {strings.Replace(classCluster, "replicas: 1", "replicas: 1, version: v1.32.0", 1), addReplica, all},
+		"but not an unchanged pin":                   {configMap("banner") + strings.Replace(classCluster, "replicas: 1", "version: v1.32.0", 1), editBanner, templates},
+	} {
+		t.Run(name, func(t *testing.T) {
+			before := delivered("edited", tc.objects)
+			change := compared(t, unchanged+before, unchanged+replaced(t, before, tc.edit), pipeline.Mode{ChangedOnly: true})
+			assert.ElementsMatch(t, strings.Fields("edited "+tc.want), renderedUnits(change))
+		})
+	}
+}
+
+func TestWhatIsRenderedOutsideOfTheSelection(t *testing.T) {
+	changedOnly := pipeline.Mode{ChangedOnly: true}
+	for name, tc := range map[string]struct {
+		objects  string
+		edit     [2]string
+		mode     pipeline.Mode
+		rendered bool
+	}{
+		"a changed template":                   {template, editImage, changedOnly, true},
+		"not a changed workload":               {web, addReplica, changedOnly, false},
+		"not an unchanged template":            {template, editReadme, changedOnly, false},
+		"in a full run, an unchanged template": {template, editReadme, pipeline.Mode{}, true},
+		"in a full run, no workload":           {web, editReadme, pipeline.Mode{}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			before := file("README.md", "our fleet") + kustomized("outside", tc.objects) + file("team/a.yaml", configMap("settings"))
+			change := comparedBelow(t, "team", before, replaced(t, before, tc.edit), tc.mode)
+			assert.Equal(t, tc.rendered, slices.Contains(renderedUnits(change), "outside"))
+		})
+	}
+}
+
+func TestWhenAUnitCountsAsTouched(t *testing.T) {
+	definition := func(spec string) *render.Object {
+		return &render.Object{Object: dump(t, fluxKustomization("a", spec)).Plain.All()[0]}
+	}
+	pair := func() *target.Unit {
+		u := &target.Unit{Unit: &render.Unit{Definition: definition("prune: true")}}
+		u.Peer = &target.Unit{Unit: &render.Unit{Definition: definition("prune: true")}, Peer: u}
+		return u
+	}
+	for name, tc := range map[string]struct {
+		change func(u *target.Unit)
+		want   bool
+	}{
+		"it is new":                          {func(u *target.Unit) { u.Peer = nil }, true},
+		"its inputs change":                  {func(u *target.Unit) { u.Digest = "other" }, true},
+		"a file beside its inputs changes":   {func(u *target.Unit) { u.Incidental = "other" }, true},
+		"it moves to another home":           {func(u *target.Unit) { u.Home = "other" }, true},
+		"its objects may be deleted":         {func(u *target.Unit) { u.Endangered = "its parent is removed" }, true},
+		"its definition changes":             {func(u *target.Unit) { u.Definition = definition("prune: false") }, true},
+		"its parent's definition changes":    {func(u *target.Unit) { u.Owner.Definition = definition("prune: false") }, true},
+		"it gets another parent":             {func(u *target.Unit) { u.Owner = pair() }, true},
+		"it gets a new parent":               {func(u *target.Unit) { u.Owner.Peer, u.Peer.Owner = nil, nil }, true},
+		"not if all stays":                   {func(*target.Unit) {}, false},
+		"not for another file of its parent": {func(u *target.Unit) { u.Owner.Digest = "other" }, false},
+		"not if it has no definition":        {func(u *target.Unit) { u.Definition, u.Peer.Definition = nil, nil }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u, parent := pair(), pair()
+			u.Owner, u.Peer.Owner = parent, parent.Peer
+			tc.change(u)
+			assert.Equal(t, tc.want, pipeline.Touched(u))
 		})
 	}
 }

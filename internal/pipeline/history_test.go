@@ -1,0 +1,66 @@
+package pipeline_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+)
+
+func TestHistory(t *testing.T) {
+	size := func(replicas string) string { return kustomized("pools", pool("workers", "replicas: "+replicas)) }
+	replicas := func(s *checks.Snapshot) string { return s.Every(pipelinetest.Pool)[0].Find("spec", "replicas").Text() }
+	outside := inFolder(t, "")
+	inRepository(t, size("1"))
+	ids := []string{git(t, "rev-parse", "HEAD")}
+	for _, n := range []string{"2", "3"} {
+		write(t, size(n))
+		commit(t)
+		ids = append(ids, git(t, "rev-parse", "HEAD"))
+	}
+	write(t, size("4"))
+	options, in := named("pools").Pipeline()
+	history, err := pipeline.OpenHistory(t.Context(), options, "pools")
+	require.NoError(t, err)
+
+	for name, tc := range map[string]struct{ commit, parent, before, after string }{
+		"an old commit is compared with its parent": {ids[1], ids[0], "1", "2"},
+		"the last commit lacks uncommitted edits":   {ids[2], ids[1], "2", "3"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			revisions, err := history.Revisions(t.Context(), in, in, tc.commit, tc.parent)
+			require.NoError(t, err)
+			change, err := revisions.Compare(pipeline.Mode{ChangedOnly: true})
+			require.NoError(t, err)
+			assert.Equal(t, []string{"pools/objects.yaml"}, slices.Sorted(maps.Keys(change.Files)))
+			assert.Equal(t, tc.before, replicas(change.Scopes[0].Base))
+			assert.Equal(t, tc.after, replicas(change.Scopes[0].Desired))
+		})
+	}
+
+	t.Run("the work tree has uncommitted edits", func(t *testing.T) {
+		side, err := history.WorkTree(t.Context(), in)
+		require.NoError(t, err)
+		assert.Equal(t, "4", replicas(side.Snapshot()))
+	})
+
+	unknown := strings.Repeat("1", len(ids[0]))
+	for name, pair := range map[string][2]string{"an unknown commit": {unknown, ids[0]}, "an unknown parent": {ids[0], unknown}} {
+		t.Run(name+" is an error", func(t *testing.T) {
+			_, err := history.Revisions(t.Context(), in, in, pair[0], pair[1])
+			assert.Error(t, err)
+		})
+	}
+
+	t.Run("a folder outside of git has none", func(t *testing.T) {
+		_, err := pipeline.OpenHistory(t.Context(), options, outside)
+		assert.EqualError(t, err, outside+": is not in a git repository")
+	})
+}
