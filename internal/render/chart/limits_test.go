@@ -1,10 +1,12 @@
 package chart
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
@@ -56,5 +58,45 @@ func TestTemplatesThatPassDocuments(t *testing.T) {
 		`{{ toYaml .Values.a | nindent 0 }}`:              true,
 	} {
 		assert.Equal(t, want, defined.passesDocuments(text, map[string]bool{}), text)
+	}
+}
+
+func TestWhichKindsStandBesideAnAPIVersion(t *testing.T) {
+	const api = "apiVersion: {{ .Values.api }}\n"
+	for name, tc := range map[string]struct {
+		document string
+		want     []string
+	}{
+		"one before or after it":        {"kind: A\n" + api + "kind: B\n", []string{"A", "B"}},
+		"a computed one":                {api + "kind: {{ .Values.kind }}\n", []string{""}},
+		"none of a nested map":          {api + "ref:\n  kind: A\n", nil},
+		"none of the map around it":     {"kind: A\nref:\n  " + api + "  kind: B\nother:\n  kind: C\n", []string{"B"}},
+		"one after actions and gaps":    {"ref:\n  " + api + "\n{{- if .a }}\n  kind: A\n{{- end }}\n", []string{"A"}},
+		"none of the neighboring items": {"- name: a\n  kind: A\n- " + api + "  kind: B\n- name: c\n  kind: C\n", []string{"B"}},
+		"none in flow style":            {"ref: {" + api + "      kind: A}\n", nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			assert.Equal(t, tc.want, kindsBeside(tc.document, strings.Index(tc.document, api)))
+		})
+	}
+}
+
+func TestWhatABoundedGapHolds(t *testing.T) {
+	const metadata = "\nmetadata:\n  name: a\n"
+	for name, tc := range map[string]struct {
+		template string
+		want     []kinds.Link
+	}{
+		"each document by its name, once":    {"kind: Service" + metadata + "---\nkind: ConfigMap" + metadata + "---\nkind: Service" + metadata, []kinds.Link{{Kind: "ConfigMap", Name: "a"}, {Kind: "Service", Name: "a"}}},
+		"any name, if it has two":            {"kind: ConfigMap" + metadata + metadata, []kinds.Link{{Kind: "ConfigMap"}}},
+		"any name, if it has two kinds":      {"kind: Service\nkind: ConfigMap" + metadata, []kinds.Link{{Kind: "ConfigMap"}, {Kind: "Service"}}},
+		"a ConfigMap for a computed kind":    {"kind: {{ .Values.kind }}" + metadata, []kinds.Link{{Kind: "ConfigMap"}}},
+		"in-house kinds for a computed type": {"apiVersion: {{ .Values.api }}\n", []kinds.Link{render.AnyInHouseKind}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var l limits
+			l.widen(tc.template)
+			assert.Equal(t, tc.want, l.bound(render.Gap{}, hidesNothing).Holds)
+		})
 	}
 }

@@ -1,12 +1,14 @@
 package chart_test
 
 import (
+	"encoding/base64"
 	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
@@ -121,4 +123,68 @@ func TestAChartThatNoUnitNames(t *testing.T) {
 			Want:  []string{"default/workers {size:default}"},
 		},
 	})
+}
+
+func TestWhatAFailedReleaseMayHold(t *testing.T) {
+	const fails, extra = `{{ fail "no" }}` + "\n", "---\n{{ toYaml .Values.extra }}\n"
+	const poolInValues = "values: {extra: {apiVersion: cluster.x-k8s.io/v1beta2, kind: MachinePool}}"
+	for name, tc := range map[string]struct {
+		files string
+		want  render.Extent
+	}{
+		"what its templates name":                {released(fails+workload+extra, ""), render.OnlyListed},
+		"a pool in its values":                   {released(fails+workload+extra, poolInValues), render.AnyObjects},
+		"objects from encrypted values":          {released(fails+workload+extra, encryptedValue), render.AnyObjects},
+		"none if no template prints documents":   {released(fails+workload, encryptedValue), render.OnlyListed},
+		"none if only its notes do":              {released(fails+workload, encryptedValue) + file("pool/templates/NOTES.txt", extra), render.OnlyListed},
+		"none from a hidden source of an add-on": {released(fails+workload+extra, hiddenValues), render.OnlyListed},
+		"any from it without workloads":          {released(fails+service+extra, hiddenValues), render.AnyObjects},
+		"an add-on without its values file":      {applied(workload, "valueFiles: [absent.yaml]"), render.OnlyListed},
+		"a pool in another of its values files": {
+			applied(workload, "valueFiles: [absent.yaml, /a.yaml]") + file("a.yaml", poolInValues), render.AnyObjects,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := unitOf(t, tc.files)
+			require.False(t, u.Rendered())
+			assert.Equal(t, tc.want, u.Gaps[0].Extent)
+		})
+	}
+}
+
+func TestHowTheOutputOfAReleaseIsRead(t *testing.T) {
+	pipelinetest.Run(t, pipelinetest.Options(), map[string]pipelinetest.Case{
+		"the last of two keys wins":       {Files: released(pool("size: a\n  size: b"), ""), Want: []string{"default/workers {size:b}"}},
+		"broken YAML breaks the release":  {Files: released(pool("size: a: b"), ""), Want: []string{"broken, any objects: ..."}},
+		"unless its values are not known": {Files: pipelinetest.Chart("pool", pool("size: a: b")), Want: []string{"lacks values, any objects: ..."}},
+		"a library chart has no output": {
+			Files: released(pool("size: a"), "") + file("pool/Chart.yaml", "{apiVersion: v2, name: pool, version: 1.0.0, type: library}"),
+			Want:  []string{"unavailable, any objects: it is a library chart..."},
+		},
+	})
+}
+
+func TestWhichCopiesOfASecretAreConcealed(t *testing.T) {
+	const secret = "---\n{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {values.yaml: 'word: Hunter2-Hunter2'}}\n"
+	for name, tc := range map[string]struct {
+		template string
+		want     []string
+	}{
+		"one in a pool":        {pool("a: {{ .Values.word }}"), []string{"Hunter2-Hunter2"}},
+		"an encoded one":       {pool("a: {{ b64enc .Values.word }}"), []string{base64.StdEncoding.EncodeToString([]byte("Hunter2-Hunter2"))}},
+		"none in a Secret":     {object("v1", "Secret", "a", "stringData:\n  a: {{ .Values.word }}"), nil},
+		"none if it is unused": {pool("a: b"), nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var concealed []string
+			options := pipelinetest.Options()
+			options.Conceal = func(name, value string) {
+				if name != "" {
+					concealed = append(concealed, value)
+				}
+			}
+			pipelinetest.Units(t, options, released(tc.template, "valuesFrom: [{kind: Secret, name: s}]")+secret)
+			assert.ElementsMatch(t, tc.want, lists.Set(concealed))
+		})
+	}
 }
