@@ -180,3 +180,8 @@ func TestManifestsParsesOnlyManifests(t *testing.T) {
 	assert.Nil(t, g.Manifests("a.txt"))
 	assert.Nil(t, g.Manifests("absent.yaml"))
 }
+
+func TestAUnitIsSelectedByAFolderOfWhichItReadsNoFile(t *testing.T) {
+	files := file("flux.yaml", fluxUnit("u", "path: ./pools")) + file("pools/README.md")
+	assert.True(t, named(t, repository{files: files, input: render.Input{Selected: under("pools")}}.rendered(t), "u").Selected)
+}
