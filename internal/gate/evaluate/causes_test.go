@@ -45,7 +45,8 @@ func TestACauseLiesInTheDiff(t *testing.T) {
 }
 
 func TestACauseInTemplatedOutputIsTracedToTheEditedValue(t *testing.T) {
-	template := with(web, "image-1", "{{ .Values.pools.web.image }}")
+	template := with(web, "name: web", `name: {{ .Values.name | default "web" }}`, "image-1", "{{ .Values.pools.web.image }}")
+	second := with(localRelease("values:\n    name: gpu\n    pools:\n      web:\n        image: image-1"), "name: shop", "name: second")
 	values := released(template, "") + file("shop/values.yaml", "note: one\npools:\n  gpu:\n    image: image-1\n  web:\n    image: image-1")
 	inline := released(template, "values:\n    note: one\n    pools:\n      web:\n        image: image-1")
 	variable := reconciled(with(web, "image-1", "${image}"), "postBuild:\n    substitute:\n      note: one\n      image: image-1")
@@ -53,8 +54,12 @@ func TestACauseInTemplatedOutputIsTracedToTheEditedValue(t *testing.T) {
 		"in a values file, under the pool's name": {
 			change: replacing(values, "note: one", "note: two", "image-1", "image-2", "image-1", "image-2"), blocked: notAllowed, says: "cause at shop/values.yaml:6 ", omits: "chart shop",
 		},
-		"in a HelmRelease":           {change: replacing(inline, "note: one", "note: two", "image-1", "image-2"), blocked: notAllowed, says: "cause at flux/release.yaml:20 "},
-		"in the variables of a unit": {change: replacing(variable, "note: one", "note: two", "image-1", "image-2"), blocked: notAllowed, says: "cause at flux/sync.yaml:21 "},
+		"in a HelmRelease": {change: replacing(inline, "note: one", "note: two", "image-1", "image-2"), blocked: notAllowed, says: "cause at flux/release.yaml:20 \nrendered from shop/templates/all.yaml"},
+		"in the pool's own release, if two share a chart": {
+			change: replacing(inline+file("flux/second.yaml", second), "image: image-1", "image: image-2", "image: image-1", "image: image-2"), blocked: notAllowed,
+			says: "gpu: rolls yes...\ncause at flux/second.yaml...\n...\n...web: rolls yes...\ncause at flux/release.yaml",
+		},
+		"in the variables of a unit": {change: replacing(variable, "note: one", "note: two", "image-1", "image-2"), blocked: notAllowed, says: "cause at flux/sync.yaml:21 ", omits: "rendered from"},
 		"in a template, with the chart's new version": {
 			change: replacing(released(web, ""), "version: 1.0.0", "version: 1.1.0", "image-1", "image-2"), blocked: notAllowed, says: "cause at shop/templates/all.yaml:18 chart shop 1.0.0 -> 1.1.0",
 		},

@@ -37,9 +37,10 @@ func TestADeletionThatIsNotCertain(t *testing.T) {
 	}
 	const unknown = "MachineDeployment web: rolls unknown Deleted, 3 machines"
 	testScenarios(t, revisions, map[string]scenario{
-		"no controller is known":     {change: removing(readme, file("pool.yaml", web)), blocked: notKnown, says: unknown},
-		"a manual sync may prune it": {change: removing(manual(service), web), blocked: notKnown, says: "not evaluated, removed: its machines may be deleted"},
-		"its Cluster may be pruned":  {change: removing(manual(web), plainCluster), blocked: notKnown, says: unknown},
+		"no controller is known":                {change: removing(readme, file("pool.yaml", web)), blocked: notKnown, says: unknown},
+		"a manual sync may prune it":            {change: removing(manual(service), web), blocked: notKnown, says: "not evaluated, removed: its machines may be deleted"},
+		"its Cluster may be pruned":             {change: removing(manual(web), plainCluster), blocked: notKnown, says: unknown},
+		"its infrastructure pool may be pruned": {change: removing(manual(machinePool), instances), blocked: notKnown, says: "spot: rolls unknown Deleted", omits: "unaccounted"},
 		"a certain rollout of it stays certain": {
 			change: sides{manual(web + plainCluster), manual(with(web, "image-1", "image-2"))}, blocked: notAllowed, says: "web: rolls yes Replace",
 		},

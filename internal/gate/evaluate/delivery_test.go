@@ -1,6 +1,10 @@
 package evaluate_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+)
 
 func TestAPoolWithARandomField(t *testing.T) {
 	random := released(with(web, "image-1", "image-{{ randAlpha 8 | lower }}"), "values: {note: one}")
@@ -20,14 +24,20 @@ func TestAPoolWithAnEncryptedVariable(t *testing.T) {
 		secret := object("v1", "Secret", "variables", "stringData: {image: '"+ciphertext+"'}"+sops)
 		return reconciled(manifests, "postBuild: {substituteFrom: [{kind: Secret, name: variables}]}") + file("flux/variables.yaml", secret)
 	}
-	pool := with(web, "image-1", "${image}")
+	pool, versioned := with(web, "image-1", "${image}"), with(web, "v1.32.1", "${image}")
+	const lacking = "not evaluated, placeholder"
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"lacks the value without revisions": {change: replacing(encrypted(versioned), "replicas: 3", "replicas: 4"), option: limits(gate.Limits{}), says: lacking},
+	})
 	testScenarios(t, revisions, map[string]scenario{
 		"is unknown if the ciphertext changes": {change: replacing(encrypted(pool), ciphertext, newCiphertext), blocked: notKnown, says: "web: rolls unknown"},
 		"passes if it has no machines":         {change: replacing(encrypted(with(pool, "replicas: 3", "replicas: 0")), ciphertext, newCiphertext)},
 		"lacks nothing if the ciphertext stays": {
-			change: replacing(encrypted(pool), "replicas: 3", "replicas: 4"), says: "web: rolls no", omits: "not evaluated, placeholder",
+			change: replacing(encrypted(pool), "replicas: 3", "replicas: 4"), says: "web: rolls no", omits: lacking,
 		},
-		"passes if it is new": {change: sides{encrypted(service), encrypted(service + pool)}, says: "web: rolls no"},
+		"lacks the value if it changes":      {change: replacing(encrypted(versioned), ciphertext, newCiphertext), blocked: notKnown, says: lacking},
+		"lacks none in a version that stays": {change: replacing(encrypted(versioned), "replicas: 3", "replicas: 4"), omits: lacking},
+		"passes if it is new":                {change: sides{encrypted(service), encrypted(service + pool)}, says: "web: rolls no"},
 	})
 }
 

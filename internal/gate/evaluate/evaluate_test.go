@@ -151,7 +151,7 @@ var temporaryFolder = regexp.MustCompile(`[^\s:]*/Test[^/]*/\d{3}/`)
 //	evaluated: MachineDeployment fleet/web: it has a verdict
 func outline(result *evaluate.Result) string {
 	var out strings.Builder
-	line := func(format string, args ...any) { out.WriteString(fmt.Sprintf(format, args...) + "\n") }
+	line := func(format string, args ...any) { fmt.Fprintf(&out, format+"\n", args...) }
 	count := func(machines *int) string {
 		if machines == nil {
 			return "unknown"
@@ -163,6 +163,9 @@ func outline(result *evaluate.Result) string {
 		line(verdict, r.Kind, r.Name+r.Pool, strings.TrimSpace(string(r.Rolls)+" "+r.How), count(r.Machines), r.ScaledDown)
 		for _, cause := range r.Because {
 			line("cause at %s:%d %s", cause.File, cause.Line, strings.Join(cause.Via, "; "))
+			if cause.Template != "" {
+				line("rendered from %s", cause.Template)
+			}
 		}
 	}
 	for _, n := range result.NodePools {

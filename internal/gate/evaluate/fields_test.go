@@ -14,6 +14,8 @@ func TestChangedFields(t *testing.T) {
 		want     []string
 	}{
 		"an edited field":                     {other + one, other + two, []string{"spec.size"}},
+		"a map that becomes a text":           {other + "spec: {}", other + "spec: a", []string{"spec"}},
+		"a text that becomes a list":          {other + "spec: a", other + "spec: []", []string{"spec"}},
 		"a removed field":                     {other + one, other + "spec: {}", []string{"spec.size"}},
 		"a new annotation":                    {other + one, other + annotated("team"), []string{"metadata.annotations.team"}},
 		"not the status or that of SOPS":      {other + one, other + one + ", status: {a: b}, sops: {mac: c}", nil},

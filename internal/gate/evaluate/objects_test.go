@@ -54,3 +54,10 @@ func TestOnlyTheSecondDefinitionOfAnObjectChanges(t *testing.T) {
 		"it blocks": {change: sides{twice(product), twice(with(product, "small", "large"))}, blocked: "Kubernetes fleet/shop"},
 	})
 }
+
+func TestAnUnaccountedObjectIsListedAsNotEvaluated(t *testing.T) {
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"as unaccounted":                  {change: replacing(synced(instances, ""), "m5.large", "m5.xlarge"), blocked: notKnown, says: "not evaluated, unaccounted: it changes"},
+		"a ClusterClass as missing input": {change: replacing(synced(clusterClass, ""), "plane-1", "plane-2"), blocked: notKnown, says: "not evaluated, input: the ClusterClass changes"},
+	})
+}

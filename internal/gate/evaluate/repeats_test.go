@@ -54,6 +54,7 @@ func TestAPoolInAnEnvironmentAndOutsideOfAll(t *testing.T) {
 	}{
 		"two environments count twice":              {environment("east") + environment("west"), 2},
 		"a unit outside of both adds no third copy": {environment("east") + environment("west") + file("sync.yaml", gitRepository+kustomization("spare", "pools", "")), 2},
+		"it does if it delivers other content":      {environment("east") + environment("west") + file("sync.yaml", gitRepository+kustomization("spare", "pools", "commonMetadata: {labels: {team: red}}")), 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

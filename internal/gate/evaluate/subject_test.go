@@ -12,18 +12,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 )
 
-// approvalOfUnit is an entry for a unit of the head, as it is recorded where the unit does not render.
+// approvalOfUnit has an entry for each unit of a name, as it is recorded where the unit does not render.
 func approvalOfUnit(t *testing.T, units []*target.Unit, name string) option {
 	t.Helper()
+	var entries []approval.Entry
 	for _, u := range units {
 		if u.Name == name {
-			entry := approval.UnitSubject(gate.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Digest: u.Approval}).Entry()
+			entry := approval.UnitSubject(gate.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.Folder, Digest: u.Approval}).Entry()
 			entry.Reason, entry.Generation = "planned", 1
-			return recorded(t, []approval.Entry{entry})
+			entries = append(entries, entry)
 		}
 	}
-	require.FailNow(t, "no unit is named "+name)
-	return nil
+	require.NotEmpty(t, entries)
+	return recorded(t, entries)
 }
 
 func TestTheApprovalOfAUnitCoversWhatItDelivers(t *testing.T) {
@@ -36,11 +37,17 @@ func TestTheApprovalOfAUnitCoversWhatItDelivers(t *testing.T) {
     spec: {source: {path: shop, helm: {valuesObject: {value: '{{value}}'}}}}`))
 	}
 	pool, sized := with(web, "image-1", "{{ .Values.value }}"), with(product, "small", "{{ .Values.value }}")
+	environment := func(name string) string {
+		folder := "clusters/" + name
+		return file(folder+"/flux-system/sync.yaml", gitRepository+kustomization("flux-system", folder, "")) + file(folder+"/release.yaml", localRelease("values: {value: "+name+"-1}"))
+	}
+	environments := pipelinetest.Chart("shop", pool) + environment("east") + environment("west")
 	for name, c := range map[string]struct {
 		change            sides
 		approved, blocked string
 	}{
 		"its pools":                           {replacing(released(web, ""), "image-1", "image-2"), "shop", ""},
+		"its pools in each environment":       {replacing(environments, "east-1", "east-2", "west-1", "west-2"), "shop", ""},
 		"its unaccounted objects":             {replacing(released(product, ""), "small", "large"), "shop", ""},
 		"not those of another unit":           {replacing(released(product, "")+synced(service, ""), "small", "large"), "pools", notKnown},
 		"the pools of a set's Application":    {replacing(generated(pool), "value: one", "value: two"), "all", ""},
@@ -55,4 +62,14 @@ func TestTheApprovalOfAUnitCoversWhatItDelivers(t *testing.T) {
 			scenario{blocked: c.blocked}.check(t, result)
 		})
 	}
+}
+
+func TestTheApprovalOfARemovedUnit(t *testing.T) {
+	// CI could not download the chart, whose pools the cluster shows.
+	approved := recorded(t, approve(t, wholeFolders, removing(reconciled(service, ""), remoteRelease("shop", ""))))
+	removed := sides{pipelinetest.Chart("shop", web) + reconciled(service+localRelease(""), ""), reconciled(service, "")}
+	testScenarios(t, liveCluster, map[string]scenario{
+		"covers the deletion of its pools in a hook": {change: removed, option: approved, says: "web: rolls yes Deleted"},
+		"which blocks without it":                    {change: removed, blocked: notAllowed},
+	})
 }

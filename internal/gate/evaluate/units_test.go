@@ -25,5 +25,6 @@ func TestARenderedUnitIsListedIfItChanges(t *testing.T) {
 		"only the changed one": {
 			change: replacing(fleet, "note: one", "note: two"), says: "evaluated: HelmRelease fleet/shop: its objects are compared", omits: "Application",
 		},
+		"its definition is not listed as an object": {change: replacing(fleet, "note: one", "note: two"), omits: "outside: HelmRelease"},
 	})
 }
