@@ -47,6 +47,7 @@ func TestWhatASetWithOutsideDataMayDeliver(t *testing.T) {
 		"the pools of any folder that may match":    {varying + addOn + file("apps/other/a.yaml", pool("a")), anything},
 		"none of a folder that cannot":              {varying + addOn + file("pools/a.yaml", pool("a")), nothing},
 		"none of the templates of a chart":          {varying + chartOf("{{ if .Values.on }}\n"+workload+"{{ end }}"), "Deployment/web"},
+		"those of another folder named templates":   {varying + file("apps/templates/a.yaml", pool("a")), anything},
 		"anything, if a name selects an override":   {fixed + addOn + file("apps/web/.argocd-source-a.yaml", "{}"), anything},
 		"anything, if the revision is not known":    {of("apps/web, targetRevision: '{{branch}}'") + addOn, anything},
 		"anything, if the files are not known":      {of("apps/web, directory: {include: '{{branch}}'}") + addOn, anything},

@@ -22,6 +22,9 @@ func TestWhatAnswersALookup(t *testing.T) {
 	facts := func(apiVersion, data string) string {
 		return "---\n{apiVersion: " + apiVersion + ", kind: ConfigMap, metadata: {name: facts, namespace: default}, data: {" + data + "}}\n"
 	}
+	writer := func(start string) string {
+		return pipelinetest.Chart("writer", start+facts("v1", "size: chart")) + file("a.yaml", pipelinetest.Object(manifest.HelmRelease, "name: writer", "chart: {spec: {chart: ./writer}}"))
+	}
 	live := func(partial.Call) partial.Answer {
 		return partial.Answer{Known: true, Object: chart.Values{
 			"metadata": chart.Values{"uid": "live"}, "data": chart.Values{"size": "live"}, "status": chart.Values{"phase": "live"},
@@ -38,7 +41,9 @@ func TestWhatAnswersALookup(t *testing.T) {
 		"not for a release to another one":   {reading("ConfigMap", size, "kubeConfig: {secretRef: {name: edge}}"), "", live, unknown},
 		"never for a Secret":                 {reading("Secret", size, ""), "", live, unknown},
 		"what the repository delivers":       {reading("ConfigMap", size, "") + facts("v1", "size: git"), "", nil, "git"},
-		"not its server-set fields":          {reading("ConfigMap", uid, "") + facts("v1", ""), "", nil, unknown},
+		"what another chart delivers":        {reading("ConfigMap", size, "") + writer(""), "", nil, "chart"},
+		"not if that has a lookup itself":    {reading("ConfigMap", size, "") + writer(lookup), "", nil, unknown},
+		"no server-set field of a manifest":  {reading("ConfigMap", uid, "") + facts("v1", ""), "", nil, unknown},
 		"not if it is encrypted":             {reading("ConfigMap", size, "") + facts("v1", "size: '"+ciphertext+"'"), "", live, unknown},
 		"not in another version":             {reading("ConfigMap", size, "") + facts("v2", "size: git"), "", nil, unknown},
 		"the repository before the cluster":  {reading("ConfigMap", size, "") + facts("v1", "size: git"), "", live, "git"},

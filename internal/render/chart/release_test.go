@@ -134,6 +134,7 @@ func TestWhatAFailedReleaseMayHold(t *testing.T) {
 	}{
 		"what its templates name":                {released(fails+workload+extra, ""), render.OnlyListed},
 		"a pool in its values":                   {released(fails+workload+extra, poolInValues), render.AnyObjects},
+		"a pool whose kind its values name":      {released(fails+object("{{ .Values.api }}", "{{ .Values.kind }}", "a", ""), "values: {kind: MachinePool}"), render.AnyObjects},
 		"objects from encrypted values":          {released(fails+workload+extra, encryptedValue), render.AnyObjects},
 		"none if no template prints documents":   {released(fails+workload, encryptedValue), render.OnlyListed},
 		"none if only its notes do":              {released(fails+workload, encryptedValue) + file("pool/templates/NOTES.txt", extra), render.OnlyListed},

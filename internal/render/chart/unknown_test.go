@@ -8,8 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // knowledge says of each opaque field of a unit what stands in its place.
@@ -166,4 +169,29 @@ func TestWhatADocumentThatIsNotRenderedMayBe(t *testing.T) {
 
 func TestAnUnknownItemHasItsIndex(t *testing.T) {
 	assert.Contains(t, knowledge(unitOf(t, released(pool("sizes:\n  - a\n  - "+lookedUp), ""))), "spec.sizes[1] is a stand-in")
+}
+
+func TestAFieldStaysUnknownIfAPostRendererRenamesItsObject(t *testing.T) {
+	const rename = `postRenderers: [{kustomize: {patches: [{target: {name: workers}, patch: '[{"op": "replace", "path": "/metadata/name", "value": "other"}]'}]}}]`
+	u := unitOf(t, released(pool("size: "+lookedUp), rename))
+	require.Equal(t, "other", u.Objects[0].Name)
+	assert.Equal(t, []string{"spec.size is a stand-in"}, knowledge(u))
+}
+
+func TestWhereADocumentThatIsNotRenderedIsReported(t *testing.T) {
+	template, options := when(".Values.on", pool("size: a")), pipelinetest.Options()
+	options.Remote = pipelinetest.Published(t, map[string]string{"pool": template})
+	published := file("flux.yaml",
+		pipelinetest.Object(manifest.HelmRelease, "name: u", "chart: {spec: {chart: pool, sourceRef: {kind: HelmRepository, name: charts}}}, "+hiddenValues),
+		pipelinetest.Object(checks.GroupKind{Group: manifest.FluxSource, Kind: "HelmRepository"}, "name: charts", "url: 'https://charts.example.com'"))
+	for name, tc := range map[string]struct{ files, want string }{
+		"at the template of a local chart":     {released(template, hiddenValues), "pool/templates/all.yaml"},
+		"at the definition of a published one": {published, "flux.yaml"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			gaps := pipelinetest.Unit(t, options, tc.files, "u").Gaps
+			require.NotEmpty(t, gaps)
+			assert.Equal(t, tc.want, gaps[0].File)
+		})
+	}
 }

@@ -61,6 +61,7 @@ func TestWhichValuesAreKnown(t *testing.T) {
 		"all that are written out":           {released(template, "values: {size: a}"), nil},
 		"not one with an open variable":      {released(template, "values: {size: '${size}'}") + substituting, []string{"spec.size is assumed"}},
 		"not one that the parent may alter":  {generated("values:\n    size: {{ .Values.size | default \"a\" }}"), []string{"spec.size is assumed"}},
+		"not one that the parent may add":    {generated("values:\n    size: a\n    {{- with .Values.more }}{{ toYaml . | nindent 4 }}{{ end }}"), []string{"spec.zone is assumed"}},
 		"all, if it may alter another field": {generated("values: {size: a}\n  timeout: {{ .Values.timeout | default \"1m\" }}"), nil},
 	} {
 		t.Run(name, func(t *testing.T) { assert.ElementsMatch(t, tc.want, knowledge(unitOf(t, tc.files))) })

@@ -14,7 +14,7 @@ func assembled(folder, operations, spec string) string {
 	return file("flux.yaml",
 		pipelinetest.Object(manifest.Kustomization, "name: u", "path: "+folder+", sourceRef: {kind: ExternalArtifact, name: made}"),
 		source("GitRepository", "fleet", fleetURL),
-		pipelinetest.Object(manifest.ArtifactGenerator, "name: g", "artifacts: [{name: made, copy: ["+operations+"]}, {name: other, copy: [{from: '@repo/x', to: '@artifact/y'}]}], "+
+		pipelinetest.Object(manifest.ArtifactGenerator, "name: g", "artifacts: [{name: made, copy: ["+operations+"]}, {name: other, copy: [{from: '@repo/apps', to: '@artifact/'}]}], "+
 			"sources: [{alias: repo, name: fleet}, {alias: second, name: second}, {alias: made, kind: ExternalArtifact, name: other}], "+spec))
 }
 
@@ -60,10 +60,15 @@ func TestDigestsOfAnArtifactThatIsNotRendered(t *testing.T) {
 	t.Run("with pools", func(t *testing.T) {
 		pipelinetest.RunEdits(t, pipelinetest.Options(), merged+file("pools/a.yaml", workers), map[string]pipelinetest.Edit{
 			"an operation":                      {Old: "Merge", New: "Extract", Want: pipelinetest.KeepsApproval},
-			"that of another artifact":          {Old: "@repo/x", New: "@repo/z", Want: pipelinetest.KeepsBoth},
+			"that of another artifact":          {Old: "@repo/apps", New: "@repo/other", Want: pipelinetest.KeepsBoth},
 			"a file that is copied":             {Old: "replicas: 1", New: "replicas: 2", Want: pipelinetest.KeepsApproval},
 			"another file":                      {Old: "name: elsewhere", New: "name: edited", Want: pipelinetest.KeepsBoth},
 			"an unknown field of the generator": {Old: "sources:", New: "future: a, sources:", Want: pipelinetest.Unmodeled},
+		})
+	})
+	t.Run("from another repository", func(t *testing.T) {
+		pipelinetest.RunEdits(t, pipelinetest.Options(), assembled(".", copying("repo/pools/**", "", "exclude: [a.yaml]"), ""), map[string]pipelinetest.Edit{
+			"what it excludes": {Old: "a.yaml", New: "b.yaml", Want: pipelinetest.KeepsApproval},
 		})
 	})
 	t.Run("without pools", func(t *testing.T) {

@@ -117,12 +117,13 @@ func TestWhatFluxAddsToTheVersionOfAChart(t *testing.T) {
 		live  *render.Live
 		want  string
 	}{
-		"nothing to a published chart":      {helmRelease("") + repository, nil, "^v1.0.0$"},
-		"the commit, for reconcileStrategy": {localRelease(template, "reconcileStrategy: Revision", ""), nil, "changes with every commit"},
-		"the digest of an OCIRepository":    {oci, nil, "adds the digest"},
-		"the generation, for valuesFiles":   {withFiles, nil, "adds the generation"},
-		"a hook knows what it adds":         {oci, hook(&render.LiveChart{Archive: archive, Version: "1.0.0+abc"}), `^v1.0.0\+abc$`},
-		"not before Flux has the artifact":  {oci, hook(nil), "adds the digest"},
+		"nothing to a published chart":                     {helmRelease("") + repository, nil, "^v1.0.0$"},
+		"the commit, for reconcileStrategy":                {localRelease(template, "reconcileStrategy: Revision", ""), nil, "changes with every commit"},
+		"the digest of an OCIRepository":                   {oci, nil, "adds the digest"},
+		"the generation, for valuesFiles":                  {withFiles, nil, "adds the generation"},
+		"a hook knows what it adds":                        {oci, hook(&render.LiveChart{Archive: archive, Version: "1.0.0+abc"}), `^v1.0.0\+abc$`},
+		"for valuesFiles, a hook gets the chart from Flux": {withFiles, hook(&render.LiveChart{Archive: archive}), "^v1.0.0$"},
+		"a hook lacks the digest of a new artifact":        {oci, hook(nil), "adds the digest"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := unitIn(t, options, render.Input{Live: tc.live}, tc.files)

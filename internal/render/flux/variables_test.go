@@ -1,12 +1,14 @@
 package flux_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -73,6 +75,21 @@ func TestVariablesOfTheUser(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			u := unitIn(t, pipelinetest.Options(), render.Input{Variables: map[string]string{"size": "given"}}, files+file("pools/a.yaml", sized("${size}")))
 			assert.Equal(t, "given", u.Objects[0].Find("spec", "size").Text())
+		})
+	}
+}
+
+func TestADefaultIsAGuessOnlyIfASourceIsMissing(t *testing.T) {
+	for name, tc := range map[string]struct {
+		objects string
+		want    bool
+	}{
+		"all sources are known": {data("ConfigMap", "a", "other: a"), false},
+		"one is missing":        {"", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := unitOf(t, substituting(fromA)+tc.objects+file("pools/a.yaml", sized("${size:=small}"))).Objects[0]
+			assert.Equal(t, tc.want, slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool { return p.Use == checks.Default }))
 		})
 	}
 }
