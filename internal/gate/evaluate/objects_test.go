@@ -61,3 +61,10 @@ func TestAnUnaccountedObjectIsListedAsNotEvaluated(t *testing.T) {
 		"a ClusterClass as missing input": {change: replacing(synced(clusterClass, ""), "plane-1", "plane-2"), blocked: notKnown, says: "not evaluated, input: the ClusterClass changes"},
 	})
 }
+
+func TestWhereAnUnaccountedObjectIsReported(t *testing.T) {
+	product := object("apps.cozystack.io/v1alpha1", "Kubernetes", "shop", "  labels: {team: red}\nspec: {size: small}")
+	testScenarios(t, partialFolders, map[string]scenario{
+		"at the first field that may matter": {change: replacing(file("shop.yaml", product), "red", "blue", "small", "large"), blocked: notKnown, says: notKnown + " at shop.yaml:8:"},
+	})
+}

@@ -24,16 +24,17 @@ func TestWhoOwnsTheSizeOfAPool(t *testing.T) {
 		change sides
 		want   string
 	}{
-		"a cloud's autoscaler":                    {rolled(azure(", scaling: {minSize: 1, maxSize: 9}")), unknown},
-		"the manifest, without one":               {rolled(azure("")), written},
-		"an autoscaler that is switched on":       {rolled(google("true")), unknown},
-		"not one that is switched off":            {rolled(google("false")), written},
-		"not the limits of an AWS pool":           {rolled(with(machinePool, "AWSMachinePool", "AWSManagedMachinePool") + object(infrastructure, "AWSManagedMachinePool", "instances", "spec: {scaling: {minSize: 1, maxSize: 9}}")), written},
-		"not an annotation that says false":       {rolled(workers("MachineDeployment", "cluster.x-k8s.io/replicas-managed-by: 'false'", "3", "Docker")), "web: rolls ..., 3 machines"},
-		"the autoscaler of a topology entry":      {upgraded(entry, ""), "posts: rolls ..., unknown machines"},
-		"the topology, without one":               {upgraded(topologyCluster, ""), "posts: rolls ..., 4 machines"},
-		"nobody, if Argo CD ignores the entry's":  {upgraded(topologyCluster, ignored), "posts: rolls ..., unknown machines"},
-		"that leaves the control plane's written": {upgraded(topologyCluster, ignored), "ControlPlane...: rolls ..., 3 machines"},
+		"a cloud's autoscaler":                      {rolled(azure(", scaling: {minSize: 1, maxSize: 9}")), unknown},
+		"the manifest, without one":                 {rolled(azure("")), written},
+		"an autoscaler that is switched on":         {rolled(google("true")), unknown},
+		"not one that is switched off":              {rolled(google("false")), written},
+		"not the limits of an AWS pool":             {rolled(with(machinePool, "AWSMachinePool", "AWSManagedMachinePool") + object(infrastructure, "AWSManagedMachinePool", "instances", "spec: {scaling: {minSize: 1, maxSize: 9}}")), written},
+		"not an annotation that says false":         {rolled(workers("MachineDeployment", "cluster.x-k8s.io/replicas-managed-by: 'false'", "3", "Docker")), "web: rolls ..., 3 machines"},
+		"the autoscaler of a topology entry":        {upgraded(entry, ""), "posts: rolls ..., unknown machines"},
+		"the autoscaler of a pool without replicas": {rolled(with(workers("MachineDeployment", minSize+", "+maxSize, "3", "Docker"), "  replicas: 3\n", "")), "web: rolls ..., unknown machines"},
+		"the topology, without one":                 {upgraded(topologyCluster, ""), "posts: rolls ..., 4 machines"},
+		"nobody, if Argo CD ignores the entry's":    {upgraded(topologyCluster, ignored), "posts: rolls ..., unknown machines"},
+		"that leaves the control plane's written":   {upgraded(topologyCluster, ignored), "ControlPlane...: rolls ..., 3 machines"},
 	} {
 		testScenarios(t, wholeFolders, map[string]scenario{name: {change: c.change, option: limits(gate.Limits{}), says: c.want}})
 	}

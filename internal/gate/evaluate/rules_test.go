@@ -44,8 +44,11 @@ func TestARepeatedKey(t *testing.T) {
 }
 
 func TestAnUnknownNodePoolIsListedAsNotEvaluated(t *testing.T) {
-	testScenarios(t, partialFolders, map[string]scenario{
-		"if a partial base lacks it": {change: sides{file("pool.yaml", web), file("pool.yaml", web+nodePool)}, blocked: notKnown, says: "not evaluated, "},
-		"not if it is known":         {change: replacing(file("pool.yaml", nodePool), "replicas: 3", "replicas: 4"), omits: "not evaluated, unaccounted"},
+	manual := with(synced(nodePool, ""), "syncPolicy: {automated: {prune: true}}, ", "")
+	hosted := object(hyperShift, "HostedCluster", "hosted", "spec: {release: {image: 'release:4.19.1'}, platform: {type: Agent}}")
+	const listed = "not evaluated, unaccounted"
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"if its HostedCluster may be pruned": {change: removing(manual, hosted), blocked: notKnown, says: listed},
+		"not if its verdict is known":        {change: replacing(manual, "replicas: 3", "replicas: 4"), omits: listed},
 	})
 }
