@@ -242,6 +242,7 @@ func (c *cursor) endLine() {
 		parent = c.enter(indent, content, l.own && c.absent && !l.inItem, l.firstGuards)
 		c.dropRivals(indent, isItem(content))
 		l.path = c.pathAbove(maxIndent)
+		l.opensPath = len(l.path) > len(parent)
 		c.draft.present = c.draft.present || !c.absent
 	}
 	if l.own {

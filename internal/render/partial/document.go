@@ -87,6 +87,12 @@ type line struct {
 	absent      bool
 	// isText is true within a scalar of several lines, and blank for an empty line there.
 	isText, blank bool
+	// opensPath is true if the line has the last key or item of its path.
+	opensPath bool
+}
+
+func (l line) isBelow(path []string) bool {
+	return len(l.path) >= len(path) && slices.Equal(l.path[:len(path)], path)
 }
 
 func (l line) computed() bool {
@@ -112,6 +118,7 @@ func (d *draft) document() Document {
 	for _, m := range guards {
 		out.Guard.add(m)
 	}
+	d.markRepeatedKeys(guards)
 	d.followAliases()
 	index := map[string]int{}
 	for _, l := range d.lines {
@@ -126,7 +133,7 @@ func (d *draft) document() Document {
 		}
 		field.Token = hash(field.Token, l.text)
 		for _, m := range l.marks {
-			if !slices.ContainsFunc(guards, func(g mark) bool { return g.id == m.id }) {
+			if !hasGuard(guards, m) {
 				field.add(m)
 			}
 		}

@@ -41,6 +41,8 @@ func TestWhichFieldsAreUncertain(t *testing.T) {
 		"an entry of an encoded map":      {`{{- dict "a" 1 "b" (list 1 .secret) | toYaml | nindent 2 }}`, []string{"spec.b.1"}},
 		"further entries of such a map":   {`a: {{ toYaml .open.web | nindent 4 }}`, []string{"spec.a", "spec.a.size"}},
 		"a line whose parent is optional": {"a:\n  {{- if .on }}\n  b:\n  {{- end }}\n    c: 1", []string{"spec", "spec.b"}},
+		"a key that a branch repeats":     {"a:\n    b: 1\n  {{- if .on }}\n  a: 1\n  {{- end }}\n  c: 1", []string{"spec.a", "spec.a.b"}},
+		"a hidden text after other keys":  {"a: 1\n  {{ .secret }}", []string{"spec"}},
 		"an alias":                        {"a: &x\n    b: {{ .secret }}\n  c: &y 1\n  d: *x\n  e: *y", []string{"spec.a.b", "spec.d"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -74,11 +76,11 @@ func TestWhyAFieldIsUncertain(t *testing.T) {
 }
 
 func TestADocumentInABranch(t *testing.T) {
-	documents, err := evaluate(t, "kind: A\n{{- if .on }}\n---\nkind: B\n{{- else }}\n---\nkind: C\n{{- end }}\n")
+	documents, err := evaluate(t, "kind: A\n{{- if .on }}\n---\nkind: B\nkind: B\n{{- else }}\n---\nkind: C\n{{- end }}\n")
 	require.NoError(t, err)
 	require.Len(t, documents, 3)
 	assert.False(t, documents[0].Uncertain())
-	for i, text := range map[int]string{1: "kind: B", 2: ""} {
+	for i, text := range map[int]string{1: "kind: B\nkind: B", 2: ""} {
 		assert.Equal(t, text, strings.TrimSpace(documents[i].Text))
 		assert.True(t, documents[i].Guard.Causes.Has(EncryptedBranch))
 		assert.Empty(t, uncertainFields(documents[i]), "its fields are known, given that it exists")

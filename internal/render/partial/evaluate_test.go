@@ -91,9 +91,10 @@ func TestAnEditThatCanReachAFieldIsSeen(t *testing.T) {
 		"the number of items before a hidden one": {
 			field: "EDIT", old: "\n- a{{ range .open }}\n- b{{ end }}\n- a", changed: "\n- a\n- a{{ range .open }}\n- b{{ end }}",
 		},
-		"the indentation of a hidden text": {field: "|\n    a\n{{ .secret | indent EDIT }}", old: "4", changed: "6"},
-		"a blank line in a block":          {field: "|\n  {{ .secret }}\nEDIT  b", old: "", changed: "\n"},
-		"an anchor with a hidden name":     {before: "a: &{{ .secret }} EDIT", field: "*a"},
+		"the indentation of a hidden text":  {field: "|\n    a\n{{ .secret | indent EDIT }}", old: "4", changed: "6"},
+		"a value that a repeated key hides": {field: "\n  a:\n    b: EDIT\n{{- if .on }}\n  a: 1\n{{- end }}"},
+		"a blank line in a block":           {field: "|\n  {{ .secret }}\nEDIT  b", old: "", changed: "\n"},
+		"an anchor with a hidden name":      {before: "a: &{{ .secret }} EDIT", field: "*a"},
 
 		"a default that a hidden map may lack":     {field: `{{ (merge (fromYaml .secret) (dict "size" "EDIT")).size }}`},
 		"an entry that a hidden map may overwrite": {field: `{{ (mergeOverwrite (dict "size" "EDIT") (fromYaml .secret)).size }}`},

@@ -8,7 +8,8 @@ import (
 )
 
 // A branch usually holds whole fields, and the lines around it mean the same with and without it.
-// This file marks the lines for which that is not so, and those that repeat others by an alias.
+// This file marks the lines for which that is not so, those that a repeated key hides, and those
+// that repeat others by an alias.
 
 // openingSeam is the start of a branch within a line.
 func (c *cursor) openingSeam(guard mark) []mark {
@@ -172,6 +173,38 @@ func (c *cursor) listPosition(l pendingLine, indent int) (marks []mark) {
 	return marks
 }
 
+// markRepeatedKeys makes all lines below a key as uncertain as any of them, if the stand-ins
+// give that key twice. The second hides the first, which real values may not.
+func (d *draft) markRepeatedKeys(documentGuards []mark) {
+	counts := map[string]int{}
+	for _, l := range d.lines {
+		if l.absent || !l.opensPath {
+			continue
+		}
+		key := strings.Join(l.path, "\x00")
+		counts[key]++
+		if counts[key] == 2 {
+			d.shareCauses(l.path, documentGuards)
+		}
+	}
+}
+
+func (d *draft) shareCauses(path []string, documentGuards []mark) {
+	shared := mark{role: placeMark}
+	for _, l := range d.lines {
+		for _, m := range l.marks {
+			if l.isBelow(path) && !hasGuard(documentGuards, m) {
+				shared.causes = shared.causes.With(m.causes)
+			}
+		}
+	}
+	for i, l := range d.lines {
+		if l.isBelow(path) {
+			d.lines[i].marks = append(slices.Clip(l.marks), shared)
+		}
+	}
+}
+
 // property matches an anchor or an alias where a value starts. An unknown value in its name is a NUL.
 var property = regexp.MustCompile(`(?:^\s*|[-:?,\[{]\s+|[\[{,])([&*])([^\s,\[\]{}]*)`)
 
@@ -202,8 +235,7 @@ func (d *draft) anchored(anchors map[string][][]string, alias string, end int) (
 		}
 	}
 	for _, l := range d.lines[:end] {
-		isBelow := func(path []string) bool { return len(l.path) >= len(path) && slices.Equal(l.path[:len(path)], path) }
-		if slices.ContainsFunc(paths, isBelow) {
+		if slices.ContainsFunc(paths, l.isBelow) {
 			marks = append(marks, l.digest())
 		}
 	}
