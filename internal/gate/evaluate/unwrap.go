@@ -44,7 +44,7 @@ func unwrap(wrapper *checks.Object) (u unwrapped, ok bool) {
 	}
 	seen := map[checks.Reference]bool{}
 	for _, o := range u.manifests {
-		if seen[o.Reference()] || len(checks.RepeatedKeys(o.Value, o.Origin)) > 0 {
+		if seen[o.Reference()] {
 			return u, false
 		}
 		seen[o.Reference()] = true
@@ -56,7 +56,7 @@ func (u *unwrapped) add(v checks.Value, origin checks.Origin) bool {
 	u.shell = manifest.Hash(u.shell, v.Path())
 	switch {
 	case isManifest(v):
-		u.addManifest(v, origin)
+		return u.addManifest(v, origin)
 	case v.IsScalar():
 		return u.addScalar(v.Tag(), v.Text(), origin)
 	default:
@@ -105,10 +105,14 @@ func isManifest(v checks.Value) bool {
 	return v.Find("apiVersion").Text() != "" && v.Find("kind").Text() != "" && v.Find("metadata", "name").Text() != ""
 }
 
-func (u *unwrapped) addManifest(v checks.Value, origin checks.Origin) {
+func (u *unwrapped) addManifest(v checks.Value, origin checks.Origin) bool {
+	if len(checks.RepeatedKeys(v, origin)) > 0 {
+		return false // the tool that unwraps it may take either
+	}
 	o := checks.NewObject(v.Node(), origin) // its paths must not start at the wrapper
 	u.manifests = append(u.manifests, o)
 	u.shell = manifest.Hash(u.shell, o.Group(), o.Kind, o.Namespace, o.Name)
+	return true
 }
 
 func (u *unwrapped) addText(text string, origin checks.Origin) bool {
@@ -122,9 +126,11 @@ func (u *unwrapped) addText(text string, origin checks.Origin) bool {
 		if err != nil {
 			return false
 		}
-		if v := checks.ValueOf(parsed); isManifest(v) {
-			u.addManifest(v, origin)
-		} else if v.Exists() {
+		v := checks.ValueOf(parsed)
+		if !v.Exists() {
+			continue
+		}
+		if !isManifest(v) || !u.addManifest(v, origin) {
 			return false
 		}
 	}

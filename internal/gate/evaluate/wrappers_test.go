@@ -44,6 +44,7 @@ func TestAnEditOfThePoolsInAWrapper(t *testing.T) {
 		"a document that is no manifest blocks":    {change: grows(bundle(web + "---\nrun: install")), blocked: embedsPool},
 		"a pool that is embedded twice blocks":     {change: grows(bundle(web + web)), blocked: embedsPool},
 		"a pool that is also delivered blocks":     {change: grows(synced(wrapped(web)+web, "")), blocked: embedsPool},
+		"a repeated key blocks":                    {change: grows(bundle(with(web, "clusterName: shop", "clusterName: shop\n  clusterName: shop"))), blocked: embedsPool},
 		"a refused edit blocks":                    {change: replacing(bundle(web), "clusterName: shop", "clusterName: blog"), blocked: embedsPool},
 		"zero replicas block":                      {change: replacing(bundle(web), "replicas: 3", "replicas: 0"), blocked: embedsPool},
 		"a new wrapper blocks":                     {change: adding(synced(service, ""), wrapped(web)), blocked: embedsPool},
