@@ -42,6 +42,9 @@ func planValues(r *render.Recipe, rel *chart.Release, spec checks.Value) (hidden
 	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}, overridesFrom: -1}
 	var all []meta.ValuesReference
 	v.invalid = manifest.Decode(spec.Find("valuesFrom"), &all)
+	if v.invalid != nil {
+		all = nil // what was decoded of it names nothing
+	}
 	for _, from := range all {
 		v.lookUp(from)
 	}

@@ -38,6 +38,7 @@ func TestSourcesOfValues(t *testing.T) {
 		"a missing key breaks the release":           {Files: release(a) + data("ConfigMap", "a", "other: a"), Want: []string{"broken, any objects: key values.yaml of ConfigMap a..."}},
 		"so do values that do not parse":             {Files: release(a) + data("ConfigMap", "a", "values.yaml: 'a: ['"), Want: []string{"broken, any objects: key values.yaml of ConfigMap a..."}},
 		"so does a valuesFrom that is no list":       {Files: localRelease(workers, "", "valuesFrom: text"), Want: []string{"broken, any objects: spec.values must be a map, and spec.valuesFrom a list..."}},
+		"so does an entry that is no reference":      {Files: release("text"), Want: []string{"broken, any objects: spec.values must be a map, and spec.valuesFrom a list..."}},
 		"an encrypted key beside its own hides none": {
 			Files: release(a) + data("ConfigMap", "a", "values.yaml: 'zone: a', other: '"+ciphertext+"'"), Want: []string{"default/workers {size:none}", hidden},
 		},
