@@ -28,7 +28,7 @@ func clone(t *testing.T) (dir, commit string) {
 	id, err := git.Run(t.Context(), dir, "rev-parse", "HEAD")
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(dir+"/pools/origin", []byte("copy"), 0o600))
-	return dir, strings.TrimSpace(string(id))
+	return dir, strings.TrimSpace(id)
 }
 
 func TestWhichFilesStandForASource(t *testing.T) {

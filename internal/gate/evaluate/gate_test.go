@@ -168,14 +168,16 @@ func TestMaintenanceWindows(t *testing.T) {
 			[2]days{{1, 2}, {3, 4}}, false, 2, scenario{change: sides{together.before, reconciled(with(web, "image-1", "image-2"), "")}, says: disjoint},
 		},
 		"so is an unrendered unit": {
-			[2]days{{1, 2}, {3, 4}}, false, 2,
+			[2]days{{1, 2}, {3, 4}},
+			false, 2,
 			scenario{change: replacing(reconciled(web+remoteRelease("vendor", ""), ""), "image-1", "image-2", "1.0.0", "2.0.0"), says: disjoint},
 		},
 		"so are the pools of a HelmRelease": {
 			[2]days{{1, 2}, {3, 4}}, false, 2, scenario{change: rolled(pipelinetest.Chart("shop", web) + reconciled(nodePool+localRelease(""), "")), says: disjoint},
 		},
 		"those of two syncs need not meet": {
-			[2]days{{1, 2}, {3, 4}}, false, 2,
+			[2]days{{1, 2}, {3, 4}},
+			false, 2,
 			scenario{change: rolled(reconciled(web, "") + file("flux/nodes.yaml", kustomization("nodes", "nodes", "")) + file("nodes/all.yaml", nodePool)), omits: disjoint},
 		},
 	} {

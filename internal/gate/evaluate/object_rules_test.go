@@ -157,7 +157,8 @@ func TestObjectDispositions(t *testing.T) {
 		},
 		"network field that a controller filled in": {
 			network + "metadata: {name: a, resourceVersion: '1'}, spec: {size: 1, additionalTags: {a: b}}", network + "spec: {size: 1, additionalTags: {a: c}}",
-			objectChange{base: clusterBase}, NoEffect, "none of",
+			objectChange{base: clusterBase},
+			NoEffect, "none of",
 		},
 		"unknown network field in a cluster": {
 			network + "metadata: {name: a, resourceVersion: '1'}, " + one, network + two, objectChange{base: clusterBase}, Unaccounted, "size",

@@ -38,7 +38,8 @@ func TestWhereCapabilitiesComeFrom(t *testing.T) {
 		"not if it lists another version of it":     {given("cluster.x-k8s.io/v1beta1"), released(serves("cluster.x-k8s.io/v1beta2"), ""), "{served:false}"},
 		"an API that a pool needs counts as served": {render.Cluster{}, released(when(`.Capabilities.APIVersions.Has "`+api+`"`, pool("a: b")), ""), "{a:b} unknown: spec"},
 		"one that only an add-on needs does not": {
-			render.Cluster{}, released(when(`.Capabilities.APIVersions.Has "`+api+`"`, service)+pool(`a: {{ if .Capabilities.APIVersions.Has "`+api+`" }}b{{ else }}c{{ end }}`), ""),
+			render.Cluster{},
+			released(when(`.Capabilities.APIVersions.Has "`+api+`"`, service)+pool(`a: {{ if .Capabilities.APIVersions.Has "`+api+`" }}b{{ else }}c{{ end }}`), ""),
 			"{a:c} unknown: spec.a",
 		},
 	} {
