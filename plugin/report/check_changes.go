@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 )
@@ -60,14 +61,22 @@ func (d *Check) restingOnPins() []string {
 				pools = append(pools, name)
 			}
 		}
-		for _, owner := range c.Owners() {
-			if strings.HasPrefix(owner.Field, "spec.topology.workers.") {
-				pools = append(pools, owner.Pool)
-			}
-		}
-		out = append(out, lists.Distinct(pools)...)
+		out = append(out, lists.Distinct(append(pools, raisedPins(c.Change)...))...)
 	}
 	return out
+}
+
+// raisedPins names the pools that roll to a version of their own.
+func raisedPins(c *topology.Change) (pools []string) {
+	if c.Old == nil { // a new fleet would pay for owners of which none rolls
+		return nil
+	}
+	for _, owner := range c.Owners() {
+		if strings.HasPrefix(owner.Field, "spec.topology.workers.") {
+			pools = append(pools, owner.Pool)
+		}
+	}
+	return pools
 }
 
 // disposed lists the changes with a disposition, without the files that their units stand for.

@@ -26,10 +26,12 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 	}
 	masked := map[string]string{} // a fleet repeats its messages
 	for _, text := range texts.all {
-		if _, done := masked[*text]; !done {
-			masked[*text] = mask.Message(*text)
+		message, done := masked[*text]
+		if !done {
+			message = mask.Message(*text)
+			masked[*text] = message
 		}
-		*text = masked[*text]
+		*text = message
 	}
 
 	_, isCheck := doc.(*Check)
@@ -85,9 +87,22 @@ func printedFields(of reflect.Type) []printedField {
 		if slices.Contains(identityFields, field.Name) || field.Name == "Field" && of == reflect.TypeFor[checks.Finding]() {
 			continue
 		}
-		out = append(out, printedField{i, field.Name})
+		if mayHoldText(field.Type) {
+			out = append(out, printedField{i, field.Name})
+		}
 	}
 	return out
+}
+
+// mayHoldText saves walking the numbers, enumerations and positions of a large fleet.
+func mayHoldText(t reflect.Type) bool {
+	switch t.Kind() {
+	case reflect.Struct:
+		return len(printedFields(t)) > 0
+	case reflect.Pointer, reflect.Slice:
+		return t.Elem().Kind() == reflect.Struct || mayHoldText(t.Elem()) // a struct may refer to its own type
+	}
+	return t == reflect.TypeFor[string]()
 }
 
 type visited struct {
@@ -98,7 +113,10 @@ type visited struct {
 func (t *textFields) walk(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Pointer:
-		if key := (visited{v.Pointer(), v.Type()}); !v.IsNil() && !t.seen[key] {
+		if v.IsNil() {
+			return
+		}
+		if key := (visited{v.Pointer(), v.Type()}); !t.seen[key] {
 			t.seen[key] = true
 			t.walk(v.Elem())
 		}
@@ -109,7 +127,10 @@ func (t *textFields) walk(v reflect.Value) {
 	case reflect.Struct:
 		t.walkStruct(v)
 	case reflect.String:
-		if text := editable(v); text != nil && *text != "" {
+		if v.Len() == 0 {
+			return
+		}
+		if text := editable(v); text != nil {
 			t.all = append(t.all, text)
 		}
 	}

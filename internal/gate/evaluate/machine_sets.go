@@ -56,7 +56,7 @@ func (s *scope) addShrinkingMachineSets() {
 			Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Find("spec", "clusterName").Text(),
 			Rolls: rollout.No, Machines: o.Find("spec", "replicas").Count(), Because: []rollout.Cause{},
 		}
-		shrinks := compareSizes(sizeIn(&r, s.base), sizeIn(&r, s.desired), false) != scaleDown{}
+		shrinks := compareSizes(s.sizeIn(&r, s.base), s.sizeIn(&r, s.desired), false) != scaleDown{}
 		if shrinks && c.harmless() {
 			s.judged = append(s.judged, verdict.Of(&r))
 		}

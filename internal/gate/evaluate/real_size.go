@@ -41,7 +41,7 @@ func (s *scope) resize(r *rollout.Rollout) {
 		s.withRemoved = s.base.With(s.Removed...)
 	}
 	base := s.withRemoved
-	before, after := sizeIn(r, base), sizeIn(r, s.desired, base)
+	before, after := s.sizeIn(r, base), s.sizeIn(r, s.desired, base)
 	if before.in == nil || !countsWrittenSize(r, before, after) || !s.sizeDrifts(r, before, after, base) {
 		return
 	}
@@ -80,14 +80,8 @@ func (s *scope) sizeDrifts(r *rollout.Rollout, before, after size, base *checks.
 	if o := s.Outcome(definitionOf(r)); o != nil && o.IgnoresSize() {
 		return !ofTopology || r.Pool != ""
 	}
-	for _, side := range []size{before, after} {
-		holder := side.in.Value
-		if ofTopology {
-			holder = r.TopologyEntry(side.in)
-		}
-		if autoscaled(holder) {
-			return true
-		}
+	if autoscaled(before.pool) || autoscaled(after.pool) {
+		return true
 	}
 	for _, input := range r.Inputs {
 		if o := find(input, s.desired, base); o != nil && scalesItself(o) {

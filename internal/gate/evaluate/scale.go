@@ -24,6 +24,8 @@ type size struct {
 	// running is the number that a cluster shows.
 	running *int
 	in      *checks.Object
+	// pool is that object, or its entry in the topology.
+	pool checks.Value
 }
 
 // scaleDown is a change of size that removes machines, or may.
@@ -89,7 +91,7 @@ func (s *scope) scaleDownOf(r *rollout.Rollout) int {
 	if s.change.ComparesRevisions() && !s.Reached(definitionOf(r)) {
 		return 0
 	}
-	before, after := sizeIn(r, s.base), sizeIn(r, s.desired, s.base)
+	before, after := s.sizeIn(r, s.base), s.sizeIn(r, s.desired, s.base)
 	if before.in == nil || after.in == nil {
 		return 0
 	}
@@ -108,21 +110,21 @@ func (s *scope) scaleDownOf(r *rollout.Rollout) int {
 var poolMaximums = [][]string{{"maxSize"}, {"scaling", "maxSize"}, {"scaling", "maxCount"}, {"autoscaling", "maxReplicas"}}
 
 // sizeIn reads the size of a pool on one side, whose objects hide those of the next.
-func sizeIn(r *rollout.Rollout, sides ...*checks.Snapshot) size {
+func (s *scope) sizeIn(r *rollout.Rollout, sides ...*checks.Snapshot) size {
 	o := find(definitionOf(r), sides...)
 	switch {
 	case o == nil:
 		return size{}
 	case r.Kind == manifest.NodePool.Kind:
 		return size{
-			in: o, replicas: o.Get("spec", "replicas"), maximum: o.Get("spec", "autoScaling", "max"),
+			in: o, pool: o.Value, replicas: o.Get("spec", "replicas"), maximum: o.Get("spec", "autoScaling", "max"),
 			running: o.Find("status", "replicas").Count(),
 		}
 	case r.Group == "":
-		entry := r.TopologyEntry(o)
-		return size{in: o, replicas: entry.Get("replicas"), maximum: entry.Get("metadata", "annotations", autoscalerMax)}
+		entry := s.entries.find(r, o)
+		return size{in: o, pool: entry, replicas: entry.Get("replicas"), maximum: entry.Get("metadata", "annotations", autoscalerMax)}
 	}
-	out := size{in: o, replicas: o.Get("spec", "replicas"), maximum: o.Get("metadata", "annotations", autoscalerMax)}
+	out := size{in: o, pool: o.Value, replicas: o.Get("spec", "replicas"), maximum: o.Get("metadata", "annotations", autoscalerMax)}
 	for _, input := range r.Inputs {
 		infrastructure := find(input, sides...)
 		if infrastructure == nil || kinds.RoleOf(input.GroupKind) != kinds.InfrastructurePool {

@@ -48,6 +48,7 @@ type scope struct {
 	after, before *manifest.Dependencies
 	// withRemoved is the base with the pools that leave. It is made when first needed.
 	withRemoved *checks.Snapshot
+	entries     topologyEntries
 	// templates says who uses and embeds templates. It is found when first needed.
 	templates *templateUse
 }

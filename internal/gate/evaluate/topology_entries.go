@@ -1,0 +1,37 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+)
+
+// topologyEntries is Rollout.TopologyEntry for many pools, without a search of the list for each.
+// The pools of a Cluster come in a row, so it keeps only both sides of one.
+type topologyEntries struct {
+	sides [2]deploymentsOf
+}
+
+type deploymentsOf struct {
+	cluster *checks.Object
+	byName  map[string]checks.Value
+}
+
+func (t *topologyEntries) find(r *rollout.Rollout, cluster *checks.Object) checks.Value {
+	if r.Pool == "" || r.Kind != "MachineDeployment" {
+		return r.TopologyEntry(cluster)
+	}
+	for _, side := range t.sides {
+		if side.cluster == cluster {
+			return side.byName[r.Pool]
+		}
+	}
+	entries := cluster.Get("spec", "topology", "workers", "machineDeployments").Items()
+	byName := make(map[string]checks.Value, len(entries))
+	for _, entry := range slices.Backward(entries) { // the first of a name counts
+		byName[entry.Find("name").Text()] = entry
+	}
+	t.sides = [2]deploymentsOf{t.sides[1], {cluster, byName}}
+	return byName[r.Pool]
+}
