@@ -10,7 +10,7 @@ import (
 )
 
 // History loads many revisions of one folder in a git repository. They share a renderer, so
-// a file is parsed once for as long as it stays the same.
+// a file is parsed, and most units are rendered, once for as long as they stay the same.
 type History struct {
 	location *location
 	renderer *render.Renderer

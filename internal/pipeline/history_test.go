@@ -1,6 +1,7 @@
 package pipeline_test
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -63,4 +64,47 @@ func TestHistory(t *testing.T) {
 		_, err := pipeline.OpenHistory(t.Context(), options, outside)
 		assert.EqualError(t, err, outside+": is not in a git repository")
 	})
+}
+
+func TestEarlierCommitsDoNotChangeWhatALaterOneGives(t *testing.T) {
+	template := func(zone string) string {
+		return pipelinetest.Chart("chart", pool("workers", "replicas: 1")+"{{ if .Values.zoned }}\nzone: "+zone+"\n{{ end }}")
+	}
+	const build = "-- build/kustomization.yaml --\nresources: [pool.yaml]\n"
+	inRepository(t, template("a")+build+"-- build/pool.yaml --\n"+pool("built", "replicas: 1"))
+	ids := []string{git(t, "rev-parse", "HEAD")}
+	for _, files := range []string{"-- README.md --\n1", template("b"), "-- README.md --\n2", "", "-- README.md --\n3"} {
+		write(t, files)
+		if files == "" {
+			git(t, "rm", "-q", "build/pool.yaml")
+		}
+		commit(t)
+		ids = append(ids, git(t, "rev-parse", "HEAD"))
+	}
+	options, in := named(".").Pipeline()
+	open := func() *pipeline.History {
+		history, err := pipeline.OpenHistory(t.Context(), options, ".")
+		require.NoError(t, err)
+		return history
+	}
+	gaps := func(history *pipeline.History, i int) (out []string) {
+		revisions, err := history.Revisions(t.Context(), in, in, ids[i], ids[i-1])
+		require.NoError(t, err)
+		change, err := revisions.Compare(pipeline.Mode{})
+		require.NoError(t, err)
+		for _, u := range slices.Concat(change.Units.Base, change.Units.Head) {
+			for _, gap := range u.Gaps {
+				out = append(out, fmt.Sprint(gap.File, gap.Cause, gap.Reason))
+			}
+		}
+		return out
+	}
+	shared := open()
+	var counts []int
+	for i := 1; i < len(ids); i++ {
+		alone := gaps(open(), i)
+		assert.Equal(t, alone, gaps(shared, i), "commit %d", i)
+		counts = append(counts, len(alone))
+	}
+	assert.Equal(t, []int{0, 2, 0, 1, 2}, counts, "the edited template and the removed file give gaps")
 }

@@ -47,9 +47,8 @@ type Renderer struct {
 	cataloging  bool
 }
 
-// ForgetBuilds prepares for another pair of revisions. The output of a unit holds for one
-// pair only, because its gaps depend on what the other revision has.
-func (r *Renderer) ForgetBuilds() { r.builds = manifest.Memo[string, *Output]{} }
+// ForgetBuilds prepares for another pair of revisions. Nothing may be rendering.
+func (r *Renderer) ForgetBuilds() { r.builds.DeleteFunc((*Output).holdsForOnePair) }
 
 // Remote reads sources outside the repository.
 type Remote struct {

@@ -24,6 +24,10 @@ type Output struct {
 	Unbounded bool
 }
 
+// holdsForOnePair reports whether the output may depend on the other revision. That decides the
+// cause of a gap, and whether the templates of a chart get one.
+func (out *Output) holdsForOnePair() bool { return len(out.Gaps) > 0 || out.Chart != "" }
+
 // Add adds copies of parsed objects.
 func (out *Output) Add(objects []*checks.Object) {
 	for _, o := range objects {

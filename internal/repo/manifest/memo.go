@@ -28,3 +28,14 @@ func (m *Memo[K, V]) Get(key K, compute func() V) V {
 	c.once.Do(func() { c.value = compute() })
 	return c.value
 }
+
+// DeleteFunc forgets some values. No call of Get may be running.
+func (m *Memo[K, V]) DeleteFunc(forget func(V) bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for key, c := range m.cells {
+		if forget(c.value) {
+			delete(m.cells, key)
+		}
+	}
+}
