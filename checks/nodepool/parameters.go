@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Parameters are what an explanation needs beside the objects.
@@ -23,6 +24,8 @@ type Parameters struct {
 	// Payloads asks for the evaluation of payloads. Payloads of the input are
 	// used in any case; without them rules about payloads stay silent.
 	Payloads bool
+	// Clock adjusts the time limits of the pool's health.
+	Clock health.Clock
 }
 
 // Key names an assumable value.

@@ -36,6 +36,8 @@ type Input struct {
 	*checks.Snapshot
 	// Now is the time that ages and dates are judged at.
 	Now time.Time
+	// Clock adjusts the time limits of the pools' health.
+	Clock health.Clock
 	// Controllers is the release of the controllers that run, "" to look for it.
 	Controllers string
 	// Claimed tells objects that are explained as part of something else.

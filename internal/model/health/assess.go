@@ -40,6 +40,9 @@ type Assessment struct {
 	WaitingFor string
 	// Unseen is true while a controller has not observed the latest edit.
 	Unseen bool
+	// Due is when the next limit ends, and so the answer can change although no object does.
+	// It is zero when no clock runs.
+	Due time.Time
 	// Chain begins with the cause and leads back to the pool.
 	Chain []Link
 	// Also are failures beside the cause.
