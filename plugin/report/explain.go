@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // Explain is the document of kind ExplainReport: explained pools.
@@ -38,6 +39,8 @@ type Explain struct {
 	Since *since.Comparison
 	// Shard is the part of a fleet that the report is about, nil for the whole.
 	Shard *Shard
+	// Unreadable are the kinds of pools, and of their Clusters, that could not be listed.
+	Unreadable []string
 
 	// Rows are pools of which only what a table or a page shows is known.
 	Rows    Rows
@@ -107,8 +110,8 @@ func (d *Explain) Seal() {
 	for _, l := range d.inOrder() {
 		s.count(l.findings)
 		s.NotEvaluated += len(l.missing)
-		s.ByState[string(l.State)]++
-		s.ByHealth[l.Overview.Health]++
+		s.ByState[l.State]++
+		s.ByHealth[l.Health]++
 	}
 	d.summary = s
 }
@@ -136,6 +139,11 @@ func (d *Explain) SummaryLine() string {
 		noun = "pool"
 	}
 	return count(s.Pools, noun) + ": " + strings.Join(parts, ", ")
+}
+
+// statuses are the records of the pools.
+func (d *Explain) statuses() []pool.Status {
+	return lists.Map(d.inOrder(), func(l *line) pool.Status { return l.Status })
 }
 
 // Names lists the pools as `kubectl -o name` does.
@@ -215,7 +223,6 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 			own[i].past = &past
 		}
 	}
-	overviews := NonNil(lists.Map(d.inOrder(), func(l *line) overview { return l.Overview }))
 	var rows []*line
 	if d.Shard != nil {
 		rows = NonNil(d.inOrder())
@@ -224,7 +231,7 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		APIVersion   string                `json:"apiVersion"`
 		Kind         string                `json:"kind"`
 		Shard        *Shard                `json:"shard,omitempty"`
-		Overview     []overview            `json:"overview"`
+		Overview     []pool.Status         `json:"overview"`
 		Items        []explainItem         `json:"items"`
 		Pools        []clusterPool         `json:"pools"`
 		Since        *since.Comparison     `json:"since,omitempty"`
@@ -234,5 +241,5 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		// What shards tell those who merge them.
 		Contexts bool    `json:"contexts,omitempty"`
 		Rows     []*line `json:"rows,omitempty"`
-	}{APIVersion, "ExplainReport", d.Shard, overviews, items, own, d.Since, d.Result.Findings, NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
+	}{APIVersion, "ExplainReport", d.Shard, NonNil(d.statuses()), items, own, d.Since, d.Result.Findings, NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // clusterPool is the JSON form of a pool of Cluster API; past is nil when not asked
@@ -33,11 +34,10 @@ func (p clusterPool) MarshalJSON() ([]byte, error) {
 func clusterPoolLine(p *pools.Pool) *line {
 	candidates := NonNil(lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) }))
 	return &line{
-		context: p.Context, Kind: p.Kind, Namespace: p.Namespace, Name: p.Name, Cluster: p.Cluster,
-		State: nodepool.State(p.State), Payload: "-", Rollout: clusterRollout(p), Release: clusterVersion(p),
+		Status:  pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment),
+		Payload: "-", Rollout: clusterRollout(p), Release: clusterVersion(p),
 		generation: "-", platform: "-", upgrade: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, own: p,
-		Overview: newOverview(p.Object, p.Cluster, string(p.State), p.Health().Assessment),
-		missing:  p.NotEvaluated, ref: ObjectName(p.Object.Ref()),
+		missing: p.NotEvaluated, ref: ObjectName(p.Object.Ref()),
 		story:  func(style Style) string { return clusterPoolPage(p).text(style) },
 		values: func() []string { return nil },
 	}

@@ -112,7 +112,7 @@ func compareWorst(a, b *line) int {
 	ae, aw, ai := checks.Count(a.findings)
 	be, bw, bi := checks.Count(b.findings)
 	return cmp.Or(
-		cmp.Compare(a.Overview.Health.Rank(), b.Overview.Health.Rank()),
+		cmp.Compare(a.Health.Rank(), b.Health.Rank()),
 		cmp.Compare(be, ae), cmp.Compare(bw, aw),
 		cmp.Compare(stateRank(a.State), stateRank(b.State)), cmp.Compare(bi, ai),
 	)

@@ -191,7 +191,7 @@ var toldByCause = []string{
 // briefFindings ends a page: a line or two for each finding, and what -o wide adds.
 func (l *line) briefFindings(s Style) string {
 	list := pageSection{title: s.Cyan("Findings")}
-	failing := l.Overview.Health == health.Stuck || l.Overview.Health == health.Degraded
+	failing := l.Failing()
 	suppressed := 0
 	for _, f := range l.findings {
 		switch {

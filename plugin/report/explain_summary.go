@@ -40,7 +40,7 @@ func (d *Explain) footer(lines []*line, style Style) []string {
 	if style.Wide && slices.ContainsFunc(lines, func(l *line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
 		out = append(out, "OPERATOR: whether it rolls nodes on a management-side change to the ignition payload, or defers it.")
 	}
-	if notes := lists.Distinct(lists.Concat(lines, func(l *line) []string { return l.Overview.Notes })); len(notes) > 0 {
+	if notes := lists.Distinct(lists.Concat(lines, func(l *line) []string { return l.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+Some(notes, style.Limit)+".")
 	}
 	if text := undecided(d.lacks()); text != "" && !style.Wide {
@@ -59,8 +59,8 @@ func troubled(lines []*line, limit int) string {
 	for _, l := range lines {
 		errors, warnings, _ := checks.Count(l.findings)
 		if errors+warnings > 0 {
-			t := byName[l.context+l.Namespace+"/"+l.Cluster]
-			byName[l.context+l.Namespace+"/"+l.Cluster] = trouble{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}
+			t := byName[l.Context+l.Namespace+"/"+l.Cluster]
+			byName[l.Context+l.Namespace+"/"+l.Cluster] = trouble{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}
 		}
 	}
 	list := slices.SortedFunc(maps.Values(byName), func(a, b trouble) int {

@@ -12,19 +12,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // line is what the table shows of a pool of any kind.
 type line struct {
-	context, Kind, Namespace, Name, Cluster string
-	State                                   nodepool.State
-	Payload, Rollout, Release               string
-	generation, platform, upgrade           string
-	candidates                              []nodepool.State
-	// Overview is exported, so that Conceal reaches it.
-	Overview overview
-	findings []checks.Finding
-	missing  []checks.NotEvaluated
+	pool.Status
+	Payload, Rollout, Release     string
+	generation, platform, upgrade string
+	candidates                    []nodepool.State
+	findings                      []checks.Finding
+	missing                       []checks.NotEvaluated
 	// object is nil for a pool of which only this is known.
 	object *checks.Object
 	// pool is nil for those of Cluster API, own for NodePools, both where only this is known.
@@ -43,10 +41,9 @@ type line struct {
 
 func poolLine(p *nodepool.Pool) *line {
 	return &line{
-		context: p.Object.Origin.Context, Kind: nodePoolKind, Namespace: p.Namespace, Name: p.Name, Cluster: p.ClusterName,
-		State: p.State, Payload: cmp.Or(p.EffectiveHash, "?"), Rollout: rolloutText(p), Release: releaseText(p),
+		Status:  pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment),
+		Payload: cmp.Or(p.EffectiveHash, "?"), Rollout: rolloutText(p), Release: releaseText(p),
 		generation: string(p.Operator.Value), platform: p.Platform, upgrade: p.UpgradeType,
-		Overview:   newOverview(p.Object, p.ClusterName, string(p.State), p.Health().Assessment),
 		candidates: p.Candidates, findings: p.Findings, missing: p.NotEvaluated, object: p.Object, pool: p, ref: "nodepool.hypershift.openshift.io/" + p.Name,
 		story: func(style Style) string { return nodePoolPage(p).text(style) },
 		values: func() []string {
@@ -95,7 +92,7 @@ func stateNames(list []nodepool.State) []string {
 	return lists.Map(list, func(s nodepool.State) string { return string(s) })
 }
 
-func stateRank(s nodepool.State) int { return slices.Index(stateOrder, s) }
+func stateRank(state string) int { return slices.Index(stateOrder, nodepool.State(state)) }
 
 // paintState: green is at rest, yellow moves, red is not known or held.
 func (s Style) paintState(state nodepool.State) func(string) string {
@@ -128,7 +125,7 @@ func (d *Explain) table(style Style) string {
 // columns are those that have something to say about the pools of the report.
 func (d *Explain) columns(lines []*line, style Style) []*column {
 	nodePools, clusterPools := d.kinds()
-	healthCell := func(l *line) cell { return cell{string(l.Overview.Health), style.paintHealth(l.Overview.Health)} }
+	healthCell := func(l *line) cell { return cell{string(l.Health), style.paintHealth(l.Health)} }
 	var out []*column
 	for _, c := range []struct {
 		title string
@@ -136,13 +133,13 @@ func (d *Explain) columns(lines []*line, style Style) []*column {
 		shown bool
 		cell  func(*line) cell
 	}{
-		{"CONTEXT", 0, d.Contexts, plainly(func(l *line) string { return l.context })},
+		{"CONTEXT", 0, d.Contexts, plainly(func(l *line) string { return l.Context })},
 		{"NAMESPACE", 1, true, plainly(func(l *line) string { return l.Namespace })},
 		{"KIND", 0, nodePools && clusterPools, plainly(func(l *line) string { return kindText(l.Kind, style.Width) })},
 		{"NAME", 0, true, func(l *line) cell { return cell{l.Name, style.Bold} }},
 		{"CLUSTER", 2, true, plainly(func(l *line) string { return l.Cluster })},
 		{"HEALTH", 0, !d.NoHeaders, healthCell},
-		{"STATE", 4, true, plainly(func(l *line) string { return string(l.State) })},
+		{"STATE", 4, true, plainly(func(l *line) string { return l.State })},
 		{"PAYLOAD", 8, nodePools, plainly(func(l *line) string { return l.Payload })},
 		{"VERSION", 6, !nodePools, plainly(func(l *line) string { return l.Release })},
 		{"ROLLOUT", 5, true, plainly(func(l *line) string { return l.Rollout })},
@@ -157,7 +154,7 @@ func (d *Explain) columns(lines []*line, style Style) []*column {
 		{"LABELS", 0, d.ShowLabels, plainly(func(l *line) string { return labelsText(l.object) })},
 		// Scripts count the columns of --no-headers, so later ones go last.
 		{"HEALTH", 0, d.NoHeaders, healthCell},
-		{"CAUSE", 0, true, plainly(func(l *line) string { return l.Overview.briefCause() })},
+		{"CAUSE", 0, true, plainly(func(l *line) string { return l.briefCause() })},
 	} {
 		if c.shown {
 			out = append(out, columnOf(c.title, c.rank, lines, c.cell))

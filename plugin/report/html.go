@@ -137,7 +137,7 @@ func newHTMLPage(d *Explain, c Context) *htmlPage {
 		default:
 			p.Cards = append(p.Cards, ownCard{l.own, row, newPastLine(row.Anchor, l.own)})
 		}
-		healths[l.Overview.Health]++
+		healths[l.Health]++
 	}
 	p.Healths, p.Bar = shares(healths)
 	var filters strings.Builder

@@ -68,7 +68,7 @@ func newFleetPage(d *Explain, c Context) *fleetPage {
 	lines, healths := d.lines(), map[health.Health]int{}
 	b := &fleetBuilder{texts: map[string]int{}, blocks: map[string]int{}}
 	for _, l := range lines {
-		healths[l.Overview.Health]++
+		healths[l.Health]++
 		b.add(l)
 	}
 	p.Data = b.fleetData
@@ -86,8 +86,8 @@ type fleetBuilder struct {
 func (b *fleetBuilder) add(l *line) {
 	errors, warnings, infos := checks.Count(l.findings)
 	row := fleetRow{
-		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.context, State: string(l.State),
-		Health: string(l.Overview.Health), Tone: healthTone(l.Overview.Health), Cause: withoutEnd(l.Overview.briefCause(), causeWidth),
+		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.State,
+		Health: string(l.Health), Tone: healthTone(l.Health), Cause: withoutEnd(l.briefCause(), causeWidth),
 		Rollout: l.Rollout, Issues: issuesText(errors, warnings, infos), Ink: issueTone(errors, warnings), Worst: worstRule(l.findings),
 		Payload: l.Payload, Release: l.Release,
 	}

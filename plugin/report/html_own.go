@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // htmlRow is a pool of any kind in the table of the page.
@@ -23,11 +22,8 @@ func newHTMLRow(l *line, anchor string) htmlRow {
 	return htmlRow{l, anchor, answer}
 }
 
-// Health is that of the pool.
-func (r htmlRow) Health() health.Health { return r.Overview.Health }
-
 // BriefCause is the cause for the table.
-func (r htmlRow) BriefCause() string { return withoutEnd(r.Overview.briefCause(), causeWidth) }
+func (r htmlRow) BriefCause() string { return withoutEnd(r.briefCause(), causeWidth) }
 
 // Summary gives the counts in a sentence.
 func (r htmlRow) Summary() string { return r.answer.summary() }

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // Joined is the explanation that shards make together. Its JSON is copied from theirs
@@ -33,7 +35,7 @@ type part struct {
 // partJSON is what Take reads of a shard; the pools themselves are copied.
 type partJSON struct {
 	Shard        *Shard                `json:"shard"`
-	Overview     []overview            `json:"overview"`
+	Overview     []pool.Status         `json:"overview"`
 	Items        []partPool            `json:"items"`
 	Pools        []partPool            `json:"pools"`
 	Findings     []checks.Finding      `json:"findings"`
@@ -67,9 +69,9 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 	}
 	for i := range in.Rows {
 		in.Rows[i].findings, in.Rows[i].missing = pools[i].Findings, pools[i].NotEvaluated
-		in.Rows[i].Overview = in.Rows[i].unassessed()
+		in.Rows[i].Health = health.Unknown // the shards of older releases have no overview
 		if len(in.Overview) == len(in.Rows) {
-			in.Rows[i].Overview = in.Overview[i]
+			in.Rows[i].Status = in.Overview[i]
 		}
 	}
 	j.parts = append(j.parts, part{name, open, *in.Shard, in.Findings, in.Rows})

@@ -27,7 +27,7 @@ type lineJSON struct {
 // texts are the plain columns.
 func (l *line) texts() []*string {
 	return []*string{
-		&l.context, &l.Kind, &l.Namespace, &l.Name, &l.Cluster, (*string)(&l.State), &l.Payload, &l.Rollout, &l.Release,
+		&l.Context, &l.Kind, &l.Namespace, &l.Name, &l.Cluster, &l.State, &l.Payload, &l.Rollout, &l.Release,
 		&l.generation, &l.platform, &l.upgrade, &l.ref,
 	}
 }
@@ -35,7 +35,7 @@ func (l *line) texts() []*string {
 // MarshalJSON writes everything that a table or a page shows.
 func (l *line) MarshalJSON() ([]byte, error) {
 	out := lineJSON{Candidates: l.candidates, Story: l.story(Style{}), Values: l.values()}
-	if l.Overview.Health != health.Healthy {
+	if l.Health != health.Healthy {
 		out.Why, out.Next = l.tale()
 	}
 	for _, text := range l.texts() {
@@ -71,10 +71,10 @@ func (l *line) compare(other *line) int {
 	if a, b := l.Kind == nodePoolKind, other.Kind == nodePoolKind; a != b {
 		return map[bool]int{true: -1, false: 1}[a]
 	} else if a {
-		return cmp.Or(cmp.Compare(l.Namespace, other.Namespace), cmp.Compare(l.Name, other.Name), cmp.Compare(l.context, other.context))
+		return cmp.Or(cmp.Compare(l.Namespace, other.Namespace), cmp.Compare(l.Name, other.Name), cmp.Compare(l.Context, other.Context))
 	}
 	return cmp.Or(cmp.Compare(l.Namespace, other.Namespace), cmp.Compare(l.Cluster, other.Cluster), cmp.Compare(rank(l), rank(other)),
-		cmp.Compare(l.Name, other.Name), cmp.Compare(l.context, other.context), cmp.Compare(l.Kind, other.Kind))
+		cmp.Compare(l.Name, other.Name), cmp.Compare(l.Context, other.Context), cmp.Compare(l.Kind, other.Kind))
 }
 
 // Shard is one of the parts that an explanation is made in, counted from 1.

@@ -10,26 +10,20 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/common/expfmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // Reading is what one attempt to read the pools gave.
 type Reading struct {
 	// Failed is true if a cluster could not be read.
 	Failed bool
+	// Unreadable are the kinds that could not be listed, so that pools may be missing.
+	Unreadable []string
 	// At is the time of the last successful read, zero if there was none.
 	At    time.Time
-	Pools []Pool
+	Pools []pool.Status
 	// Findings counts those that are not suppressed.
 	Findings map[Finding]int
-}
-
-// Pool is a pool of any kind.
-type Pool struct {
-	Context, Kind, Namespace, Name, Cluster string
-	// SecretState is empty except for NodePools.
-	SecretState string
-	Assessment  health.Assessment
 }
 
 // Finding is a class of findings.
@@ -49,9 +43,10 @@ var (
 	available     = poolGauge("available_machines", "Machines that are available.")
 	secretState   = poolGauge("secret_state", "Secret state of a NodePool. Always 1.", "state")
 
-	findings = prometheus.NewDesc("rollout_pin_findings", "Findings that are not suppressed.", []string{"rule", "severity"}, nil)
-	success  = prometheus.NewDesc("rollout_pin_read_success", "Whether the last attempt read every cluster.", nil, nil)
-	lastRead = prometheus.NewDesc("rollout_pin_last_successful_read_timestamp_seconds", "Unix time of the last successful read, 0 if there was none.", nil, nil)
+	findings   = prometheus.NewDesc("rollout_pin_findings", "Findings that are not suppressed.", []string{"rule", "severity"}, nil)
+	success    = prometheus.NewDesc("rollout_pin_read_success", "Whether the last attempt read every cluster and every kind of pool.", nil, nil)
+	unreadable = prometheus.NewDesc("rollout_pin_unreadable_kind", "A kind that could not be listed, so that pools may be missing. Always 1.", []string{"kind"}, nil)
+	lastRead   = prometheus.NewDesc("rollout_pin_last_successful_read_timestamp_seconds", "Unix time of the last successful read, 0 if there was none.", nil, nil)
 )
 
 // ContentType is that of the text which Write gives.
@@ -82,7 +77,7 @@ func (collector) Describe(chan<- *prometheus.Desc) {}
 
 func (c collector) Collect(out chan<- prometheus.Metric) {
 	var succeeded, at float64
-	if !c.Failed {
+	if !c.Failed && len(c.Unreadable) == 0 {
 		succeeded = 1
 	}
 	if !c.At.IsZero() {
@@ -90,27 +85,29 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	}
 	out <- gauge(success, succeeded)
 	out <- gauge(lastRead, at)
+	for _, kind := range c.Unreadable {
+		out <- gauge(unreadable, 1, kind)
+	}
 	for f, n := range c.Findings {
 		out <- gauge(findings, float64(n), f.Rule, f.Severity)
 	}
 	for _, p := range c.Pools {
-		p.collect(out, c.At)
+		collectPool(out, p, c.At)
 	}
 }
 
-func (p Pool) collect(out chan<- prometheus.Metric, now time.Time) {
+func collectPool(out chan<- prometheus.Metric, p pool.Status, now time.Time) {
 	set := func(desc *prometheus.Desc, value float64, labels ...string) {
 		out <- gauge(desc, value, append([]string{p.Context, p.Kind, p.Namespace, p.Name, p.Cluster}, labels...)...)
 	}
-	a := p.Assessment
-	set(poolHealth, 1, string(a.Health), reasonOf(a))
-	if !a.Since.IsZero() {
-		set(healthSeconds, max(0, now.Sub(a.Since).Truncate(time.Second).Seconds()))
+	set(poolHealth, 1, string(p.Health), boundedReason(p.Reason()))
+	if !p.Since.IsZero() {
+		set(healthSeconds, max(0, now.Sub(p.Since).Truncate(time.Second).Seconds()))
 	}
-	if p.SecretState != "" {
-		set(secretState, 1, p.SecretState)
+	if p.IsNodePool() {
+		set(secretState, 1, p.State)
 	}
-	for desc, count := range map[*prometheus.Desc]*int{desired: a.Counts.Desired, upToDate: a.Counts.UpToDate, available: a.Counts.Available} {
+	for desc, count := range map[*prometheus.Desc]*int{desired: p.Desired, upToDate: p.UpToDate, available: p.Available} {
 		if count != nil {
 			set(desc, float64(*count))
 		}
@@ -129,10 +126,9 @@ func gauge(desc *prometheus.Desc, value float64, labels ...string) prometheus.Me
 // theirs, which would make the number of series grow without bound.
 var word = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,63}$`)
 
-func reasonOf(a health.Assessment) string {
-	cause, _ := a.Cause()
-	if cause.Reason != "" && !word.MatchString(cause.Reason) {
+func boundedReason(reason string) string {
+	if reason != "" && !word.MatchString(reason) {
 		return "Other"
 	}
-	return cause.Reason
+	return reason
 }

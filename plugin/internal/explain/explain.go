@@ -114,7 +114,6 @@ nodes on any payload change, and others defer management-side changes until the 
 	o.SelectionOptions.AddFlags(fs)
 	o.OutputOptions.AddFlags(fs)
 	o.addClusterFlags(fs)
-	fs.StringSliceVar(&o.selection.states, "state", nil, "only pools in one of these states, separated by commas")
 	o.answerFilter.addFlags(fs)
 	fs.StringVar(&o.Generation, "operator-generation", "auto", "HyperShift operator design: auto, A (any payload change rolls nodes), B (management-side changes wait for the next rollout) or C (like B, and the workload records the target)")
 	fs.StringVar(&o.controllers, "controllers", "", "version of the running Cluster API controllers, for example v1.11.2 (default: detected from the input)")
@@ -182,11 +181,6 @@ func (o *Options) Validate() error {
 	}
 	if err := o.table.Validate(); err != nil {
 		return fmt.Errorf("--sort-by %w", err)
-	}
-	for _, state := range o.selection.states {
-		if !slices.ContainsFunc(report.States(), func(s string) bool { return strings.EqualFold(s, state) }) {
-			return fmt.Errorf("--state %q: use one of %s", state, strings.Join(report.States(), ", "))
-		}
 	}
 	if _, err := version.ParseTolerant(o.controllers); o.controllers != "" && err != nil {
 		return fmt.Errorf("--controllers %q: %w: give a release such as v1.11.2", o.controllers, err)

@@ -9,24 +9,32 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// answerFilter chooses pools by what the explanation says.
+// answerFilter chooses what is printed by what the explanation says.
 type answerFilter struct {
 	issues  bool
+	states  []string
 	rolls   []string
 	healths []string
 }
 
 func (f *answerFilter) addFlags(fs *pflag.FlagSet) {
+	fs.StringSliceVar(&f.states, "state", nil, "only pools in one of these states, separated by commas")
 	fs.StringSliceVar(&f.healths, "health", nil, "only pools with one of these healths, separated by commas: "+strings.Join(healthNames(), ", "))
 	fs.BoolVar(&f.issues, "issues", false, "only pools with unsuppressed errors or warnings")
 	fs.StringSliceVar(&f.rolls, "rolls", nil, "filter by whether machines are being or will be replaced: yes, no or unknown, separated by commas")
 }
 
 func (f *answerFilter) validate() error {
+	for _, state := range f.states {
+		if !containsFold(report.States(), state) {
+			return fmt.Errorf("--state %q: use one of %s", state, strings.Join(report.States(), ", "))
+		}
+	}
 	for _, answer := range f.rolls {
 		if !slices.Contains([]string{"yes", "no", "unknown"}, answer) {
 			return fmt.Errorf("--rolls %q: use yes, no or unknown", answer)
@@ -48,19 +56,31 @@ func containsFold(list []string, text string) bool {
 	return slices.ContainsFunc(list, func(s string) bool { return strings.EqualFold(s, text) })
 }
 
-// dropsHealth reports whether --health leaves a pool out.
-func (f *answerFilter) dropsHealth(r *health.Report) bool {
-	return len(f.healths) > 0 && !containsFold(f.healths, string(r.Assessment.Health))
+// shows applies the filters but --issues, which needs to know what was accepted.
+func (f *answerFilter) shows(p record) bool {
+	return allows(f.healths, string(p.Health)) && allows(f.states, p.State) && allows(f.rolls, string(p.rolls()))
 }
 
-// drops reports whether a pool is not asked for. What --issues leaves is decided when
-// it is known what was accepted.
-func (f *answerFilter) drops(rolls nodepool.Answer) bool {
-	return len(f.rolls) > 0 && !slices.Contains(f.rolls, string(rolls))
+func allows(wanted []string, value string) bool {
+	return len(wanted) == 0 || containsFold(wanted, value)
 }
 
-// Settled is the report of the view without what was accepted.
+// filter leaves out the pools that are not asked for.
+func (v *view) filter() {
+	if len(v.healths)+len(v.states)+len(v.rolls) == 0 {
+		return
+	}
+	for _, p := range v.records() {
+		v.left[p.Object] = !v.shows(p)
+	}
+	v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return v.left[p.Object] })
+	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return v.left[p.Object] })
+}
+
+// Settled is the report of the view: the pools that are asked for, without what was accepted.
 func (v *view) Settled() (*report.Explain, error) {
+	v.markUpgraded()
+	v.filter()
 	doc := v.document()
 	if err := v.Suppress(doc, v.judged()); err != nil {
 		return nil, err

@@ -128,14 +128,13 @@ type selection struct {
 	hostedCluster, cluster string
 	// matches applies selectors, nil for all.
 	matches func(*checks.Object) bool
-	states  []string
 	// owners are the NodePools, as NAMESPACE/NAME, whose workload a name means.
 	owners map[string]poolName
 	// part is that of a shard, nil for all.
 	part *part
 }
 
-// wants applies everything but names and states.
+// wants applies everything but names.
 func (s selection) wants(o *checks.Object, cluster string) bool {
 	if s.namespace != "" && s.namespace != o.Namespace {
 		return false
@@ -189,11 +188,6 @@ func (s selection) resolved(all []*checks.Object, own []*pools.Pool) []poolName 
 		}
 	}
 	return out
-}
-
-// in reports whether a pool is in one of the wanted states.
-func (s selection) in(state string) bool {
-	return len(s.states) == 0 || slices.ContainsFunc(s.states, func(w string) bool { return strings.EqualFold(w, state) })
 }
 
 // errNoPool is in the chain of errors about names that no pool has.

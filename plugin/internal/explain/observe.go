@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -11,19 +12,24 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Observer selects and assesses the pools of a live cluster as explain does, for another command.
-type Observer struct{ options Options }
+type Observer struct {
+	options  Options
+	interval *feed.Interval
+}
 
 // NewObserver adds the arguments and flags that select pools to a command.
-func NewObserver(sh *cli.Shared, cmd *cobra.Command) *Observer {
-	ob := &Observer{Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh}, Generation: "auto"}}
+func NewObserver(sh *cli.Shared, cmd *cobra.Command, interval *feed.Interval) *Observer {
+	ob := &Observer{Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh}, Generation: "auto"}, interval}
 	cmd.ValidArgsFunction = ob.options.completePools
 	ob.options.SelectionOptions.AddFlags(cmd.Flags())
 	ob.options.addClusterFlags(cmd.Flags())
@@ -41,10 +47,35 @@ func (ob *Observer) Complete(args []string) error {
 	return ob.options.Complete(args)
 }
 
+// SelectClusters selects all pools of some Clusters and HostedClusters, which may be absent.
+func (ob *Observer) SelectClusters(clusters []checks.Reference) {
+	ob.options.selection.names = lists.Map(clusters, func(r checks.Reference) poolName {
+		return poolName{text: r.Name, kind: strings.ToLower(r.Kind), namespace: r.Namespace, name: r.Name}
+	})
+}
+
+// Wait returns when another reading is worth it. It is false if the context has ended.
+func (ob *Observer) Wait(ctx context.Context) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(ob.interval.After(ob.options.Clock)):
+		return true
+	}
+}
+
+// Refresh makes the next reading ask the server for everything, which each one does.
+func (ob *Observer) Refresh() {}
+
+// Close ends the reading.
+func (ob *Observer) Close() {}
+
 // Observation is one reading of the selected pools.
 type Observation struct {
 	Snapshot *checks.Snapshot
-	Pools    []Observed
+	// Cluster reads other objects, and follows them from then on.
+	Cluster *source.Cluster
+	Pools   []Observed
 	// Whole are the Clusters of which every pool is selected, also one that is created later.
 	// Of Partly, such a pool may be.
 	Whole, Partly []*checks.Object
@@ -58,9 +89,8 @@ type Observation struct {
 
 // Observed is a pool with its health.
 type Observed struct {
-	feed.Pool
-	Object     *checks.Object
-	Assessment health.Assessment
+	pool.Status
+	Object *checks.Object
 }
 
 // Observe reads the cluster once.
@@ -70,7 +100,12 @@ func (ob *Observer) Observe(ctx context.Context, now time.Time) (*Observation, e
 		return nil, err
 	}
 	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), Open: v.selection.open()}
-	out.Pools = v.observed(out.Redact)
+	for _, p := range v.records() {
+		out.Pools = append(out.Pools, Observed{p.Redacted(out.Redact), p.Object})
+	}
+	if out.Cluster, err = cli.OpenCluster(ob.options.InputOptions.Config); err != nil {
+		return nil, err
+	}
 	out.Whole, out.Partly = v.selectedClusters()
 	v.missing = slices.DeleteFunc(v.missing, func(n poolName) bool {
 		return slices.ContainsFunc(out.Whole, n.takesCluster)
@@ -105,20 +140,6 @@ func (v *view) redactor() func(string) string {
 		}
 		return secrets().Redact(mask.Message(text))
 	}
-}
-
-func (v *view) observed(redact func(string) string) []Observed {
-	out := make([]Observed, 0, len(v.pools)+len(v.clusterPools))
-	add := func(o *checks.Object, cluster, state string, a health.Assessment) {
-		out = append(out, Observed{Pool: feed.NewPool(o, cluster, state, a, redact), Object: o, Assessment: a})
-	}
-	for _, p := range v.pools {
-		add(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
-	}
-	for _, p := range v.clusterPools {
-		add(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
-	}
-	return out
 }
 
 func (v *view) emptyError() error {

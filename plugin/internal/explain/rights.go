@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -52,4 +53,23 @@ func (v *view) refusedHint() string {
 		return "; note that " + p.Message
 	}
 	return ""
+}
+
+// unreadableKinds are the kinds without which pools may be missing.
+func unreadableKinds(s *checks.Snapshot) []string {
+	var out []string
+	for _, p := range s.Problems() {
+		if hidesPools(p.Kind) {
+			out = append(out, p.Kind.Kind)
+		}
+	}
+	return lists.Set(out)
+}
+
+func hidesPools(kind checks.GroupKind) bool {
+	switch kind {
+	case nodepool.NodePoolKind, pools.ClusterKind, pools.MachineDeploymentKind, pools.MachinePoolKind:
+		return true
+	}
+	return kind.Group == pools.KubeadmPlaneKind.Group
 }

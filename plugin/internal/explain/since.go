@@ -7,6 +7,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -20,7 +24,7 @@ func (o *Options) validatePast() error {
 		return errors.New("--since and --history cannot be combined with --watch, --contexts or --shard")
 	case len(o.since) > 0 && o.history:
 		return errors.New("--since and --history cannot be used together")
-	case len(o.since) > 0 && (len(o.selection.states) > 0 || o.issues || len(o.rolls) > 0):
+	case len(o.since) > 0 && (len(o.states) > 0 || o.issues || len(o.rolls) > 0):
 		return errors.New("--since cannot be combined with --state, --issues or --rolls")
 	case o.Format == "html" || o.Format == "mermaid":
 		return fmt.Errorf("-o %s shows only the current state: use table, json or yaml with --since and --history", o.Format)
@@ -46,11 +50,25 @@ func (v *view) compare(ctx context.Context) error {
 	before := &view{Options: &earlier, namespace: v.namespace}
 	before.judge(s)
 	v.missing = slices.DeleteFunc(v.missing, func(n poolName) bool { return !slices.Contains(before.missing, n) })
-	out := since.Compare(since.Moment{Snapshot: s, NodePools: before.pools, Pools: before.clusterPools},
-		since.Moment{Snapshot: v.snapshot, NodePools: v.pools, Pools: v.clusterPools})
+	shown := map[checks.Reference]bool{}
+	for _, p := range slices.Concat(before.records(), v.records()) {
+		if v.shows(p) {
+			shown[p.Object.Reference()] = true
+		}
+	}
+	out := since.Compare(before.moment(shown), v.moment(shown))
 	if !at.IsZero() {
 		out.At = at.UTC().Format(time.RFC3339)
 	}
 	v.changes = &out
 	return nil
+}
+
+// moment has the pools that the filters show at either time: a pool that recovered is not gone.
+func (v *view) moment(shown map[checks.Reference]bool) since.Moment {
+	return since.Moment{
+		Snapshot:  v.snapshot,
+		NodePools: lists.Filter(v.pools, func(p *nodepool.Pool) bool { return shown[p.Object.Reference()] }),
+		Pools:     lists.Filter(v.clusterPools, func(p *pools.Pool) bool { return shown[p.Object.Reference()] }),
+	}
 }

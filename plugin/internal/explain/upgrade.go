@@ -11,9 +11,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
@@ -97,27 +94,16 @@ func (v *view) assess() advisory.Assessment {
 	})
 }
 
-// dropsAtOnce applies --rolls while pools are still being read, unless an upgrade may change the answer.
-func (v *view) dropsAtOnce(rolls nodepool.Answer) bool { return len(v.upgrades) == 0 && v.drops(rolls) }
-
-// markUpgraded gives each pool that an upgrade would roll a finding of its own, and then
-// applies --rolls.
+// markUpgraded gives each pool that an upgrade would roll a finding of its own.
 func (v *view) markUpgraded() {
 	if len(v.upgrades) == 0 {
 		return
 	}
 	byPool := v.assess().PoolFindings()
-	drop := func(o *checks.Object, result *checks.Result, rolls nodepool.Answer) bool {
-		result.Findings = append(result.Findings, asErrors(byPool[o])...)
-		result.Sort()
-		if upgrade := advisory.RollsBy(byPool[o]); upgrade != rollout.No && rolls != nodepool.Yes {
-			rolls = nodepool.Answer(upgrade)
-		}
-		v.left[o] = v.drops(rolls)
-		return v.left[o]
+	for _, p := range v.records() {
+		p.result.Findings = append(p.result.Findings, asErrors(byPool[p.Object])...)
+		p.result.Sort()
 	}
-	v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return drop(p.Object, &p.Result, p.Rolls()) })
-	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return drop(p.Object, &p.Result, p.Rolls()) })
 }
 
 // upgradeResult is what the upgrades would do to the chosen pools as a whole.

@@ -17,7 +17,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -57,8 +56,6 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 			v.part.host(s.List(nodepool.HostedClusterKind, ""))
 		}
 		v.judge(s)
-		v.filterHealth()
-		v.markUpgraded()
 		return v, nil
 	}
 	c, err := cli.OpenCluster(flags)
@@ -91,10 +88,7 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 			return nil, err
 		}
 	}
-	err = v.addCauses(ctx, c)
-	v.filterHealth()
-	v.markUpgraded()
-	return v, err
+	return v, v.addCauses(ctx, c)
 }
 
 // judge links and explains the chosen pools of a snapshot.
@@ -111,8 +105,8 @@ func (v *view) judge(s *checks.Snapshot) {
 	for _, name := range v.params.Strangers(all) {
 		v.missing = append(v.missing, poolName{text: name, name: name})
 	}
+	v.leave(all, own, chosen)
 	if len(chosen)+len(v.clusterPools) > 1 && v.tabular() {
-		v.leave(all, own, chosen)
 		v.list(fleet, chosen)
 		return
 	}
@@ -122,26 +116,11 @@ func (v *view) judge(s *checks.Snapshot) {
 		hazards.Explain(v.pools[i])
 	})
 	parallel.Each(parallel.Processors, v.clusterPools, func(_ int, p *pools.Pool) { p.Explain() })
-	v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return !selection.in(string(p.State)) || v.dropsAtOnce(p.Rolls()) })
-	v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return !selection.in(string(p.State)) || v.dropsAtOnce(p.Rolls()) })
-	v.leave(all, own, lists.Map(v.pools, func(p *nodepool.Pool) *checks.Object { return p.Object }))
-}
-
-// filterHealth applies --health. It runs last, because what is read about a pool can change its health.
-func (v *view) filterHealth() {
-	drop := func(o *checks.Object, r *health.Report) bool {
-		v.left[o] = v.dropsHealth(r)
-		return v.left[o]
-	}
-	if len(v.healths) > 0 {
-		v.pools = slices.DeleteFunc(v.pools, func(p *nodepool.Pool) bool { return drop(p.Object, p.Health()) })
-		v.clusterPools = slices.DeleteFunc(v.clusterPools, func(p *pools.Pool) bool { return drop(p.Object, p.Health()) })
-	}
 }
 
 // tabular reports whether rows are all that is shown of several pools.
 func (v *view) tabular() bool {
-	filtered := len(v.selection.states)+len(v.rolls)+len(v.healths)+len(v.upgrades) > 0 || v.issues
+	filtered := len(v.states)+len(v.rolls)+len(v.healths)+len(v.upgrades) > 0 || v.issues
 	compared := len(v.since) > 0 || v.history || v.shard != nil
 	return !v.live() && !filtered && !compared &&
 		len(v.Targets) > 0 && !slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return !t.Format.Rows })
@@ -190,7 +169,7 @@ func objectsOf(own []*pools.Pool) []*checks.Object {
 // document is the report of the view.
 func (v *view) document() *report.Explain {
 	stats := v.snapshot.Stats()
-	doc := &report.Explain{At: v.Clock, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard}
+	doc := &report.Explain{At: v.Clock, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard, Unreadable: unreadableKinds(v.snapshot)}
 	doc.Result.NotEvaluated = unreadable(v.snapshot)
 	doc.Result.Merge(v.upgradeResult())
 	if v.unread != "" {

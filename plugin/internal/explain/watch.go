@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
 )
@@ -69,7 +69,7 @@ func (o *Options) follow(ctx context.Context) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
 	o.limitRequests()
-	w := &watcher{Options: o, follower: &follower{out: o.InputOptions.Out, json: o.Format == "json", limit: o.Limit, last: map[string]pulse{}}}
+	w := &watcher{Options: o, follower: &follower{out: o.InputOptions.Out, json: o.Format == "json", limit: o.Limit}}
 	if o.metricsAddress != "" {
 		var err error
 		if w.exporter, err = startExporter(o.metricsAddress); err != nil {
@@ -132,20 +132,26 @@ func (w *watcher) poll(ctx context.Context, now time.Time) error {
 }
 
 func (w *watcher) take(v *view) error {
+	all := v.records()
 	doc, err := v.Settled()
 	if err != nil {
 		return err
 	}
-	w.kinds = map[checks.GroupKind]bool{nodepool.NodePoolKind: len(v.pools) > 0}
-	for _, p := range v.clusterPools {
+	w.kinds = map[checks.GroupKind]bool{}
+	statuses, shown, redact := make([]pool.Status, len(all)), map[pool.ID]bool{}, v.redactor()
+	for i, p := range all {
 		w.kinds[p.Object.GroupKind()] = true
+		statuses[i] = p.Redacted(redact)
+		if w.shows(p) && (!w.issues || p.hasIssues()) {
+			shown[p.ID] = true
+		}
 	}
 	if w.exporter != nil {
 		if err := w.exporter.publish(doc); err != nil {
 			return err
 		}
 	}
-	return w.follower.take(doc, w.Clock, v.redactor())
+	return w.follower.take(statuses, shown, w.Clock)
 }
 
 func (w *watcher) failed(err error) {

@@ -5,12 +5,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
-	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -32,17 +31,22 @@ const (
 
 // Event is one line of -o json.
 type Event struct {
-	Time time.Time `json:"time"`
-	Type Type      `json:"type"`
-	Pool
-	Message string `json:"message,omitempty"`
+	Time time.Time
+	Type Type
+	// Status is zero unless the event is about a pool.
+	pool.Status
+	Message string
 	// ExitCode is set in a Result.
-	ExitCode *int `json:"exitCode,omitempty"`
+	ExitCode *int
 }
 
-// Pool has the fields of an entry of a report's overview, and the progress.
-type Pool struct {
-	ID
+// eventJSON has the fields of an entry of a report's overview that show progress.
+type eventJSON struct {
+	Time       time.Time     `json:"time"`
+	Type       Type          `json:"type"`
+	Kind       string        `json:"kind,omitempty"`
+	Namespace  string        `json:"namespace,omitempty"`
+	Name       string        `json:"name,omitempty"`
 	Cluster    string        `json:"cluster,omitempty"`
 	Health     health.Health `json:"health,omitempty"`
 	Since      time.Time     `json:"since,omitzero"`
@@ -51,50 +55,27 @@ type Pool struct {
 	UpToDate   *int          `json:"upToDate,omitempty"`
 	Available  *int          `json:"available,omitempty"`
 	WaitingFor string        `json:"waitingFor,omitempty"`
-	Cause      Cause         `json:"cause,omitzero"`
+	Cause      *pool.Cause   `json:"cause,omitempty"`
+	Message    string        `json:"message,omitempty"`
+	ExitCode   *int          `json:"exitCode,omitempty"`
 }
 
-// ID identifies a pool, or a Cluster that has yet to get one.
-type ID struct {
-	Kind      string `json:"kind,omitempty"`
-	Namespace string `json:"namespace,omitempty"`
-	Name      string `json:"name,omitempty"`
-}
-
-func (id ID) String() string { return id.Kind + " " + id.Namespace + "/" + id.Name }
-
-// Cause is why a pool is not healthy.
-type Cause struct {
-	// Object is "Kind/name".
-	Object  string `json:"object"`
-	Reason  string `json:"reason"`
-	Message string `json:"message"`
-}
-
-func (c Cause) String() string { return strings.TrimSuffix(c.Object+": "+c.Message, ": ") }
-
-// NewPool describes a pool. Redact hides the secrets that a controller's words can hold.
-func NewPool(o *checks.Object, cluster, state string, a health.Assessment, redact func(string) string) Pool {
-	p := Pool{
-		ID: ID{o.Kind, o.Namespace, o.Name}, Cluster: cluster, Health: a.Health, Since: a.Since, State: state,
-		Desired: a.Counts.Desired, UpToDate: a.Counts.UpToDate, Available: a.Counts.Available, WaitingFor: redact(a.WaitingFor),
-	}
-	if cause, ok := a.Cause(); ok {
-		p.Cause = Cause{Object: cause.Subject(), Reason: cause.Reason, Message: redact(cause.Text())}
-	}
-	return p
-}
+func printable(text string) string { return report.Sanitize(mask.Message(text)) }
 
 // WriteJSON prints an event on one line.
 func WriteJSON(w io.Writer, e Event) error {
-	e.Time = e.Time.UTC().Truncate(time.Second)
-	for _, text := range []*string{&e.Message, &e.WaitingFor, &e.Cause.Reason, &e.Cause.Message} {
-		*text = report.Sanitize(mask.Message(*text))
+	out := eventJSON{
+		Time: e.Time.UTC().Truncate(time.Second), Type: e.Type, Kind: e.Kind, Namespace: e.Namespace, Name: e.Name, Cluster: e.Cluster,
+		Health: e.Health, Since: e.Since, State: e.State, Desired: e.Desired, UpToDate: e.UpToDate, Available: e.Available,
+		WaitingFor: printable(e.WaitingFor), Message: printable(e.Message), ExitCode: e.ExitCode,
+	}
+	if c := e.Cause; c != nil {
+		out.Cause = &pool.Cause{Object: c.Object, Reason: printable(c.Reason), Message: printable(c.Text)}
 	}
 	var line bytes.Buffer
 	enc := json.NewEncoder(&line)
 	enc.SetEscapeHTML(false)
-	if err := enc.Encode(e); err != nil {
+	if err := enc.Encode(out); err != nil {
 		return err
 	}
 	_, err := w.Write(line.Bytes())

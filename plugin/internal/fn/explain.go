@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -32,13 +33,13 @@ func (o *fnOptions) judgePools(ctx context.Context, checker *check.Options, call
 		result.Merge(inputMissing(nil, "the items and the base have no pool to explain", "give a dump of the management cluster as spec.base.files"))
 	}
 	for _, p := range doc.Pools {
-		call.states = append(call.states, newPoolState(p.Object, p.State, p.Candidates, p.Health().Assessment))
+		call.states = append(call.states, newPoolState(p.Object, pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment), p.Candidates))
 		for _, secret := range p.Verdicts {
 			call.states = append(call.states, newSecretState(p.Object, secret))
 		}
 	}
 	for _, p := range doc.ClusterPools {
-		call.states = append(call.states, newPoolState(p.Object, p.State, p.Candidates, p.Health().Assessment))
+		call.states = append(call.states, newPoolState(p.Object, pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment), p.Candidates))
 	}
 	return result, nil
 }
@@ -82,22 +83,22 @@ type poolState struct {
 	tags    map[string]string
 }
 
-func newPoolState[State ~string](pool *checks.Object, state State, candidates []State, a health.Assessment) poolState {
+func newPoolState[State ~string](o *checks.Object, status pool.Status, candidates []State) poolState {
 	names := lists.Map(candidates, func(s State) string { return string(s) })
 	s := poolState{
-		pool: pool.Ref(), about: "state", message: string(a.Health) + ": " + a.Summary,
-		tags: map[string]string{"health": string(a.Health), "state": string(state), "candidates": strings.Join(names, ",")},
+		pool: o.Ref(), about: "state", message: string(status.Health) + ": " + status.Summary,
+		tags: map[string]string{"health": string(status.Health), "state": status.State, "candidates": strings.Join(names, ",")},
 	}
-	if cause, ok := a.Cause(); ok && cause.Reason != health.Manifest {
-		s.message += " Cause: " + cause.String()
+	if cause := status.Cause; cause != nil && cause.Reason != health.Manifest {
+		s.message += " Cause: " + cause.Line
 		s.tags["reason"] = cause.Reason
 	}
 	return s
 }
 
-func newSecretState(pool *checks.Object, secret nodepool.Verdict) poolState {
+func newSecretState(o *checks.Object, secret nodepool.Verdict) poolState {
 	s := poolState{
-		pool: pool.Ref(), about: "secret", message: secret.Name + " " + string(secret.Fate) + ": " + strings.Join(secret.Because, "; "),
+		pool: o.Ref(), about: "secret", message: secret.Name + " " + string(secret.Fate) + ": " + strings.Join(secret.Because, "; "),
 		tags: map[string]string{"secret": secret.Name, "verdict": string(secret.Fate)},
 	}
 	if secret.At != "" {

@@ -3,9 +3,7 @@ package wait
 import (
 	"fmt"
 	"io"
-	"maps"
 	"os"
-	"slices"
 	"strings"
 	"time"
 
@@ -14,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -26,7 +25,7 @@ type printer struct {
 	// display is nil unless the output is a terminal.
 	display *display
 
-	steps             map[feed.ID]string
+	last              []pool.Status
 	unsynced, failure string
 	noted             map[string]bool
 }
@@ -96,19 +95,16 @@ func (p *printer) changes(r *reading) []feed.Event {
 	if r.unsynced != "" {
 		return out
 	}
-	steps := map[feed.ID]string{}
-	for _, s := range r.all() {
-		steps[s.ID] = s.step()
-		if steps[s.ID] != p.steps[s.ID] {
-			out = append(out, feed.Event{Type: feed.Changed, Pool: s.Pool, Message: s.String()})
+	now := lists.Map(r.all(), func(s status) pool.Status { return s.Status })
+	for _, c := range pool.Diff(p.last, now) {
+		switch {
+		case c.Now != nil && c.Progressed():
+			out = append(out, feed.Event{Type: feed.Changed, Status: *c.Now, Message: status{Status: *c.Now}.String()})
+		case c.Now == nil && c.Before.Kind != "Cluster":
+			out = append(out, feed.Event{Type: feed.Gone, Status: pool.Status{ID: c.Before.ID}, Message: "is gone"})
 		}
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(p.steps), func(a, b feed.ID) int { return strings.Compare(a.String(), b.String()) }) {
-		if _, there := steps[id]; !there && id.Kind != "Cluster" {
-			out = append(out, feed.Event{Type: feed.Gone, Pool: feed.Pool{ID: id}, Message: "is gone"})
-		}
-	}
-	p.steps = steps
+	p.last = now
 	return out
 }
 
@@ -143,8 +139,11 @@ func (p *printer) fail(failures []status) error {
 	var lines []string
 	for _, s := range failures {
 		lines = append(lines, s.ID.String()+" "+s.String())
-		for _, detail := range s.details {
-			lines = append(lines, "  "+detail)
+		for _, link := range s.Chain {
+			lines = append(lines, "  so "+link.Line)
+		}
+		for _, advice := range s.Advice {
+			lines = append(lines, "  "+advice)
 		}
 		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(s.Kind), s.Name, s.Namespace))
 	}

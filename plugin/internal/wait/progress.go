@@ -3,7 +3,7 @@ package wait
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // failureTime is how long a pool must fail without progress before the command does.
@@ -26,7 +26,7 @@ type progress struct {
 	keepWaiting bool
 	last        verdict
 	// seen are all pools that any reading had.
-	seen    map[feed.ID]bool
+	seen    map[pool.ID]bool
 	failing []failure
 }
 
@@ -38,7 +38,7 @@ type failure struct {
 
 func (p *progress) take(r *reading) verdict {
 	if p.seen == nil {
-		p.seen = map[feed.ID]bool{}
+		p.seen = map[pool.ID]bool{}
 	}
 	for _, s := range r.pools {
 		p.seen[s.ID] = true
@@ -58,7 +58,7 @@ func (p *progress) take(r *reading) verdict {
 }
 
 func (p *progress) trackFailures(r *reading) {
-	before := map[feed.ID]failure{}
+	before := map[pool.ID]failure{}
 	for _, f := range p.failing {
 		before[f.ID] = f
 	}

@@ -14,18 +14,18 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
-func pool(name string, h health.Health, available int) status {
-	return status{Pool: feed.Pool{ID: feed.ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: h, Available: &available}}
+func withHealth(name string, h health.Health, available int) status {
+	return status{Status: pool.Status{ID: pool.ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: h, Available: &available}}
 }
 
 func only(s status) reading { return reading{pools: []status{s}} }
 
 func TestVerdicts(t *testing.T) {
-	healthy, rolling, stuck := only(pool("a", health.Healthy, 2)), only(pool("a", health.Progressing, 1)), only(pool("a", health.Stuck, 1))
-	edited := only(pool("a", health.Stuck, 1))
+	healthy, rolling, stuck := only(withHealth("a", health.Healthy, 2)), only(withHealth("a", health.Progressing, 1)), only(withHealth("a", health.Stuck, 1))
+	edited := only(withHealth("a", health.Stuck, 1))
 	edited.pools[0].generation++
 	unread, unsynced := healthy, stuck
 	unread.err, unsynced.unsynced = errors.New("refused"), "not applied"
@@ -38,11 +38,11 @@ func TestVerdicts(t *testing.T) {
 		"two":                           {[]reading{healthy, healthy}, succeeded},
 		"two, but not in a row":         {[]reading{healthy, rolling, healthy}, confirming},
 		"an old reading":                {[]reading{healthy, unread}, waiting},
-		"a suspended pool":              {[]reading{only(pool("a", health.Suspended, 2))}, waiting},
-		"a pool without status":         {[]reading{only(pool("a", health.Unknown, 0))}, waiting},
+		"a suspended pool":              {[]reading{only(withHealth("a", health.Suspended, 2))}, waiting},
+		"a pool without status":         {[]reading{only(withHealth("a", health.Unknown, 0))}, waiting},
 		"a short failure":               {[]reading{stuck, stuck}, waiting},
 		"a lasting failure":             {[]reading{stuck, stuck, stuck}, failed},
-		"a failure with progress":       {[]reading{stuck, stuck, only(pool("a", health.Stuck, 2))}, waiting},
+		"a failure with progress":       {[]reading{stuck, stuck, only(withHealth("a", health.Stuck, 2))}, waiting},
 		"a failure with an edit":        {[]reading{stuck, stuck, edited}, waiting},
 		"a failure before the commit":   {[]reading{unsynced, unsynced, unsynced, stuck}, waiting},
 		"a failure that comes and goes": {[]reading{stuck, rolling, stuck}, waiting},
@@ -71,7 +71,7 @@ func TestDelays(t *testing.T) {
 		{health.Suspended, propagation.Unseen, health.Suspended},
 		{health.Suspended, propagation.Failed, health.Suspended},
 	} {
-		got := pool("a", c.have, 1).delayed(propagation.Delay{Stage: c.stage}, strings.TrimSpace)
+		got := withHealth("a", c.have, 1).delayed(propagation.Delay{Stage: c.stage}, strings.TrimSpace)
 		assert.Equal(t, c.want, got.Health, "%+v", c)
 	}
 }
@@ -79,7 +79,7 @@ func TestDelays(t *testing.T) {
 func manyPools() *reading {
 	r := &reading{}
 	for i := range 100 {
-		r.pools = append(r.pools, pool(fmt.Sprint("p", i), health.Progressing, 1))
+		r.pools = append(r.pools, withHealth(fmt.Sprint("p", i), health.Progressing, 1))
 	}
 	return r
 }
@@ -88,9 +88,9 @@ func TestLinesTellEachChangeOnce(t *testing.T) {
 	streams, _, out, _ := genericiooptions.NewTestIOStreams()
 	p, r := newPrinter(streams, false), manyPools()
 	require.NoError(t, p.show(r))
-	r.pools[3].Cause = feed.Cause{Object: "Machine/m", Message: "one\n::error::two \x1b[2J"}
+	r.pools[3].Cause = &pool.Cause{Object: "Machine/m", Text: "one\n::error::two \x1b[2J"}
 	require.NoError(t, p.show(r))
-	r.pools[3].Cause.Message = "the same, for longer"
+	r.pools[3].Cause = &pool.Cause{Object: "Machine/m", Text: "the same, for longer"}
 	require.NoError(t, p.show(r))
 	lines := strings.Split(strings.TrimSpace(out.String()), "\n")
 	require.Len(t, lines, 2)

@@ -14,17 +14,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/synced"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // reader makes readings of the cluster.
 type reader struct {
 	observer *explain.Observer
-	cluster  *source.Cluster
-	tracer   propagation.Tracer
+	// cluster is that of the latest observation.
+	cluster *source.Cluster
+	tracer  propagation.Tracer
 	// commit is empty once it is applied.
 	commit synced.Commit
 	// found is true once the selection has matched. What is missing later was deleted.
@@ -52,6 +52,7 @@ func (r *reader) read(ctx context.Context, now time.Time) (*reading, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.cluster = seen.Cluster
 	notes, err := r.unreadKinds(seen)
 	if err != nil {
 		return nil, err
@@ -85,29 +86,15 @@ func (r *reader) read(ctx context.Context, now time.Time) (*reading, error) {
 func newReading(now time.Time, seen *explain.Observation, delays propagation.Result) *reading {
 	out := &reading{at: now, notes: delays.Notes}
 	for _, p := range seen.Pools {
-		s := status{Pool: p.Pool, details: details(p.Assessment, seen.Redact)}
+		s := status{Status: p.Status}
 		s.generation, _ = p.Object.Get("metadata", "generation").Int()
 		out.pools = append(out.pools, s.delayed(delays.Pools[p.Object.Reference()], seen.Redact))
 	}
 	for _, c := range slices.Concat(seen.Whole, seen.Partly) {
 		if d, ok := delays.Clusters[c.Reference()]; ok {
-			s := status{Pool: feed.Pool{ID: feed.ID{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}, Cluster: c.Name}}
+			s := status{Status: pool.Status{ID: pool.IDOf(c), Cluster: c.Name}}
 			out.clusters = append(out.clusters, s.delayed(d, seen.Redact))
 		}
-	}
-	return out
-}
-
-// details are the way to the cause, and the advice.
-func details(a health.Assessment, redact func(string) string) []string {
-	var out []string
-	for i, link := range a.Chain {
-		if i > 0 {
-			out = append(out, "so "+redact(link.String()))
-		}
-	}
-	for _, advice := range a.Advice {
-		out = append(out, redact(advice))
 	}
 	return out
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // reading is where the pools stand at one time.
@@ -40,7 +40,7 @@ func (r *reading) failures() []status {
 	if !r.current() {
 		return nil
 	}
-	return lists.Filter(r.all(), status.failing)
+	return lists.Filter(r.all(), status.Failing)
 }
 
 // remaining says what is still waited for.
@@ -60,28 +60,26 @@ func (r *reading) remaining() []string {
 
 // status is a pool's health, corrected for edits that have not reached it.
 type status struct {
-	feed.Pool
+	pool.Status
 	generation int
-	// details follow the cause when the command fails.
-	details []string
 }
 
 // delayed applies a delay. An edit that no controller has seen can break a healthy pool or
 // repair a failing one, so either is Progressing.
 func (s status) delayed(d propagation.Delay, redact func(string) string) status {
 	settled := s.Health == health.Healthy || s.Health == ""
-	failing := s.failing()
+	failing := s.Failing()
 	switch {
 	case d.Stage == propagation.Failed && s.Health != health.Suspended && !failing:
 		s.Health, s.WaitingFor = health.Stuck, ""
-		s.Cause = feed.Cause{Object: d.Object, Reason: d.Reason, Message: redact(d.Message)}
+		s.Cause = &pool.Cause{Object: d.Object, Reason: d.Reason, Text: redact(d.Message)}
 	case d.Stage == propagation.Unseen && (settled || failing), d.Stage == propagation.Underway && settled:
 		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
-		s.Cause = feed.Cause{}
+		s.Cause = nil
 	default:
 		return s
 	}
-	s.Since, s.details = time.Time{}, nil
+	s.Since, s.Chain, s.Advice = time.Time{}, nil, nil
 	return s
 }
 
@@ -107,22 +105,14 @@ func (s status) String() string {
 		text += " (" + machines + ")"
 	}
 	var parts []string
-	if s.WaitingFor != "" && !s.failing() {
+	if s.WaitingFor != "" && !s.Failing() {
 		parts = append(parts, "waiting for "+s.WaitingFor)
 	}
-	if s.Cause.Object != "" {
+	if s.Cause != nil {
 		parts = append(parts, s.Cause.String())
 	}
 	if len(parts) > 0 {
 		text += ": " + strings.Join(parts, "; ")
 	}
 	return text
-}
-
-func (s status) failing() bool { return s.Health == health.Stuck || s.Health == health.Degraded }
-
-// step changes with every change of progress. It leaves out the cause's message, which can
-// change at every poll.
-func (s status) step() string {
-	return strings.Join([]string{string(s.Health), s.machines(), s.WaitingFor, s.Cause.Object, s.Cause.Reason}, "\n")
 }

@@ -59,7 +59,7 @@ no matching pool or no access to the cluster, 3 the time ran out.`,
 			return o.Run(cmd.Context())
 		},
 	}
-	o.observer = explain.NewObserver(sh, cmd)
+	o.observer = explain.NewObserver(sh, cmd, &o.interval)
 	fs := cmd.Flags()
 	fs.DurationVar(&o.timeout, "timeout", 30*time.Minute, "how long to wait; 0 for no limit")
 	o.interval.AddFlag(fs, 5*time.Second, "polling interval")
@@ -98,15 +98,16 @@ var errTimeout = errors.New("the time ran out")
 
 // Run polls until there is a result.
 func (o *Options) Run(ctx context.Context) error {
-	cluster, err := cli.OpenCluster(o.Config)
+	_, err := cli.OpenCluster(o.Config)
 	if errors.Is(err, cli.ErrNoCluster) {
 		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig")
 	}
 	if err != nil {
 		return err
 	}
+	defer o.observer.Close()
 	started := time.Now()
-	r := &reader{observer: o.observer, cluster: cluster, commit: o.commit}
+	r := &reader{observer: o.observer, commit: o.commit}
 	p := &progress{keepWaiting: o.keepWaiting}
 	out := newPrinter(o.IOStreams, o.format == "json")
 	// The timeout leaves the first read alone: without it there is nothing to report.
@@ -119,7 +120,7 @@ func (o *Options) Run(ctx context.Context) error {
 		ctx, cancel = context.WithDeadlineCause(ctx, started.Add(o.timeout), errTimeout)
 		defer cancel()
 	}
-	for begun := started; ; {
+	for {
 		verdict := p.take(current)
 		if err := out.show(current); err != nil {
 			return err
@@ -130,15 +131,14 @@ func (o *Options) Run(ctx context.Context) error {
 		case failed:
 			return out.fail(p.lasting(current.at))
 		case confirming: // read again at once, even if the time has run out
-			begun = time.Now()
-			current, err = r.next(context.WithoutCancel(ctx), begun, current)
+			o.observer.Refresh()
+			current, err = r.next(context.WithoutCancel(ctx), time.Now(), current)
 		case waiting:
-			if !sleep(ctx, o.interval.After(begun)) {
+			if !o.observer.Wait(ctx) {
 				return o.giveUp(ctx, out, current)
 			}
-			begun = time.Now()
 			var next *reading
-			next, err = r.next(ctx, begun, current)
+			next, err = r.next(ctx, time.Now(), current)
 			if ctx.Err() != nil {
 				return o.giveUp(ctx, out, current)
 			}
@@ -147,16 +147,6 @@ func (o *Options) Run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-	}
-}
-
-// sleep reports whether the whole time has passed.
-func sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
 	}
 }
 

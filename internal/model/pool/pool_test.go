@@ -1,0 +1,63 @@
+package pool
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+func sample(name string) Status {
+	return Status{
+		ID: ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: health.Stuck, State: "Steady", Available: new(1),
+		Cause:   &Cause{Object: "Machine/a", Reason: "Quota", Message: "for 3m"},
+		Rollout: Rollout{Secrets: map[string]string{"token": "kept"}},
+	}
+}
+
+func TestDiffOfOnePool(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit                func(*Status)
+		changed, progressed bool
+	}{
+		"nothing":          {func(*Status) {}, false, false},
+		"the message":      {func(s *Status) { s.Cause.Message = "for 4m" }, false, false},
+		"the reason":       {func(s *Status) { s.Cause.Reason = "Denied" }, true, true},
+		"the object":       {func(s *Status) { s.Cause.Object = "Machine/b" }, true, true},
+		"no cause":         {func(s *Status) { s.Cause = nil }, true, true},
+		"the health":       {func(s *Status) { s.Health = health.Healthy }, true, true},
+		"a count":          {func(s *Status) { s.Available = new(2) }, true, true},
+		"a count appears":  {func(s *Status) { s.Desired = new(0) }, true, true},
+		"what it awaits":   {func(s *Status) { s.WaitingFor = "a Node" }, true, true},
+		"the state":        {func(s *Status) { s.State = "NewRollout" }, true, false},
+		"the payload":      {func(s *Status) { s.Rollout.Payload = "0a" }, true, false},
+		"fate of a Secret": {func(s *Status) { s.Rollout.Secrets["token"] = "deleted" }, true, false},
+	} {
+		now := sample("a")
+		c.edit(&now)
+		got := Diff([]Status{sample("a")}, []Status{now})
+		assert.Equal(t, c.changed, len(got) == 1, name)
+		assert.Equal(t, c.progressed, len(got) == 1 && got[0].Progressed(), name)
+	}
+}
+
+func TestPoolsComeAndGo(t *testing.T) {
+	got := Diff([]Status{sample("old"), sample("same")}, []Status{sample("same"), sample("new")})
+	require.Len(t, got, 2)
+	assert.Nil(t, got[0].Before)
+	assert.Equal(t, "new", got[0].Latest().Name)
+	assert.Nil(t, got[1].Now)
+	assert.Equal(t, "old", got[1].Latest().Name)
+}
+
+func TestRedactedLeavesTheOriginal(t *testing.T) {
+	s := sample("a")
+	s.Chain = []Cause{{Line: "so"}}
+	got := s.Redacted(strings.ToUpper)
+	assert.Equal(t, []string{"FOR 3M", "SO"}, []string{got.Cause.Message, got.Chain[0].Line})
+	assert.Equal(t, []string{"for 3m", "so"}, []string{s.Cause.Message, s.Chain[0].Line})
+}

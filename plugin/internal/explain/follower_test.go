@@ -1,0 +1,84 @@
+package explain
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+)
+
+// show gives the follower a look, with a filter of healths, and returns what it prints.
+func show(t *testing.T, f *follower, all []pool.Status, healths ...health.Health) string {
+	t.Helper()
+	var out bytes.Buffer
+	f.out = &out
+	shown := map[pool.ID]bool{}
+	for _, p := range all {
+		if len(healths) == 0 || slices.Contains(healths, p.Health) {
+			shown[p.ID] = true
+		}
+	}
+	require.NoError(t, f.take(slices.Clone(all), shown, time.Date(2026, 9, 20, 10, 0, 0, 0, time.UTC)))
+	return out.String()
+}
+
+func TestFollowerSaysWhatChanged(t *testing.T) {
+	f, now := &follower{}, demoPools(t, 2)
+	before := slices.Clone(now)
+	before[1].Rollout.Payload = "00000001"
+	assert.Equal(t, 2, strings.Count(show(t, f, before), "\n"))
+	assert.Empty(t, show(t, f, before))
+	out := show(t, f, now[1:])
+	assert.Contains(t, out, "payload 00000001 becomes "+cmp.Or(now[1].Rollout.Payload, "not known"))
+	assert.Contains(t, out, " clusters/"+now[0].Name+" is gone")
+	assert.Contains(t, f.summary(), "3 polls, 2 changes")
+}
+
+func TestAPoolThatLeavesTheFilterIsNotGone(t *testing.T) {
+	f, all := &follower{}, demoPools(t, 2)
+	all[0].Health, all[1].Health = health.Stuck, health.Healthy
+	assert.Equal(t, 1, strings.Count(show(t, f, all, health.Stuck), "\n"))
+	all[0].Health, all[1].Health = health.Healthy, health.Stuck
+	assert.Regexp(t, `^\S+ \S+ Stuck becomes Healthy\n\S+ \S+ Healthy becomes Stuck\n$`, show(t, f, all, health.Stuck))
+	assert.Empty(t, show(t, f, all[1:], health.Stuck), "a pool that is not shown goes in silence")
+	assert.Contains(t, f.summary(), "pools at the end: 1 Stuck")
+}
+
+// TestFollowerIsCalm: of very many pools it tells what they have in common, and once.
+func TestFollowerIsCalm(t *testing.T) {
+	f, all := &follower{limit: 2}, demoPools(t, 5000)
+	out := show(t, f, all)
+	lines := strings.Count(out, "\n")
+	assert.Less(t, lines, 30, out)
+	assert.Regexp(t, `(?m)^2026-09-20T10:00:00Z \d+ pools: Healthy, Steady \(\S+, \S+, and [\d,]+ more\)$`, out)
+
+	for i := range all[:400] {
+		all[i].State, all[i].Rollout = "NewRollout", pool.Rollout{Payload: fmt.Sprint(i)}
+	}
+	out = show(t, f, all)
+	assert.Less(t, strings.Count(out, "\n"), lines)
+	assert.Contains(t, out, "pools: Steady becomes NewRollout (")
+}
+
+// demoPools repeats the NodePools of the sample, each with a name of its own.
+func demoPools(t *testing.T, n int) []pool.Status {
+	t.Helper()
+	doc, err := Demo(t.Context())
+	require.NoError(t, err)
+	sample := (&view{pools: doc.Pools}).records()
+	out := make([]pool.Status, n)
+	for i := range out {
+		out[i] = sample[i%len(sample)].Status
+		out[i].Name = fmt.Sprintf("%s-%05d", out[i].Name, i)
+	}
+	return out
+}

@@ -1,0 +1,81 @@
+package explain
+
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+)
+
+// record is an explained pool of any kind.
+type record struct {
+	Observed
+	// result is the pool's own, in which accepted findings get marked.
+	result *checks.Result
+	// rolling says whether machines are being or will be replaced without an upgrade.
+	rolling nodepool.Answer
+}
+
+// records are the explained pools, in the order of reports.
+func (v *view) records() []record {
+	out := make([]record, 0, len(v.pools)+len(v.clusterPools))
+	for _, p := range v.pools {
+		s := pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
+		s.Rollout = nodePoolRollout(p)
+		out = append(out, record{Observed{s, p.Object}, &p.Result, p.Rolls()})
+	}
+	for _, p := range v.clusterPools {
+		s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
+		s.Rollout = clusterPoolRollout(p)
+		out = append(out, record{Observed{s, p.Object}, &p.Result, p.Rolls()})
+	}
+	return out
+}
+
+// rolls also counts what --upgrade would roll.
+func (r record) rolls() nodepool.Answer {
+	if upgrade := advisory.RollsBy(r.result.Findings); upgrade != rollout.No && r.rolling != nodepool.Yes {
+		return nodepool.Answer(upgrade)
+	}
+	return r.rolling
+}
+
+func (r record) hasIssues() bool {
+	errors, warnings, _ := checks.Count(r.result.Findings)
+	return errors+warnings > 0
+}
+
+func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
+	r := p.Rollout
+	out := pool.Rollout{
+		Machines: fmt.Sprintf("%s updated, %s available, %s in total of %s", counted(r.Updated), counted(r.Available), counted(r.Total), counted(r.Desired)),
+		Blocked:  len(r.BlockedBy) > 0, Payload: p.EffectiveHash, Secrets: map[string]string{},
+	}
+	for _, v := range p.Verdicts {
+		out.Secrets[v.Name] = string(v.Fate)
+	}
+	return out
+}
+
+func clusterPoolRollout(p *pools.Pool) pool.Rollout {
+	r := p.Rollout
+	out := pool.Rollout{
+		Machines: fmt.Sprintf("%s up to date, %s old, %s available of %s", counted(r.UpToDate), counted(r.Old), counted(r.Available), counted(r.Desired)),
+		Blocked:  len(p.BlockedBy) > 0,
+	}
+	for _, b := range p.BlockedBy {
+		out.Machines += "; blocked by " + b.Reason + " of " + b.Object
+	}
+	return out
+}
+
+func counted(n *int) string {
+	if n == nil {
+		return "?"
+	}
+	return fmt.Sprint(*n)
+}
