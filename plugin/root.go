@@ -47,7 +47,7 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
 	root.SetIn(streams.In)
 	root.SetOut(streams.Out)
 	root.SetErr(streams.ErrOut)
-	sh.Config.AddFlags(root.PersistentFlags())
+	cli.AddClusterFlags(sh.Config, root.PersistentFlags())
 	sh.AddSettingsFlag(root.PersistentFlags())
 	addLogFlags(root)
 	root.AddCommand(commands(sh)...)

@@ -13,14 +13,11 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
-	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
 const nodeName = "local"
@@ -34,6 +31,8 @@ type kubelet struct {
 	// programs are the local files of commands.
 	programs map[string]string
 	root     string
+	// fallback is the server that client-go asks when it ignores the pod's configuration.
+	fallback string
 
 	mu   sync.Mutex
 	logs map[string]string // by pod
@@ -45,7 +44,7 @@ type kubelet struct {
 func startKubelet(t *testing.T, p *plane) *kubelet {
 	t.Helper()
 	k := &kubelet{
-		cfg: p.cfg, client: p.client, root: t.TempDir(), logs: map[string]string{},
+		cfg: p.cfg, client: p.client, root: t.TempDir(), logs: map[string]string{}, fallback: fallbackServer(t),
 		programs: map[string]string{"/usr/local/bin/kubectl-rollout_pin": p.program, "/bin/kubectl": p.kubectl},
 	}
 	_, err := k.client.CoreV1().Nodes().Create(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: nodeName}}, metav1.CreateOptions{})
@@ -154,6 +153,7 @@ func (k *kubelet) command(ctx context.Context, pod *corev1.Pod, c corev1.Contain
 	cmd.Dir, cmd.Env = "/", []string{"HOME=/proc"}
 	args := append(append([]string{}, c.Command[1:]...), c.Args...)
 	mounts := map[string]string{c.TerminationMessagePath: k.terminationLog(pod)}
+	account := ""
 	for _, mount := range c.VolumeMounts {
 		dir := filepath.Join(k.root, pod.Name, mount.Name)
 		for _, v := range pod.Spec.Volumes {
@@ -167,9 +167,8 @@ func (k *kubelet) command(ctx context.Context, pod *corev1.Pod, c corev1.Contain
 			case v.EmptyDir != nil:
 				err = os.MkdirAll(dir, 0o755)
 			case v.Projected != nil:
-				var file string
-				file, err = k.token(ctx, pod, dir)
-				cmd.Env = append(cmd.Env, "KUBECONFIG="+file)
+				account = dir
+				err = k.serviceAccount(ctx, pod, dir)
 			}
 			if err != nil {
 				return nil, err
@@ -187,7 +186,10 @@ func (k *kubelet) command(ctx context.Context, pod *corev1.Pod, c corev1.Contain
 		cmd.Env = append(cmd.Env, e.Name+"="+mounted(e.Value, mounts))
 	}
 	cmd.Args = append(cmd.Args, args...)
-	return cmd, nil
+	if account == "" {
+		return cmd, nil
+	}
+	return cmd, k.inCluster(cmd, pod, account)
 }
 
 // mounted replaces a path in an argument, which may be the value of a flag.
@@ -240,25 +242,6 @@ func (k *kubelet) secret(ctx context.Context, namespace, name, dir string) error
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, key), data, 0o600))
 	}
 	return err
-}
-
-// token writes a kubeconfig with a token of the pod's ServiceAccount, bound to
-// the pod.
-func (k *kubelet) token(ctx context.Context, pod *corev1.Pod, dir string) (string, error) {
-	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{
-		BoundObjectRef: &authenticationv1.BoundObjectReference{APIVersion: "v1", Kind: "Pod", Name: pod.Name, UID: pod.UID},
-	}}
-	token, err := k.client.CoreV1().ServiceAccounts(pod.Namespace).CreateToken(ctx, pod.Spec.ServiceAccountName, request, metav1.CreateOptions{})
-	if err != nil {
-		return "", err
-	}
-	config := clientcmdapi.NewConfig()
-	config.Clusters["pod"] = &clientcmdapi.Cluster{Server: k.cfg.Host, CertificateAuthorityData: k.cfg.CAData}
-	config.AuthInfos["pod"] = &clientcmdapi.AuthInfo{Token: token.Status.Token}
-	config.Contexts["pod"] = &clientcmdapi.Context{Cluster: "pod", AuthInfo: "pod", Namespace: pod.Namespace}
-	config.CurrentContext = "pod"
-	file := filepath.Join(dir, "kubeconfig")
-	return file, clientcmd.WriteToFile(*config, file)
 }
 
 func (k *kubelet) log(pod, text string) {

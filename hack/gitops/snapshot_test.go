@@ -24,6 +24,7 @@ func TestPreflight(t *testing.T) {
 	t.Run("snapshot in flux", func(t *testing.T) { testSnapshotFlux(t, p) })
 	t.Run("reports", func(t *testing.T) { testReports(t, p) })
 	t.Run("fleet", func(t *testing.T) { testFleet(t, p) })
+	t.Run("long-running commands", func(t *testing.T) { testLongRunning(t, p) })
 }
 
 // testSnapshotFlux applies the folder as the controller does, and says how its Job ends,

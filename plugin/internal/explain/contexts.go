@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/spf13/pflag"
 
@@ -94,7 +95,7 @@ const sideBySide = 8
 
 // silence is how long a request may take without --request-timeout, where a server that
 // never answers would hold other clusters or later polls.
-const silence = "1m"
+const silence = time.Minute
 
 // lookAround reads the clusters side by side.
 func (o *Options) lookAround(ctx context.Context) ([]*view, []error) {

@@ -118,11 +118,7 @@ func (ob *Observer) Observe(ctx context.Context, now time.Time) (*Observation, e
 }
 
 // limitRequests keeps a server that never answers from holding a command for ever.
-func (o *Options) limitRequests() {
-	if t := o.InputOptions.Config.Timeout; t == nil || *t == "" || *t == "0" {
-		o.InputOptions.Config.Timeout = new(silence)
-	}
-}
+func (o *Options) limitRequests() { cli.LimitRequests(o.InputOptions.Config, silence) }
 
 // lookAt reads the cluster, and judges ages by the given time.
 func (o *Options) lookAt(ctx context.Context, now time.Time) (*view, error) {

@@ -1,0 +1,50 @@
+package cli
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/spf13/pflag"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
+)
+
+// AddClusterFlags adds kubectl's flags that choose a cluster.
+//
+// It takes --request-timeout away from cli-runtime, which would make it an override of the
+// kubeconfig. With any such override, client-go no longer uses the configuration of a pod.
+func AddClusterFlags(flags *genericclioptions.ConfigFlags, fs *pflag.FlagSet) {
+	flags.AddFlags(fs)
+	timeout := flags.Timeout
+	flags.Timeout = nil
+	flag := fs.Lookup("request-timeout")
+	flag.Value = timeoutValue{flag.Value}
+	flags.WrapConfigFn = func(cfg *rest.Config) *rest.Config {
+		cfg.Timeout, _ = clientcmd.ParseTimeout(*timeout) // timeoutValue has accepted it
+		return cfg
+	}
+}
+
+// timeoutValue refuses what is no timeout.
+type timeoutValue struct{ pflag.Value }
+
+func (v timeoutValue) Set(text string) error {
+	text = cmp.Or(text, "0")
+	if _, err := clientcmd.ParseTimeout(text); err != nil {
+		return err
+	}
+	return v.Value.Set(text)
+}
+
+// LimitRequests gives requests a timeout unless --request-timeout sets one.
+func LimitRequests(flags *genericclioptions.ConfigFlags, limit time.Duration) {
+	wrap := flags.WrapConfigFn
+	flags.WrapConfigFn = func(cfg *rest.Config) *rest.Config {
+		if wrap != nil {
+			cfg = wrap(cfg)
+		}
+		cfg.Timeout = cmp.Or(cfg.Timeout, limit)
+		return cfg
+	}
+}
