@@ -31,7 +31,8 @@ const (
 	firstRelease  = "12d69e932cfc6ce421ddc3620bc5674510f3e428"
 	secondRelease = "7a12dc353243e3cc01139685633c9c512dc3bab4"
 	thirdRelease  = "da6a74ea92577673ceb656b40b30e2914a57c1de"
-	latestRelease = "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"
+	fourthRelease = "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"
+	latestRelease = "4e98923c0b551accb5638b9ac7e2889feaa9e8d7"
 )
 
 // moved has the present paths of internal packages whose types a release exposes. No
@@ -43,7 +44,7 @@ var moved = map[string]string{
 }
 
 func TestGoAPI(t *testing.T) {
-	for _, release := range []string{secondRelease, thirdRelease, latestRelease} {
+	for _, release := range []string{secondRelease, thirdRelease, fourthRelease, latestRelease} {
 		require.Empty(t, incompatibleChanges(t, release), release)
 	}
 }

@@ -1,0 +1,27 @@
+SETTING           VALUE                                                                    ORIGIN
+checks            ["topology","machinepool","nodepool","render"]                           s.yaml:3:1
+base              null                                                                     default
+profile           caep                                                                     s.yaml:9:10
+featureGates      {}                                                                       default
+maxMinorSkew      2                                                                        s.yaml:13:15
+noRollout         false                                                                    s.yaml:15:12
+requireApproval   false                                                                    s.yaml:17:18
+approvalsDir      rollout-approvals                                                        s.yaml:19:15
+fetch             false                                                                    s.yaml:21:8
+fetchAllow        []                                                                       default
+machineKinds      []                                                                       default
+lookup            []                                                                       default
+unrelated         ["cert-manager"]                                                         s.yaml:30:1
+maxMachines       null                                                                     default
+set               {}                                                                       default
+setFrom           []                                                                       default
+failOn            error                                                                    s.yaml:37:9
+requireComplete   false                                                                    s.yaml:39:18
+emit              items                                                                    s.yaml:41:7
+stamp             false                                                                    s.yaml:43:8
+prune             false                                                                    s.yaml:45:8
+modules           []                                                                       default
+renderPin         null                                                                     default
+baseline          null                                                                     default
+ignorePaths       ["charts/**"]                                                            s.yaml:52:1
+ignore            [{"rule":"rollout/defined-twice","reason":"one copy per environment"}]   s.yaml:55:1
