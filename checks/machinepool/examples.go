@@ -20,6 +20,8 @@ var (
 	ociExample string
 	//go:embed examples/machines.txtar
 	machinesExample string
+	//go:embed examples/gke.txtar
+	gkeExample string
 )
 
 func awsPool(changes ...string) string    { return changed(awsExample, changes) }
@@ -27,6 +29,12 @@ func googlePool(changes ...string) string { return changed(googleExample, change
 func azurePool(changes ...string) string  { return changed(azureExample, changes) }
 func ociPool(changes ...string) string    { return changed(ociExample, changes) }
 func machines(changes ...string) string   { return changed(machinesExample, changes) }
+
+// gkePool needs no payload, so it takes only the inputs of the contract's part.
+func gkePool(changes ...string) string {
+	_, rest, _ := strings.Cut(contractExample, "-- module/payload.tf --\n")
+	return changed(gkeExample, append([]string{"-- module/payload.tf --\n" + rest, ""}, changes...))
+}
 
 // changed puts the contract's part in front and replaces old text by new text,
 // given in pairs, at their first place.

@@ -4,8 +4,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/hashicorp/hcl/v2"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
@@ -27,14 +25,15 @@ func poolBootstrapReplaced() Rule {
 			Fails:  checks.Example{Args: lint, Files: awsPool(mergeHeader, "")},
 		},
 		Check: func(in *Input, out *checks.Sink) {
-			result := cloudinit.Analyze(in.Module)
+			result := in.userData()
 			for _, conflict := range result.Conflicts {
 				out.Report(in.mergeConflict(conflict))
 			}
-			if result.Undecided {
+			if result.MergeUnknown {
 				out.Skip(checks.NotEvaluated{
-					ID: "unknown-value", Because: "the content or merge type of a cloud-config part is unknown, so it may replace the payload's write_files or runcmd",
-					How: "give the part the merge type " + cloudinit.Append,
+					ID:      "unknown-value",
+					Because: "the content or merge type of a part of the user data is unknown, so the payload's write_files or runcmd may be replaced",
+					How:     "give each cloud-config part after the payload the merge type " + cloudinit.Append,
 				})
 			}
 		},
@@ -46,32 +45,21 @@ func (in *Input) mergeConflict(c cloudinit.Conflict) checks.Finding {
 	if !c.PayloadLost {
 		f = rated(found(c.At, c.Key, "cloud-init keeps the payload's %s, so the %s of this part has no effect", c.Key, c.Key), checks.Info)
 	}
-	switch {
-	case c.HasMergeType:
+	switch c.Remedy {
+	case cloudinit.ChangeMergeType:
 		return cure(f, "change the merge type of the later part to "+cloudinit.Append, nil)
-	case c.Later.ContentTypeAt.Filename != "":
-		return cure(f, "add this header to the later part: "+strings.TrimSpace(mergeHeader), in.insertMergeHeader(c.Later.ContentTypeAt))
+	case cloudinit.MergeInContent:
+		return cure(f, "put this part after the payload, with this key in its content: merge_how: "+cloudinit.Append, nil)
+	case cloudinit.AppendInPatch:
+		return cure(f, "append to the list, with the operation add and the path /"+c.Key+"/-", nil)
+	case cloudinit.AddMergeType:
+	}
+	if header := c.Later.Header(); header.Filename != "" {
+		return cure(f, "add this header to the later part: "+strings.TrimSpace(mergeHeader), in.insertHeader(header, mergeHeader))
 	}
 	var edits []checks.Edit
-	if block := c.Later.Block; block != nil && block.Body.Attributes["merge_type"] == nil {
+	if block := c.Later.Block(); block != nil && block.Body.Attributes["merge_type"] == nil {
 		edits = fix.AddArgument(in.fileOf(block.DefRange()), block, "merge_type", strconv.Quote(cloudinit.Append))
 	}
 	return cure(f, "set merge_type = "+strconv.Quote(cloudinit.Append)+" in the later part", edits)
-}
-
-// insertMergeHeader writes the header above a Content-Type header that has a line of the file to itself.
-func (in *Input) insertMergeHeader(contentType hcl.Range) []checks.Edit {
-	for name, source := range in.Module.Tree.Files {
-		if in.Module.Tree.DisplayPath(name) != contentType.Filename {
-			continue
-		}
-		lines := strings.Split(string(source), "\n")
-		line := lines[min(contentType.Start.Line, len(lines))-1]
-		indentation, _, isHeader := strings.Cut(strings.ToLower(line), "content-type:")
-		if isHeader && strings.TrimSpace(indentation) == "" {
-			start := hcl.Pos{Line: contentType.Start.Line, Column: 1}
-			return []checks.Edit{fix.Replace(hcl.Range{Filename: contentType.Filename, Start: start, End: start}, indentation+mergeHeader)}
-		}
-	}
-	return nil
 }

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	payloadPart = "part {\n content_type = \"text/cloud-config\"\n content = base64decode(var.bootstrap_data)\n}\n"
+	payloadPart = "part {\n content_type = \"text/plain\"\n content = base64decode(var.bootstrap_data)\n}\n"
 	ownFiles    = `yamlencode({ write_files = [{ path = "/a", content = var.other }] })`
 	appending   = "list(append)+dict(no_replace,recurse_list)"
 )
@@ -34,7 +34,7 @@ func handBuilt(headers, body string) string {
 
 func mergeResult(t *testing.T, main string) (checks.Result, *Input) {
 	t.Helper()
-	in := input(t, "-- module/main.tf --\nvariable \"bootstrap_data\" {}\nvariable \"other\" {}\n"+main, module.Terraform)
+	in := userDataModule(t, main)
 	return checks.Run([]Rule{poolBootstrapReplaced()}, in), in
 }
 
@@ -48,6 +48,10 @@ func TestBootstrapReplaced(t *testing.T) {
 	mergedBy := func(mergeType string) string {
 		return cloudInitConfig(payloadPart, cloudConfigPart(ownFiles, "merge_type = "+mergeType))
 	}
+	payloadFrom := func(content string) string {
+		return cloudInitConfig("part {\n content = "+content+"\n}\n", cloudConfigPart(ownFiles))
+	}
+	const mergeLine = "  Merge-Type: " + appending + "\n"
 	for _, c := range []struct{ name, main, want string }{
 		{"default merge", cloudInitConfig(payloadPart, cloudConfigPart(ownFiles)), replaced},
 		{"commands", cloudInitConfig(payloadPart, cloudConfigPart(`"runcmd: [a]"`)), "warning runcmd"},
@@ -86,8 +90,37 @@ func TestBootstrapReplaced(t *testing.T) {
 		{"text with a header", handBuilt(cloudConfig+"  X-Merge-Type: "+appending+"\n", files), ""},
 		{"text with merge_how", handBuilt(cloudConfig, "  merge_how: '"+appending+"'\n"+files), ""},
 		{"text with a list of mergers", handBuilt(cloudConfig, files+"  merge_how:\n  - name: list\n    settings: [append]\n  - name: dict\n    settings: [no_replace, recurse_list]\n"), ""},
+		{"payload in a map", payloadFrom(`{ "cloud-config" = var.bootstrap_data, ignition = "" }[var.bootstrap_format]`), replaced},
+		{"payload under an unknown key", payloadFrom(`{ a = "", b = var.bootstrap_data, c = "" }[var.other]`), replaced},
+		{"payload by lookup", payloadFrom(`lookup({ a = var.bootstrap_data }, var.other, "")`), replaced},
+		{"payload by one", payloadFrom(`one([for p in [var.bootstrap_data] : base64decode(p)])`), replaced},
+		{"payload by position", payloadFrom(`["", var.bootstrap_data][1]`), replaced},
+		{"beside the payload", payloadFrom(`["#!/bin/sh", var.bootstrap_data][0]`), ""},
+		{
+			"payload in a resource",
+			payloadFrom(`one(terraform_data.p[*].output)`) + "resource \"terraform_data\" \"p\" {\n count = 1\n input = var.bootstrap_data\n}\n",
+			replaced,
+		},
+		{"payload through an unknown function", payloadFrom(`provider::x::unpack(var.bootstrap_data)`), "not evaluated"},
+		{"payload through a remote module", payloadFrom(`module.m.text`) + "module \"m\" {\n source = \"a/b/c\"\n in = var.bootstrap_data\n}\n", "not evaluated"},
+		{
+			"payload fetched from a bucket",
+			payloadFrom(`"#include\n${aws_s3_object.p.id}"`) + "resource \"aws_s3_object\" \"p\" {\n content = var.bootstrap_data\n}\n",
+			"not evaluated",
+		},
+		{"first branch replaces", mergedBy(`var.other ? "dict(replace)" : "` + appending + `"`), replaced},
+		{"second branch replaces", mergedBy(`var.other ? "` + appending + `" : null`), replaced},
+		{"both branches append", mergedBy(`var.other ? "` + appending + `" : "dict(recurse_list)+list(prepend)"`), ""},
+		{"fallback for an unset variable", mergedBy(`var.merge != null ? var.merge : "`+appending+`"`) + `variable "merge" { default = null }`, ""},
+		{"merge type and content under one condition", cloudInitConfig(payloadPart, cloudConfigPart(`length(var.other) == 0 ? "" : `+ownFiles, `merge_type = length(var.other) > 0 ? "`+appending+`" : null`)), ""},
+		{"merge_how in one branch", cloudInitConfig(payloadPart, cloudConfigPart(`yamlencode(merge({ write_files = [] }, var.other ? { merge_how = "`+appending+`" } : {}))`)), replaced},
+		{"header in one branch", handBuilt("  Content-Type: text/cloud-config%{ if var.other }\n"+mergeLine+"  A: b%{ endif }\n", files), replaced},
+		{"unknown content without a type", cloudInitConfig(payloadPart, "part {\n content = var.other\n}\n"), "not evaluated"},
+		{"unknown keys after known ones", cloudInitConfig(payloadPart, cloudConfigPart(`"packages: [a]\n${var.other}"`)), "not evaluated"},
+		{"keys under a Jinja condition", cloudInitConfig(payloadPart, cloudConfigPart(`"{% if a %}\nwrite_files: []\n{% endif %}"`)), replaced},
+		{"payload for a placeholder", payloadFrom(`replace("PAYLOAD", "PAYLOAD", var.bootstrap_data)`), replaced},
 		{"script", handBuilt("  Content-Type: text/x-shellscript\n", "  cat <<EOF\n"+files), ""},
-		{"template that renders itself", "locals {\n a = templatefile(\"${path.module}/a\", {})\n}\n-- module/a --\nmultipart/${templatefile(\"a\", {})}\n", "not evaluated"},
+		{"template that renders itself", launchTemplate(`templatefile("${path.module}/a", {})`) + "-- module/a --\nmultipart/${templatefile(\"a\", {})}\n", "not evaluated"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			result, _ := mergeResult(t, c.main)

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
@@ -24,6 +25,8 @@ type Input struct {
 
 	once     sync.Once
 	analysis *flow.Analysis
+	// messages remembers what cloud-init makes of the user data.
+	messages *cloudinit.Result
 	// managed remembers resources.
 	managed []*flow.Node
 }

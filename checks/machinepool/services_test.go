@@ -42,6 +42,8 @@ func TestNodePoolsOfServices(t *testing.T) {
 			{name: "fixed version", old: "= local.minor\n", new: "= \"1.31\"\n", want: []string{"error pool/version-no-roll", "warning pool/version-unused"}},
 		},
 		"gke": {
+			{name: "automatic upgrades", old: "auto_upgrade = false", new: "auto_upgrade = true", want: []string{"warning pool/version-auto-upgrade"}},
+			{name: "automatic upgrades by default", old: "  management {\n    auto_upgrade = false\n  }\n", new: "", want: []string{"warning pool/version-auto-upgrade"}},
 			{name: "payload in metadata", old: "    labels = local.labels\n", new: "    labels = local.labels\n    metadata = { a = var.bootstrap_data }\n", want: []string{"error pool/bootstrap-rolls"}},
 			{name: "initial count", old: "  node_config {", new: "  initial_node_count = var.replicas\n  node_config {", want: []string{"warning pool/replicas-feedback", "warning pool/unexpected-roll"}},
 			{name: "newest patch", old: "version    " + version, new: "version = data.google_container_engine_versions.v.latest_node_version\n", want: moving},

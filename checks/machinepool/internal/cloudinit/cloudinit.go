@@ -1,10 +1,12 @@
-// Package cloudinit finds the multipart messages that a module builds around the bootstrap
-// payload, and says which lists are lost when cloud-init merges their parts.
+// Package cloudinit evaluates the user data that a module builds around the bootstrap
+// payload, and says what cloud-init makes of it.
 package cloudinit
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -12,28 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// payloadKeys are the lists with which a payload joins a node.
-var payloadKeys = []string{"write_files", "runcmd"}
-
-// Conflict is a list that the payload and a part of the module both have, and that
-// cloud-init keeps of only one of them.
-type Conflict struct {
-	Key string
-	// At is the key in the module's part.
-	At hcl.Range
-	// PayloadLost is false if it is the module's list that is lost.
-	PayloadLost bool
-	// Later is the later of the two parts, whose merge type decides.
-	Later Part
-	// HasMergeType is true if that part names mergers.
-	HasMergeType bool
-}
-
 // Result is what the messages of a module amount to.
 type Result struct {
 	Conflicts []Conflict
-	// Undecided is true if a part that may replace the payload's lists is not known.
-	Undecided bool
+	// Unrendered are the parts that pass the payload as a plain cloud-config.
+	Unrendered []Unrendered
+	// WithoutVersion has the Content-Type header of each message that lacks MIME-Version.
+	WithoutVersion []hcl.Range
+
+	// These are true where a message may have more such faults.
+	MergeUnknown, TypeUnknown, VersionUnknown bool
 }
 
 // Analyze looks at a module and the local modules that it calls.
@@ -41,19 +31,25 @@ func Analyze(m *module.Module) Result {
 	if !mentionsMultipart(m.Tree) {
 		return Result{}
 	}
-	steps := 0
-	a := &analysis{merged: map[hcl.Range]bool{}}
-	a.visit(newInstance(m, &steps))
-	// Branches are combined freely, so a message without the merge type may not exist.
-	a.Conflicts = slices.DeleteFunc(a.Conflicts, func(c Conflict) bool { return a.merged[c.At] })
-	a.Undecided = a.Undecided || steps > maxSteps
+	root := newRoot(m)
+	a := &analysis{evaluator: root.evaluator, chosenTypes: map[hcl.Range]bool{}, delivered: map[hcl.Range]bool{}}
+	root.walk(a.visit)
+	a.Unrendered = slices.DeleteFunc(a.Unrendered, func(u Unrendered) bool { return a.chosenTypes[u.Part.typeLine.start()] })
+	for _, at := range a.fragments {
+		a.VersionUnknown = a.VersionUnknown || !a.delivered[at]
+	}
+	if root.exhausted() {
+		a.notFollowed()
+	}
 	return a.Result
 }
 
 func mentionsMultipart(tree *module.Tree) bool {
 	for _, content := range tree.Files {
-		if bytes.Contains(content, []byte("cloudinit_config")) || bytes.Contains(content, []byte("ultipart/")) {
-			return true
+		for _, word := range []string{"cloudinit_config", "ultipart/", "ULTIPART/", "cloud-config-archive"} {
+			if bytes.Contains(content, []byte(word)) {
+				return true
+			}
 		}
 	}
 	return false
@@ -61,81 +57,169 @@ func mentionsMultipart(tree *module.Tree) bool {
 
 type analysis struct {
 	Result
-	// merged has the keys whose lists some form of their message merges.
-	merged map[hcl.Range]bool
+	*evaluator
+	// chosenTypes has the Content-Type headers that the module chooses to fit the payload.
+	chosenTypes map[hcl.Range]bool
+	// fragments are messages without MIME-Version in locals and outputs, to which a later
+	// expression may add it. delivered are the messages that were followed to a resource.
+	fragments []hcl.Range
+	delivered map[hcl.Range]bool
 }
+
+func (a *analysis) notFollowed() { a.MergeUnknown, a.TypeUnknown, a.VersionUnknown = true, true, true }
+
+// stage says how far a text has come on its way to a machine.
+type stage int
+
+const (
+	intermediate stage = iota
+	final
+)
+
+// userDataName matches the arguments and metadata keys that clouds take user data in.
+var userDataName = regexp.MustCompile(`(?i)(user|custom)[-_]?data(_base64)?$`)
 
 func (a *analysis) visit(i *instance) {
 	for _, local := range i.module.Locals {
-		a.value(i.named("local."+local.Name, local.Expr))
+		a.expression(i, local.Expr)
 	}
 	for _, output := range i.module.Outputs {
-		a.value(i.output(output.Name))
+		if output.Value != nil {
+			a.expression(i, output.Value.Expr)
+		}
+	}
+	for _, r := range i.module.Resources {
+		if !isConfig(r) && r.Type != "terraform_data" {
+			a.arguments(i, r.Block.Body, r.Block.Body)
+		}
 	}
 	for _, r := range slices.Concat(i.module.Resources, i.module.Data) {
-		a.body(i, r.Block.Body)
-		if r.Type == "cloudinit_config" || r.Type == "template_cloudinit_config" {
-			for _, parts := range i.configParts(r) {
-				a.message(parts)
+		if isConfig(r) {
+			for v := range a.forms(func() value { return i.config(r) }) {
+				a.text(v, final)
 			}
 		}
 	}
 	for _, call := range i.module.Calls {
-		a.body(i, call.Block.Body)
-		if call.Module != nil {
-			a.visit(i.child(call))
+		if call.Module == nil {
+			a.arguments(i, call.Block.Body, call.Block.Body)
 		}
 	}
 }
 
-func (a *analysis) body(i *instance, body *hclsyntax.Body) {
-	for _, attribute := range module.SortedAttributes(body) {
-		v := i.evaluate(attribute.Expr, nil)
-		a.value(v)
-		// Some clouds take user data as a key of their metadata.
-		for _, f := range v.fields {
-			a.value(f.value)
-		}
-	}
-	for _, block := range body.Blocks {
-		a.body(i, block.Body)
-	}
-}
-
-func (a *analysis) value(v value) {
-	for _, variant := range v.variants {
-		a.message(splitMessage(variant))
-	}
-}
-
-func (a *analysis) message(parts []Part) {
-	payload := slices.IndexFunc(parts, Part.isPayload)
-	if payload < 0 {
+func (a *analysis) expression(i *instance, expr hclsyntax.Expression) {
+	if !i.expressionReaches(expr) {
 		return
 	}
+	for v := range a.forms(func() value { return i.evaluate(expr, nil) }) {
+		a.text(v, intermediate)
+	}
+}
+
+// arguments looks at body, which is block or nested in it.
+func (a *analysis) arguments(i *instance, block, body *hclsyntax.Body) {
+	for _, attribute := range module.SortedAttributes(body) {
+		named := userDataName.MatchString(attribute.Name) || attribute.Name == "metadata"
+		if !named && !i.argumentReaches(block, attribute.Expr) {
+			continue
+		}
+		for v := range a.forms(func() value { return i.evaluate(attribute.Expr, i.each(block)) }) {
+			// Some clouds take user data as a key of their metadata.
+			for _, f := range append([]field{{name: attribute.Name, value: v}}, v.fields...) {
+				a.text(f.value, final)
+				if f.value.String() == derivedMark && userDataName.MatchString(f.name) {
+					a.notFollowed()
+				}
+			}
+		}
+	}
+	for _, nested := range body.Blocks {
+		a.arguments(i, block, nested.Body)
+	}
+}
+
+// text looks at a value that may be a multipart message or an archive.
+func (a *analysis) text(v value, reached stage) {
+	chars := v.String()
+	a.steps += len(chars) / bytesPerStep
+	if !strings.Contains(strings.ToLower(chars), "multipart/") && !strings.Contains(chars, "#cloud-config-archive") {
+		return
+	}
+	lines := v.text.lines()
+	lines = lines[slices.IndexFunc(lines, func(l line) bool { return !l.blank() }):]
+	a.steps += len(lines)
+	message := parseMessage(lines)
+	switch {
+	case detect(lines) == archiveFormat:
+		message = Part{body: lines}
+	case strings.HasPrefix(firstLine(lines), "#") || !strings.HasPrefix(message.mediaType(), "multipart/"):
+		return
+	default:
+		a.checkVersion(message, chars, reached)
+	}
+	parts := message.leaves(0)
+	if mayHoldPayload(chars) && !slices.ContainsFunc(parts, func(p Part) bool { return mayHoldPayload(joinLines(p.body)) }) {
+		a.MergeUnknown, a.TypeUnknown = true, true
+	}
 	for n, part := range parts {
-		if n != payload && part.isCloudConfig() {
-			a.compare(part, parts[max(n, payload)], n > payload)
+		if part.isPayload() || part.mayBePayload() {
+			a.checkType(parts, n)
+			a.checkMerge(parts, n)
 		}
 	}
 }
 
-// compare merges a part of the module with the payload. Later is one of the two.
-func (a *analysis) compare(own, later Part, ownIsLater bool) {
-	mergers, known := later.mergers()
-	outcome := mergeLists(mergers)
-	payloadLost := ownIsLater == (outcome == earlierLost)
-	for _, k := range own.keys() {
-		switch {
-		case k.name != unknownMark && !slices.Contains(payloadKeys, k.name):
-		case !known:
-			a.Undecided = true
-		case outcome == bothKept:
-			a.merged[k.at] = true
-		case k.name == unknownMark:
-			a.Undecided = a.Undecided || payloadLost
-		case !slices.ContainsFunc(a.Conflicts, func(c Conflict) bool { return c.At == k.at && c.Key == k.name }):
-			a.Conflicts = append(a.Conflicts, Conflict{Key: k.name, At: k.at, PayloadLost: payloadLost, Later: later, HasMergeType: len(mergers) > 0})
+// versionWithin is how far into the user data cloud-init looks for the header.
+const versionWithin = 4096
+
+func (a *analysis) checkVersion(message Part, chars string, reached stage) {
+	at := message.typeLine.start()
+	a.delivered[at] = a.delivered[at] || reached == final
+	// The payload is longer than its mark, so what follows it is out of reach sooner or later.
+	head, _, _ := strings.Cut(chars[:min(len(chars), versionWithin)], payloadMark)
+	switch {
+	case strings.Contains(strings.ToLower(head), "mime-version:"):
+	case message.unknownHeader:
+		a.VersionUnknown = true
+	case reached == intermediate:
+		a.fragments = append(a.fragments, at)
+	case !slices.Contains(a.WithoutVersion, at):
+		a.WithoutVersion = append(a.WithoutVersion, at)
+	}
+}
+
+// Unrendered is a part that holds the payload, and whose template cloud-init does not render.
+type Unrendered struct {
+	Part Part
+	At   hcl.Range
+	// Declared is false if the module puts #cloud-config before the payload.
+	Declared bool
+	// Shared is true if other parts get their type from the same place.
+	Shared bool
+}
+
+func (a *analysis) checkType(parts []Part, payload int) {
+	p := parts[payload]
+	format := p.format()
+	switch {
+	case format == templateFormat:
+		if p.mediaType() == jinjaType || a.scenario.readsPayload && !p.compressed() {
+			a.chosenTypes[p.typeLine.start()] = true
+		}
+	case hasGap(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
+		a.TypeUnknown = true
+	case format == cloudConfigFormat:
+		u := Unrendered{Part: p, At: p.typeLine.find(CloudConfigType), Declared: p.mediaType() == CloudConfigType}
+		if !u.Declared {
+			u.At = p.body[slices.IndexFunc(p.body, func(l line) bool { return !l.blank() })].start()
+		}
+		for n, other := range parts {
+			u.Shared = u.Shared || n != payload && other.typeLine.find(CloudConfigType) == u.At
+		}
+		if n := slices.IndexFunc(a.Unrendered, func(old Unrendered) bool { return old.At == u.At }); n >= 0 {
+			a.Unrendered[n].Shared = a.Unrendered[n].Shared || u.Shared
+		} else {
+			a.Unrendered = append(a.Unrendered, u)
 		}
 	}
 }

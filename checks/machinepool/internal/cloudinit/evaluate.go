@@ -2,33 +2,19 @@ package cloudinit
 
 import (
 	"maps"
-	"path"
+	"slices"
+	"strconv"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/convert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
-// maxSteps bounds the expressions that are evaluated for one module and its calls.
-const maxSteps = 100_000
-
-// instance is one call of a module. It evaluates expressions to texts with gaps, where
-// module.Scope knows nothing of a text that has any unknown part.
-type instance struct {
-	module *module.Module
-	// parent and call are nil for the root module.
-	parent *instance
-	call   *module.Call
-
-	// known has the values of locals, variables and outputs by address.
-	known    map[string]value
-	children map[*module.Call]*instance
-	steps    *int
-}
+// maxOrigin keeps the origins of nested expressions from growing without bound.
+const maxOrigin = 300
 
 // bindings are the variables of a template, and iterators.
 type bindings map[string]value
@@ -40,24 +26,20 @@ func (b bindings) with(name string, v value) bindings {
 	return out
 }
 
-func newInstance(m *module.Module, steps *int) *instance {
-	return &instance{module: m, known: map[string]value{}, children: map[*module.Call]*instance{}, steps: steps}
-}
-
-func (i *instance) child(call *module.Call) *instance {
-	if i.children[call] == nil {
-		child := newInstance(call.Module, i.steps)
-		child.parent, child.call = i, call
-		i.children[call] = child
-	}
-	return i.children[call]
-}
-
+// evaluate gives texts with gaps, where module.Scope knows nothing of a text that has any unknown part.
 func (i *instance) evaluate(expr hclsyntax.Expression, names bindings) value {
-	*i.steps++
-	if *i.steps > maxSteps {
+	i.steps++
+	if i.exhausted() {
 		return unknown()
 	}
+	v := i.expression(expr, names)
+	if v.origin == "" || len(v.origin) > maxOrigin {
+		v.origin = i.path + expr.Range().String()
+	}
+	return v
+}
+
+func (i *instance) expression(expr hclsyntax.Expression, names bindings) value {
 	switch x := expr.(type) {
 	case *hclsyntax.LiteralValueExpr:
 		return constant(x.Val, x.Range())
@@ -66,29 +48,45 @@ func (i *instance) evaluate(expr hclsyntax.Expression, names bindings) value {
 	case *hclsyntax.TemplateWrapExpr:
 		return i.evaluate(x.Wrapped, names)
 	case *hclsyntax.TemplateExpr:
+		if x.IsStringLiteral() {
+			return i.evaluate(x.Parts[0], names)
+		}
 		return concatenate(i.evaluateAll(x.Parts, names)...)
 	case *hclsyntax.TemplateJoinExpr:
-		return concatenate(i.evaluate(x.Tuple, names).items...)
+		return concatenate(i.evaluate(x.Tuple, names).elements()...)
 	case *hclsyntax.ConditionalExpr:
-		return union(i.evaluate(x.TrueResult, names), i.evaluate(x.FalseResult, names))
+		return i.conditional(x, names)
+	case *hclsyntax.UnaryOpExpr:
+		if x.Op == hclsyntax.OpLogicalNot {
+			return boolean(!i.holds(x.Val, names))
+		}
+	case *hclsyntax.BinaryOpExpr:
+		return i.operation(x, names)
 	case *hclsyntax.TupleConsExpr:
-		return value{items: i.evaluateAll(x.Exprs, names)}
+		return list(i.evaluateAll(x.Exprs, names)...)
 	case *hclsyntax.ObjectConsExpr:
-		var object value
+		var fields []field
 		for _, item := range x.Items {
-			object.fields = append(object.fields, field{module.KeyText(item.KeyExpr), item.KeyExpr.Range(), i.evaluate(item.ValueExpr, names)})
+			fields = append(fields, field{i.evaluate(item.KeyExpr, names).String(), item.KeyExpr.Range(), i.evaluate(item.ValueExpr, names)})
 		}
-		return object
+		return object(fields...)
+	case *hclsyntax.ObjectConsKeyExpr:
+		if name := hcl.ExprAsKeyword(x.Wrapped); name != "" && !x.ForceNonLiteral {
+			return literal(name, x.Range())
+		}
+		return i.evaluate(x.Wrapped, names)
 	case *hclsyntax.ForExpr:
-		var list value
-		for _, element := range elements(i.evaluate(x.CollExpr, names)) {
-			list.items = append(list.items, i.evaluate(x.ValExpr, names.with(x.ValVar, element)))
-		}
-		return list
+		return i.loop(x, names)
+	case *hclsyntax.SplatExpr:
+		return i.splat(x, names)
+	case *hclsyntax.AnonSymbolExpr:
+		return names[splatItem]
+	case *hclsyntax.IndexExpr:
+		return i.scenario.index(i.evaluate(x.Collection, names), i.evaluate(x.Key, names))
 	case *hclsyntax.FunctionCallExpr:
 		return i.function(x, names)
 	case *hclsyntax.RelativeTraversalExpr:
-		return descend(i.evaluate(x.Source, names), x.Traversal, 0)
+		return i.descend(i.evaluate(x.Source, names), x.Traversal)
 	case *hclsyntax.ScopeTraversalExpr:
 		return i.reference(x.Traversal, names)
 	}
@@ -112,133 +110,128 @@ func (i *instance) argument(body *hclsyntax.Body, name string, names bindings) v
 }
 
 func constant(v cty.Value, at hcl.Range) value {
+	if v.IsNull() {
+		return value{origin: "null"}
+	}
+	chars, err := convert.Convert(v, cty.String)
+	if err != nil || !chars.IsKnown() {
+		return unknown()
+	}
+	return quoted(chars.AsString(), at)
+}
+
+// quoted is a literal that has the same origin wherever it is written.
+func quoted(chars string, at hcl.Range) value {
+	v := literal(chars, at)
+	if len(chars) < maxOrigin {
+		v.origin = strconv.Quote(chars)
+	}
+	return v
+}
+
+func (i *instance) holds(condition hclsyntax.Expression, names bindings) bool {
+	return i.scenario.holds(i.evaluate(condition, names))
+}
+
+func (i *instance) conditional(x *hclsyntax.ConditionalExpr, names bindings) value {
+	taken, other := x.TrueResult, x.FalseResult
+	if !i.holds(x.Condition, names) {
+		taken, other = other, taken
+	}
+	v := i.evaluate(taken, names)
+	// `var.x != null ? var.x : fallback` never yields the empty default of var.x.
+	if v.byDefault && v.isEmpty() && refersTo(x.Condition, taken) {
+		return i.evaluate(other, names)
+	}
+	return v
+}
+
+func refersTo(expr, reference hclsyntax.Expression) bool {
+	x, ok := reference.(*hclsyntax.ScopeTraversalExpr)
+	return ok && slices.ContainsFunc(expr.Variables(), func(t hcl.Traversal) bool {
+		return module.TraversalText(t) == module.TraversalText(x.Traversal)
+	})
+}
+
+func (i *instance) operation(x *hclsyntax.BinaryOpExpr, names bindings) value {
+	switch x.Op {
+	case hclsyntax.OpLogicalAnd:
+		return boolean(i.holds(x.LHS, names) && i.holds(x.RHS, names))
+	case hclsyntax.OpLogicalOr:
+		return boolean(i.holds(x.LHS, names) || i.holds(x.RHS, names))
+	}
+	left, right := i.evaluate(x.LHS, names), i.evaluate(x.RHS, names)
 	switch {
-	case v.IsNull():
-		return value{}
-	case v.IsKnown() && v.Type() == cty.String:
-		return literal(v.AsString(), at)
+	case x.Op == hclsyntax.OpEqual:
+		return boolean(i.scenario.equal(left, right))
+	case x.Op == hclsyntax.OpNotEqual, x.Op == hclsyntax.OpGreaterThan && right.String() == "0":
+		return boolean(!i.scenario.equal(left, right))
 	}
-	return unknown()
+	return unknown(left, right)
 }
 
-// elements are what a loop visits. An unknown collection has one unknown element, and
-// the pieces of the payload are the payload.
-func elements(collection value) []value {
-	out := append([]value{}, collection.items...)
-	for _, f := range collection.fields {
-		out = append(out, f.value)
-	}
-	if len(collection.variants) > 0 {
-		out = append(out, value{variants: collection.variants})
-	}
-	return out
-}
-
-func descend(v value, steps hcl.Traversal, from int) value {
-	for n := from; n < len(steps); n++ {
-		v = v.attribute(shape.StepName(steps, n))
-	}
-	return v
-}
-
-func (i *instance) reference(t hcl.Traversal, names bindings) value {
-	if v, bound := names[t.RootName()]; bound {
-		return descend(v, t, 1)
-	}
-	name := shape.StepName(t, 1)
-	switch t.RootName() {
-	case "var":
-		return descend(i.variable(name), t, 2)
-	case "local":
-		if local := i.module.Local(name); local != nil {
-			return descend(i.named("local."+name, local.Expr), t, 2)
+func (i *instance) loop(x *hclsyntax.ForExpr, names bindings) value {
+	source := i.evaluate(x.CollExpr, names)
+	var items []value
+	var fields []field
+	for _, entry := range source.entries() {
+		inner := names.with(x.KeyVar, entry.key()).with(x.ValVar, entry.value)
+		if x.CondExpr != nil && !i.holds(x.CondExpr, inner) {
+			continue
 		}
-	case "path":
-		if name == "module" {
-			return literal(i.module.Dir, t.SourceRange())
+		v := i.evaluate(x.ValExpr, inner)
+		if hasGap(entry.name) {
+			v = v.uncounted()
 		}
-	case "module":
-		if call := i.module.Call(name); call != nil && call.Module != nil {
-			return descend(i.child(call).output(shape.StepName(t, 2)), t, 3)
-		}
-	case "data":
-		if data := i.module.DataSource("template_file", shape.StepName(t, 2)); name == "template_file" && data != nil {
-			return i.templateData(data)
+		if x.KeyExpr == nil {
+			items = append(items, v)
+		} else {
+			fields = append(fields, field{i.evaluate(x.KeyExpr, inner).String(), entry.at, v})
 		}
 	}
-	return unknown()
-}
-
-// named evaluates a declaration once. In a cycle it is unknown.
-func (i *instance) named(address string, expr hclsyntax.Expression) value {
-	if v, ok := i.known[address]; ok {
-		return v
-	}
-	i.known[address] = unknown()
-	v := i.evaluate(expr, nil)
-	i.known[address] = v
-	return v
-}
-
-func (i *instance) variable(name string) value {
-	declared := i.module.Variable(name)
 	switch {
-	case i.call == nil && name == contract.BootstrapData:
-		return literal(payloadMark, hcl.Range{})
-	case i.call != nil && i.call.Arguments[name] != nil:
-		return i.parent.named("module."+i.call.Name+"."+name, i.call.Arguments[name].Expr)
-	case declared != nil && declared.Default != nil:
-		return i.named("var."+name, declared.Default.Expr)
+	case x.Group:
+		return unknown(object(fields...))
+	case x.KeyExpr != nil:
+		return object(fields...)
 	}
-	return unknown()
+	return list(items...)
 }
 
-func (i *instance) output(name string) value {
-	output := i.module.Output(name)
-	if output == nil || output.Value == nil {
+func (f field) key() value {
+	if hasGap(f.name) {
 		return unknown()
 	}
-	return i.named("output."+name, output.Value.Expr)
+	return quoted(f.name, f.at)
 }
 
-// templateData renders a data source of the template provider.
-func (i *instance) templateData(data *module.Resource) value {
-	if v, ok := i.known[data.Address()]; ok {
-		return v
+// splatItem binds the element of a splat. No variable can have this name.
+const splatItem = "*"
+
+func (i *instance) splat(x *hclsyntax.SplatExpr, names bindings) value {
+	source := i.evaluate(x.Source, names)
+	items := source.items
+	switch {
+	case source.isUnknown():
+		return unknown(source)
+	case source.kind == textKind, source.kind == objectKind:
+		items = []value{source}
 	}
-	i.known[data.Address()] = unknown()
-	v := i.render(i.argument(data.Block.Body, "template", nil), i.argument(data.Block.Body, "vars", nil))
-	i.known[data.Address()] = v
+	var out []value
+	for _, item := range items {
+		out = append(out, i.evaluate(x.Each, names.with(splatItem, item)))
+	}
+	return list(out...)
+}
+
+func (i *instance) descend(v value, steps hcl.Traversal) value {
+	for _, step := range steps {
+		switch s := step.(type) {
+		case hcl.TraverseAttr:
+			v = i.scenario.index(v, quoted(s.Name, s.SrcRange))
+		case hcl.TraverseIndex:
+			v = i.scenario.index(v, constant(s.Key, s.SrcRange))
+		}
+	}
 	return v
-}
-
-// file is the content of a file of the module.
-func (i *instance) file(name value) value {
-	file := path.Clean(name.first())
-	source, ok := i.module.Tree.Files[file]
-	if !ok {
-		return unknown()
-	}
-	end := hcl.Pos{Line: len(source) + 1} // no file has more lines than that
-	return literal(string(source), hcl.Range{Filename: i.module.Tree.DisplayPath(file), Start: hcl.InitialPos, End: end})
-}
-
-// render evaluates a text as a template.
-func (i *instance) render(template, variables value) value {
-	source := []byte(template.first())
-	if len(source) == 0 || module.TooDeep(source) {
-		return unknown()
-	}
-	// Parsing is paid for, so that a template which renders itself comes to an end soon.
-	*i.steps += len(source)/100 + 100
-	at := template.variants[0][0].at
-	expr, diagnostics := hclsyntax.ParseTemplate(source, at.Filename, hcl.Pos{Line: at.Start.Line, Column: at.Start.Column})
-	if diagnostics.HasErrors() {
-		return unknown()
-	}
-	names := bindings{}
-	for _, f := range variables.fields {
-		names[f.name] = union(names[f.name], f.value)
-	}
-	return i.evaluate(expr, names)
 }

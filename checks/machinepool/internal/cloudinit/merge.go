@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 // Append is a merge type that keeps the lists of both parts.
@@ -27,24 +29,66 @@ func (m merger) has(settings ...string) bool {
 	return slices.ContainsFunc(settings, func(s string) bool { return slices.Contains(m.Settings, s) })
 }
 
-var mergerTerm = regexp.MustCompile(`(\w+)\(([^)]*)\)`)
+func (m merger) invalid() bool { return m.Name != "dict" && m.Name != "list" && m.Name != "str" }
+
+func (m merger) unknown() bool { return hasGap(m.Name) || slices.ContainsFunc(m.Settings, hasGap) }
+
+// mergers lists those of the body before those of the header.
+func (p Part) mergers() []merger {
+	var out []merger
+	keys := p.keys()
+	for _, name := range mergeKeys {
+		if n := slices.IndexFunc(keys, func(k key) bool { return k.name == name }); n >= 0 && len(out) == 0 {
+			out = parseMergeKey(keys[n].value)
+		}
+	}
+	switch {
+	case p.compressed():
+		// cloud-init drops the headers when it unpacks a part.
+		return out
+	case p.unknownHeader && p.mergeType == "":
+		return append(out, merger{Name: unknownMark})
+	}
+	return append(out, parseMergeType(p.mergeType)...)
+}
+
+var mergerTerm = regexp.MustCompile(`^(\w+)\((.*)\)$`)
 
 func parseMergeType(text string) []merger {
 	var out []merger
-	text = strings.NewReplacer("-", "_", " ", "").Replace(strings.ToLower(text))
-	for _, term := range mergerTerm.FindAllStringSubmatch(text, -1) {
-		out = append(out, merger{term[1], strings.Split(term[2], ",")})
+	for term := range strings.SplitSeq(strings.ReplaceAll(strings.ToLower(text), "-", "_"), "+") {
+		term = strings.TrimSpace(term)
+		if match := mergerTerm.FindStringSubmatch(term); match != nil {
+			out = append(out, merger{match[1], lists.Map(strings.Split(match[2], ","), strings.TrimSpace)})
+		} else if term != "" {
+			out = append(out, merger{Name: term + "()"}) // invalid or unknown
+		}
 	}
 	return out
 }
 
-// parseMergeKey reads a key of mergeKeys with its value: a merge type, or a list of mergers.
-func parseMergeKey(entry string) []merger {
-	var listed map[string][]merger
-	if yaml.Unmarshal([]byte(entry), &listed) != nil {
-		return parseMergeType(entry)
+// parseMergeKey reads a merge type, or a list of mergers. Each is an object, or a list of its name and settings.
+func parseMergeKey(value *yaml.Node) []merger {
+	switch {
+	case value == nil || value.Kind == yaml.AliasNode:
+		return []merger{{Name: unknownMark}}
+	case value.ShortTag() == "!!null":
+		return nil
+	case value.Kind == yaml.ScalarNode:
+		return parseMergeType(value.Value)
 	}
-	return append(listed[mergeKeys[0]], listed[mergeKeys[1]]...)
+	var out []merger
+	for _, item := range value.Content {
+		var m merger
+		var words []string
+		if item.Decode(&words) == nil && len(words) > 0 {
+			m = merger{words[0], words[1:]}
+		} else if item.Decode(&m) != nil {
+			m = merger{Name: unknownMark}
+		}
+		out = append(out, m)
+	}
+	return out
 }
 
 // outcome says what remains of a list that two parts have.
@@ -54,6 +98,7 @@ const (
 	bothKept outcome = iota
 	earlierLost
 	laterLost
+	unknownOutcome
 )
 
 // mergeLists follows cloud-init's mergers: the later part's settings decide, and the
@@ -65,7 +110,9 @@ func mergeLists(mergers []merger) outcome {
 	dict := slices.IndexFunc(mergers, func(m merger) bool { return m.Name == "dict" })
 	list := slices.IndexFunc(mergers, func(m merger) bool { return m.Name == "list" })
 	switch {
-	case dict < 0:
+	case slices.ContainsFunc(mergers, merger.unknown):
+		return unknownOutcome
+	case dict < 0, slices.ContainsFunc(mergers, merger.invalid):
 		return laterLost
 	case mergers[dict].has("replace"):
 		return earlierLost
@@ -73,7 +120,7 @@ func mergeLists(mergers []merger) outcome {
 		return laterLost
 	case mergers[list].has("append", "prepend"):
 		return bothKept
-	case mergers[list].has("no_replace"):
+	case mergers[list].has("no_replace") && !mergers[list].has("replace"):
 		return laterLost
 	}
 	return earlierLost // item by item

@@ -2,31 +2,148 @@ package cloudinit
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"go.yaml.in/yaml/v3"
 )
 
-// Part is one part of a multipart message.
-type Part struct {
-	// Block is the part of a cloudinit_config. It is nil in a text, and for a dynamic block.
-	Block *hclsyntax.Block
-	// ContentTypeAt is the start of the Content-Type header in a text.
-	ContentTypeAt hcl.Range
+// CloudConfigType is the content type under which cloud-init renders no template.
+const CloudConfigType = "text/cloud-config"
 
+const jinjaType = "text/jinja2"
+
+// Part is one part of a multipart message, or an entry of an archive.
+type Part struct {
 	contentType, mergeType string
+	typeLine               line
+	unknownHeader          bool
+	archived               bool
 	body                   []line
 }
 
-// key is a top-level key of a cloud-config.
-type key struct {
-	name string
-	at   hcl.Range
-	// entry is the key with its value, as YAML.
-	entry string
+// Block is the part block of a cloudinit_config. It is nil in a text, and for a dynamic block.
+func (p Part) Block() *hclsyntax.Block {
+	if block := p.anyBlock(); block != nil && block.Type != "" {
+		return block
+	}
+	return nil
+}
+
+func (p Part) anyBlock() *hclsyntax.Block {
+	if p.typeLine.blank() {
+		return nil
+	}
+	return p.typeLine.pieces[0].block
+}
+
+// Header is where the Content-Type header of a text is written. It is zero for any other part.
+func (p Part) Header() hcl.Range {
+	if p.anyBlock() != nil || p.archived {
+		return hcl.Range{}
+	}
+	return p.typeLine.start()
+}
+
+// partFormat says which handler of cloud-init gets a part.
+type partFormat int
+
+const (
+	// otherFormat has no effect on the cloud-config.
+	otherFormat partFormat = iota
+	unknownFormat
+	cloudConfigFormat
+	// templateFormat is a cloud-config that is rendered first.
+	templateFormat
+	patchFormat
+	archiveFormat
+)
+
+func (p Part) mediaType() string {
+	mediaType, _, _ := strings.Cut(strings.ToLower(p.contentType), ";")
+	return strings.TrimSpace(mediaType)
+}
+
+var compressedType = regexp.MustCompile(`^application/(x-)?(gzip|gunzip|compress)`)
+
+func (p Part) compressed() bool { return compressedType.MatchString(p.mediaType()) }
+
+// format follows cloud-init, which goes by the first line under a few content types.
+func (p Part) format() partFormat {
+	detected := detect(p.body)
+	switch mediaType := p.mediaType(); {
+	case mediaType == CloudConfigType:
+		return cloudConfigFormat
+	case mediaType == "text/cloud-config-jsonp":
+		return patchFormat
+	case mediaType == "text/cloud-config-archive":
+		return archiveFormat
+	case strings.HasPrefix(mediaType, "text/x-include"), hasGap(mediaType):
+		return unknownFormat
+	case mediaType == jinjaType:
+		if detected == templateFormat || detected == unknownFormat {
+			return detected
+		}
+	case p.archived:
+		return archivedFormat(mediaType, detected, p.body)
+	case mediaType == "text/x-shellscript":
+		// Unknown content of this type is a script, in all likelihood.
+		if detected != unknownFormat {
+			return detected
+		}
+	case mediaType == "", mediaType == "text/plain", mediaType == "text/x-not-multipart", p.compressed():
+		return detected
+	}
+	return otherFormat
+}
+
+// archivedFormat differs from that of a part: an entry's type is never corrected, and the default is cloud-config.
+func archivedFormat(mediaType string, detected partFormat, body []line) partFormat {
+	switch first := firstLine(body); {
+	case mediaType != "":
+		return otherFormat
+	case detected == otherFormat && !otherPrefix.MatchString(first):
+		return cloudConfigFormat
+	}
+	return detected
+}
+
+var otherPrefix = regexp.MustCompile(`^(#!|#cloud-boothook|#part-handler|## template: jinja)`)
+
+func firstLine(body []line) string {
+	for _, l := range body {
+		if !l.blank() {
+			return strings.ToLower(strings.TrimSpace(l.chars))
+		}
+	}
+	return ""
+}
+
+func detect(body []line) partFormat {
+	switch first := firstLine(body); {
+	case first == payloadMark:
+		return templateFormat
+	case strings.HasPrefix(first, "## template: jinja"):
+		rest := body[slices.IndexFunc(body, func(l line) bool { return !l.blank() })+1:]
+		second := firstLine(rest)
+		if second == payloadMark || strings.HasPrefix(second, "#cloud-config") {
+			return templateFormat
+		}
+		if startsUnknown(second) {
+			return unknownFormat
+		}
+	case strings.HasPrefix(first, "#cloud-config-archive"):
+		return archiveFormat
+	case strings.HasPrefix(first, "#cloud-config-jsonp"):
+		return patchFormat
+	case strings.HasPrefix(first, "#cloud-config"):
+		return cloudConfigFormat
+	case strings.HasPrefix(first, "#include"), startsUnknown(first):
+		return unknownFormat
+	}
+	return otherFormat
 }
 
 // visible are the lines of the body that are neither blank nor comments.
@@ -41,156 +158,115 @@ func (p Part) visible() []line {
 }
 
 func (p Part) isPayload() bool {
-	lines := p.visible()
-	isScript := strings.Contains(p.contentType, "shellscript") || strings.Contains(p.contentType, "boothook")
-	return !isScript && len(lines) > 0 && strings.TrimSpace(lines[0].chars) == payloadMark
+	return p.format() != otherFormat && firstLine(p.visible()) == payloadMark
 }
 
-// isCloudConfig goes by the first lines where the content type does not say, as cloud-init does.
-func (p Part) isCloudConfig() bool {
-	contentType, _, _ := strings.Cut(strings.ToLower(p.contentType), ";")
-	switch strings.TrimSpace(contentType) {
-	case "text/cloud-config":
-		return true
-	case "", "text/plain", "text/x-not-multipart", "text/jinja2", unknownMark:
-		for _, l := range p.body {
-			if chars := strings.TrimSpace(l.chars); chars != "" && !strings.HasPrefix(chars, "## template:") {
-				return chars == "#cloud-config"
-			}
-		}
+// mayBePayload reports content that comes from the payload in a way that was not followed, or that fetches it.
+func (p Part) mayBePayload() bool {
+	if p.includes() {
+		return mayHoldPayload(joinLines(p.body))
 	}
-	return false
+	return p.format() != otherFormat && strings.HasPrefix(firstLine(p.visible()), derivedMark)
 }
 
-var keyStart = regexp.MustCompile(`^\s*\{?\s*["']?(\w+)["']?\s*:`)
+func (p Part) includes() bool {
+	return strings.HasPrefix(p.mediaType(), "text/x-include") || strings.HasPrefix(firstLine(p.body), "#include")
+}
 
-// keys reads line by line, because a text with gaps need not be valid YAML. A key that
-// is not known is named unknownMark.
+// document is nil if the body is not valid YAML, as a text with gaps need not be.
+func (p Part) document() *yaml.Node {
+	var doc yaml.Node
+	if yaml.Unmarshal([]byte(joinLines(p.body)), &doc) != nil || len(doc.Content) == 0 {
+		return nil
+	}
+	return doc.Content[0]
+}
+
+func (p Part) lineOf(node *yaml.Node) line { return p.body[min(node.Line, len(p.body))-1] }
+
+// key is a top-level key of a cloud-config. One that is not known is named unknownMark.
+type key struct {
+	name string
+	at   hcl.Range
+	// value is nil if it cannot be read.
+	value *yaml.Node
+}
+
 func (p Part) keys() []key {
-	lines := p.visible()
+	if p.includes() {
+		return []key{{name: unknownMark}}
+	}
+	switch root := p.document(); {
+	case root == nil:
+	case root.Kind == yaml.MappingNode:
+		return p.keysOf(root)
+	case root.Kind == yaml.SequenceNode:
+		return nil // cloud-init drops the part
+	}
+	// Read each entry by itself, so that a gap in one does not hide the others.
 	var keys []key
-	for _, l := range lines {
-		topLevel := l.indentation() <= lines[0].indentation()
-		match := keyStart.FindStringSubmatch(l.chars)
-		switch {
-		case topLevel && match != nil:
-			keys = append(keys, key{match[1], l.at, l.chars})
-		case len(keys) == 0 && strings.Contains(l.chars, unknownMark):
+	for _, entry := range p.entries() {
+		root := entry.document()
+		first := entry.body[0]
+		switch name := keyStart.FindStringSubmatch(first.chars); {
+		case root != nil && root.Kind == yaml.MappingNode:
+			keys = append(keys, entry.keysOf(root)...)
+		case name != nil:
+			keys = append(keys, key{name: name[1], at: first.find(name[1])})
+		case !strings.HasPrefix(strings.TrimSpace(first.chars), "{%"):
 			keys = append(keys, key{name: unknownMark})
-		case len(keys) > 0:
-			keys[len(keys)-1].entry += "\n" + l.chars
 		}
 	}
 	return keys
 }
 
-// mergers lists those of the body before those of the header. It is not ok if they are unknown.
-func (p Part) mergers() (mergers []merger, ok bool) {
-	entry := p.mergeEntry()
-	if strings.Contains(entry+p.mergeType, unknownMark) {
-		return nil, false
-	}
-	return append(parseMergeKey(entry), parseMergeType(p.mergeType)...), true
-}
+var keyStart = regexp.MustCompile(`^\s*["']?(\w+)["']?\s*:`)
 
-func (p Part) mergeEntry() string {
-	keys := p.keys()
-	for _, name := range mergeKeys {
-		for _, k := range keys {
-			if k.name == name {
-				return k.entry
-			}
+func (p Part) keysOf(mapping *yaml.Node) []key {
+	var keys []key
+	for pair := range slices.Chunk(mapping.Content, 2) {
+		name := pair[0].Value
+		if name == "<<" || hasGap(name) {
+			name = unknownMark
 		}
+		keys = append(keys, key{name, p.lineOf(pair[0]).find(name), pair[1]})
 	}
-	return ""
+	return keys
 }
 
-var boundaryParameter = regexp.MustCompile(`(?i)multipart/\w+;\s*boundary="?([^"\s;]+)`)
-
-// splitMessage returns the parts of a multipart text, and nil for any other. Package mime
-// would lose the positions.
-func splitMessage(t text) []Part {
-	boundary := boundaryParameter.FindStringSubmatch(t.String())
-	if boundary == nil {
-		return nil
-	}
-	var parts []Part
-	inHeader := false
-	for _, l := range t.lines() {
-		switch chars := strings.TrimSpace(l.chars); {
-		case chars == "--"+boundary[1]+"--":
-			return parts
-		case chars == "--"+boundary[1]:
-			parts = append(parts, Part{})
-			inHeader = true
-		case len(parts) == 0:
-		case inHeader && chars == "":
-			inHeader = false
-		case inHeader:
-			parts[len(parts)-1].readHeader(l)
-		default:
-			parts[len(parts)-1].body = append(parts[len(parts)-1].body, l)
+// entries cuts the body before each line that is not indented and no list item.
+func (p Part) entries() []Part {
+	lines := p.visible()
+	var out []Part
+	for n, l := range lines {
+		if n == 0 || l.indentation() <= lines[0].indentation() && !strings.HasPrefix(strings.TrimSpace(l.chars), "-") {
+			out = append(out, Part{})
 		}
-	}
-	return parts
-}
-
-func (p *Part) readHeader(l line) {
-	name, content, _ := strings.Cut(l.chars, ":")
-	switch strings.ToLower(strings.TrimSpace(name)) {
-	case "content-type":
-		p.contentType, p.ContentTypeAt = strings.TrimSpace(content), l.at
-	case "merge-type", "x-merge-type":
-		p.mergeType = content
-	}
-}
-
-// configParts returns the message of a cloudinit_config, once for each form of the
-// contents of its parts.
-func (i *instance) configParts(config *module.Resource) [][]Part {
-	var messages [][]Part
-	for variant, variants := 0, 1; variant < variants; variant++ {
-		var parts []Part
-		for _, block := range module.Blocks(config.Block.Body, "part") {
-			for _, names := range i.iterations(block.Dynamic) {
-				part := Part{
-					Block:       writtenBlock(config.Block.Body, block.Body),
-					contentType: i.argument(block.Body, "content_type", names).first(),
-					mergeType:   i.argument(block.Body, "merge_type", names).first(),
-				}
-				if content := i.argument(block.Body, "content", names).variants; len(content) > 0 {
-					variants = max(variants, len(content))
-					part.body = content[variant%len(content)].lines()
-				}
-				parts = append(parts, part)
-			}
-		}
-		messages = append(messages, parts)
-	}
-	return messages
-}
-
-func writtenBlock(parent, body *hclsyntax.Body) *hclsyntax.Block {
-	for _, block := range parent.Blocks {
-		if block.Body == body {
-			return block
-		}
-	}
-	return nil
-}
-
-// iterations binds the iterator of a dynamic block to each of its elements.
-func (i *instance) iterations(dynamic *hclsyntax.Block) []bindings {
-	if dynamic == nil {
-		return []bindings{nil}
-	}
-	iterator := dynamic.Labels[0]
-	if a := dynamic.Body.Attributes["iterator"]; a != nil {
-		iterator = hcl.ExprAsKeyword(a.Expr)
-	}
-	var out []bindings
-	for _, element := range elements(i.argument(dynamic.Body, "for_each", nil)) {
-		out = append(out, bindings{iterator: {fields: []field{{name: "value", value: element}}}})
+		out[len(out)-1].body = append(out[len(out)-1].body, l)
 	}
 	return out
+}
+
+// patched are the keys of which a JSON patch replaces or removes something.
+func (p Part) patched() []key {
+	root := p.document()
+	if root == nil || root.Kind != yaml.SequenceNode {
+		return []key{{name: unknownMark}}
+	}
+	var keys []key
+	for _, item := range root.Content {
+		var operation struct{ Op, Path, From string }
+		if item.Decode(&operation) != nil || hasGap(operation.Op+operation.Path) {
+			return append(keys, key{name: unknownMark})
+		}
+		name, _, inside := strings.Cut(strings.TrimPrefix(operation.Path, "/"), "/")
+		if operation.Op == "move" {
+			name, _, _ = strings.Cut(strings.TrimPrefix(operation.From, "/"), "/")
+		}
+		inserts := inside && (operation.Op == "add" || operation.Op == "copy")
+		if operation.Op != "test" && !inserts {
+			keys = append(keys, key{name: name, at: p.lineOf(item).find(name)})
+		}
+	}
+	return keys
 }

@@ -25,7 +25,7 @@ locals {
 
   user_data = var.bootstrap_format == "cloud-config" ? base64encode(templatefile("${path.module}/templates/user-data.mime.tftpl", {
     payload      = var.bootstrap_data
-    payload_type = startswith(var.bootstrap_data, "H4sI") ? "application/x-gzip" : "text/cloud-config"
+    payload_type = startswith(var.bootstrap_data, "H4sI") ? "application/x-gzip" : "text/plain"
     node_labels  = join(",", [for k in sort(keys(local.node_labels)) : "${k}=${local.node_labels[k]}"])
   })) : var.bootstrap_data
 }

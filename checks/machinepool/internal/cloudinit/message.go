@@ -1,0 +1,137 @@
+package cloudinit
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"go.yaml.in/yaml/v3"
+)
+
+// maxNesting bounds messages inside messages.
+const maxNesting = 4
+
+// parseMessage reads a text as a part with its headers. Package mime would lose the positions.
+func parseMessage(lines []line) Part {
+	var p Part
+	var headers []line
+	for n, l := range lines {
+		if l.blank() {
+			p.body = lines[n+1:]
+			break
+		}
+		if last := len(headers) - 1; last >= 0 && l.indentation() > lines[0].indentation() {
+			headers[last] = line{headers[last].chars + l.chars, slices.Concat(headers[last].pieces, l.pieces)}
+		} else {
+			headers = append(headers, l)
+		}
+	}
+	for _, l := range headers {
+		name, content, _ := strings.Cut(strings.TrimSpace(l.chars), ":")
+		p.setHeader(name, strings.TrimSpace(content), l)
+	}
+	return p
+}
+
+func (p *Part) setHeader(name, content string, l line) {
+	// cloud-init finds the merge type only in exactly this spelling.
+	switch {
+	case strings.EqualFold(name, "Content-Type"):
+		p.contentType, p.typeLine = content, l
+	case name == "Merge-Type", name == "X-Merge-Type" && p.mergeType == "":
+		p.mergeType = content
+	case hasGap(name):
+		p.unknownHeader = true
+	}
+}
+
+var boundaryParameter = regexp.MustCompile(`(?i)^multipart/.*;\s*boundary\s*=\s*(?:"([^"]+)"|([^\s;]+))`)
+
+// leaves are the parts that cloud-init hands to its handlers, in order.
+func (p Part) leaves(depth int) []Part {
+	var inner []Part
+	boundary := boundaryParameter.FindStringSubmatch(p.contentType)
+	switch {
+	case depth > maxNesting:
+		return []Part{unknownPart(p)}
+	case boundary != nil:
+		inner = splitParts(p.body, boundary[1]+boundary[2])
+	case p.format() == archiveFormat:
+		return p.archiveEntries()
+	default:
+		return []Part{p}
+	}
+	var out []Part
+	for _, part := range inner {
+		out = append(out, part.leaves(depth+1)...)
+	}
+	return out
+}
+
+func splitParts(body []line, boundary string) []Part {
+	var parts []Part
+	start := -1
+	for n, l := range body {
+		chars := strings.TrimSpace(l.chars)
+		closes := chars == "--"+boundary+"--"
+		if !closes && chars != "--"+boundary {
+			continue
+		}
+		if start >= 0 {
+			parts = append(parts, parseMessage(body[start:n]))
+		}
+		if closes {
+			return parts
+		}
+		start = n + 1
+	}
+	if start >= 0 {
+		parts = append(parts, parseMessage(body[start:]))
+	}
+	return parts
+}
+
+// unknownPart stands for the content of a part that cannot be taken apart.
+func unknownPart(p Part) Part {
+	if mayHoldPayload(joinLines(p.body)) {
+		return Part{body: gap(derivedMark).text.lines()}
+	}
+	return Part{body: unknown().text.lines()}
+}
+
+func (p Part) archiveEntries() []Part {
+	root := p.document()
+	if root == nil || root.Kind != yaml.SequenceNode {
+		return []Part{unknownPart(p)}
+	}
+	var parts []Part
+	for _, entry := range root.Content {
+		part := Part{archived: true}
+		content := entry
+		for pair := range slices.Chunk(entry.Content, 2) {
+			switch name := pair[0].Value; {
+			case entry.Kind != yaml.MappingNode:
+			case name == "content":
+				content = pair[1]
+			case name == "type":
+				part.setHeader("Content-Type", pair[1].Value, p.lineOf(pair[1]))
+			default:
+				part.setHeader(name, pair[1].Value, p.lineOf(pair[1]))
+			}
+		}
+		part.body = text{{chars: content.Value, at: p.rangeOf(content)}}.lines()
+		parts = append(parts, part)
+	}
+	return parts
+}
+
+// rangeOf is where a scalar of the body is written.
+func (p Part) rangeOf(scalar *yaml.Node) hcl.Range {
+	at := p.lineOf(scalar).find("content")
+	if scalar.Style == yaml.LiteralStyle && scalar.Line < len(p.body) && p.body[scalar.Line].start().Start.Line == at.Start.Line+1 {
+		at = p.body[scalar.Line].start()
+		at.End.Line += strings.Count(scalar.Value, "\n")
+	}
+	return at
+}

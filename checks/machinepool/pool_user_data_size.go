@@ -1,0 +1,69 @@
+package machinepool
+
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+// ec2UserDataLimit is in bytes, before base64.
+const ec2UserDataLimit = 16384
+
+func poolUserDataSize() Rule {
+	const (
+		advice = "compress the user data with base64gzip, or move large files into the image or a bucket"
+		// The example repeats its text, to stay short.
+		manyLines = "%{ for a in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }%{ for b in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }%{ for c in [0, 1, 2] ~}\n" +
+			"- {path: /etc/registries/${a}${b}${c}.conf, content: mirror.example.com}\n%{ endfor }%{ endfor }%{ endfor ~}\n--part--"
+	)
+	return Rule{
+		Meta: checks.Meta{
+			ID: "pool/user-data-size", Severity: checks.Warning,
+			Title: "The user data is larger than EC2 allows",
+			Why: "EC2 refuses user data above 16 KiB, counted before base64, so no instance gets it. The rule counts only the module's own " +
+				"text. The payload and other unknown values come on top.",
+			Fix:    "Compress the user data with base64gzip, or move large files into the image or a bucket.",
+			Source: "Amazon EC2 User Guide, Run commands when you launch an EC2 instance with user data input",
+			Fails:  checks.Example{Args: lint, Files: awsPool("--part--", manyLines)},
+		},
+		Check: func(in *Input, out *checks.Sink) {
+			arguments := in.ec2UserData()
+			if len(arguments) == 0 {
+				return
+			}
+			sizes, complete := cloudinit.Sizes(in.Module, arguments)
+			if !complete {
+				out.Skip(checks.NotEvaluated{ID: "unknown-value", Because: "the user data is too complex to measure", How: "check its size in a plan"})
+				return
+			}
+			for _, size := range sizes {
+				switch {
+				case size.Least > ec2UserDataLimit:
+					f := found(size.At, size.Address, "%s of %s has at least %d bytes without the payload, and EC2 refuses more than %d",
+						size.Argument, size.Address, size.Least, ec2UserDataLimit)
+					out.Report(cure(f, advice, nil))
+				case size.Most > ec2UserDataLimit:
+					because := fmt.Sprintf("depending on a condition, %s of %s has %d bytes, and EC2 refuses more than %d",
+						size.Argument, size.Address, size.Most, ec2UserDataLimit)
+					out.Skip(checks.NotEvaluated{ID: "unknown-value", Because: because, How: advice})
+				}
+			}
+		},
+	}
+}
+
+// ec2UserData lists the arguments that EC2 takes as user data.
+func (in *Input) ec2UserData() map[*module.Resource][]string {
+	arguments := map[*module.Resource][]string{}
+	for _, n := range in.resources() {
+		if !n.Known() || n.File().Provider != "aws" || arguments[n.Resource()] != nil {
+			continue
+		}
+		for _, p := range n.Row().Payloads {
+			arguments[n.Resource()] = append(arguments[n.Resource()], p.Argument)
+		}
+	}
+	return arguments
+}

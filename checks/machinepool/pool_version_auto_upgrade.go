@@ -1,0 +1,59 @@
+package machinepool
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+)
+
+func poolVersionAutoUpgrade() Rule {
+	return Rule{
+		Meta: checks.Meta{
+			ID: "pool/version-auto-upgrade", Severity: checks.Warning,
+			Title: "A GKE node pool has both a version and automatic upgrades",
+			Why: "GKE upgrades the pool, the next apply takes it back to its version, and so on. Each step replaces all nodes. " +
+				"auto_upgrade is on unless the module switches it off.",
+			Fix:    "Set auto_upgrade = false in the management block. A cluster in a release channel may not allow that.",
+			Source: "Google provider, google_container_node_pool (version)",
+			Fails:  checks.Example{Args: lint, Files: gkePool("auto_upgrade = false", "auto_upgrade = true")},
+			Passes: checks.Example{Args: lint, Files: gkePool()},
+		},
+		Check: func(in *Input, out *checks.Sink) {
+			for _, n := range in.sinks() {
+				if n.Resource().Type != "google_container_node_pool" || !setsVersion(n) {
+					continue
+				}
+				switch upgradesItself(n) {
+				case flow.Yes:
+					f := found(n.RangeOf("version"), n.Address(),
+						"%s has a version, and auto_upgrade is on: every apply undoes the upgrades of GKE, which replaces the nodes again", n.Address())
+					out.Report(cure(f, "set auto_upgrade = false in the management block", nil))
+				case flow.Maybe:
+					out.Skip(checks.NotEvaluated{
+						ID: "unknown-value", Because: "auto_upgrade of " + n.Address() + " is unknown, so GKE may change the version that the module sets",
+						How: "set auto_upgrade = false in the management block",
+					})
+				case flow.No:
+				}
+			}
+		},
+	}
+}
+
+func setsVersion(n *flow.Node) bool {
+	return !n.Ignores("version") && slices.ContainsFunc(n.Settings("version"), func(s flow.Setting) bool {
+		text, known := settingText(s)
+		return !s.Unset && (!known || text != "")
+	})
+}
+
+func upgradesItself(n *flow.Node) flow.Certainty {
+	on := provider.Need{Argument: "management.auto_upgrade", In: []string{"true"}, Default: "true"}
+	// Before version 5 of the provider, a management block without the argument switched it off.
+	if n.Meets(provider.Need{Block: "management"}) == flow.Yes && n.Meets(provider.Need{Until: 4}) == flow.Yes {
+		on.Default = "false"
+	}
+	return n.Meets(on)
+}
