@@ -14,6 +14,8 @@ import (
 type Document struct {
 	Root checks.Value
 	checks.Position
+	// FirstLine is what stands above the content and is no mere comment, such as #cloud-config.
+	FirstLine string
 }
 
 // Render is the output of one run of the renderer: its non-empty documents in order.
@@ -44,6 +46,8 @@ type Output struct {
 
 	// hasFiles is true if the renders were searched for other files.
 	hasFiles bool
+	// mayHaveFirstLines is true if a first line would count in one of the documents.
+	mayHaveFirstLines bool
 	// unread names the files that are not compared whole, each with the reason.
 	unread []string
 }
@@ -85,6 +89,7 @@ func (c Case) Merge(o Options) Output {
 			continue
 		}
 		out.Documents = append(out.Documents, agree(same))
+		out.mayHaveFirstLines = out.mayHaveFirstLines || same[0].Object == nil || o.OpenEmbedded
 	}
 	out.addFiles(c.Files, o)
 	slices.Sort(out.Unequal)
@@ -99,7 +104,10 @@ func (r Render) contents(o Options) []Content {
 	for i, doc := range r.opened() {
 		c := Content{Position: doc.Position, root: doc.Root}
 		c.identify(i, seen)
-		c.Entries = Flatten(doc.Root, o)
+		if c.Object != nil {
+			doc.FirstLine = "" // the API server never sees it
+		}
+		c.Entries = flatten(doc, o)
 		mask(c.Entries, doc.Root, o.SecretPaths)
 		out = append(out, c)
 	}

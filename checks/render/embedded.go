@@ -8,9 +8,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 const (
@@ -25,7 +22,7 @@ const (
 // open returns the documents that a string holds: YAML or JSON whose root is a
 // map or a list, as text, base64, gzip in base64, or a data: URL. Anything else
 // gives nil and stays a string.
-func open(text string) []checks.Value {
+func open(text string) Render {
 	if docs := parseEmbedded([]byte(text)); docs != nil {
 		return docs
 	}
@@ -40,7 +37,7 @@ func open(text string) []checks.Value {
 	return nil
 }
 
-func parseEmbedded(data []byte) []checks.Value {
+func parseEmbedded(data []byte) Render {
 	trimmed := bytes.TrimSpace(data)
 	if len(trimmed) == 0 || !bytes.ContainsAny(trimmed, "\n{[") {
 		return nil
@@ -52,7 +49,7 @@ func parseEmbedded(data []byte) []checks.Value {
 	if slices.ContainsFunc(parsed, func(d Document) bool { return d.Root.IsScalar() }) {
 		return nil
 	}
-	return lists.Map(parsed, func(d Document) checks.Value { return d.Root })
+	return parsed
 }
 
 // dataURL returns the content of a data: URL as Ignition writes them.

@@ -139,9 +139,18 @@ func mergeParts(a, b []string, merge func(a, b string) string) []string {
 	return slices.Concat(a[:head], []string{differs}, a[len(a)-tail:])
 }
 
-// HeadAgainst returns the head as it is compared with base. While a pin covers only
-// manifests, a file that base lacks need not be new, so it is left out.
+// HeadAgainst returns the head as it is compared with base: without what a pin of an
+// earlier release does not cover.
 func (c *Comparison) HeadAgainst(base *Side) *Side {
+	head := c.headWithFilesOf(base)
+	if base.mayLackFirstLines && head.Digests.Fingerprint != base.Digests.Fingerprint {
+		return head.withoutFirstLines()
+	}
+	return head
+}
+
+// headWithFilesOf leaves out the files that base lacks, while a pin covers only manifests: they need not be new.
+func (c *Comparison) headWithFilesOf(base *Side) *Side {
 	pinCoversFiles := c.Pinned == nil || c.Pinned.allFiles
 	if pinCoversFiles && !base.withoutFiles {
 		return c.Head

@@ -35,10 +35,12 @@ type Options struct {
 
 // Flatten lists every path of a document, sorted by path. Key order, comments, quoting
 // and layout leave no trace in the result.
-func Flatten(root checks.Value, o Options) []Entry {
+func Flatten(root checks.Value, o Options) []Entry { return flatten(Document{Root: root}, o) }
+
+func flatten(doc Document, o Options) []Entry {
 	f := flattener{options: o}
-	f.walk("", root, 0)
-	entries := dropIgnored(f.entries, o.Ignore)
+	f.document("", doc, 0)
+	entries := append(dropIgnored(f.entries, o.Ignore), f.firstLines...)
 	slices.SortFunc(entries, func(a, b Entry) int { return strings.Compare(a.Path, b.Path) })
 	return entries
 }
@@ -46,6 +48,15 @@ func Flatten(root checks.Value, o Options) []Entry {
 type flattener struct {
 	options Options
 	entries []Entry
+	// firstLines are kept apart, so that the other entries are the same with and without them.
+	firstLines []Entry
+}
+
+func (f *flattener) document(path string, doc Document, opened int) {
+	f.walk(path, doc.Root, opened)
+	if doc.FirstLine != "" && !doc.Root.IsScalar() && !f.options.Ignore.Match(path+firstLinePointer) {
+		f.firstLines = append(f.firstLines, Entry{Path: path + firstLinePointer, Kind: String, Value: doc.FirstLine})
+	}
 }
 
 func (f *flattener) walk(path string, v checks.Value, opened int) {
@@ -78,14 +89,14 @@ func (f *flattener) scalar(path string, v checks.Value, opened int) {
 
 // embedded walks the documents inside a string; one document continues the
 // path, several are told apart by their index.
-func (f *flattener) embedded(path string, docs []checks.Value, opened int) {
+func (f *flattener) embedded(path string, docs Render, opened int) {
 	if len(docs) == 1 {
-		f.walk(path, docs[0], opened)
+		f.document(path, docs[0], opened)
 		return
 	}
 	f.add(path, List, "")
 	for i, doc := range docs {
-		f.walk(path+"/"+strconv.Itoa(i), doc, opened)
+		f.document(path+"/"+strconv.Itoa(i), doc, opened)
 	}
 }
 

@@ -49,6 +49,8 @@ type Side struct {
 
 	// withoutFiles is set for a pin that covers only manifests.
 	withoutFiles bool
+	// mayLackFirstLines is set for a pin that does not say that it covers first lines.
+	mayLackFirstLines bool
 }
 
 // NewSide digests outputs.
@@ -108,7 +110,7 @@ func (c *Comparison) sameOutput(base *Side) bool {
 func (c *Comparison) against(base *Side) Verdict {
 	v := judge(base.Version, c.Head.Version, c.sameOutput(base))
 	if v == NeedlessBump && c.HeadAgainst(base) != c.Head {
-		return OK // a file that cannot be compared may need the bump
+		return OK // what cannot be compared may need the bump
 	}
 	return v
 }
@@ -116,7 +118,10 @@ func (c *Comparison) against(base *Side) Verdict {
 // accepted reports whether the pin says, with a reason, that this very output
 // was accepted without a new version.
 func (c *Comparison) accepted() bool {
-	return c.Pinned != nil && c.Pinned.Unbumped != "" && c.sameOutput(c.Pinned.Side())
+	if c.Pinned == nil || c.Pinned.Unbumped == "" || !c.sameOutput(c.Pinned.Side()) {
+		return false
+	}
+	return c.Pinned.firstLines || !c.onlyFirstLinesDiffer()
 }
 
 func (c *Comparison) againstPin() Verdict {

@@ -13,12 +13,15 @@ type Rendered struct {
 // Fingerprint returns "sha256:" and 64 hexadecimal digits over everything that
 // the cases render, secrets left out. It fails when a bundle is no valid YAML or
 // JSON, holds a key twice, or has other documents than its siblings.
+//
+// Callers store the result, so it leaves out first lines such as #cloud-config, as it
+// always has. The fingerprint in an error of Verify covers them, and Verify accepts both.
 func Fingerprint(cases []Rendered) (string, error) {
 	outputs, err := outputsOf(cases, Options{})
 	if err != nil {
 		return "", err
 	}
-	return Digest(outputs).Fingerprint, nil
+	return NewSide(Version{}, nil, outputs).withoutFirstLines().Digests.Fingerprint, nil
 }
 
 // Verify compares what the cases render, and the renderer's version, with a pin.
@@ -40,7 +43,7 @@ func Verify(pin Pinned, version int64, cases []Rendered) error {
 	case NeedlessBump:
 		return fmt.Errorf("the version was raised from %d to %d but the output is the same", pin.Version, version)
 	}
-	return fmt.Errorf("the version is %d, below the pinned %d: hashes may repeat", version, pin.Version)
+	return fmt.Errorf("the version is %d, below the pinned %d: a version must not be used twice", version, pin.Version)
 }
 
 func outputsOf(cases []Rendered, o Options) ([]Output, error) {

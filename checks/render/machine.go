@@ -1,22 +1,21 @@
 package render
 
-// Machines describes the effect on machines of releasing a change with this verdict.
+// Machines describes the effect on machines of releasing a change with this verdict. How
+// output reaches a machine is up to the renderer, so it says only what follows from the version.
 func Machines(v Verdict) string {
 	switch v {
 	case MissingBump:
-		return "Machines do not get the new output, because their input hash stays the same. Their nodes are reported as drifted, " +
-			"and are never corrected if the drift policy only warns."
+		return "Machines that are updated only when the version changes keep the old output. New machines may get the new one."
 	case NeedlessBump:
-		return "Every machine gets a new input hash for the same output, so its configuration may be applied again."
+		return "Machines that are updated when the version changes get the same output again, which may restart or replace them."
 	case VersionLowered:
-		return "Reusing a version can repeat an input hash. A machine that recorded that hash treats the new output as already applied."
-	case Unpinned:
-		return "None. When the renderer first adds its version to the input hash, every hash changes once, which is intended."
+		return "The version may have been used before, for other output. Machines that have that version may keep what they have."
 	case StalePin:
-		return "Every node gets the new output once. Only the pin is out of date."
+		return "Machines that are updated when the version changes get the new output. Only the pin is out of date."
+	case Unpinned:
+		return "Unknown, because there is no pinned output to compare with."
 	case VersionUnreadable, UnequalBundles:
 		return "Unknown."
 	}
-	return "None while version and output stay the same, even after a controller restart. A new version is applied once per node: " +
-		"changes that need a reboot wait for a config rollout, and install-time settings are only reported."
+	return "None while version and output stay the same. With a new version, machines get the new output in the way that your renderer applies it."
 }

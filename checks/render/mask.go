@@ -70,9 +70,9 @@ func embedsSecret(text string) bool {
 	if ignitionFile.MatchString(text) {
 		return true
 	}
-	for _, root := range open(text) {
-		entries := Flatten(root, Options{OpenEmbedded: true})
-		mask(entries, root, nil)
+	for _, doc := range open(text) {
+		entries := Flatten(doc.Root, Options{OpenEmbedded: true})
+		mask(entries, doc.Root, nil)
 		if slices.ContainsFunc(entries, func(e Entry) bool { return e.Masked }) {
 			return true
 		}

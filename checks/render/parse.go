@@ -48,6 +48,7 @@ func dropOverriddenKeys(node *yaml.Node) {
 
 func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, error) {
 	dec := yaml.NewDecoder(bytes.NewReader(data))
+	lines := slices.Collect(bytes.Lines(data))
 	var out Render
 	for {
 		var doc yaml.Node
@@ -70,6 +71,7 @@ func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, er
 		if err != nil {
 			return nil, err
 		}
+		one.FirstLine = firstLineAbove(lines, doc.Content[0].Line, len(out) == 0)
 		out = append(out, one)
 	}
 }

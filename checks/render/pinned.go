@@ -19,13 +19,15 @@ type Pinned struct {
 
 	// allFiles says that the files beside the manifests are pinned too. Earlier releases left them out.
 	allFiles bool
+	// firstLines says the same of first lines, such as #cloud-config.
+	firstLines bool
 }
 
 // Side returns the pinned state as a side that has digests but no outputs.
 func (p Pinned) Side() *Side {
 	return &Side{
 		Version: Version{Number: p.Version, Semantic: p.SemanticVersion},
-		Digests: Digests{p.Fingerprint, p.Documents}, withoutFiles: !p.allFiles,
+		Digests: Digests{p.Fingerprint, p.Documents}, withoutFiles: !p.allFiles, mayLackFirstLines: !p.firstLines,
 	}
 }
 
@@ -33,7 +35,8 @@ func (p Pinned) Side() *Side {
 func (s *Side) Pinned() Pinned {
 	return Pinned{
 		Version: s.Version.Number, SemanticVersion: s.Version.Semantic, Fingerprint: s.Digests.Fingerprint, Documents: s.Digests.Documents,
-		allFiles: slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasFiles }),
+		allFiles:   slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.hasFiles }),
+		firstLines: slices.ContainsFunc(s.Outputs, func(o Output) bool { return o.mayHaveFirstLines }),
 	}
 }
 
@@ -42,13 +45,14 @@ type storedPinned struct {
 	Version     yaml.Node                    `yaml:"version"`
 	Fingerprint string                       `yaml:"fingerprint"`
 	AllFiles    bool                         `yaml:"allFiles,omitempty"`
+	FirstLines  bool                         `yaml:"firstLines,omitempty"`
 	Documents   map[string]map[string]string `yaml:"documents,omitempty"`
 	Unbumped    string                       `yaml:"unbumped,omitempty"`
 }
 
 // MarshalYAML implements yaml.Marshaler.
 func (p Pinned) MarshalYAML() (any, error) {
-	return storedPinned{yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()}, p.Fingerprint, p.allFiles, p.Documents, p.Unbumped}, nil
+	return storedPinned{yaml.Node{Kind: yaml.ScalarNode, Value: p.Side().Version.Text()}, p.Fingerprint, p.allFiles, p.firstLines, p.Documents, p.Unbumped}, nil
 }
 
 // UnmarshalYAML has the older signature because only that one keeps unknown keys an error.
@@ -57,7 +61,7 @@ func (p *Pinned) UnmarshalYAML(decode func(any) error) error {
 	if err := decode(&stored); err != nil {
 		return err
 	}
-	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped, allFiles: stored.AllFiles}
+	*p = Pinned{Fingerprint: stored.Fingerprint, Documents: stored.Documents, Unbumped: stored.Unbumped, allFiles: stored.AllFiles, firstLines: stored.FirstLines}
 	// Decoding would cut a version such as 1.10 down to the integer 1.
 	if stored.Version.ShortTag() != "!!float" && stored.Version.Decode(&p.Version) == nil {
 		return nil

@@ -57,7 +57,7 @@ var rules = []checks.Rule[*Comparison]{
 		Meta: checks.Meta{
 			ID: "render/version-lowered", Severity: checks.Error,
 			Title:  "The render version is lower than before",
-			Why:    "Reusing a version can repeat an input hash, so a machine may treat new output as already applied.",
+			Why:    "The version may have been used before, so a machine may treat new output as already applied.",
 			Fix:    "Raise the version above the highest one ever released, even when you revert the output.",
 			Source: source,
 			Fails:  diffExample("4", "3", "hostname: pool-b"),
@@ -72,7 +72,7 @@ var rules = []checks.Rule[*Comparison]{
 		Meta: checks.Meta{
 			ID: "render/missing-bump", Severity: checks.Error,
 			Title:  "The rendered output changed and the render version did not",
-			Why:    "Machines pick up new output only when the render version changes. Otherwise the difference is treated as drift and may never be applied.",
+			Why:    "Machines that are updated only when the render version changes keep the old output.",
 			Fix:    "Raise the render version in the same change and pin the new state.",
 			Source: source,
 			Fails:  diffExample("3", "3", "hostname: pool-b"),
@@ -82,7 +82,7 @@ var rules = []checks.Rule[*Comparison]{
 			skipDropped(c, out)
 			onVerdict(MissingBump, func(c *Comparison) string {
 				base, what := c.before()
-				return fmt.Sprintf("the output%s differs from %s but the render version is %s on both sides, so machines will not get the change; raise it%s",
+				return fmt.Sprintf("the output%s differs from %s but the render version is %s on both sides, so machines may not get the change; raise it%s",
 					c.moved(base), what, base.Version.Text(), c.Head.Version.place())
 			})(c, out)
 		},
@@ -106,7 +106,7 @@ var rules = []checks.Rule[*Comparison]{
 		Meta: checks.Meta{
 			ID: "render/needless-bump", Severity: checks.Warning,
 			Title:  "The render version was raised although the output is the same",
-			Why:    "Every machine's input hash changes, so the configuration may be applied again everywhere.",
+			Why:    "A new version may update, restart or replace every machine, here for nothing.",
 			Fix:    "Revert the bump. If it is needed for a change that no case covers, pin the new version.",
 			Source: source,
 			Fails:  diffExample("3", "4", "hostname: pool-a"),
@@ -150,14 +150,17 @@ var rules = []checks.Rule[*Comparison]{
 	{
 		Meta: checks.Meta{
 			ID: "render/files-unpinned", Severity: checks.Warning,
-			Title:  "The pin does not cover every file of the renders",
-			Why:    "A pin of an earlier release covers only YAML and JSON files. A change of a script or an Ignition file beside them goes unnoticed.",
+			Title:  "The pin does not cover all of the renders",
+			Why:    "A pin of an earlier release may cover only YAML and JSON files, without first lines such as #cloud-config. A change of such a line, a script or an Ignition file goes unnoticed.",
 			Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file. The version can stay.",
 			Source: source,
 			Fails:  folderExample("-- a/user-data.sh --\necho\n-- b/user-data.sh --\necho\n"),
 			Passes: folderExample(""),
 		},
-		Check: checkFilesUnpinned,
+		Check: func(c *Comparison, out *checks.Sink) {
+			checkFilesUnpinned(c, out)
+			checkFirstLinesUnpinned(c, out)
+		},
 	},
 	{
 		Meta: checks.Meta{

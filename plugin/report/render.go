@@ -122,7 +122,7 @@ func (r *Render) machines() string {
 	return describe(r.Verdict)
 }
 
-// chartEffect is rendering.Machines for a chart, which has no input hash and no drift policy.
+// chartEffect is rendering.Machines for a chart, whose output reaches machines through its releases.
 func chartEffect(v rendering.Verdict) string {
 	switch v {
 	case rendering.MissingBump, rendering.VersionLowered:

@@ -18,6 +18,8 @@ type Document struct {
 	// from 0.
 	File  string
 	Index int
+	// FirstLine is what stands above the content and is no mere comment, such as #cloud-config.
+	FirstLine string
 }
 
 // Documents reads every document of what the options name, lists as they are.
@@ -78,5 +80,5 @@ func (p parser) all(name string, text io.Reader) ([]document, error) {
 }
 
 func (d document) prepared(file string, index int) Document {
-	return Document{Value: d.Value, File: file, Index: index}
+	return Document{Value: d.Value, File: file, Index: index, FirstLine: d.firstLine}
 }

@@ -33,7 +33,8 @@ type document struct {
 	items []checks.Value
 	cut   bool
 	// template is where Helm says that the text came from.
-	template string
+	template  string
+	firstLine string
 }
 
 // parse also returns how many documents the text has: some may be left out.
@@ -43,7 +44,7 @@ func (p parser) parse(c chunk, file string) (docs []document, documents int, err
 		docs, err = nil, cause
 	}
 	for i := range docs {
-		docs[i].template = c.template
+		docs[i].template, docs[i].firstLine = c.template, c.firstLine
 	}
 	var e *Error
 	if errors.As(err, &e) {

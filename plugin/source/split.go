@@ -8,6 +8,7 @@ import (
 	"runtime/debug"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/firstline"
 )
 
 // chunk is the text of one document of a stream.
@@ -23,6 +24,8 @@ type chunk struct {
 	rendered bool
 	// template is where Helm says that the text came from.
 	template string
+	// firstLine is a line such as #cloud-config above the text.
+	firstLine string
 }
 
 // splitter cuts a stream of YAML or JSON into documents without parsing it. In
@@ -42,6 +45,8 @@ type splitter struct {
 	content   bool // something that is no comment was seen
 	directive bool // a %TAG line was seen
 	template  string
+	// top is the beginning of what stands above the content.
+	top []byte
 
 	// portion is asked about a document of more than ask bytes how many at its
 	// beginning can be taken before the rest is read; nil if none can.
@@ -67,6 +72,7 @@ var (
 const (
 	readSize = 64 << 10
 	hugeSize = 32 << 20
+	topSize  = 512
 )
 
 func newSplitter(r io.Reader, limit int64) *splitter {
@@ -274,6 +280,9 @@ func (s *splitter) collect(text []byte) {
 
 // lead handles a line before the content of a document.
 func (s *splitter) lead(line []byte) {
+	if len(s.top) < topSize {
+		s.top = append(s.top, line[:min(len(line), topSize)]...)
+	}
 	switch {
 	case len(line) == 0: // a byte order mark and nothing else
 	case isMarker(line, '-'):
@@ -327,7 +336,7 @@ func (s *splitter) reset() {
 
 // take hands the document out; the next one gets a buffer of its own.
 func (s *splitter) take() chunk {
-	c := chunk{data: s.buf, line: s.start, template: s.template}
-	s.buf, s.template = nil, ""
+	c := chunk{data: s.buf, line: s.start, template: s.template, firstLine: firstline.Of(s.top)}
+	s.buf, s.template, s.top = nil, "", s.top[:0]
 	return c
 }

@@ -46,6 +46,7 @@ func (r Reader) render(ctx context.Context, name string) (render.Render, error) 
 		if err != nil {
 			return nil, err
 		}
+		one.FirstLine = d.FirstLine
 		out = append(out, one)
 	}
 	return out, nil
