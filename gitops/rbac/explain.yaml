@@ -18,6 +18,7 @@ rules:
   - ignitionpayloads
   verbs:
   - list
+  - watch
 - apiGroups:
   - cluster.x-k8s.io
   resources:
@@ -29,6 +30,7 @@ rules:
   - machinehealthchecks
   verbs:
   - list
+  - watch
 - apiGroups:
   - ""
   resources:
@@ -36,6 +38,7 @@ rules:
   verbs:
   - get
   - list
+  - watch
 - apiGroups:
   - ""
   resources:
@@ -48,6 +51,7 @@ rules:
   - '*'
   verbs:
   - list
+  - watch
 - apiGroups:
   - bootstrap.cluster.x-k8s.io
   resources:
@@ -59,42 +63,49 @@ rules:
   - kubeadmconfigtemplates
   verbs:
   - get
+  - watch
 - apiGroups:
   - infrastructure.cluster.x-k8s.io
   resources:
   - '*'
   verbs:
   - get
+  - watch
 - apiGroups:
   - apps
   resources:
   - deployments
   verbs:
   - get
+  - watch
 - apiGroups:
   - clusterctl.cluster.x-k8s.io
   resources:
   - providers
   verbs:
   - list
+  - watch
 - apiGroups:
   - ""
   resources:
   - events
   verbs:
   - list
+  - watch
 - apiGroups:
   - controlplane.cluster.x-k8s.io
   resources:
   - '*'
   verbs:
   - get
+  - watch
 - apiGroups:
   - agent-install.openshift.io
   resources:
   - agents
   verbs:
   - get
+  - watch
 - apiGroups:
   - kubevirt.io
   resources:
@@ -102,33 +113,39 @@ rules:
   - virtualmachineinstances
   verbs:
   - get
+  - watch
 - apiGroups:
   - cdi.kubevirt.io
   resources:
   - datavolumes
   verbs:
   - list
+  - watch
 - apiGroups:
   - metal3.io
   resources:
   - baremetalhosts
   verbs:
   - get
+  - watch
 - apiGroups:
   - ipam.metal3.io
   resources:
   - ipclaims
   verbs:
   - list
+  - watch
 - apiGroups:
   - ipam.cluster.x-k8s.io
   resources:
   - ipaddressclaims
   verbs:
   - list
+  - watch
 - apiGroups:
   - tinkerbell.org
   resources:
   - workflows
   verbs:
   - get
+  - watch

@@ -39,6 +39,8 @@ type Cluster struct {
 
 	client *rest.RESTClient
 	found  *discovered
+	// cache answers for the server in the rounds of a Watch, and is nil otherwise.
+	cache *watchCache
 }
 
 // NewCluster prepares the access; the first request follows with the first list.
@@ -51,15 +53,19 @@ func NewCluster(getter Getter, name string) (*Cluster, error) {
 	if err != nil {
 		return nil, unreachable(err)
 	}
-	cfg = rest.CopyConfig(cfg)
-	cfg.QPS = -1 // few requests, all of them wanted at once
-	cfg.WarningHandlerWithContext = rest.NoWarnings{}
-	cfg.NegotiatedSerializer = serializer.NewCodecFactory(scheme.Scheme).WithoutConversion()
-	client, err := rest.UnversionedRESTClientFor(cfg)
+	client, err := rest.UnversionedRESTClientFor(readerConfig(cfg))
 	if err != nil {
 		return nil, unreachable(err)
 	}
 	return &Cluster{Context: name, client: client, found: &discovered{client: d}}, nil
+}
+
+func readerConfig(cfg *rest.Config) *rest.Config {
+	cfg = rest.CopyConfig(cfg)
+	cfg.QPS = -1 // few requests, all of them wanted at once
+	cfg.WarningHandlerWithContext = rest.NoWarnings{}
+	cfg.NegotiatedSerializer = serializer.NewCodecFactory(scheme.Scheme).WithoutConversion()
+	return cfg
 }
 
 func unreachable(err error) error {

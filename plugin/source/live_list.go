@@ -8,6 +8,7 @@ import (
 	"path"
 	"slices"
 	"strconv"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
@@ -21,46 +22,48 @@ const pageSize = 500
 
 const metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
-// pages reads one list. A list that expires between two pages is read once more,
-// in one piece: pages of different moments do not make a list.
-func (c *Cluster) pages(ctx context.Context, r Resource, namespace string, out *Reading) error {
-	list, err := c.paged(ctx, r, namespace, pageSize)
-	if apierrors.IsResourceExpired(err) || apierrors.IsGone(err) {
-		list, err = c.paged(ctx, r, namespace, 0)
+// pages adds one list to a reading.
+func (c *Cluster) pages(ctx context.Context, r Resource, namespace string, out *Reading) (err error) {
+	var list []*checks.Object
+	if c.cache != nil {
+		list, err = c.cache.list(ctx, r, namespace)
+	} else {
+		list, _, err = c.listed(ctx, r, namespace)
 	}
 	if err != nil {
 		return err
 	}
 	out.objects = append(out.objects, list...)
-	if r.Suffices == "" && r.Labels == "" {
+	if r.Suffices == "" && (r.Labels == "" || r.ofClusters) {
 		out.complete = append(out.complete, scope{r.GroupKind(), namespace})
 	}
 	return nil
 }
 
-func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit int) ([]*checks.Object, error) {
+// listed reads one list with its resource version. A list that expires between two pages is
+// read once more, in one piece: pages of different moments do not make a list.
+func (c *Cluster) listed(ctx context.Context, r Resource, namespace string) ([]*checks.Object, string, error) {
+	list, version, err := c.paged(ctx, r, namespace, pageSize)
+	if apierrors.IsResourceExpired(err) || apierrors.IsGone(err) {
+		return c.paged(ctx, r, namespace, 0)
+	}
+	return list, version, err
+}
+
+func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit int) ([]*checks.Object, string, error) {
 	var out []*checks.Object
 	shapes := new(tree.Shapes)
 	for next := ""; ; {
-		req := c.request(r, namespace)
+		req := selected(c.request(r, namespace), r)
 		if limit > 0 {
 			req.Param("limit", strconv.Itoa(limit))
 		}
 		if next != "" {
 			req.Param("continue", next)
 		}
-		if r.Suffices != "" {
-			req.Param("fieldSelector", "metadata.name="+r.Suffices)
-		}
-		if r.Labels != "" {
-			req.Param("labelSelector", r.Labels)
-		}
-		if r.Kind == "Event" {
-			req.Param("fieldSelector", "type=Warning")
-		}
 		page, err := c.read(ctx, r, req)
 		if err != nil {
-			return nil, err
+			return nil, "", err
 		}
 		items := page.Get("items").Items()
 		for _, item := range items {
@@ -70,13 +73,36 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 			c.Read(len(items))
 		}
 		if next = page.Get("metadata", "continue").Text(); next == "" {
-			return out, nil
+			// The version is a part of the page, which it would keep in memory.
+			return out, strings.Clone(page.Get("metadata", "resourceVersion").Text()), nil
 		}
 	}
 }
 
+// selected limits a list or a watch to the wanted objects.
+func selected(req *rest.Request, r Resource) *rest.Request {
+	if r.Suffices != "" {
+		req.Param("fieldSelector", "metadata.name="+r.Suffices)
+	}
+	if r.Labels != "" {
+		req.Param("labelSelector", r.Labels)
+	}
+	if r.Kind == "Event" {
+		req.Param("fieldSelector", "type=Warning")
+	}
+	return req
+}
+
 // request is a read of a resource.
 func (c *Cluster) request(r Resource, namespace string, name ...string) *rest.Request {
+	accept := "application/json"
+	if r.Metadata {
+		accept = metadataList
+	}
+	return c.client.Get().AbsPath(resourcePath(r, namespace, name...)).SetHeader("Accept", accept)
+}
+
+func resourcePath(r Resource, namespace string, name ...string) string {
 	root := []string{"/apis", r.Group, r.Version}
 	if r.Group == "" {
 		root = []string{"/api", r.Version}
@@ -84,11 +110,7 @@ func (c *Cluster) request(r Resource, namespace string, name ...string) *rest.Re
 	if namespace != "" {
 		root = append(root, "namespaces", namespace)
 	}
-	accept := "application/json"
-	if r.Metadata {
-		accept = metadataList
-	}
-	return c.client.Get().AbsPath(path.Join(append(append(root, r.Name), name...)...)).SetHeader("Accept", accept)
+	return path.Join(append(append(root, r.Name), name...)...)
 }
 
 // read runs a request and makes a tree of the answer. The answer is streamed:
@@ -104,6 +126,10 @@ func (c *Cluster) read(ctx context.Context, r Resource, req *rest.Request) (v ch
 	if err != nil {
 		return v, fmt.Errorf("read the answer: %w", err)
 	}
+	return parseAnswer(r, data)
+}
+
+func parseAnswer(r Resource, data []byte) (v checks.Value, err error) {
 	if !managed(r.Kind) {
 		data = withoutManagedFields(data)
 	}
@@ -172,6 +198,13 @@ func (c *Cluster) Get(ctx context.Context, r Resource, namespace, name string) (
 
 // get returns nil for what is not there.
 func (c *Cluster) get(ctx context.Context, r Resource, namespace, name string) (*checks.Object, error) {
+	if c.cache != nil {
+		return c.cache.get(ctx, r, namespace, name)
+	}
+	return c.fetch(ctx, r, namespace, name)
+}
+
+func (c *Cluster) fetch(ctx context.Context, r Resource, namespace, name string) (*checks.Object, error) {
 	r.Metadata = false
 	v, err := c.read(ctx, r, c.request(r, namespace, name))
 	if apierrors.IsNotFound(err) {

@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/selection"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -38,6 +41,21 @@ type Resource struct {
 	Get, List bool
 	// Evidence is the NotEvaluated id of what is missing without the kind.
 	Evidence string
+
+	// ofClusters is true if Labels selects every object of some Clusters.
+	ofClusters bool
+}
+
+// OfClusters limits a list to the objects of some Clusters, by the label that Cluster API
+// sets on all of them. It counts as complete, so only those Clusters may be judged by it.
+func (r Resource) OfClusters(names []string) Resource {
+	const most = 100 // a selector is part of a URL
+	names = lists.Set(names)
+	labelled, err := labels.NewRequirement(clusterGroup+"/cluster-name", selection.In, names)
+	if err == nil && len(names) <= most && !slices.Contains(names, "") {
+		r.Labels, r.ofClusters = labelled.String(), true
+	}
+	return r
 }
 
 // GroupKind of the resource.

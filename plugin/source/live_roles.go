@@ -15,12 +15,13 @@ func Roles() (map[string][]byte, error) {
 	for _, r := range []struct {
 		name, head string
 		resources  []Resource
+		watches    bool
 	}{
-		{"explain", readsSecrets, ExplainResources()},
-		{"explain-no-secrets", readsNoSecrets, slices.DeleteFunc(ExplainResources(), holdsCredentials)},
-		{"check", "", CheckResources()},
+		{"explain", readsSecrets, ExplainResources(), true},
+		{"explain-no-secrets", readsNoSecrets, slices.DeleteFunc(ExplainResources(), holdsCredentials), true},
+		{"check", "", CheckResources(), false},
 	} {
-		text, err := role("rollout-pin-"+r.name, r.head, r.resources)
+		text, err := role("rollout-pin-"+r.name, r.head, r.resources, r.watches)
 		if err != nil {
 			return nil, err
 		}
@@ -44,13 +45,14 @@ const (
 `
 )
 
-func role(name, head string, resources []Resource) ([]byte, error) {
+func role(name, head string, resources []Resource, watches bool) ([]byte, error) {
 	r := rbac.ClusterRole{
 		TypeMeta:   metav1.TypeMeta{APIVersion: rbac.SchemeGroupVersion.String(), Kind: "ClusterRole"},
 		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"app.kubernetes.io/name": "rollout-pin"}},
 	}
 	for _, res := range resources {
-		r.Rules = permit(r.Rules, res)
+		// A watch can read every object without knowing its name, which is too much for ConfigMaps.
+		r.Rules = permit(r.Rules, res, watches && res.Kind != "ConfigMap")
 	}
 	text, err := yaml.Marshal(r)
 	if err != nil {
@@ -60,13 +62,16 @@ func role(name, head string, resources []Resource) ([]byte, error) {
 }
 
 // permit adds a resource to the rule of the same group and verbs, if there is one.
-func permit(rules []rbac.PolicyRule, r Resource) []rbac.PolicyRule {
+func permit(rules []rbac.PolicyRule, r Resource, watch bool) []rbac.PolicyRule {
 	var verbs, names []string
 	if r.Get {
 		verbs = append(verbs, "get")
 	}
 	if r.List {
 		verbs = append(verbs, "list")
+	}
+	if watch {
+		verbs = append(verbs, "watch")
 	}
 	if r.Suffices != "" {
 		names = []string{r.Suffices}

@@ -32,6 +32,9 @@ type Cluster struct {
 	// Lockstep holds each poll at its list of Clusters until the test waits for the command.
 	// That saves polls, and gives the command lists from before and after a step.
 	Lockstep bool
+	// Watch lets the command watch. Otherwise that is forbidden, so that it polls and its
+	// readings can be counted.
+	Watch bool
 }
 
 // Run is a running command.
@@ -39,8 +42,9 @@ type Run struct {
 	// Interrupt does what Ctrl-C does.
 	Interrupt context.CancelFunc
 
-	t     testing.TB
-	polls atomic.Int64
+	t       testing.TB
+	watches bool
+	polls   atomic.Int64
 	// allowed is the last poll that may go on in lockstep.
 	allowed atomic.Int64
 	ended   chan struct{}
@@ -53,6 +57,9 @@ type Run struct {
 // patience is long, because it passes only when a test fails.
 const patience = 5 * time.Minute
 
+// watchTime is how long a command that watches gets to see a change and to act on it.
+const watchTime = 2 * time.Second
+
 // Start runs a command through a proxy that counts its polls. Without a cluster, the
 // arguments name one, and Running cannot be used.
 func Start(t testing.TB, main Main, cluster *Cluster, args ...string) *Run {
@@ -62,6 +69,7 @@ func Start(t testing.TB, main Main, cluster *Cluster, args ...string) *Run {
 	argv := append([]string{"kubectl-rollout_pin"}, args...)
 	argv = append(argv, "--cache-dir", t.TempDir())
 	if cluster != nil {
+		r.watches = cluster.Watch
 		argv = append(argv, "--kubeconfig", os.DevNull, "--server", r.proxy(cluster), "--request-timeout", "1h")
 	}
 	go func() {
@@ -83,6 +91,12 @@ func (r *Run) proxy(cluster *Cluster) string {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		if request.Method != http.MethodGet {
 			r.t.Errorf("the command writes: %s %s", request.Method, request.URL)
+		}
+		if request.URL.Query().Has("watch") && !cluster.Watch {
+			w.Header().Set("Content-Type", "application/json")
+			w.WriteHeader(http.StatusForbidden)
+			_, _ = io.WriteString(w, `{"apiVersion": "v1", "kind": "Status", "status": "Failure", "reason": "Forbidden", "code": 403}`)
+			return
 		}
 		if path.Base(request.URL.Path) == "clusters" {
 			poll := r.polls.Add(1)
@@ -124,6 +138,11 @@ func (r *Run) Ended() bool {
 // which is what wait needs to succeed.
 func (r *Run) Running() bool {
 	r.t.Helper()
+	if r.watches {
+		r.await("the first reading", func() bool { return r.Output() != "" })
+		time.Sleep(watchTime)
+		return !r.Ended()
+	}
 	third := r.polls.Load() + 3
 	r.allowed.Store(third - 1)
 	r.await("three polls", func() bool { return r.polls.Load() >= third })

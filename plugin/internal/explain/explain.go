@@ -224,7 +224,7 @@ const largeFleet = 1000
 
 // first looks at the one input, and shows how the reading of a cluster goes on.
 func (o *Options) first(ctx context.Context) (*view, error) {
-	o.progress = cli.NewProgress(o.InputOptions.ErrOut, "reading cluster "+cmp.Or(cli.ContextName(o.InputOptions.Config), "(no context)"))
+	o.showProgress()
 	defer o.progress.Stop()
 	v, err := o.Look(ctx, o.InputOptions.Config)
 	if err == nil && len(o.since) > 0 {
@@ -237,6 +237,10 @@ func (o *Options) first(ctx context.Context) (*view, error) {
 		err = o.meant(err)
 	}
 	return v, err
+}
+
+func (o *Options) showProgress() {
+	o.progress = cli.NewProgress(o.InputOptions.ErrOut, "reading cluster "+cmp.Or(cli.ContextName(o.InputOptions.Config), "(no context)"))
 }
 
 // read reads files.

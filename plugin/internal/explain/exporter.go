@@ -12,12 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// exporter serves the gauges of the last poll. It keeps their text, not the pools.
+// exporter serves the gauges of the latest reading.
 type exporter struct {
 	server  *http.Server
 	address net.Addr
-	// page is nil until the first poll has ended.
-	page     atomic.Pointer[[]byte]
+	// reading is nil until the first one has ended.
+	reading  atomic.Pointer[metrics.Reading]
 	lastRead time.Time
 }
 
@@ -37,40 +37,49 @@ func startExporter(address string) (*exporter, error) {
 	return e, nil
 }
 
-// current is the page. Without one, it answers the request with an error.
-func (e *exporter) current(w http.ResponseWriter) *[]byte {
-	page := e.page.Load()
-	if page == nil {
+// current is the reading. Without one, it answers the request with an error.
+func (e *exporter) current(w http.ResponseWriter) *metrics.Reading {
+	reading := e.reading.Load()
+	if reading == nil {
 		http.Error(w, "the first read of the cluster has not ended", http.StatusServiceUnavailable)
 	}
-	return page
+	return reading
 }
 
 func (e *exporter) serveMetrics(w http.ResponseWriter, _ *http.Request) {
-	if page := e.current(w); page != nil {
-		w.Header().Set("Content-Type", metrics.ContentType())
-		_, _ = w.Write(*page) // the client notices
-	}
-}
-
-func (e *exporter) publish(doc *report.Explain) error {
-	format, err := report.Lookup("prometheus", doc.Command())
-	if err != nil {
-		return err
+	reading := e.current(w)
+	if reading == nil {
+		return
 	}
 	var page bytes.Buffer
-	if err := format.Report(&page, doc, report.Context{}); err != nil {
-		return err
+	if err := metrics.Write(&page, *reading); err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
 	}
-	e.lastRead = doc.At
-	e.page.Store(new(page.Bytes()))
-	return nil
+	w.Header().Set("Content-Type", metrics.ContentType())
+	_, _ = w.Write(page.Bytes()) // the client notices
+}
+
+func (e *exporter) publish(t *tracker) {
+	r := &metrics.Reading{At: t.Clock, Unreadable: unreadableKinds(t.listed.snapshot), Findings: map[metrics.Finding]int{}}
+	for _, f := range t.findings {
+		r.Findings[f]++
+	}
+	for _, p := range t.pools {
+		if !p.shown {
+			continue
+		}
+		p.Context, p.Cluster = report.Clean(p.Context), report.Clean(p.Cluster) // the server checks the other names
+		r.Pools = append(r.Pools, p.Status)
+		for _, f := range p.findings {
+			r.Findings[f]++
+		}
+	}
+	e.lastRead = r.At
+	e.reading.Store(r)
 }
 
 // publishFailure withdraws the series of the pools, which are no longer known to be true.
-func (e *exporter) publishFailure() error {
-	var page bytes.Buffer
-	err := metrics.Write(&page, metrics.Reading{Failed: true, At: e.lastRead})
-	e.page.Store(new(page.Bytes()))
-	return err
+func (e *exporter) publishFailure() {
+	e.reading.Store(&metrics.Reading{Failed: true, At: e.lastRead})
 }

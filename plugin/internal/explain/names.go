@@ -149,7 +149,7 @@ func (s selection) wants(o *checks.Object, cluster string) bool {
 
 // pick returns the wanted pools, and the names that no pool has.
 func (s selection) pick(all []*checks.Object, own []*pools.Pool) ([]*checks.Object, []*pools.Pool, []poolName) {
-	names := s.resolved(all, own)
+	names := s.names
 	found := map[poolName]bool{}
 	wanted := func(o *checks.Object, cluster string) bool {
 		if n, named := s.owners[o.Namespace+"/"+o.Name]; named && o.Kind == "NodePool" {

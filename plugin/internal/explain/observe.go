@@ -3,6 +3,7 @@ package explain
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -25,11 +26,16 @@ import (
 type Observer struct {
 	options  Options
 	interval *feed.Interval
+	// tracker is nil until the first reading.
+	tracker *tracker
+	// last is the latest reading, of so many evaluations.
+	last        *Observation
+	evaluations int
 }
 
 // NewObserver adds the arguments and flags that select pools to a command.
 func NewObserver(sh *cli.Shared, cmd *cobra.Command, interval *feed.Interval) *Observer {
-	ob := &Observer{Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh}, Generation: "auto"}, interval}
+	ob := &Observer{options: Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh}, Generation: "auto"}, interval: interval}
 	cmd.ValidArgsFunction = ob.options.completePools
 	ob.options.SelectionOptions.AddFlags(cmd.Flags())
 	ob.options.addClusterFlags(cmd.Flags())
@@ -47,28 +53,33 @@ func (ob *Observer) Complete(args []string) error {
 	return ob.options.Complete(args)
 }
 
-// SelectClusters selects all pools of some Clusters and HostedClusters, which may be absent.
+// SelectClusters selects pools, and all pools of Clusters and HostedClusters. Any may be absent.
 func (ob *Observer) SelectClusters(clusters []checks.Reference) {
+	ob.Close()
+	ob.options.AllNamespaces = true
 	ob.options.selection.names = lists.Map(clusters, func(r checks.Reference) poolName {
 		return poolName{text: r.Name, kind: strings.ToLower(r.Kind), namespace: r.Namespace, name: r.Name}
 	})
 }
 
-// Wait returns when another reading is worth it. It is false if the context has ended.
+// Wait returns after a change, or after the interval. It is false if the context has ended.
 func (ob *Observer) Wait(ctx context.Context) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(ob.interval.After(ob.options.Clock)):
-		return true
+	return ob.tracker == nil || ob.tracker.source.Wait(ctx)
+}
+
+// Refresh makes the next reading ask the server for everything: the watches of two kinds
+// need not be equally far.
+func (ob *Observer) Refresh() {
+	if ob.tracker != nil {
+		ob.tracker.reset()
 	}
 }
 
-// Refresh makes the next reading ask the server for everything, which each one does.
-func (ob *Observer) Refresh() {}
-
-// Close ends the reading.
-func (ob *Observer) Close() {}
+// Close ends the watches.
+func (ob *Observer) Close() {
+	ob.Refresh()
+	ob.tracker, ob.last = nil, nil
+}
 
 // Observation is one reading of the selected pools.
 type Observation struct {
@@ -85,6 +96,8 @@ type Observation struct {
 	NotFound error
 	// Redact hides the secrets of the reading in a controller's words.
 	Redact func(string) string
+	// Note is said once, and empty in other readings.
+	Note string
 }
 
 // Observed is a pool with its health.
@@ -93,39 +106,44 @@ type Observed struct {
 	Object *checks.Object
 }
 
-// Observe reads the cluster once.
-func (ob *Observer) Observe(ctx context.Context, now time.Time) (*Observation, error) {
-	v, err := ob.options.lookAt(ctx, now)
-	if err != nil {
+// Observe reads the cluster the first time, and later takes in what has changed.
+func (ob *Observer) Observe(ctx context.Context, now time.Time) (_ *Observation, err error) {
+	if ob.tracker == nil {
+		if ob.tracker, err = newTracker(&ob.options, ob.interval); err != nil {
+			return nil, err
+		}
+	}
+	t := ob.tracker
+	if err := t.update(ctx, now); err != nil {
 		return nil, err
 	}
+	if ob.last == nil || ob.evaluations != t.evaluations {
+		ob.last, ob.evaluations = t.observation(), t.evaluations
+	}
+	out := *ob.last
+	out.Pools, out.Note = lists.Map(t.pools, func(p tracked) Observed { return p.Observed }), t.pollingNote()
+	out.Cluster = new(*t.cluster) // the caller may set its own Versions
+	return &out, nil
+}
+
+// observation has all but the pools.
+func (t *tracker) observation() *Observation {
+	v := *t.listed
+	v.snapshot = v.snapshot.With(slices.Collect(maps.Values(t.behind))...)
 	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), Open: v.selection.open()}
-	for _, p := range v.records() {
-		out.Pools = append(out.Pools, Observed{p.Redacted(out.Redact), p.Object})
-	}
-	if out.Cluster, err = cli.OpenCluster(ob.options.InputOptions.Config); err != nil {
-		return nil, err
-	}
 	out.Whole, out.Partly = v.selectedClusters()
-	v.missing = slices.DeleteFunc(v.missing, func(n poolName) bool {
-		return slices.ContainsFunc(out.Whole, n.takesCluster)
+	v.missing = lists.Filter(v.missing, func(n poolName) bool {
+		return !slices.ContainsFunc(out.Whole, n.takesCluster)
 	})
 	out.NotFound = v.MissingError()
-	if out.NotFound == nil && len(out.Pools)+len(out.Whole) == 0 {
+	if out.NotFound == nil && len(t.pools)+len(out.Whole) == 0 {
 		out.NotFound = v.emptyError()
 	}
-	return out, nil
+	return out
 }
 
 // limitRequests keeps a server that never answers from holding a command for ever.
 func (o *Options) limitRequests() { cli.LimitRequests(o.InputOptions.Config, silence) }
-
-// lookAt reads the cluster, and judges ages by the given time.
-func (o *Options) lookAt(ctx context.Context, now time.Time) (*view, error) {
-	o.Clock = now.UTC()
-	o.params.Now = o.Clock
-	return o.Look(ctx, o.InputOptions.Config)
-}
 
 // redactor searches the reading for secrets only once there is a text to redact.
 func (v *view) redactor() func(string) string {

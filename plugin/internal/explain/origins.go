@@ -19,7 +19,7 @@ const maxOrigins = 1000
 // left out: their controllers count them as up to date.
 func (v *view) addOrigins(ctx context.Context, c *source.Cluster) error {
 	wanted := origins(v.clusterPools)
-	if len(wanted) > maxOrigins {
+	if len(wanted) > maxOrigins || v.sparing {
 		moving := slices.DeleteFunc(slices.Clone(v.clusterPools), func(p *pools.Pool) bool { return p.State == pools.Settled })
 		few := origins(moving)
 		v.unread = fmt.Sprintf("%d bootstrap and infrastructure objects were skipped to limit the load on the API server", len(wanted)-min(len(few), maxOrigins))

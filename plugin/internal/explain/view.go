@@ -34,6 +34,8 @@ type view struct {
 	pools        []*nodepool.Pool
 	clusterPools []*pools.Pool
 	missing      []poolName
+	// names are those of the selection, with the meaning that the input gives them.
+	names []poolName
 	// rows stand for the pools where nobody asks for more.
 	rows report.Rows
 	// left are pools of the input that the report does not speak about.
@@ -42,6 +44,8 @@ type view struct {
 	changes *since.Comparison
 	// unread says what was left out to spare the cluster, "" when nothing was.
 	unread string
+	// sparing is true for a part of a fleet whose origins are too many to read.
+	sparing bool
 }
 
 // Look reads an input and explains the chosen pools.
@@ -77,35 +81,48 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 	if err := v.refusedError(); err != nil {
 		return nil, err
 	}
-	if err := v.addOrigins(ctx, c); err != nil {
-		return nil, err
-	}
-	if err := v.addInstallations(ctx, v, c); err != nil {
-		return nil, err
-	}
-	if o.Payloads {
-		if err := v.addPayloads(ctx, c); err != nil {
-			return nil, err
-		}
-	}
-	return v, v.addCauses(ctx, c)
+	return v, v.addDetails(ctx, c)
 }
 
-// judge links and explains the chosen pools of a snapshot.
-func (v *view) judge(s *checks.Snapshot) {
+// addDetails reads what the chosen pools refer to, and explains again.
+func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
+	if err := v.addOrigins(ctx, c); err != nil {
+		return err
+	}
+	if err := v.addInstallations(ctx, v, c); err != nil {
+		return err
+	}
+	if v.Payloads {
+		if err := v.addPayloads(ctx, c); err != nil {
+			return err
+		}
+	}
+	return v.addCauses(ctx, c)
+}
+
+// choose applies the selection to a snapshot. It returns the NodePools, and keeps the others.
+func (v *view) choose(s *checks.Snapshot) (*nodepool.Fleet, []*checks.Object) {
 	v.snapshot = s
 	fleet, all := nodepool.NewFleet(s, v.params), s.List(nodepool.NodePoolKind, "")
-	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.params.Now, Controllers: v.controllers, Claimed: fleet.Claims})
+	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.params.Now, Clock: v.params.Clock, Controllers: v.controllers, Claimed: fleet.Claims})
 	v.total = len(all) + len(own)
 	selection := v.selection
 	selection.namespace, selection.part = v.namespace, v.part
 	selection.owners = ownersOfWorkloads(s, selection)
+	v.names = selection.resolved(all, own)
+	selection.names = v.names
 	var chosen []*checks.Object
 	chosen, v.clusterPools, v.missing = selection.pick(all, own)
 	for _, name := range v.params.Strangers(all) {
 		v.missing = append(v.missing, poolName{text: name, name: name})
 	}
 	v.leave(all, own, chosen)
+	return fleet, chosen
+}
+
+// judge links and explains the chosen pools of a snapshot.
+func (v *view) judge(s *checks.Snapshot) {
+	fleet, chosen := v.choose(s)
 	if len(chosen)+len(v.clusterPools) > 1 && v.tabular() {
 		v.list(fleet, chosen)
 		return
@@ -394,9 +411,7 @@ func listings(resources []source.Resource, only, otherwise []string) []source.Li
 
 // controlPlanes are the control-plane namespaces of the NodePools, sorted.
 func controlPlanes(r *source.Reading, part *part) []string {
-	return lists.Set(lists.Map(lists.Filter(r.Objects(nodepool.NodePoolKind), part.owns), func(o *checks.Object) string {
-		return nodepool.ControlPlaneNamespace(o.Namespace, o.Get("spec", "clusterName").Text())
-	}))
+	return lists.Set(lists.Map(lists.Filter(r.Objects(nodepool.NodePoolKind), part.owns), planeOf))
 }
 
 // payloadReaders bounds the reads of single objects that run at once.

@@ -6,15 +6,15 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // watchOptions are the flags of explain --watch.
@@ -26,7 +26,7 @@ type watchOptions struct {
 
 func (o *watchOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVarP(&o.watch, "watch", "w", false, "keep running, and print a line whenever a pool changes; -o json prints one object per line")
-	o.interval.AddFlag(fs, 10*time.Second, "polling interval of --watch")
+	o.interval.AddFlag(fs, 10*time.Second, "with --watch, how often to list what may not be watched, and to retry after an error")
 	fs.StringVar(&o.metricsAddress, "metrics-address", "", "with --watch, serve Prometheus metrics at /metrics on this address, for example :9464")
 }
 
@@ -56,108 +56,109 @@ func (o *watchOptions) validate(e *Options) error {
 
 // watcher is a run of explain --watch.
 type watcher struct {
-	*Options
+	*tracker
 	follower *follower
 	// exporter is nil without --metrics-address.
 	exporter *exporter
-	// kinds are those of the pools that the last successful poll found.
-	kinds map[checks.GroupKind]bool
+	// unreadable are the kinds that could not be listed when the last lines were printed.
+	unreadable []string
 }
 
-// follow polls until it is interrupted, which is its regular end.
+// follow runs until it is interrupted, which is its regular end.
 func (o *Options) follow(ctx context.Context) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
 	o.limitRequests()
-	w := &watcher{Options: o, follower: &follower{out: o.InputOptions.Out, json: o.Format == "json", limit: o.Limit}}
+	t, err := newTracker(o, &o.interval)
+	if err != nil {
+		return o.meant(err)
+	}
+	defer t.reset()
+	t.reports = true
+	w := &watcher{tracker: t, follower: &follower{out: o.InputOptions.Out, json: o.Format == "json", limit: o.Limit}}
 	if o.metricsAddress != "" {
-		var err error
 		if w.exporter, err = startExporter(o.metricsAddress); err != nil {
 			return err
 		}
 		defer w.exporter.server.Close() //nolint:errcheck // the command is ending
 		fmt.Fprintf(o.InputOptions.ErrOut, "serving metrics at http://%s/metrics\n", w.exporter.address)
 	}
-	begun := time.Now()
 	if err := w.start(ctx); err != nil {
 		return err
 	}
-	for {
-		if len(w.follower.last) > largeFleet {
-			// A poll of a large fleet is mostly garbage, and none of it is needed during the pause.
-			debug.SetGCPercent(40)
-			debug.FreeOSMemory()
+	for t.source.Wait(ctx) {
+		err := t.update(ctx, time.Now())
+		if err == nil {
+			err = w.take()
 		}
-		select {
-		case <-ctx.Done():
-			fmt.Fprintln(o.InputOptions.ErrOut, w.follower.summary())
-			return nil
-		case begun = <-time.After(o.interval.After(begun)):
-		}
-		if err := w.poll(ctx, begun); err != nil && ctx.Err() == nil {
+		if err != nil && ctx.Err() == nil {
 			w.failed(err)
 		}
 	}
-}
-
-// start makes the first poll. An exporter outlives its failure, in order to report it.
-func (w *watcher) start(ctx context.Context) error {
-	if _, err := cli.OpenCluster(w.InputOptions.Config); err != nil {
-		return w.meant(err)
-	}
-	v, err := w.first(ctx)
-	w.progress = nil // the lines are progress enough
-	switch {
-	case err == nil:
-		return w.take(v)
-	case w.exporter == nil, errors.Is(err, errNoPool), ctx.Err() != nil:
-		return err
-	}
-	w.failed(err)
+	fmt.Fprintln(o.InputOptions.ErrOut, w.follower.summary())
 	return nil
 }
 
-func (w *watcher) poll(ctx context.Context, now time.Time) error {
-	v, err := w.lookAt(ctx, now)
-	if err != nil {
+// start makes the first reading. An exporter outlives its failure, in order to report it.
+func (w *watcher) start(ctx context.Context) error {
+	if _, err := cli.OpenCluster(w.InputOptions.Config); err != nil {
 		return err
 	}
-	// A server that is starting refuses lists for a moment. Their pools are not gone.
-	for _, p := range v.snapshot.Problems() {
-		if w.kinds[p.Kind] {
-			return errors.New(p.Message)
+	w.showProgress()
+	err := w.update(ctx, time.Now())
+	w.progress.Stop()
+	w.progress = nil // the lines are progress enough
+	if err != nil {
+		if w.exporter == nil || ctx.Err() != nil {
+			return err
 		}
+		w.failed(err)
+		return nil
 	}
-	return w.take(v)
+	if err := w.listed.MissingError(); err != nil {
+		return w.meant(err)
+	}
+	return w.take()
 }
 
-func (w *watcher) take(v *view) error {
-	all := v.records()
-	doc, err := v.Settled()
-	if err != nil {
-		return err
+// take publishes a reading, and prints what has changed.
+func (w *watcher) take() error {
+	if w.exporter != nil {
+		w.exporter.publish(w.tracker)
 	}
-	w.kinds = map[checks.GroupKind]bool{}
-	statuses, shown, redact := make([]pool.Status, len(all)), map[pool.ID]bool{}, v.redactor()
-	for i, p := range all {
-		w.kinds[p.Object.GroupKind()] = true
-		statuses[i] = p.Redacted(redact)
-		if w.shows(p) && (!w.issues || p.hasIssues()) {
+	if note := w.pollingNote(); note != "" {
+		fmt.Fprintln(w.InputOptions.ErrOut, "warning:", note)
+	}
+	for _, p := range w.listed.snapshot.Problems() {
+		if !hidesPools(p.Kind) || slices.Contains(w.unreadable, p.Kind.Kind) {
+			continue
+		}
+		if w.follower.looks > 0 {
+			// A server that is starting refuses lists for a moment. Their pools are not gone.
+			w.printError(errors.New(p.Message))
+			return nil
+		}
+		fmt.Fprintf(w.InputOptions.ErrOut, "warning: %s: %s\n", report.Clean(p.Message), p.How)
+	}
+	w.unreadable = unreadableKinds(w.listed.snapshot)
+	all, shown := make([]pool.Status, len(w.pools)), make(map[pool.ID]bool, len(w.pools))
+	for i, p := range w.pools {
+		all[i] = p.Status
+		if p.shown {
 			shown[p.ID] = true
 		}
 	}
-	if w.exporter != nil {
-		if err := w.exporter.publish(doc); err != nil {
-			return err
-		}
-	}
-	return w.follower.take(statuses, shown, w.Clock)
+	return w.follower.take(all, shown, w.Clock)
 }
 
 func (w *watcher) failed(err error) {
 	if w.exporter != nil {
-		err = errors.Join(err, w.exporter.publishFailure())
+		w.exporter.publishFailure()
 	}
+	w.printError(err)
+}
+
+func (w *watcher) printError(err error) {
 	if w.follower.json {
 		err = errors.Join(err, feed.WriteJSON(w.follower.out, feed.Event{Time: w.Clock, Type: feed.Error, Message: err.Error()}))
 	}

@@ -44,13 +44,27 @@ func ownerMissing(workload *checks.Object) string {
 // addOwners reads again with the namespace of the NodePool, if a name that is missing is
 // that of its MachineDeployment.
 func (v *view) addOwners(ctx context.Context, c *source.Cluster) error {
+	spaces, err := v.ownerNamespaces(ctx, c)
+	if err != nil || spaces == nil {
+		return err
+	}
+	s, err := readPools(ctx, c, spaces, nil)
+	if err != nil {
+		return err
+	}
+	v.judge(s)
+	return nil
+}
+
+// ownerNamespaces are those to read for such names, nil if there are none.
+func (v *view) ownerNamespaces(ctx context.Context, c *source.Cluster) ([]string, error) {
 	wanted := lists.Filter(v.missing, func(n poolName) bool { return n.kind == "machinedeployment" })
 	if len(wanted) == 0 || v.namespace == "" {
-		return nil
+		return nil, nil
 	}
 	r, err := c.List(ctx, []source.Listing{{Resource: resourceOf(nodepool.MachineDeploymentKind), Namespaces: []string{v.namespace}}})
 	if err != nil {
-		return err
+		return nil, err
 	}
 	spaces := []string{v.namespace}
 	for owner := range ownersOfWorkloads(r.Snapshot(), selection{names: wanted, namespace: v.namespace}) {
@@ -58,12 +72,7 @@ func (v *view) addOwners(ctx context.Context, c *source.Cluster) error {
 		spaces = append(spaces, namespace)
 	}
 	if len(spaces) == 1 {
-		return nil
+		return nil, nil
 	}
-	s, err := readPools(ctx, c, lists.Set(spaces), nil)
-	if err != nil {
-		return err
-	}
-	v.judge(s)
-	return nil
+	return lists.Set(spaces), nil
 }

@@ -54,6 +54,9 @@ func (r *reader) read(ctx context.Context, now time.Time) (*reading, error) {
 	}
 	r.cluster = seen.Cluster
 	notes, err := r.unreadKinds(seen)
+	if seen.Note != "" {
+		notes = append(notes, seen.Note)
+	}
 	if err != nil {
 		return nil, err
 	}

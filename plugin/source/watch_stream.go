@@ -1,0 +1,203 @@
+package source
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/go-logr/logr"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/tools/cache"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+)
+
+type streamEventKind int
+
+const (
+	objectChanged streamEventKind = iota
+	objectDeleted
+	// watchBroke is the end of a watch that worked: the list is read again at once.
+	watchBroke
+	// watchFailed is the end of one that had just begun: the list is read at the next poll.
+	watchFailed
+)
+
+// streamEvent has no object if it is the end of the watch.
+type streamEvent struct {
+	stream *watchStream
+	kind   streamEventKind
+	object *checks.Object
+}
+
+func (e streamEvent) single() singleKey {
+	return singleKey{e.stream, e.object.Namespace, e.object.Name}
+}
+
+const (
+	metadataItem = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
+	// watchTime is after how long the server ends the first request. The reflector sets that of later ones.
+	watchTime = 5 * time.Minute
+)
+
+// watch follows a stream from a resource version on. If that fails, the stream is polled.
+func (w *watchCache) watch(round context.Context, s *watchStream, version string) {
+	w.mu.Lock()
+	forbidden := w.forbidden[s.key]
+	w.mu.Unlock()
+	if forbidden {
+		return
+	}
+	ctx, stop := context.WithCancel(logr.NewContext(context.WithoutCancel(round), logr.Discard()))
+	interrupt := context.AfterFunc(round, stop)
+	first, err := w.open(ctx, s, version, watchTime)
+	interrupt()
+	if err != nil {
+		stop()
+		if apierrors.IsForbidden(err) || apierrors.IsMethodNotSupported(err) {
+			w.mu.Lock()
+			w.forbidden[s.key] = true
+			w.mu.Unlock()
+		}
+		return
+	}
+	s.stop = stop
+	w.running.Go(func() {
+		defer first.Stop()
+		begun := time.Now()
+		// Whatever ended the watch, the next list either cures it or reports it.
+		_ = cache.NewReflector(w.listWatch(s, version, first), &watchedObject{}, eventStore{w, s}, 0).ListAndWatchWithContext(ctx)
+		end := streamEvent{stream: s, kind: watchBroke}
+		if time.Since(begun) < time.Second {
+			end.kind = watchFailed
+		}
+		if ctx.Err() == nil {
+			w.queue(end)
+		}
+	})
+}
+
+// listWatch gives the reflector a list that was read already, since its errors belong to the round.
+func (w *watchCache) listWatch(s *watchStream, version string, first watch.Interface) cache.ListerWatcher {
+	return listedFirst{&cache.ListWatch{
+		ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
+			return &metav1.List{ListMeta: metav1.ListMeta{ResourceVersion: version}}, nil
+		},
+		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
+			if open := first; open != nil {
+				first = nil
+				return open, nil
+			}
+			next, err := w.open(ctx, s, options.ResourceVersion, time.Duration(*options.TimeoutSeconds)*time.Second)
+			if err != nil {
+				// The reflector would retry a refused connection for ever, while the objects grow old.
+				return nil, errors.New(err.Error())
+			}
+			return next, nil
+		},
+	}}
+}
+
+type listedFirst struct{ *cache.ListWatch }
+
+// IsWatchListSemanticsUnSupported keeps the reflector from streaming the list again.
+func (listedFirst) IsWatchListSemanticsUnSupported() bool { return true }
+
+// open makes one watch request. The request timeout applies only until the server answers.
+func (w *watchCache) open(ctx context.Context, s *watchStream, version string, limit time.Duration) (watch.Interface, error) {
+	ctx, cancel := context.WithTimeout(ctx, limit+time.Minute) // a connection can die without a sign
+	if w.patience > 0 {
+		defer time.AfterFunc(w.patience, cancel).Stop()
+	}
+	req := selected(w.watcher.Get().AbsPath(resourcePath(s.resource, s.key.namespace)), s.resource).
+		Param("watch", "true").Param("allowWatchBookmarks", "true").Param("timeoutSeconds", strconv.Itoa(int(limit.Seconds()))).
+		SetHeader("Accept", "application/json")
+	if s.resource.Metadata {
+		req.SetHeader("Accept", metadataItem)
+	}
+	if version != "" {
+		req.Param("resourceVersion", version)
+	}
+	body, err := req.Stream(ctx)
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+	decoder := &eventDecoder{cluster: w.cluster, resource: s.resource, body: body, json: json.NewDecoder(body), cancel: cancel}
+	return watch.NewStreamWatcherWithLogger(logr.Discard(), decoder, apierrors.NewClientErrorReporter(http.StatusInternalServerError, "GET", "ClientWatchDecoding")), nil
+}
+
+// watchedObject shows the reflector the resource version of a trimmed object.
+type watchedObject struct {
+	metav1.PartialObjectMetadata
+	object *checks.Object
+}
+
+// eventDecoder trims the objects of events as those of lists are.
+type eventDecoder struct {
+	cluster  *Cluster
+	resource Resource
+	shapes   tree.Shapes
+	body     io.Closer
+	json     *json.Decoder
+	cancel   context.CancelFunc
+}
+
+func (d *eventDecoder) Decode() (watch.EventType, runtime.Object, error) {
+	var event struct {
+		Type   watch.EventType `json:"type"`
+		Object json.RawMessage `json:"object"`
+	}
+	if err := d.json.Decode(&event); err != nil {
+		return "", nil, err
+	}
+	switch event.Type {
+	case watch.Error:
+		status := &metav1.Status{}
+		return event.Type, status, json.Unmarshal(event.Object, status)
+	case watch.Added, watch.Modified, watch.Deleted, watch.Bookmark:
+		v, err := parseAnswer(d.resource, event.Object)
+		if err != nil {
+			return "", nil, err
+		}
+		out := &watchedObject{object: d.cluster.object(d.resource, v, &d.shapes)}
+		out.ResourceVersion = resourceVersion(out.object)
+		return event.Type, out, nil
+	}
+	return "", nil, fmt.Errorf("unknown type of event %q", event.Type)
+}
+
+func (d *eventDecoder) Close() {
+	d.cancel()
+	_ = d.body.Close() // nothing more is read
+}
+
+// eventStore is the reflector's store. It only queues, and ignores the empty list.
+type eventStore struct {
+	cache  *watchCache
+	stream *watchStream
+}
+
+func (s eventStore) Add(o any) error             { return s.queue(objectChanged, o) }
+func (s eventStore) Update(o any) error          { return s.queue(objectChanged, o) }
+func (s eventStore) Delete(o any) error          { return s.queue(objectDeleted, o) }
+func (s eventStore) Replace([]any, string) error { return nil }
+func (s eventStore) Resync() error               { return nil }
+
+func (s eventStore) queue(kind streamEventKind, o any) error {
+	watched, ok := o.(*watchedObject)
+	if !ok {
+		return fmt.Errorf("unexpected %T in a watch", o)
+	}
+	s.cache.queue(streamEvent{s.stream, kind, watched.object})
+	return nil
+}
