@@ -15,8 +15,14 @@ import (
 type sample struct {
 	cpu, wall float64 // seconds
 	resident  float64 // megabytes, of the largest process
-	// growth is by how many percent a long run's peak memory rose after its first rounds.
-	growth float64
+	// figures are what a driven command has measured of itself.
+	figures []figure
+}
+
+// figure is a value with the format that says what it is.
+type figure struct {
+	format string
+	value  float64
 }
 
 // row is a work with the medians of its runs.
@@ -39,7 +45,7 @@ type command struct {
 	// prepare writes the inputs.
 	prepare func() error
 	// drive, if set, runs a command that does not end by itself.
-	drive func(*exec.Cmd) (growth float64, err error)
+	drive func(*exec.Cmd) ([]figure, error)
 }
 
 // measure runs the command with an empty cache directory.
@@ -63,10 +69,10 @@ func (c command) run(cache string) (sample, error) {
 	cmd.Dir, cmd.Stderr = c.dir, &stderr
 	cmd.Env = append(cmd.Environ(), "XDG_CACHE_HOME="+cache, "ROLLOUT_PIN_CACHE="+cache)
 	start := time.Now()
-	var growth float64
+	var figures []figure
 	var err error
 	if c.drive != nil {
-		if growth, err = c.drive(cmd); err != nil {
+		if figures, err = c.drive(cmd); err != nil {
 			return sample{}, fmt.Errorf("%s: %w: %s", cmd, err, &stderr)
 		}
 	} else if err := cmd.Run(); cmd.ProcessState == nil {
@@ -77,7 +83,7 @@ func (c command) run(cache string) (sample, error) {
 		return sample{}, fmt.Errorf("%s: unexpected %s: %s", cmd, state, &stderr)
 	}
 	usage, _ := state.SysUsage().(*syscall.Rusage)
-	return sample{cpu: (state.UserTime() + state.SystemTime()).Seconds(), wall: time.Since(start).Seconds(), resident: float64(usage.Maxrss) / 1024, growth: growth}, nil
+	return sample{cpu: (state.UserTime() + state.SystemTime()).Seconds(), wall: time.Since(start).Seconds(), resident: float64(usage.Maxrss) / 1024, figures: figures}, nil
 }
 
 // compare runs a work and its peer in turn. The inputs were just written, so the first
@@ -117,12 +123,11 @@ func compare(w work, runs int, idle sample) (row, error) {
 }
 
 func medians(samples []sample) sample {
-	var cpu, wall, resident, growth []float64
+	var cpu, wall, resident []float64
 	for _, s := range samples {
 		cpu, wall, resident = append(cpu, s.cpu), append(wall, s.wall), append(resident, s.resident)
-		growth = append(growth, s.growth)
 	}
-	return sample{median(cpu), median(wall), median(resident), median(growth)}
+	return sample{median(cpu), median(wall), median(resident), samples[0].figures} // rows with figures run once
 }
 
 func median(list []float64) float64 {

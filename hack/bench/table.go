@@ -29,8 +29,8 @@ func (r row) String() string {
 		peer, ratio = fmt.Sprintf("%.2f s", r.they.cpu), fmt.Sprintf("%.2f", r.ratio)
 	}
 	memory := fmt.Sprintf("%.0f MB", r.we.resident)
-	if r.growth > 0 {
-		memory += fmt.Sprintf(", growth %.0f %%", r.we.growth)
+	for _, f := range r.we.figures {
+		memory += ", " + fmt.Sprintf(f.format, f.value)
 	}
 	return fmt.Sprintf("| `%s` | %s | %.2f s | %.2f s | %s | %s | %s |", r.id, r.name, r.we.wall, r.we.cpu, peer, ratio, memory)
 }
@@ -47,13 +47,15 @@ func hardware() string {
 // judge names the goals and whether all are met.
 func (r row) judge() (goal, met string) {
 	var goals, missed []string
-	check := func(limit, value float64, form string) {
-		if limit == 0 {
-			return
-		}
+	demand := func(limit, value float64, form string) {
 		text := fmt.Sprintf(form, limit)
 		if goals = append(goals, text); value > limit {
 			missed = append(missed, text)
+		}
+	}
+	check := func(limit, value float64, form string) {
+		if limit != 0 {
+			demand(limit, value, form)
 		}
 	}
 	if r.missing == "" {
@@ -61,7 +63,11 @@ func (r row) judge() (goal, met string) {
 	}
 	check(r.seconds, r.we.cpu, "%.0f s")
 	check(r.work.resident, r.we.resident, "%.0f MB")
-	check(r.growth, r.we.growth, "growth %.0f %%")
+	for _, f := range r.we.figures {
+		if limit, ok := r.limits[f.format]; ok {
+			demand(limit, f.value, f.format)
+		}
+	}
 	switch {
 	case len(goals) == 0:
 		return "-", "not compared"

@@ -15,15 +15,17 @@ type work struct {
 	// ratio of the CPU times, CPU seconds and resident megabytes above those of
 	// `version` that are not to be exceeded; 0 for none.
 	ratio, seconds, resident float64
-	// growth is the limit of a sample's, in percent.
-	growth float64
+	// limits are those of figures, by their format.
+	limits map[string]float64
 }
 
 // suite knows the programs, and the directory of the inputs.
 type suite struct {
 	binary, conform, kustomize, helm, dir string
-	// pools is the size of the must-gather, clusters that of the repositories.
-	pools, clusters int
+	// kube is the folder of kube-apiserver, etcd and kubectl.
+	kube string
+	// pools is the size of the must-gather, clusters that of the repositories, and watched that of the live fleet.
+	pools, clusters, watched int
 }
 
 // command runs in the directory of the inputs, and needs those that its arguments name.
@@ -56,7 +58,7 @@ func (s suite) gate(l layout, clusters int, branch string, flags ...string) comm
 }
 
 func (s suite) works() []work {
-	return slices.Concat(s.repositoryWorks(), s.addOnWorks(), s.scriptWorks(), []work{s.historyWork()}, s.fileWorks(), []work{s.watchWork()})
+	return slices.Concat(s.repositoryWorks(), s.addOnWorks(), s.scriptWorks(), []work{s.historyWork()}, s.fileWorks(), s.watchWorks())
 }
 
 func (s suite) repositoryWorks() []work {
