@@ -119,6 +119,12 @@ func TestBootstrapReplaced(t *testing.T) {
 		{"unknown keys after known ones", cloudInitConfig(payloadPart, cloudConfigPart(`"packages: [a]\n${var.other}"`)), "not evaluated"},
 		{"keys under a Jinja condition", cloudInitConfig(payloadPart, cloudConfigPart(`"{% if a %}\nwrite_files: []\n{% endif %}"`)), replaced},
 		{"payload for a placeholder", payloadFrom(`replace("PAYLOAD", "PAYLOAD", var.bootstrap_data)`), replaced},
+		{
+			"default of an optional attribute",
+			mergedBy("var.parts[0].merge") + "variable \"parts\" {\n default = [{}]\n type = list(object({ merge = optional(string, \"" + appending + "\") }))\n}\n",
+			"",
+		},
+		{"text that doubles", cloudInitConfig(payloadPart, cloudConfigPart(strings.Repeat("jsonencode(", 40)+`"a"`+strings.Repeat(")", 40))), "not evaluated"},
 		{"script", handBuilt("  Content-Type: text/x-shellscript\n", "  cat <<EOF\n"+files), ""},
 		{"template that renders itself", launchTemplate(`templatefile("${path.module}/a", {})`) + "-- module/a --\nmultipart/${templatefile(\"a\", {})}\n", "not evaluated"},
 	} {

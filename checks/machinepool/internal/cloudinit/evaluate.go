@@ -33,6 +33,11 @@ func (i *instance) evaluate(expr hclsyntax.Expression, names bindings) value {
 		return unknown()
 	}
 	v := i.expression(expr, names)
+	length := v.text.length()
+	i.steps += (length + 10*v.weight) / (10 * bytesPerStep)
+	if length > maxBytes {
+		v = unknown(v)
+	}
 	if v.origin == "" || len(v.origin) > maxOrigin {
 		v.origin = i.path + expr.Range().String()
 	}

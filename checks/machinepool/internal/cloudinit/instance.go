@@ -6,6 +6,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
@@ -61,7 +62,7 @@ func (i *instance) reference(t hcl.Traversal, names bindings) value {
 	switch t.RootName() {
 	case "var":
 		if name != "" {
-			return i.descend(i.named("var."+name, func() value { return i.variable(name) }), t[2:])
+			return i.descend(i.named("var."+name, func() value { return i.typed(name, i.variable(name)) }), t[2:])
 		}
 	case "local":
 		if local := i.module.Local(name); local != nil {
@@ -122,6 +123,46 @@ func (i *instance) variable(name string) value {
 		v.byDefault, v.origin = true, ""
 	}
 	return v
+}
+
+// typed fills in the defaults of the optional attributes in a variable's type.
+func (i *instance) typed(name string, v value) value {
+	declared := i.module.Variable(name)
+	if declared == nil || declared.Type == nil {
+		return v
+	}
+	return i.withDefaults(v, declared.Type.Expr)
+}
+
+func (i *instance) withDefaults(v value, constraint hclsyntax.Expression) value {
+	call, ok := constraint.(*hclsyntax.FunctionCallExpr)
+	if !ok || len(call.Args) == 0 || v.kind == textKind {
+		return v
+	}
+	inner := call.Args[0]
+	if call.Name == "optional" {
+		if v.kind == nullKind && len(call.Args) > 1 {
+			v = i.evaluate(call.Args[1], nil)
+		}
+		return i.withDefaults(v, inner)
+	}
+	out := v
+	switch attributes, isObject := inner.(*hclsyntax.ObjectConsExpr); {
+	case v.kind == listKind:
+		out = list(lists.Map(v.items, func(item value) value { return i.withDefaults(item, inner) })...)
+	case v.kind == objectKind && isObject:
+		var fields []field
+		for _, attribute := range attributes.Items {
+			f := field{name: module.KeyText(attribute.KeyExpr), at: attribute.KeyExpr.Range()}
+			f.value = i.withDefaults(i.scenario.index(v, quoted(f.name, f.at)), attribute.ValueExpr)
+			fields = append(fields, f)
+		}
+		out = object(fields...)
+	case v.kind == objectKind:
+		out = object(lists.Map(v.fields, func(f field) field { return field{f.name, f.at, i.withDefaults(f.value, inner)} })...)
+	}
+	out.origin, out.byDefault = v.origin, v.byDefault
+	return out
 }
 
 // outputs has the output that the steps name, or all if they name none.

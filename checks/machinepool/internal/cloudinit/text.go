@@ -45,6 +45,14 @@ func (t text) String() string {
 	return b.String()
 }
 
+func (t text) length() int {
+	n := 0
+	for _, p := range t {
+		n += len(p.chars)
+	}
+	return n
+}
+
 // line is one line of a text, without its line break.
 type line struct {
 	chars string

@@ -34,7 +34,7 @@ type value struct {
 	// size is how many bytes a text has at least. The text itself is kept without its encodings.
 	size   int
 	base64 bool
-	// weight counts the values in a collection at any depth, and derived says if one may hold the payload.
+	// weight counts the values and text in a collection at any depth, and derived says if one may hold the payload.
 	weight  int
 	derived bool
 
@@ -75,11 +75,11 @@ func object(fields ...field) value { return collection(value{kind: objectKind, f
 
 func collection(v value) value {
 	for _, element := range v.elements() {
-		v.weight += 1 + element.weight + len(element.text)
+		v.weight += 1 + element.weight + len(element.text) + element.text.length()/(maxBytes/maxPieces)
 		v.size += element.size
 		v.derived = v.derived || element.derived
 	}
-	if v.weight > maxPieces || v.size > maxBytes {
+	if v.weight > maxPieces {
 		return unknown(v)
 	}
 	return v
@@ -130,9 +130,7 @@ func concatenate(values ...value) value {
 		if v.kind != textKind {
 			v = unknown(v)
 		}
-		for _, p := range v.text {
-			length += len(p.chars)
-		}
+		length += v.text.length()
 		if len(out.text)+len(v.text) > maxPieces || length > maxBytes {
 			return unknown(values...)
 		}
