@@ -102,6 +102,9 @@ func (o *renderDiffOptions) Validate() error {
 	if o.base == "" || o.head == "" {
 		return errors.New("expected two renders: give OLD and NEW")
 	}
+	if o.base == "-" && o.head == "-" {
+		return errors.New("only one render can come from standard input: write the other to a file")
+	}
 	if o.explicit && o.versionFrom != "" {
 		return errors.New("--version-from and --base-version/--head-version cannot be used together")
 	}
@@ -144,6 +147,7 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 // outputs reads one side. For a RenderPin the second result has its version.
 func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.Output, *render.Side, error) {
 	reader := o.paths.reader("")
+	reader.stdin = o.In
 	docs, err := reader.render(ctx, name)
 	if err != nil {
 		return nil, nil, err

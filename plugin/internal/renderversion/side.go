@@ -2,7 +2,9 @@ package renderversion
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"path/filepath"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -14,6 +16,8 @@ import (
 // Reader reads renders and pins of the working tree, or of a git revision.
 type Reader struct {
 	revision string
+	// stdin is read for "-". It is nil where a render must be read again later.
+	stdin io.Reader
 	// extra options of the command line.
 	ignore, secret render.Globs
 	open           bool
@@ -30,7 +34,10 @@ func (r Reader) options(o render.Options) render.Options {
 
 // render reads one render: a stream or a folder of streams.
 func (r Reader) render(ctx context.Context, name string) (render.Render, error) {
-	docs, err := source.Documents(ctx, source.Options{Filenames: []string{name}, Recursive: true, Revision: r.revision})
+	if name == "-" && r.stdin == nil {
+		return nil, errors.New("a pin cannot read a render from standard input: write it to a file")
+	}
+	docs, err := source.Documents(ctx, source.Options{Filenames: []string{name}, Recursive: true, Revision: r.revision, Stdin: r.stdin})
 	if err != nil {
 		return nil, err
 	}
