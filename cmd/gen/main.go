@@ -3,6 +3,7 @@
 //	go run ./cmd/gen docs       # docs/rules from the catalog of rules, the other generated pages, docs/report.svg
 //	go run ./cmd/gen rbac       # gitops/rbac from the table of what is read live
 //	go run ./cmd/gen preflight  # the hooks in gitops/flux and gitops/argocd
+//	go run ./cmd/gen alerts     # the PrometheusRule in gitops/monitoring, from the rule file
 //
 // Run it in the root of the repository. Tests tell when a file is out of date.
 package main
@@ -23,7 +24,7 @@ func main() {
 
 func run(args []string) error {
 	if len(args) != 1 {
-		return fmt.Errorf("usage: gen docs|rbac|preflight")
+		return fmt.Errorf("usage: gen docs|rbac|preflight|alerts")
 	}
 	switch args[0] {
 	case "docs":
@@ -52,6 +53,12 @@ func run(args []string) error {
 		return rbac("gitops/rbac")
 	case "preflight":
 		return preflight("gitops")
+	case "alerts":
+		rule, err := prometheusRule("gitops/monitoring/alerts.yaml")
+		if err != nil {
+			return err
+		}
+		return writeChanged("gitops/monitoring/prometheus-operator/prometheusrule.yaml", rule)
 	}
-	return fmt.Errorf("unknown target %q: use docs, rbac or preflight", args[0])
+	return fmt.Errorf("unknown target %q: use docs, rbac, preflight or alerts", args[0])
 }

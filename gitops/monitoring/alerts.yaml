@@ -1,10 +1,20 @@
-# A rule file for Prometheus. With the Prometheus Operator, use it as the spec of a PrometheusRule.
+# A rule file for Prometheus. prometheus-operator/ has the same rules as a PrometheusRule.
+#
 # The rules drop the labels that change with the cause or the exporter's pod, so that an alert goes on.
+# While the exporter restarts or cannot read the cluster, the last health counts for five minutes.
 groups:
 - name: rollout-pin
   rules:
   - alert: RolloutPinPoolStuck
-    expr: max without (reason, instance, pod) (rollout_pin_pool_health{health="Stuck"})
+    expr: |-
+      max without (reason, instance, pod) (
+        rollout_pin_pool_health{health="Stuck"}
+        or (
+          last_over_time(rollout_pin_pool_health{health="Stuck"}[5m])
+          unless ignoring (context, kind, pool_namespace, pool, pool_cluster, health, reason, instance, pod)
+          rollout_pin_read_success == 1
+        )
+      )
     for: 10m
     labels:
       severity: critical
@@ -14,7 +24,15 @@ groups:
         Its machines cannot be created, replaced or removed. For the cause, run:
         kubectl rollout-pin explain {{ $labels.kind | toLower }}/{{ $labels.pool }} -n {{ $labels.pool_namespace }}{{ with $labels.context }} --context {{ . }}{{ end }}
   - alert: RolloutPinPoolDegraded
-    expr: max without (reason, instance, pod) (rollout_pin_pool_health{health="Degraded"})
+    expr: |-
+      max without (reason, instance, pod) (
+        rollout_pin_pool_health{health="Degraded"}
+        or (
+          last_over_time(rollout_pin_pool_health{health="Degraded"}[5m])
+          unless ignoring (context, kind, pool_namespace, pool, pool_cluster, health, reason, instance, pod)
+          rollout_pin_read_success == 1
+        )
+      )
     for: 15m
     labels:
       severity: warning
@@ -25,8 +43,8 @@ groups:
         kubectl rollout-pin explain {{ $labels.kind | toLower }}/{{ $labels.pool }} -n {{ $labels.pool_namespace }}{{ with $labels.context }} --context {{ . }}{{ end }}
   - alert: RolloutPinDataStale
     expr: >-
-      time() - max without (instance, pod) (rollout_pin_last_successful_read_timestamp_seconds) > 600
-      or max without (instance, pod) (rollout_pin_read_success) == 0
+      time() - max without (instance, pod) (last_over_time(rollout_pin_last_successful_read_timestamp_seconds[5m])) > 600
+      or max without (instance, pod) (last_over_time(rollout_pin_read_success[5m])) == 0
       or absent(rollout_pin_read_success)
     for: 5m
     labels:

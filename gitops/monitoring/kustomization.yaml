@@ -2,8 +2,10 @@
 #
 #   kubectl apply -f gitops/rbac/explain-no-secrets.yaml
 #   kubectl apply -k gitops/monitoring
+#   kubectl apply -k gitops/monitoring/prometheus-operator   # or load alerts.yaml into Prometheus
+#   kubectl apply -k gitops/monitoring/grafana               # or import its dashboard.json
 #
-# Set the namespace and the image first. alerts.yaml is a rule file for Prometheus.
+# Set the namespace and the image first.
 namespace: clusters
 resources:
 - rbac.yaml

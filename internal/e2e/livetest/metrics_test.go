@@ -105,9 +105,38 @@ func testMetrics(t *testing.T, h *hosted) {
 	query := startPrometheus(t, strings.TrimPrefix(address, "http://")) + "/api/v1/query?query="
 	eventuallyServes(t, query+url.QueryEscape(`ALERTS{alertname="RolloutPinPoolStuck",pool_namespace="metrics"}`), `"pool":"workers"`)
 	eventuallyServes(t, query+"rollout_pin_pool_available_machines", `,"2"]`)
+	for _, expr := range dashboardQueries(t) {
+		eventuallyServes(t, query+url.QueryEscape(expr), `"result":[{`)
+	}
 	require.NoError(t, h.client.Delete(t.Context(), h.object("NodePool")))
 	eventuallyServes(t, query+"rollout_pin_pool_health", `"result":[]`)
 	eventuallyServes(t, query+"rollout_pin_read_success", `,"1"]`)
+}
+
+// dashboardQueries are those of the panels and variables, with all namespaces selected.
+func dashboardQueries(t *testing.T) []string {
+	text, err := os.ReadFile(monitoring + "/grafana/dashboard.json")
+	require.NoError(t, err)
+	var dashboard struct {
+		Panels     []struct{ Targets []struct{ Expr string } }
+		Templating struct{ List []struct{ Type, Query string } }
+	}
+	require.NoError(t, yaml.Unmarshal(text, &dashboard))
+	require.NotEmpty(t, dashboard.Panels)
+	var queries []string
+	for _, panel := range dashboard.Panels {
+		require.NotEmpty(t, panel.Targets)
+		for _, target := range panel.Targets {
+			queries = append(queries, strings.ReplaceAll(target.Expr, "$namespace", ".*"))
+		}
+	}
+	labelValues := regexp.MustCompile(`^label_values\((\w+), (\w+)\)$`)
+	for _, variable := range dashboard.Templating.List {
+		if variable.Type == "query" {
+			queries = append(queries, labelValues.ReplaceAllString(variable.Query, `$1{$2!=""}`))
+		}
+	}
+	return queries
 }
 
 // startPrometheus returns the URL of a server that scrapes one target, with our alert rules.
