@@ -21,27 +21,57 @@ var hiddenFromPatches = []string{
 }
 
 // keepsWithoutClass reports whether a pool keeps its machines although its class is on neither
-// side. A patch could read the size of the pool: that it does not is noted as an assumption.
+// side. A patch could read the size of the pool, or a routine label of the Cluster: that it does
+// not is noted as an assumption.
 func (t *topology) keepsWithoutClass(p *pool) bool {
-	if t.before.blueprint != nil || t.after.blueprint != nil || t.relabelled() || !maps.Equal(t.before.versions, t.after.versions) {
+	if t.before.blueprint != nil || t.after.blueprint != nil || !t.onlyRoutineMetadata() || !maps.Equal(t.before.versions, t.after.versions) {
 		return false
 	}
 	same := func(drop func(entry engine.Object)) bool {
 		return reflect.DeepEqual(inputsWithout(t.before.data(t.old), p.key, drop), inputsWithout(t.after.data(t.new), p.key, drop))
 	}
-	if same(dropHiddenFromPatches) {
-		return true
+	var assumed []string
+	if !same(dropHiddenFromPatches) {
+		if !same(dropSize) {
+			return false
+		}
+		assumed = append(assumed, "replicas or autoscaler limits")
 	}
-	if !same(dropSize) {
-		return false
+	if t.relabelled() {
+		assumed = append(assumed, "the changed labels or annotations of the Cluster")
+	}
+	if len(assumed) == 0 {
+		return true
 	}
 	class := classOf(t.new)
 	p.missing = append(p.missing, checks.NotEvaluated{
 		ID: "class-assumed", Object: t.new.Ref(),
-		Because: "ClusterClass " + class.namespace + "/" + class.name + " is not in the input, and is assumed not to put replicas or autoscaler limits into a machine's template",
+		Because: "ClusterClass " + class.namespace + "/" + class.name + " is not in the input, and is assumed not to put " + strings.Join(assumed, ", or ") + " into a machine's template",
 		How:     supplyClass(class),
 	})
 	return true
+}
+
+// deliveryDomains are those of the labels and annotations of Flux, Argo CD and Helm.
+var deliveryDomains = []string{"fluxcd.io", "fluxcd.controlplane.io", "argoproj.io", "helm.sh"}
+
+// onlyRoutineMetadata reports whether the Cluster's metadata changes in no more than labels without
+// a prefix, and the keys of delivery tools. A vendor acts on its own keys: Tanzu selects images by annotation.
+func (t *topology) onlyRoutineMetadata() bool {
+	for _, section := range []string{"labels", "annotations"} {
+		for _, key := range t.editedKeys(section) {
+			plainLabel := section == "labels" && !strings.Contains(key, "/")
+			if !plainLabel && !ofDeliveryTool(key) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+func ofDeliveryTool(key string) bool {
+	prefix, _, qualified := strings.Cut(key, "/")
+	return qualified && slices.ContainsFunc(deliveryDomains, func(domain string) bool { return strings.HasSuffix("."+prefix, "."+domain) })
 }
 
 // inputsWithout is what a pool is made from, without some fields of its entry.

@@ -70,28 +70,31 @@ func (t *topology) sameInputs(p *pool) bool {
 	return reflect.DeepEqual(inputs(old, p.key, counted), inputs(changed, p.key, counted)) && reflect.DeepEqual(t.before.versions, t.after.versions)
 }
 
-// relabelled reports whether the Cluster gets labels or annotations that a patch may
-// read. Those of Kubernetes and of this tool steer controllers and people.
+// relabelled reports whether the Cluster gets labels or annotations that a patch may read.
 func (t *topology) relabelled() bool {
-	steers := func(key string) bool {
+	return len(t.editedKeys("labels"))+len(t.editedKeys("annotations")) > 0
+}
+
+// editedKeys lists the labels or annotations of the Cluster that change, except those of Kubernetes
+// and of this tool, which steer controllers and people.
+func (t *topology) editedKeys(section string) []string {
+	var keys []string
+	was, is := t.old.Get("metadata", section), t.new.Get("metadata", section)
+	for key, v := range is.Fields() {
+		if v.Text() != was.Get(key).Text() {
+			keys = append(keys, key)
+		}
+	}
+	for key := range was.Fields() {
+		// What others wrote into the live object stays there.
+		if !is.Get(key).Present() && !t.old.Get("metadata", "resourceVersion").Exists() {
+			keys = append(keys, key)
+		}
+	}
+	return slices.DeleteFunc(keys, func(key string) bool {
 		domain, _, _ := strings.Cut(key, "/")
 		return strings.HasSuffix(domain, "k8s.io") || strings.HasSuffix(domain, "kubernetes.io") || domain == "rollout-pin.dev"
-	}
-	for _, field := range []string{"labels", "annotations"} {
-		was, is := t.old.Get("metadata", field), t.new.Get("metadata", field)
-		for key, v := range is.Fields() {
-			if !steers(key) && v.Text() != was.Get(key).Text() {
-				return true
-			}
-		}
-		for key := range was.Fields() {
-			// What others wrote into the live object stays there.
-			if !steers(key) && !is.Get(key).Present() && !t.old.Get("metadata", "resourceVersion").Exists() {
-				return true
-			}
-		}
-	}
-	return false
+	})
 }
 
 // sameClasses is sameClass, asked once for each class.

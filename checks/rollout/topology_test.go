@@ -505,8 +505,8 @@ func TestLabelsThatAnUnknownClassMayRead(t *testing.T) {
 	labelled := func(label string) string {
 		return strings.Replace(cluster{}.yaml(), "  namespace: default\n", "  namespace: default\n  labels: {"+label+"}\n", 1)
 	}
-	for label, want := range map[string]Answer{"tier: gold": Unknown, "tier: silver": No, "tier: silver, topology.cluster.x-k8s.io/a: b": No, "other: a": Unknown} {
-		list, _ := evaluate(t, []string{labelled(label)}, []string{labelled("tier: silver")})
+	for label, want := range map[string]Answer{"example.com/tier: gold": Unknown, "example.com/tier: silver": No, "example.com/tier: silver, topology.cluster.x-k8s.io/a: b": No, "example.com/other: a": Unknown} {
+		list, _ := evaluate(t, []string{labelled(label)}, []string{labelled("example.com/tier: silver")})
 		require.Len(t, list, 3)
 		assert.Equal(t, want, list[1].Rolls, label)
 	}

@@ -3,6 +3,8 @@ package render
 import (
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 // inPlaceFields are the fields that replace no machines, with all that is below them. Any other
@@ -46,6 +48,33 @@ var inPlaceFields = func() (paths [][]string) {
 
 // AffectsMachines reports whether a field can replace machines.
 func AffectsMachines(field []string) bool {
+	return AffectsSpec(field) || isControllerAnnotation(field)
+}
+
+// deliveryAnnotations can make Flux, Argo CD or Helm delete an object and create it again.
+var deliveryAnnotations = []string{
+	"kustomize.toolkit.fluxcd.io/force", "argocd.argoproj.io/sync-options", "argocd.argoproj.io/hook", "helm.sh/hook",
+}
+
+// isControllerAnnotation reports whether a field is an annotation on whose value a controller of
+// machines may act, such as HyperShift's patch for KubeVirt machines.
+func isControllerAnnotation(field []string) bool {
+	last := len(field) - 1
+	if last < 2 || field[last-2] != "metadata" || field[last-1] != "annotations" {
+		return false
+	}
+	domain, name, qualified := strings.Cut(field[last], "/")
+	switch {
+	case !qualified, domain == "node."+kinds.ClusterAPI: // those are copied to nodes
+		return false
+	case strings.HasPrefix(name, "cluster-api-autoscaler-"), strings.HasPrefix(name, "autoscaling-options-"):
+		return false
+	}
+	return kinds.HasMachineKinds(domain) || slices.Contains(deliveryAnnotations, field[last])
+}
+
+// AffectsSpec is AffectsMachines without annotations. Stored approvals hold digests of these fields.
+func AffectsSpec(field []string) bool {
 	matches := func(key, pattern string) bool { return pattern == "*" || key == pattern }
 	for _, path := range inPlaceFields {
 		if len(field) >= len(path) && slices.EqualFunc(field[:len(path)], path, matches) {

@@ -21,6 +21,8 @@ const (
 	// InApproval also makes the input a part of Unit.Approval. Users have stored those digests,
 	// so a kind that is released takes no more such inputs: see Kind.Supplement.
 	InApproval
+	// OnlyInApproval is for what stored approvals hold, although it cannot change the output.
+	OnlyInApproval
 	// InCacheKey is for what changes the output but not its meaning, such as the paths in its positions.
 	InCacheKey
 	// Incidental is for what the unit is unlikely to read. If it changes, the unit is rendered to be sure.
@@ -34,6 +36,8 @@ func (r *Recipe) Record(in Coverage, texts ...string) {
 		r.inDigest = append(r.inDigest, texts...)
 	case InApproval:
 		r.inApproval = append(r.inApproval, texts...)
+	case OnlyInApproval:
+		r.inApproval, r.onlyInApproval = append(r.inApproval, texts...), append(r.onlyInApproval, texts...)
 	case InCacheKey:
 		r.inCacheKey = append(r.inCacheKey, texts...)
 	case Incidental:

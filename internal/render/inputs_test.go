@@ -84,7 +84,11 @@ func TestWhichFieldsCanReplaceMachines(t *testing.T) {
 		"spec.template.metadata.annotations": false,
 		"spec.replicas":                      false,
 		"spec.scaling.maxSize":               false,
-		"status.phase":                       false,
+		`metadata.annotations["hypershift.openshift.io/kubevirt-vm-jsonpatch"]`:                    true,
+		`spec.topology.controlPlane.metadata.annotations["run.tanzu.vmware.com/resolve-os-image"]`: true,
+		`metadata.annotations["cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size"]`:      false,
+		`metadata.annotations["example.com/owner"]`:                                                false,
+		"status.phase": false,
 	} {
 		assert.Equal(t, want, render.AffectsMachines(manifest.Keys(field)), field)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -85,7 +86,12 @@ func (r *Recipe) recordObject(ref checks.Reference, o *Object, keys []string) (t
 		r.Record(InApproval, o.Public(o.Find("spec"), Scheduling...))
 	}
 	for _, field := range o.Opaque {
-		if field.Masked { // ciphertext reveals nothing, and a hook sees the same
+		switch {
+		case !field.Masked:
+		case ref.Group == "" && strings.HasPrefix(field.Field, "metadata."):
+			// No unit takes values from metadata. The result keeps the token in the digest if data has it too.
+			r.Record(OnlyInApproval, field.Token)
+		default: // ciphertext reveals nothing, and a hook sees the same
 			r.Record(InApproval, field.Token)
 		}
 	}

@@ -48,8 +48,8 @@ type Recipe struct {
 	// downloads are what the steps will fetch, so that it can be fetched in parallel beforehand.
 	downloads []func()
 	steps     []func(*Output)
-	// inApproval, inDigest and inCacheKey hold what Record was given.
-	inApproval, inDigest, inCacheKey []string
+	// These hold what Record was given. The first includes the second.
+	inApproval, onlyInApproval, inDigest, inCacheKey []string
 	// planned is the digest without the answers.
 	approval, planned, digest string
 
@@ -97,8 +97,11 @@ func (r *Recipe) Output() *Output { return r.output }
 func (r *Recipe) Seal() {
 	r.approval = manifest.Hash(r.inApproval...)
 	r.planned = r.approval
+	if len(r.onlyInApproval) > 0 {
+		r.planned = manifest.Hash(slices.DeleteFunc(slices.Clone(r.inApproval), func(text string) bool { return slices.Contains(r.onlyInApproval, text) })...)
+	}
 	if len(r.inDigest) > 0 {
-		r.planned = manifest.Hash(append(r.inDigest, r.approval)...)
+		r.planned = manifest.Hash(append(r.inDigest, r.planned)...)
 	}
 	r.digest = r.planned
 	r.inApproval, r.inDigest = nil, nil

@@ -91,7 +91,7 @@ func (r *Recipe) Open(src GitSource, probe string) (*Source, error) {
 		r.RecordRemote(src, probe)
 	}
 	if s != nil {
-		r.revisions = append(r.revisions, Revision{Name: src.Name, URL: url, Ref: src.Revision(), Exact: s.Exact()})
+		r.revisions = append(r.revisions, Revision{Name: src.Name, URL: url, Ref: src.Revision(), Exact: s.Exact(), Given: src.Branch && s.Label != "" && !s.Own})
 		r.Record(InCacheKey, s.Label)
 	}
 	return s, err

@@ -93,6 +93,8 @@ type Revision struct {
 	Name string
 	// Exact is true if that revision was read, and not the work tree in its place.
 	Exact bool
+	// Given is true for a branch of another repository of which --source gives a copy.
+	Given bool
 }
 
 // Plain makes a unit of manifests that need no rendering.

@@ -122,7 +122,11 @@ func (c *cluster) compare() {
 		}
 	}
 	if c.upgrades() {
-		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades only the control plane"})
+		upgraded := "only the control plane"
+		if hosted.HasAutoNode(c.old.Value) {
+			upgraded = "the control plane and Karpenter's nodes, but no NodePool"
+		}
+		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades " + upgraded})
 	}
 	if a, b := before.Get(tlsProfile...), now.Get(tlsProfile...); !same(a, b) {
 		c.from423 = append(c.from423, effect{rolls: nodepool.Yes, reason: c.reason(a, b)})

@@ -75,6 +75,7 @@ func machinePool(kind, version, infrastructure string) string {
 
 const (
 	sharedIngress = "type: Azure, azure: {azureAuthenticationConfig: {azureAuthenticationConfigType: ManagedIdentities}}"
+	preview       = "env: [{name: HYPERSHIFT_FEATURESET, value: TechPreviewNoUpgrade}]"
 	withTimeout   = "kubeadmConfigSpec: {clusterConfiguration: {apiServer: {timeoutForControlPlane: 20m}}}"
 )
 
@@ -119,6 +120,7 @@ func trials() map[string][]trial {
 	kubeadm, k0s, rke2, talos := upgrading("ControlPlane", "kubeadm"), upgrading("ControlPlane", "k0sproject-k0smotron"), upgrading("ControlPlane", "rke2"), upgrading("ControlPlane", "talos")
 	aws, azure := upgrading("Infrastructure", "aws"), upgrading("Infrastructure", "azure")
 	image := func(name string) string { return "env: [{name: IMAGE_SHARED_INGRESS_HAPROXY, value: " + name + "}]" }
+	selfManaged := strings.Replace(storedPool("2862414f", ""), sharedIngress, "type: AWS", 1)
 	talosPlane := plane("Talos", "controlPlaneConfig: {controlplane: {talosVersion: v1.3}}")
 	return map[string][]trial{
 		"kubeadm-format": {kubeadm("v1.0.4", "v1.1.0", plane("Kubeadm", ""), yes), kubeadm("v1.0.4", "v1.1.1", plane("Kubeadm", ""), no)},
@@ -159,6 +161,17 @@ func trials() map[string][]trial {
 			aws("v2.9.0", "v2.11.1", machinePool("AWSMachinePool", "v1.30.1", "spec: {awsLaunchTemplate: {spotMarketOptions: {maxPrice: ''}}}"), no),
 		},
 		"k0smotron-comparison": {k0s("v1.5.2", "v1.5.3", plane("K0s", ""), unknown), k0s("v1.5.3", "v1.6.0", plane("K0s", ""), no)},
+		"hypershift-leftover-baseline": {
+			{hypershift(":v0.1.81", ""), hypershift(":225d8d2", ""), selfManaged, unknown},
+			{hypershift(":v0.1.81", ""), hypershift(":v0.1.90", ""), selfManaged, unknown},
+			{hypershift(":v0.1.80", ""), hypershift(":v0.1.81", ""), selfManaged, no},
+			{hypershift(":225d8d2", ""), hypershift(":225d8d2", "args: [--metrics]"), selfManaged, no},
+			{hypershift(":v0.1.81", ""), hypershift(":225d8d2", ""), hostedPool("type: AWS", ""), no},
+		},
+		"hypershift-feature-set": {
+			{hypershift(":v0.1.81", ""), hypershift(":v0.1.81", preview), hostedPool("type: AWS", ""), unknown},
+			{hypershift(":v0.1.80", preview), hypershift(":v0.1.81", preview), hostedPool("type: AWS", ""), no},
+		},
 		"hypershift-no-proxy": {
 			noProxy(".example.com", "api.example.com", yes),
 			noProxy("172.16.0.0/12", "api.example.com", yes),

@@ -114,14 +114,16 @@ func (u *upgrade) add(p *pool) {
 func (u *upgrade) match(a *provider.Advisory, p *pool) (match, bool) {
 	subject := p.subject
 	subject.Settings = slices.Collect(maps.Keys(u.settings))
+	// No release that the advisories cover has a rollout hash.
+	mayHashRollouts := !u.toReviewedRelease()
+	subject.LeftoverBaseline = mayHashRollouts && p.baseline == unprovenBaseline
 	holds, err := a.Holds(subject)
 	if err == nil && !holds {
 		return match{}, false
 	}
 	m := match{Advisory: a, pool: p, rolls: rollout.Unknown}
-	// No release that the advisories cover has a rollout hash.
-	mayDefer := a.ManagementSide && !u.toReviewedRelease()
-	m.needsTwoSteps = mayDefer && p.baseline == unprovenBaseline
+	mayDefer := a.ManagementSide && mayHashRollouts
+	m.needsTwoSteps = a.ManagementSide && subject.LeftoverBaseline
 	switch {
 	case mayDefer && p.baseline == currentBaseline:
 		m.rolls = rollout.No

@@ -147,6 +147,8 @@ func (c Change) String() string {
 	switch {
 	case c.build == "" && len(c.edited) == 0:
 		return name + " already runs " + c.To.String()
+	case c.build == "" && slices.Contains(c.edited, featureSet):
+		return name + " gets another feature set"
 	case c.build == "":
 		return name + " gets other arguments"
 	case c.To.IsZero(), version.SameString(c.From, c.To):
@@ -157,14 +159,21 @@ func (c Change) String() string {
 	return name + " goes from " + c.From.String() + " to " + c.To.String()
 }
 
+// featureSet is the variable that chooses the feature gates of the HyperShift operator.
+const featureSet = "HYPERSHIFT_FEATURESET"
+
 // identity differs for every other target of an upgrade. Of the settings, only those that
 // an advisory names count.
 func (c Change) identity() string {
 	parts := []string{c.build}
 	for _, a := range c.Controller.Advisories {
-		if slices.Contains(c.edited, a.Setting) && a.Setting != "" {
+		if slices.Contains(c.edited, a.Setting) && a.Setting != "" && a.Setting != featureSet {
 			parts = append(parts, a.Setting, c.settings[a.Setting].Text)
 		}
+	}
+	// Stored approvals of a build or of another setting do not hold the feature set.
+	if c.build == "" && len(parts) == 1 && slices.Contains(c.edited, featureSet) {
+		parts = append(parts, featureSet, c.settings[featureSet].Text)
 	}
 	return fmt.Sprintf("%s %s %.8x", c.Controller.Name, c.To, sha256.Sum256([]byte(strings.Join(parts, "\x00"))))
 }

@@ -61,7 +61,10 @@ func TestDeferralNeedsTheDesignAndTheFormula(t *testing.T) {
 	}
 }
 
-func TestABaselineAloneStopsNoOtherUpgrade(t *testing.T) {
-	pools := strings.Replace(storedPool("2862414f", ""), sharedIngress, "type: AWS", 1)
-	assert.Empty(t, assess(t, hypershift("@sha256:a", ""), hypershift("@sha256:b", ""), pools, "").Verdicts())
+func TestStoredApprovalsOfABuildDoNotHoldTheFeatureSet(t *testing.T) {
+	identity := func(tag, container string) string {
+		return Changes(snapshot(t, hypershift(":v0.1.80", "")).All(), snapshot(t, hypershift(tag, container)).All())[0].identity()
+	}
+	assert.Equal(t, identity(":v0.1.81", ""), identity(":v0.1.81", preview))
+	assert.NotEqual(t, identity(":v0.1.80", preview), identity(":v0.1.80", strings.Replace(preview, "Tech", "Dev", 1)))
 }

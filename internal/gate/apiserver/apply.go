@@ -32,6 +32,8 @@ type Outcome struct {
 	Desired, Base *checks.Snapshot
 	// Rejected has the object, field and reason of every refusal.
 	Rejected []checks.Finding
+	// Given are the CRDs that the user says the server has, beside those of the two sides.
+	Given []*checks.Object
 	// Result holds warnings and what could not be evaluated.
 	Result checks.Result
 }

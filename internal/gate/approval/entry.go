@@ -89,6 +89,15 @@ func (e Entry) Validate() error {
 	return nil
 }
 
+// allows reports whether the action of an entry covers another one. An approval to delete a pool
+// that stays in the repository covers its rollout, which is all that the hook of its new unit sees.
+func (e Entry) allows(action Action) bool {
+	if e.Action == Delete && action == Replace {
+		return len(e.Sources) > 0
+	}
+	return e.Action == "" || e.Action == action
+}
+
 // Expired reports whether the window has closed.
 func (e Entry) Expired(now time.Time) bool { return !e.Until.IsZero() && !now.Before(e.Until) }
 

@@ -17,6 +17,8 @@ type Matcher struct {
 	Mask func(string) string
 	// Written finds the manifest of an object of Change.New. It may be nil.
 	Written func(checks.Reference) Written
+	// MayDelete reports whether a pool that rolls may be deleted as well. It may be nil.
+	MayDelete func(rollout.Rollout) bool
 	// Generator gives the ApplicationSet whose approval covers an Application, or "". Both
 	// are named as "Kind/namespace/name". It may be nil.
 	Generator func(unit string) string

@@ -54,7 +54,7 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		upgrade:  r.Upgrade,
 		excerpts: sync.OnceValue(func() []*excerpt { return state.collect(r) }),
 	}
-	if r.How == rollout.Deleted {
+	if r.How == rollout.Deleted || m.MayDelete != nil && m.MayDelete(r) {
 		s.Action = Delete
 	}
 	if state.removed(r) {
@@ -177,7 +177,7 @@ func (s Subject) Mismatch(e Entry, resolved bool) string {
 	sameDigest := e.Digest == s.Entry().Digest
 	switch {
 	case sameDigest:
-	case e.Action != "" && e.Action != s.Action:
+	case !e.allows(s.Action):
 		return "the approval is to " + string(e.Action) + " it, not to " + string(s.Action) + " it"
 	case !s.coversUpgrade(e, resolved):
 		return "the approval does not include the upgrade of " + s.upgrade

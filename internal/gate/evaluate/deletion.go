@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -86,11 +87,12 @@ func markDeleted(r verdict.Pool, owner deletion) {
 
 func (d deliveries) markMayBeDeleted(r verdict.Pool, owner deletion) {
 	to := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: owner.why}
-	decided := r.Rolls == rollout.Yes || r.Rolls == rollout.Refused
-	if !decided || r.UnderWay {
+	failsGate := r.Rolls == rollout.Refused || r.Rolls == rollout.Yes && gate.NeedsApproval(*r.Rollout)
+	if !failsGate || r.UnderWay {
 		to.Rolls, to.How = rollout.Unknown, rollout.Deleted
 		r.Because, r.UnderWay = removal(owner.Outcome, owner.why), false
 	}
+	d.mayBeDeleted[keyOf(r.Rollout)] = true
 	r.Revise(to)
 	if last := lastManifest(owner.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
 		r.Machines = nil // an inventory gave only its name

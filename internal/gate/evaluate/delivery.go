@@ -22,6 +22,7 @@ func (s *scope) applyDelivery() {
 	if len(s.Outcomes()) == 0 {
 		return
 	}
+	s.mayBeDeleted = map[poolKey]bool{}
 	d := deliveries{scope: s, doubts: map[checks.Reference]*apply.Outcome{}, refused: s.refusedObjects()}
 	s.NotEvaluated = slices.DeleteFunc(s.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "removed" })
 	for _, o := range s.Outcomes() {
@@ -93,8 +94,7 @@ func (d deliveries) note(o *apply.Outcome) {
 		}
 		d.judged = append(d.judged, verdict.OfNodePool(removed, d.desired, d.base))
 	case d.hasUnlistedMachines(o):
-		cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
-		d.judged = append(d.judged, verdict.Of(&rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}))
+		d.judged = append(d.judged, unlistedPool(o, object))
 	}
 }
 

@@ -115,17 +115,22 @@ func (g *gatekeeper) runScope(s *scope, in *gate.Input) error {
 	in.Rollouts = s.pools(s.desired, s.base)
 	in.UnitDigest = func(key string) string { return s.digests.of(s.Folder, key) }
 	in.Unseen = slices.Concat(in.Unseen, s.unseen)
-	err := g.run(&s.Verdicts, in, func(ref checks.Reference) approval.Written {
-		object, tokens := s.Written(ref)
-		return approval.Written{Object: cmp.Or(object, find(ref, s.opened)), Tokens: tokens, Hidden: s.hiddenBranches(ref)}
-	})
+	err := g.run(&s.Verdicts, in, s)
 	s.pointFindingsAtEdits(in.Rollouts)
 	s.Merge(checks.Result{Findings: disjointWindows(s.windowsOf(in))})
 	return err
 }
 
-// run applies the limits to in, whose rollouts are those of v followed by its NodePools.
-func (g *gatekeeper) run(v *Verdicts, in *gate.Input, written func(checks.Reference) approval.Written) error {
+func (s *scope) writtenManifest(ref checks.Reference) approval.Written {
+	object, tokens := s.Written(ref)
+	return approval.Written{Object: cmp.Or(object, find(ref, s.opened)), Tokens: tokens, Hidden: s.hiddenBranches(ref)}
+}
+
+func (s *scope) mayDelete(r rollout.Rollout) bool { return s.mayBeDeleted[keyOf(&r)] }
+
+// run applies the limits to in, whose rollouts are those of v followed by its NodePools. The
+// scope is nil for the change as a whole.
+func (g *gatekeeper) run(v *Verdicts, in *gate.Input, s *scope) error {
 	if !in.Active() {
 		return nil
 	}
@@ -133,9 +138,12 @@ func (g *gatekeeper) run(v *Verdicts, in *gate.Input, written func(checks.Refere
 		return err
 	}
 	matcher := &approval.Matcher{
-		Ledger: g.Approvals.Ledger, Change: in, Mask: g.Approvals.mask, Written: written, Now: g.Now,
+		Ledger: g.Approvals.Ledger, Change: in, Mask: g.Approvals.mask, Now: g.Now,
 		Generator: g.setKey, Supplements: g.digests.supplements,
 		Live: g.Approvals.EnforceWindows, EnforceWindows: g.Approvals.EnforceWindows,
+	}
+	if s != nil {
+		matcher.Written, matcher.MayDelete = s.writtenManifest, s.mayDelete
 	}
 	if in.Base != nil && in.Base.Proves() {
 		matcher.Live = true

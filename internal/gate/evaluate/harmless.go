@@ -98,6 +98,9 @@ var (
 	harmlessInSecretMaker = patterns("spec.refreshInterval", "spec.template.metadata", "spec.target.template.metadata")
 )
 
+// hetznerHost is a server whose provider reads the disk hints only to choose, register and install it.
+var hetznerHost = checks.GroupKind{Group: "infrastructure." + kinds.ClusterAPI, Kind: "HetznerBareMetalHost"}
+
 func below(prefix string, fields []string) []pattern {
 	return patterns(lists.Map(fields, func(field string) string { return prefix + field })...)
 }
@@ -128,7 +131,7 @@ func (c *objectChange) harmlessField(f field) bool {
 		return f.within(harmlessInMachine) || setsReplicas(f) || c.harmlessInMachineSet(f)
 	}
 	switch gk := c.object().GroupKind(); {
-	case kinds.IsHost(gk):
+	case kinds.IsHost(gk), gk == hetznerHost:
 		return f.within(harmlessInHost)
 	case manifest.MakesSecret(gk):
 		return f.within(harmlessInSecretMaker)

@@ -44,7 +44,7 @@ func branchTokens(side []target.Member) []string {
 	}
 	var tokens []string
 	for _, field := range side[0].Opaque {
-		if field.Computed && render.AffectsMachines(manifest.Keys(field.Field)) {
+		if field.Computed && render.AffectsSpec(manifest.Keys(field.Field)) {
 			tokens = append(tokens, field.Token+field.Layout)
 		}
 	}

@@ -72,6 +72,8 @@ type objectChange struct {
 	fields []field
 	// doubt, if set, says why the object may change in a way that cannot be seen.
 	doubt string
+	// hazard, if set, says how the change may delete or replace machines that do not refer to the object.
+	hazard string
 
 	role kinds.Role
 	// relation says why an object outside the APIs that the rules read is machine-related.
@@ -102,9 +104,24 @@ type objectChange struct {
 
 func (c *objectChange) object() *checks.Object { return cmp.Or(c.new, c.old) }
 
-// disposition applies the first rule that fits.
+// disposition is that of firstRule, except that a change does not pass in silence if it also
+// reaches nodes without a verdict.
 func (c *objectChange) disposition() (Disposition, string) {
+	disposition, reason := c.firstRule()
+	if disposition != Evaluated && disposition != NoEffect {
+		return disposition, reason
+	}
+	if effect := c.autoNodeEffect(); effect != "" {
+		return NotCovered, effect
+	}
+	return disposition, reason
+}
+
+// firstRule applies the first rule that fits.
+func (c *objectChange) firstRule() (Disposition, string) {
 	switch {
+	case c.hazard != "" && !c.excluded:
+		return Unaccounted, c.hazard
 	case c.role == kinds.Unrelated && c.relation == "" && c.renderedBy != "":
 		return Evaluated, "it is an input of " + c.renderedBy
 	case c.role == kinds.Unrelated && c.relation == "":

@@ -3,6 +3,7 @@ package evaluate
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -38,6 +39,8 @@ type accountant struct {
 	// approvedWithUnits are the edits of classes that are a part of the approval of
 	// units which may hold their Clusters.
 	approvedWithUnits map[objectKey]bool
+	// poolNamespaces are those that hold pools or clusters, in order.
+	poolNamespaces func() []string
 }
 
 func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, options Options) []Change {
@@ -47,7 +50,8 @@ func accountForObjects(change *pipeline.Change, scopes []*scope, gaps []Gap, opt
 	a := &accountant{
 		Options: options, change: change, scopes: scopes, lost: lostUnits(gaps),
 		changed: map[string]bool{}, coverage: map[objectKey]coverage{}, approvedWithUnits: map[objectKey]bool{},
-		relations: newRelations(change, scopes, options.MachineKinds),
+		relations:      newRelations(change, scopes, options.MachineKinds),
+		poolNamespaces: sync.OnceValue(func() []string { return poolNamespaces(scopes) }),
 	}
 	for _, g := range lists.Filter(gaps, Gap.Blocks) {
 		for _, edit := range g.classes {
@@ -153,7 +157,12 @@ func (a *accountant) changedObjects(s *scope) []*objectChange {
 		object := lastManifest(o)
 		switch {
 		case !o.Changes(), object == nil, !s.Reports(object):
-		case a.lost.hold(o), a.relations.isUnit(object):
+		case a.lost.hold(o):
+		case a.relations.isUnit(object) && !manifest.IsWrapper(o.GroupKind):
+		case a.relations.isUnit(object): // its unit does not have the Namespaces that it carries
+			if c := s.changeOf(o); c != nil && a.namespaceHazard(c) != "" {
+				out = append(out, c)
+			}
 		default:
 			if c := s.changeOf(o); c != nil {
 				out = append(out, c)
@@ -204,6 +213,7 @@ func (a *accountant) addFacts(s *scope, c *objectChange) {
 	c.recorded = c.action == updated && !c.old.Rendered() && !c.new.Rendered() && !a.change.ComparesRevisions()
 	c.now = a.Now
 	a.relations.classify(c)
+	c.hazard = cmp.Or(a.namespaceHazard(c), s.adoptionHazard(c))
 	if c.coverage == ownVerdict || c.role == kinds.Auxiliary {
 		return
 	}

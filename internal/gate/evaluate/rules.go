@@ -41,7 +41,13 @@ func (s *scope) runRules() {
 
 func (s *scope) judgeTopologies() {
 	var changes []*topology.Change
-	for _, c := range topology.Changes(topology.Input{Settings: s.Settings, New: s.desired, Base: s.base, Live: s.live}) {
+	in := topology.Input{Settings: s.Settings, New: s.desired, Base: s.base, Live: s.live}
+	if in.Base != nil {
+		in.Base = s.withGivenCRDs(in.Base)
+	} else {
+		in.New = s.withGivenCRDs(in.New)
+	}
+	for _, c := range topology.Changes(in) {
 		if !s.reports(c.New.Object) {
 			continue
 		}
@@ -55,6 +61,15 @@ func (s *scope) judgeTopologies() {
 		s.Clusters[i] = upgrade.Judged{Change: changes[i], Outcome: answer}
 	}
 	s.Merge(found)
+}
+
+// withGivenCRDs adds those that a side lacks. The CRD of Clusters tells whether pins exist.
+func (s *scope) withGivenCRDs(side *checks.Snapshot) *checks.Snapshot {
+	missing := lists.Filter(s.givenCRDs, func(o *checks.Object) bool { return find(o.Reference(), side) == nil })
+	if len(missing) == 0 {
+		return side
+	}
+	return side.With(missing...)
 }
 
 func (s *scope) judgeRollouts() {

@@ -38,10 +38,14 @@ type scope struct {
 	live, whole bool
 	// rejected is what the API server refuses.
 	rejected []checks.Finding
+	// givenCRDs are those of --crds.
+	givenCRDs []*checks.Object
 	// unseen are objects that had to be left out.
 	unseen     []checks.Problem
 	onlyInBase []*checks.Object
 	notes      []string
+	// mayBeDeleted has the pools that may be deleted, also if their verdict is that they roll.
+	mayBeDeleted map[poolKey]bool
 	// controllers is what the changed controllers do to the pools.
 	controllers advisory.Assessment
 	// after and before are the references between objects, found when first needed.
@@ -76,6 +80,7 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests
 		return nil, err
 	}
 	s.desired, s.base, s.rejected = stored.Desired, stored.Base, stored.Rejected
+	s.givenCRDs = stored.Given
 	s.runRules()
 	s.Merge(stored.Result)
 	s.Findings = slices.DeleteFunc(s.Findings, opened.Unfounded)

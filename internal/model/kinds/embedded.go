@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -44,9 +45,15 @@ func MayEmbed(text []byte) bool {
 // class or template, as a value or as text. A reference to one has no spec, and does not count.
 func Embeds(o *checks.Object) bool { return len(Embedded(o)) > 0 }
 
+// blueprints are the forms from which Weave GitOps writes a pull request. No controller applies them.
+var blueprints = []checks.GroupKind{
+	{Group: "capi.weave.works", Kind: "CAPITemplate"},
+	{Group: "templates.weave.works", Kind: "GitOpsTemplate"},
+}
+
 // Embedded lists those manifests. A name that is filled in later is left empty.
 func Embedded(o *checks.Object) []Link {
-	if o.Kind == "CustomResourceDefinition" {
+	if o.Kind == "CustomResourceDefinition" || slices.Contains(blueprints, o.GroupKind()) {
 		return nil
 	}
 	var out []Link

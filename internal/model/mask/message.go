@@ -7,10 +7,10 @@ import (
 )
 
 // Message hides the credentials in free text that another program wrote, such as the message
-// of a condition or an Event: what Text hides, and values that the text itself names as a
-// password, token or key. Pass it the raw text, before any escaping.
+// of a condition or an Event: what Text hides, the credentials of a quoted command, and values
+// that the text itself names as a password, token or key. Pass it the raw text, before any escaping.
 func Message(text string) string {
-	text = Text(text)
+	text = redactCommands(Text(text))
 	if !mayNameCredential(text) {
 		return text
 	}
@@ -40,7 +40,7 @@ var (
 	prefixedToken = regexp.MustCompile(`\b(?:gh[pousr]_|glpat-|xox[abprs]-|sha256~|hvs\.)[\w-]{20,}`)
 
 	// credentialName is the end of a name, and what stands between it and its value.
-	credentialName = regexp.MustCompile(`(?i)(passw(?:or)?d|passphrase|[_-]pass|pwd|token|client[_-]?secret|(?:api|access|account|private|secret|license)[_-]?key|` +
+	credentialName = regexp.MustCompile(`(?i)(passw(?:or)?d|passphrase|[_-]pass|pwd|token|client[_-]?secret|(?:api|access|account|private|secret|license|auth|activation|certificate)[_-]?key|` +
 		`signature|authorization|cookie|\bauth|\bbearer|\bbasic|secret|credentials?)(\\*["']\s*[:=]\s*|\s*=>?\s*|:\s*|\s+)`)
 	// namedValue is a text in quotes, which may be escaped or cut off, or one word.
 	namedValue = regexp.MustCompile(`^\[?(?:\\+"((?:[^"\\]|\\+[^"\\])*)|"((?:[^"\\]|\\.)*)|'([^']*)|([^\s"'\\&,;()<>{}\[\]$][^\s"'\\&,;}\]]*))`)

@@ -87,6 +87,8 @@ type Subject struct {
 	ProxyRoute string
 	// Outdated is true if the linked Cluster API would replace Machines that the running one keeps.
 	Outdated bool
+	// LeftoverBaseline is true if the rollout baseline of a NodePool may meet another hash formula.
+	LeftoverBaseline bool
 	// Settings name the flags and variables of the new controller. They are never absent.
 	Settings []string
 }
@@ -96,7 +98,7 @@ func (a *Advisory) Holds(s Subject) (bool, error) {
 	if len(a.Kinds) > 0 && !matchesAny(a.Kinds, s.Kinds...) {
 		return false, nil
 	}
-	vars := Object{"outdated": s.Outdated, "settings": s.Settings}
+	vars := Object{"outdated": s.Outdated, "leftoverBaseline": s.LeftoverBaseline, "settings": s.Settings}
 	if s.Self != nil {
 		vars["self"] = s.Self
 	}

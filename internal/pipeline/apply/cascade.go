@@ -57,6 +57,9 @@ func (d deletions) extend(o *Outcome) {
 	for _, m := range o.Base {
 		if owner := d.definitionOf(m.Unit); owner != nil && o.Action < owner.Action && cascades(m.Unit, o.Old[0]) {
 			o.Action, o.Why = owner.Action, "it is deleted with "+m.Unit.String()+": "+owner.Why
+			if protectionOf(m.Unit, o.Old[0], "Delete") == doubtful {
+				o.Action, o.Why = MayDelete, o.Why+needsNewerArgoCD("Delete")
+			}
 		}
 		if o.Action >= MayDelete {
 			d.definitions[definition{o.Reference, m.Unit}] = o

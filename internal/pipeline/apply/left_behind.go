@@ -38,12 +38,14 @@ func startsPruning(u *target.Unit) bool {
 	if !byArgoCD(u) {
 		return false
 	}
-	before, _ := prune(u.Peer, new(checks.Object))
-	after, _ := prune(u, new(checks.Object))
-	if before == Delete || after != Delete {
+	if manifest.Equal(u.Definition.Object, u.Peer.Definition.Object) {
 		return false
 	}
-	return deliversMachines(u) || deliversMachines(u.Peer)
+	before, _ := prune(u.Peer, new(checks.Object))
+	after, _ := prune(u, new(checks.Object))
+	certainly := before != Delete && after == Delete
+	perhaps := !prunesUnasked(u.Peer) && prunesUnasked(u)
+	return (certainly || perhaps) && (deliversMachines(u) || deliversMachines(u.Peer))
 }
 
 // deliversMachines reports whether a unit, or one below it, may deliver pools or clusters.

@@ -91,6 +91,8 @@ func (options Options) fateByHead(was *target.Unit, o *checks.Object) (Action, s
 		return MayDelete, was.String() + " is removed, and the base lacks its definition, which says whether its objects go with it"
 	case !cascades(was, o):
 		return Keep, was.String() + " is removed without its objects"
+	case protectionOf(was, o, "Delete") == doubtful:
+		return MayDelete, was.String() + " is removed" + needsNewerArgoCD("Delete")
 	case action == MayDelete && why != "":
 		return action, was.String() + " may be removed, which deletes its objects: " + why
 	}
@@ -99,8 +101,14 @@ func (options Options) fateByHead(was *target.Unit, o *checks.Object) (Action, s
 
 // keepsSyncing reports whether a unit that is left behind may lose files that it prunes.
 func keepsSyncing(u *target.Unit) bool {
-	action, _ := prune(u, new(checks.Object))
-	return u.InputsChanged && action == Delete
+	return u.InputsChanged && prunesUnasked(u)
+}
+
+// prunesUnasked reports whether a unit prunes without a manual sync, or may.
+func prunesUnasked(u *target.Unit) bool {
+	plain := new(checks.Object)
+	action, _ := prune(u, plain)
+	return action == Delete || prunesAutomatically(u) && protectionOf(u, plain, "Prune") == doubtful
 }
 
 // prune decides about an object that a remaining unit no longer renders.
@@ -122,12 +130,18 @@ func prune(u *target.Unit, o *checks.Object) (Action, string) {
 			return MayDelete, gone + ", and argocd-cmd-params-cm does not show that its applicationsSync holds"
 		}
 	case manifest.Application:
-		automated, option := spec.Find("syncPolicy", "automated"), syncOption(u, o, "Prune")
-		manual := !automated.Exists() || automated.Find("enabled").Text() == "false"
-		if option != "false" && (manual || option == "confirm") {
+		manual := syncsManually(u) || syncOption(u, o, "Prune") == "confirm"
+		if prunes = manual || prunesAutomatically(u); !prunes {
+			break
+		}
+		switch protection := protectionOf(u, o, "Prune"); {
+		case protection == protected:
+			prunes = false
+		case protection == doubtful:
+			return MayDelete, gone + needsNewerArgoCD("Prune")
+		case manual:
 			return MayDelete, gone + ", and a manual sync may prune it"
 		}
-		prunes = option != "false" && manifest.True(automated.Find("prune"))
 	}
 	if prunes {
 		return Delete, gone + ", and prunes it"
@@ -135,7 +149,16 @@ func prune(u *target.Unit, o *checks.Object) (Action, string) {
 	return Keep, gone + ", and does not prune it"
 }
 
-// cascades reports whether deleting a unit deletes one of its objects.
+func syncsManually(application *target.Unit) bool {
+	automated := application.Definition.Find("spec", "syncPolicy", "automated")
+	return !automated.Exists() || automated.Find("enabled").Text() == "false"
+}
+
+func prunesAutomatically(application *target.Unit) bool {
+	return !syncsManually(application) && manifest.True(application.Definition.Find("spec", "syncPolicy", "automated", "prune"))
+}
+
+// cascades reports whether deleting a unit deletes one of its objects, or may.
 func cascades(u *target.Unit, o *checks.Object) bool {
 	spec := u.Definition.Find("spec")
 	switch u.Definition.GroupKind() {
@@ -147,9 +170,10 @@ func cascades(u *target.Unit, o *checks.Object) bool {
 	case manifest.FluxInstance:
 		return false // the operator stops the controllers first
 	case manifest.Application:
-		return !helmKeeps(o) && syncOption(u, o, "Delete") != "false" && slices.ContainsFunc(manifest.Texts(u.Definition.Find("metadata", "finalizers")), func(name string) bool {
+		finalizes := slices.ContainsFunc(manifest.Texts(u.Definition.Find("metadata", "finalizers")), func(name string) bool {
 			return strings.HasPrefix(name, "resources-finalizer.argocd.argoproj.io")
 		})
+		return finalizes && !helmKeeps(o) && protectionOf(u, o, "Delete") != protected
 	}
 	return true
 }

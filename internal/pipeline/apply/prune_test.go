@@ -70,7 +70,7 @@ func TestArgoCDPrunes(t *testing.T) {
 		"perhaps, with Prune=confirm":           {removed(automated, syncOptions+"Prune=confirm"), apply.MayDelete, manual},
 		"not with Prune=false on the object":    {removed(automated, syncOptions+"Prune=false"), apply.Keep, doesNotPrune},
 		"not with that among other options":     {removed(automated, syncOptions+"'Validate=false, Prune=false'"), apply.Keep, doesNotPrune},
-		"not with that on the Application":      {removed(automated+", syncOptions: [Prune=false]", ""), apply.Keep, doesNotPrune},
+		"perhaps with that on the Application":  {removed(automated+", syncOptions: [Prune=false]", ""), apply.MayDelete, "needs Argo CD 3.4"},
 		"not even by hand with Prune=false":     {removed("", syncOptions+"Prune=false"), apply.Keep, doesNotPrune},
 		"by the object's option if both differ": {removed(automated+", syncOptions: [Prune=confirm]", syncOptions+"Prune=false"), apply.Keep, doesNotPrune},
 		"despite Delete=false":                  {removed(automated, syncOptions+"Delete=false"), apply.Delete, prunes},

@@ -43,8 +43,18 @@ func deliveredBy(m target.Member, gk checks.GroupKind) bool {
 
 // syncOption returns an option of Argo CD from the object, or else from its Application.
 func syncOption(u *target.Unit, o *checks.Object, name string) string {
-	own, _ := o.Annotation("argocd.argoproj.io/sync-options")
-	for _, option := range append(strings.Split(own, ","), manifest.Texts(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...) {
+	return optionIn(append(annotatedOptions(o), manifest.Texts(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...), name)
+}
+
+const syncOptionsAnnotation = "argocd.argoproj.io/sync-options"
+
+func annotatedOptions(o *checks.Object) []string {
+	own, _ := o.Annotation(syncOptionsAnnotation)
+	return strings.Split(own, ",")
+}
+
+func optionIn(options []string, name string) string {
+	for _, option := range options {
 		if value, ok := strings.CutPrefix(strings.TrimSpace(option), name+"="); ok {
 			return value
 		}

@@ -126,10 +126,14 @@ func readsOtherRevision(u, other *target.Unit) bool {
 }
 
 // sameSource reports whether the work tree may stand in for r, given that the other side
-// has o. For the default branch of the same repository it always may.
+// has o. For the default branch of the same repository it always may. The copy of another repository
+// stands in for no other URL than its own.
 func sameSource(r, o render.Revision) bool {
 	if r.Ref != o.Ref && r.Ref != "HEAD" {
 		return false
+	}
+	if r.Given {
+		return true
 	}
 	if r.URL == "" || o.URL == "" {
 		return r.Name == o.Name

@@ -155,16 +155,10 @@ func (l *limits) addKinds(document string) {
 	}
 }
 
-// mayMatter leaves out computed names that would otherwise match every Namespace with a pool,
-// and every Secret although the only one that reaches nodes is an SSH key.
+// mayMatter leaves out a computed name that would otherwise match every Secret, although the only
+// one that reaches nodes is an SSH key.
 func (l *limits) mayMatter(link kinds.Link) bool {
-	switch {
-	case link.Name != "":
-		return true
-	case link.Kind == manifest.Secret.Kind:
-		return l.hasSSHKey
-	}
-	return link.Kind != manifest.Namespace.Kind
+	return link.Name != "" || link.Kind != manifest.Secret.Kind || l.hasSSHKey
 }
 
 // hiding says what a release takes that cannot be read.

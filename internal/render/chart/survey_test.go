@@ -13,7 +13,7 @@ import (
 func TestWhatATemplateHolds(t *testing.T) {
 	for text, want := range map[string][]kinds.Link{
 		"kind: Namespace\nmetadata:\n  name: clusters\n":                              {{Kind: "Namespace", Name: "clusters"}},
-		"kind: Namespace\nmetadata:\n  name: {{ .Values.namespace }}\n":               nil,
+		"kind: Namespace\nmetadata:\n  name: {{ .Values.namespace }}\n":               {{Kind: "Namespace"}},
 		"kind: ConfigMap\nmetadata:\n  name: a-{{ .Release.Name }}\n":                 {{Kind: "ConfigMap"}},
 		"kind: ExternalSecret\nmetadata:\n  name: login\n":                            nil,
 		"kind: Secret\nmetadata:\n  name: {{ .Values.name }}\ndata:\n  id_rsa.pub: a": {{Kind: "Secret"}},

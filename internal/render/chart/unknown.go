@@ -206,7 +206,7 @@ func holdsNodeConfig(o *render.Object) bool {
 func allFields(d partial.Document) partial.Field {
 	all, tokens, layouts := d.Guard, []string{d.Guard.Token}, d.Guard.Layout
 	for _, field := range d.Fields {
-		if render.AffectsMachines(field.Path) {
+		if render.AffectsSpec(field.Path) {
 			tokens, all.Causes = append(tokens, field.Token), all.Causes.With(field.Causes)
 			layouts += field.Layout
 		}

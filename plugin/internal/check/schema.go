@@ -55,6 +55,7 @@ func (o *schemaOptions) apply(ctx context.Context, in *cli.InputOptions, change 
 	}
 	schemas := crd.NewCatalog(definitions)
 	out := apiserver.Apply(change, schemas)
+	out.Given = o.given
 	for _, d := range schemas.Invalid {
 		if slices.Contains(o.given, d.Object) {
 			return out, fmt.Errorf("--crds: %s:%d: CRD %s is invalid: %w", d.Origin.File, d.Line(), d.Name, d.Err)

@@ -14,7 +14,7 @@
     note: &sharedNote the cluster uses the shared ingress, and the pool has no `haproxy-image` annotation
     effect: replace
     managementSide: true
-    workaround: &pin pin the current image with the NodePool annotation `hypershift.openshift.io/haproxy-image` if the release reads it
+    workaround: &pause pause the NodePools, and resume them one at a time
     source: https://github.com/openshift/hypershift/commit/58a1171ef6
 
   - id: hypershift-haproxy-build
@@ -23,7 +23,7 @@
     note: the same, unless the operator has `IMAGE_SHARED_INGRESS_HAPROXY`
     effect: unknown
     managementSide: true
-    workaround: *pin
+    workaround: *pause
     source: &resolve https://github.com/openshift/hypershift/blob/3ee9615567/hypershift-operator/controllers/nodepool/nodepool_controller.go
 
   - id: hypershift-haproxy-variable
@@ -33,7 +33,7 @@
     note: *sharedNote
     effect: unknown
     managementSide: true
-    workaround: *pin
+    workaround: *pause
     source: *resolve
 
   - id: hypershift-registry-overrides
@@ -45,7 +45,7 @@
     note: the pool takes HAProxy from its release, and has no `canonical-data-plane-images` annotation
     effect: unknown
     managementSide: true
-    workaround: *pin
+    workaround: *pause
     source: https://github.com/openshift/hypershift/commit/b12120c8de
 
   - id: hypershift-no-proxy
@@ -56,7 +56,7 @@
     note: "`noProxy` covers the API server only under the old or only under the new matching"
     effect: replace
     managementSide: true
-    workaround: &pause pause the NodePools, and resume them one at a time
+    workaround: *pause
     source: https://github.com/openshift/hypershift/commit/613a429115
 
   - id: hypershift-ibm-health-check
@@ -69,3 +69,19 @@
     managementSide: true
     workaround: *pause
     source: https://github.com/openshift/hypershift/commit/5c5e49f97b
+
+  - id: hypershift-leftover-baseline
+    summary: a build with a new rollout hash keeps the baseline of an earlier one, and then replaces nodes for any change of their payload
+    when: leftoverBaseline
+    note: the pool's `nodePoolCurrentRolloutConfig` is not shown to be current, and the new build is no reviewed release
+    effect: unknown
+    managementSide: true
+    workaround: *pause
+    source: https://github.com/openshift/hypershift/pull/9818
+
+  - id: hypershift-feature-set
+    summary: the feature set switches gates that change the nodes' configuration, such as OSStreams
+    setting: HYPERSHIFT_FEATURESET
+    effect: unknown
+    workaround: *pause
+    source: *resolve

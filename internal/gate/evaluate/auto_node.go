@@ -1,0 +1,26 @@
+package evaluate
+
+import (
+	hostedcluster "github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// autoNodeEffect says what an edit of a HostedCluster does to the nodes that Karpenter runs for it.
+// They boot with the payload of a NodePool that has the HostedCluster's release.
+func (c *objectChange) autoNodeEffect() string {
+	if c.action != updated || c.refused || c.new.GroupKind() != manifest.HostedCluster || !hostedcluster.HasAutoNode(c.old.Value) {
+		return ""
+	}
+	for _, f := range c.fields {
+		switch {
+		case f.within(patterns("spec.release")):
+			return "it has AutoNode, so Karpenter replaces the nodes whose node class names no version of its own"
+		case f.within(patterns("spec.autoNode")) && !hostedcluster.HasAutoNode(c.new.Value):
+			return "AutoNode is switched off, so Karpenter no longer manages its nodes"
+		}
+	}
+	if hostedClusterRolls(c.old, c.new, c.now) {
+		return "it has AutoNode, so Karpenter may replace its nodes for their new configuration"
+	}
+	return ""
+}

@@ -1,0 +1,59 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Deleting a Namespace deletes its pools. Package apply follows that for a Namespace that a unit
+// delivers under a known name. This file finds the other ways.
+
+func poolNamespaces(scopes []*scope) []string {
+	var names []string
+	for _, o := range existingObjects(scopes) {
+		if kinds.OwnsMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
+			names = append(names, o.Namespace)
+		}
+	}
+	return lists.Set(names)
+}
+
+// namespaceHazard says how a change may delete the Namespace of a pool, "" if it cannot.
+func (a *accountant) namespaceHazard(c *objectChange) string {
+	gk := c.object().GroupKind()
+	switch {
+	case c.action == kept:
+		return ""
+	case manifest.IsWrapper(gk):
+		return a.wrapperHazard(c)
+	case !manifest.IsNamespace(gk):
+		return ""
+	case c.action == deleted && hasComputedName(c.old) && len(a.poolNamespaces()) > 0:
+		return "it is deleted, and its name is not known, so it may be the Namespace of a pool"
+	case c.action == updated && c.doubt != "" && hasComputedName(c.old) && len(a.poolNamespaces()) > 0:
+		return "it may be the Namespace of a pool, and " + c.doubt
+	}
+	return ""
+}
+
+func hasComputedName(o *checks.Object) bool {
+	return manifest.IsComputed(o.Name) || slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool {
+		return p.Field == "metadata.name" && p.Use >= checks.Open
+	})
+}
+
+func (a *accountant) wrapperHazard(c *objectChange) string {
+	for _, name := range manifest.DeletedNamespaces(c.old, c.new) {
+		switch {
+		case manifest.IsComputed(name) && len(a.poolNamespaces()) > 0:
+			return "it deletes a Namespace whose name is not known, which may hold a pool or cluster"
+		case slices.Contains(a.poolNamespaces(), name):
+			return "it deletes Namespace " + name + " where it applies, and a Namespace of that name holds a pool or cluster"
+		}
+	}
+	return ""
+}

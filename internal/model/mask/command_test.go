@@ -1,0 +1,58 @@
+package mask
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestMessageHidesTheCredentialsOfCommands(t *testing.T) {
+	for _, form := range []string{
+		`kubeadm join 192.0.2.1:6443 --control-plane --certificate-key % --v=5`,
+		`subscription-manager register --org 1 --activationkey=%`,
+		`rhc connect -o 1 -a %`,
+		`tailscale up --authkey % --ssh`,
+		`tailscale up --auth-key='%'`,
+		`TS_AUTHKEY=% tailscale up`,
+		`curl -sf -u deploy:% https://example.com/a`,
+		`curl -sfu "deploy:%" https://example.com/a`,
+		`curl --user=deploy:% -U proxy:% https://example.com/a`,
+		`curl "https://example.com/a?b=1&c=2" -u deploy:%`,
+		`curl -u %: https://example.com/a`,
+		`bash -c \"curl -u \"deploy:%\" https://example.com/a\"`,
+		`docker login -u robot -p % registry.example.com`,
+		`az login --service-principal -u id -p=% --tenant t`,
+		`oc login -p'%'`,
+		`ipmitool -I lanplus -p 623 -U admin -P % power on`,
+		`sshpass -p % ssh -p 22 node`,
+		`cannot reach admin:%@bmc-1.example.com:623`,
+		`dial "root:%@tcp(192.0.2.1:3306)/kine"`,
+		`<Login><userName>a</userName><password>%</password></Login>`,
+		`<ns:AdminPassword type="text">%</ns:AdminPassword>`,
+		`\u003cpassword\u003e%\u003c/password\u003e`,
+		`<Login><password>%`,
+	} {
+		for _, value := range []string{"Zq3c8eacf9ecee37Kx", "hunter", "p@ss/w0rd!"} {
+			got := Message(strings.ReplaceAll(form, "%", value))
+			assert.Equal(t, strings.ReplaceAll(form, "%", Redacted), got)
+			assert.Equal(t, got, Message(got), "a second pass changes nothing")
+		}
+	}
+}
+
+func TestMessageKeepsTheRestOfCommands(t *testing.T) {
+	for _, text := range []string{
+		`pull registry.example.com/pause:3.10@sha256:abab failed, and so did pause:3.10@sha256:abab`,
+		`serviceAccount:nodes@project.iam.gserviceaccount.com lacks a role`,
+		`curl -sf https://example.com/a | sort -u a:b`,
+		`curl -u deploy:${PASSWORD} https://example.com/a`,
+		`docker login --password-stdin; mkdir -p /etc/a`,
+		`login failed: ssh -p 22 root@node`,
+		`ipmitool -p 623 power status`,
+		`set the flag to <user>:<password>@<host>`,
+		`give a <password> or a <token>`,
+	} {
+		assert.Equal(t, text, Message(text))
+	}
+}

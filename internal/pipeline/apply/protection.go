@@ -1,0 +1,58 @@
+package apply
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// firstWithApplicationOptions is the release of Argo CD that began to read Prune and Delete from the
+// syncOptions of an Application (argoproj/argo-cd b7e2027f35). Earlier ones read only annotations.
+var firstWithApplicationOptions = version.Read("v3.4.0")
+
+// protection says whether Prune=false or Delete=false keeps an object.
+type protection int
+
+const (
+	unprotected protection = iota
+	// doubtful is an option of the Application that Argo CD may be too old to read.
+	doubtful
+	protected
+)
+
+// protectionOf takes an Application, and the option Prune or Delete.
+func protectionOf(u *target.Unit, o *checks.Object, option string) protection {
+	switch {
+	case u.Definition.GroupKind() != manifest.Application, syncOption(u, o, option) != "false":
+		return unprotected
+	case optionIn(annotatedOptions(o), option) != "", readsApplicationOptions(u):
+		return protected
+	}
+	return doubtful
+}
+
+// readsApplicationOptions asks both sides: if the change upgrades Argo CD, either version may sync it.
+func readsApplicationOptions(u *target.Unit) bool {
+	for u.Peer == nil && u.Owner != nil {
+		u = u.Owner
+	}
+	var versions []version.Version
+	for _, side := range []*target.Unit{u, u.Peer} {
+		if side != nil && !side.Observed {
+			versions = append(versions, side.ArgoCDVersion())
+		}
+	}
+	tooOld := func(v version.Version) bool {
+		return v.IsZero() || version.Older(v, firstWithApplicationOptions, version.CoreOnly)
+	}
+	return len(versions) > 0 && !slices.ContainsFunc(versions, tooOld)
+}
+
+// needsNewerArgoCD completes the reason for a deletion that an option of the Application may prevent.
+func needsNewerArgoCD(option string) string {
+	return "; " + option + "=false in an Application needs Argo CD 3.4, which the input does not show: " +
+		"first annotate the object itself with " + syncOptionsAnnotation + ": " + option + "=false"
+}

@@ -1,0 +1,77 @@
+package render
+
+import (
+	"path"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// argoCDParts are the names of the objects that show the version of Argo CD. Helm may put the name
+// of its release before them.
+var argoCDParts = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
+
+var workloadKinds = []checks.GroupKind{{Group: "apps", Kind: "StatefulSet"}, {Group: "apps", Kind: "Deployment"}}
+
+type argoCDVersionKey struct{}
+
+// ArgoCDVersion is the oldest version of Argo CD that an image or a version label in the revision
+// of the unit shows. It is zero if none does. It renders workloads, so ask only when it matters.
+func (u *Unit) ArgoCDVersion() version.Version {
+	if u.node == nil {
+		return version.Version{}
+	}
+	g := u.node.Graph
+	return OncePerGraph(g, argoCDVersionKey{}, func() version.Version {
+		var oldest version.Version
+		for _, o := range g.argoCDCandidates() {
+			v := argoCDVersionOf(o.Object)
+			if !v.IsZero() && (oldest.IsZero() || version.Older(v, oldest, version.CoreOnly)) {
+				oldest = v
+			}
+		}
+		return oldest
+	})
+}
+
+func (g *Graph) argoCDCandidates() []*Object {
+	objects := lists.Concat(g.active(), (*node).objects)
+	for _, kind := range workloadKinds {
+		if len(g.ManifestsWith(kind.Kind, "argocd")) == 0 {
+			continue
+		}
+		if c := g.catalog(kind); c != nil {
+			objects = append(objects, lists.Concat(c.active(), (*node).objects)...)
+		}
+	}
+	return objects
+}
+
+// argoCDVersionOf prefers the image, which a kustomization can change without the label.
+func argoCDVersionOf(o *checks.Object) version.Version {
+	if o.Group() != "apps" && o.GroupKind() != manifest.ConfigMap || !isArgoCDPart(o) {
+		return version.Version{}
+	}
+	for _, container := range o.Find("spec", "template", "spec", "containers").Items() {
+		image, _, _ := strings.Cut(container.Find("image").Text(), "@")
+		name, tag, _ := strings.Cut(path.Base(image), ":")
+		if v := version.Read(tag); name == "argocd" && !v.IsZero() {
+			return v
+		}
+	}
+	label, _ := o.Label("app.kubernetes.io/version")
+	return version.Read(label)
+}
+
+func isArgoCDPart(o *checks.Object) bool {
+	label, _ := o.Label("app.kubernetes.io/name")
+	for _, part := range argoCDParts {
+		if label == part || strings.HasSuffix(o.Name, part) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,15 @@
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata:
+  name: pools
+  namespace: flux-system
+spec:
+  interval: 10m
+  path: ./pools
+  prune: true
+  postBuild:
+    substituteFrom:
+    - {kind: Secret, name: tenant}
+  sourceRef:
+    kind: GitRepository
+    name: flux-system
