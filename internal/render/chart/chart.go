@@ -135,7 +135,7 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 				c.keys[string(m[1])] = true
 			}
 			c.readsFiles = c.readsFiles || bytes.Contains(text, []byte(".Files")) || revision.IsArchive(name)
-			c.usesLookup = c.usesLookup || lookupCall.Match(text)
+			c.usesLookup = c.usesLookup || lookupCall.MatchString(string(text))
 		}
 		declared := dependenciesOf(g, t, dir)
 		c.downloads = func() (string, bool) { return declared.digest(g) }
@@ -195,7 +195,7 @@ func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string,
 
 var (
 	valuesKey  = regexp.MustCompile(`\.Values\.(\w+)`)
-	lookupCall = regexp.MustCompile(`[\s({]lookup\s+["($.]`)
+	lookupCall = newLineSearch(`(?m:^|[ \t\r({])lookup\s+["($.]`, "lookup")
 )
 
 // contentID identifies a file of a chart. Comments and layout of values.yaml do not count.

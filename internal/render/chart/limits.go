@@ -36,17 +36,17 @@ type limits struct {
 
 var (
 	// computedAPI matches an apiVersion with an action in it, or the key in a call of dict or set.
-	computedAPI  = regexp.MustCompile(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`)
-	kindLine     = regexp.MustCompile(`(?m)^(?:\{\{[^}\n]*\}\})?\s{0,4}["']?kind["']?\s*:\s*["']?(\w+|\{\{)`)
+	computedAPI  = newLineSearch(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`, "apiVersion")
+	kindLine     = newLineSearch(`(?m)^(?:\{\{[^}\n]*\}\})?\s{0,4}["']?kind["']?\s*:\s*["']?(\w+|\{\{)`, "kind")
 	anyKind      = regexp.MustCompile(`^(?:\s*\{\{[^}]*\}\})*["']?kind["']?\s*:`)
 	literalKind  = regexp.MustCompile(`^["']?kind["']?\s*:\s*["']?(\w+)["']?\s*(?:#.*)?$`)
-	workloadLine = regexp.MustCompile(`(?m)^kind:.*\b(?:Deployment|DaemonSet|StatefulSet|CronJob)\b|^kind: *\{\{[^\n]*\n(?s:.*?)\n +containers:`)
+	workloadLine = newLineSearch(`(?m)^kind:.*\b(?:Deployment|DaemonSet|StatefulSet|CronJob)\b|^kind: *\{\{[^\n]*\n(?s:.*?)\n +containers:`, "kind:")
 	// machineTypePart matches the API groups of machines, and a value that is the kind of a pool or a unit.
-	machineTypePart = regexp.MustCompile(`cluster\.x-k8s\.io|hypershift\.openshift\.io|` +
-		`(?m)(?:: +|["'])(?:MachineDeployment|MachinePool|Kubeadm\w+|HostedCluster|NodePool|HelmRelease|Kustomization)(?:["']|$)`)
+	machineTypePart = newLineSearch(`cluster\.x-k8s\.io|hypershift\.openshift\.io|`+
+		`(?m)(?:: +|["'])(?:MachineDeployment|MachinePool|Kubeadm\w+|HostedCluster|NodePool|HelmRelease|Kustomization)(?:["']|$)`,
+		"x-k8s.io", "hypershift", "Machine", "Kubeadm", "HostedCluster", "NodePool", "HelmRelease", "Kustomization")
 	// literalName matches a name without an action in it, as the first key of the metadata.
-	literalName   = regexp.MustCompile(`(?m)^metadata:[ \t]*\n[ \t]+name:[ \t]*["']?([\w.-]+)["']?[ \t]*$`)
-	documentStart = regexp.MustCompile(`(?m)^---`)
+	literalName = newLineSearch(`(?m)^metadata:[ \t]*\n[ \t]+name:[ \t]*["']?([\w.-]+)["']?[ \t]*$`, "metadata:")
 )
 
 // limitsOf joins the limits of a chart with those of further texts.
@@ -75,7 +75,7 @@ func (l *limits) widen(text string) {
 	}
 	l.hasSSHKey = l.hasSSHKey || strings.Contains(text, "id_rsa.pub")
 	l.namesMachineTypes = l.namesMachineTypes || machineTypePart.MatchString(text)
-	for _, document := range documentStart.Split(text, -1) {
+	for _, document := range helm.SplitDocuments(text) {
 		l.addComputedAPIs(document)
 		l.addKinds(document)
 	}

@@ -8,10 +8,10 @@ import (
 	"maps"
 	"path"
 	"slices"
-	"sort"
 	"strings"
 	"sync"
 	"text/template"
+	"unicode"
 
 	"github.com/Masterminds/sprig/v3"
 	"helm.sh/helm/v4/pkg/chart/common"
@@ -19,7 +19,6 @@ import (
 	chart "helm.sh/helm/v4/pkg/chart/v2"
 	chartutil "helm.sh/helm/v4/pkg/chart/v2/util"
 	"helm.sh/helm/v4/pkg/engine"
-	releaseutil "helm.sh/helm/v4/pkg/release/v1/util"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -268,20 +267,29 @@ func isManifest(name string) bool {
 // documents splits and joins a template's output as Helm does, which is not quite as
 // YAML does, and drops the documents that hold only comments.
 func documents(text string) []byte {
-	split := releaseutil.SplitManifests(text)
-	keys := slices.Collect(maps.Keys(split))
-	sort.Sort(releaseutil.BySplitManifestsOrder(keys))
 	out := []byte{}
-	for _, key := range keys {
-		if !hasContent(split[key]) {
+	for _, document := range SplitDocuments(strings.TrimLeftFunc(text, unicode.IsSpace)) {
+		document = strings.TrimLeftFunc(document, unicode.IsSpace)
+		if !hasContent(document) {
 			continue
 		}
 		if len(out) > 0 {
 			out = append(out, "---\n"...)
 		}
-		out = append(append(out, split[key]...), '\n')
+		out = append(append(out, document...), '\n')
 	}
 	return out
+}
+
+// SplitDocuments cuts a text at each line that begins with "---", as Helm does. Its regular expression
+// takes longer on a chart's CRDs than the render.
+func SplitDocuments(text string) []string {
+	parts := strings.Split("\n"+text, "\n---")
+	for i := range len(parts) - 1 {
+		parts[i] += "\n"
+	}
+	parts[0] = parts[0][1:]
+	return parts
 }
 
 func hasContent(document string) bool {

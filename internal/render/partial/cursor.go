@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // cursor splits a text into documents, and finds the field of each line by its indentation.
@@ -61,6 +63,9 @@ type pendingLine struct {
 type takenBranch struct{ id, before string }
 
 func documents(t Text) []Document {
+	if text, ok := largeKnownText(t); ok {
+		return []Document{{Text: text}}
+	}
 	var drafts []*draft
 	c := &cursor{drafts: &drafts}
 	c.startDocument()
@@ -75,6 +80,30 @@ func documents(t Text) []Document {
 		}
 	}
 	return out
+}
+
+// largeText is a size that CRDs reach.
+const largeText = 16 << 10
+
+// largeKnownText joins an output without any hole or branch. Nothing in it is uncertain, so nobody
+// asks for its fields, and it can stay in one piece.
+func largeKnownText(t Text) (text string, ok bool) {
+	size := 0
+	for _, p := range t {
+		if p.kind != literal || p.invented || p.encoded != nil {
+			return "", false
+		}
+		size += len(p.text)
+	}
+	if size < largeText || !shortcut.Allowed() {
+		return "", false
+	}
+	var joined strings.Builder
+	joined.Grow(size)
+	for _, p := range t {
+		joined.WriteString(strings.ReplaceAll(p.text, noValue, ""))
+	}
+	return joined.String(), true
 }
 
 func (c *cursor) startDocument() {

@@ -13,7 +13,7 @@ var argoHeader = regexp.MustCompile(`(?m)^ *apiVersion: +argoproj\.io/v\w+[ \r]*
 // withoutOtherArgoKinds drops the apiVersion of each Rollout, Workflow, AppProject and the like.
 // They share their group with Application, and define no unit.
 func withoutOtherArgoKinds(text string) string {
-	if !strings.Contains(text, Application.Group) {
+	if !strings.Contains(text, Application.Group+"/v") {
 		return text
 	}
 	return argoHeader.ReplaceAllStringFunc(text, func(header string) string {

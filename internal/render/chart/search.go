@@ -1,0 +1,81 @@
+package chart
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// lineSearch is a regular expression whose every match has one of some words on its first line.
+// It tries only those lines. Charts carry megabytes of CRDs, on which package regexp needs seconds
+// for a pattern without a literal prefix.
+type lineSearch struct {
+	pattern string
+	words   []string
+	// anchored finds the pattern, as its first group, if that begins on the first line of a text.
+	anchored *regexp.Regexp
+	// atLineStart is true if the pattern begins only there.
+	atLineStart bool
+}
+
+func newLineSearch(pattern string, words ...string) *lineSearch {
+	s := &lineSearch{pattern: pattern, words: words, atLineStart: strings.HasPrefix(pattern, "(?m)^")}
+	skipped := `[^\n]*?`
+	if s.atLineStart {
+		skipped = ""
+	}
+	s.anchored = regexp.MustCompile(`\A` + skipped + `(` + pattern + `)`)
+	return s
+}
+
+// FindAllStringIndex gives the offsets of at most n matches, or of all if n is negative. Those of
+// a match's groups follow its own.
+func (s *lineSearch) FindAllStringIndex(text string, n int) (found [][]int) {
+	words := slices.DeleteFunc(slices.Clone(s.words), func(word string) bool { return !strings.Contains(text, word) })
+	if len(words) == 0 {
+		return nil
+	}
+	start, end, searched := 0, 0, 0
+	for line := range strings.Lines(text) {
+		start, end = end, end+len(line)
+		if !slices.ContainsFunc(words, func(word string) bool { return strings.Contains(line, word) }) {
+			continue
+		}
+		for from := max(start, searched); from < end && (from == start || !s.atLineStart); from = searched {
+			offsets := s.matchFrom(text, from)
+			if offsets == nil {
+				break
+			}
+			if found, searched = append(found, offsets), offsets[1]; len(found) == n {
+				return found
+			}
+		}
+	}
+	return found
+}
+
+func (s *lineSearch) matchFrom(text string, from int) []int {
+	offsets := s.anchored.FindStringSubmatchIndex(text[from:])
+	if offsets == nil {
+		return nil
+	}
+	for i := range offsets {
+		offsets[i] += from
+	}
+	return offsets[2:]
+}
+
+// FindAllStringSubmatch is that of package regexp, for a pattern without optional groups.
+func (s *lineSearch) FindAllStringSubmatch(text string, n int) (found [][]string) {
+	for _, offsets := range s.FindAllStringIndex(text, n) {
+		var groups []string
+		for pair := range slices.Chunk(offsets, 2) {
+			groups = append(groups, text[pair[0]:pair[1]])
+		}
+		found = append(found, groups)
+	}
+	return found
+}
+
+// MatchString reports whether the text has a match.
+func (s *lineSearch) MatchString(text string) bool { return len(s.FindAllStringIndex(text, 1)) > 0 }
