@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 )
 
 // ClusterAPI is the version of Cluster API that gives the verdicts.
@@ -44,6 +45,8 @@ type Input struct {
 	// Resize corrects Machines and Most of a pool whose written size may not be its real one,
 	// before the pool is taken for empty. It may be nil.
 	Resize func(*Rollout)
+	// Steps is the upgrade plan of a Cluster. It may be nil; then only the final version is checked.
+	Steps func(cluster *checks.Object) []plan.Step
 }
 
 // Kinds that the verdicts speak about or rest on.
@@ -150,7 +153,7 @@ func Rules() []Rule {
 	return []Rule{
 		refused, generatedRefused, applyOrder, unknownField, unknownKind,
 		templateEdited, sameContent, versionLowered, versionWithoutImage, plainSkew, neverMade, cannotScale, minorSkipped, raisedTogether, ownedByTopology, allPoolsAtOnce, onDelete, whilePaused, selectorChanged, replicasReset, defaultKept, definedTwice,
-		healthyRemediated, selectorOverwritten, argumentOrder,
+		healthyRemediated, selectorOverwritten, argumentOrder, removedFlag, imageVersion, kubernetesTooOld,
 	}
 }
 

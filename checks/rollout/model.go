@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -22,7 +23,13 @@ type model struct {
 	unchanged map[className]bool
 	// pools are all, plain those of them that no topology makes.
 	pools, plain []*pool
-	refusals     []refusal
+	// unjudged are pools of the base that get no verdict, although their new machines change.
+	unjudged []*pool
+	// noBase is true if the empty base only stands for a missing one.
+	noBase bool
+	// bootstrapper is the kubeadm bootstrap provider after the change, oldBootstrapper before it.
+	bootstrapper, oldBootstrapper install.Bootstrapper
+	refusals                      []refusal
 	// removals are refused, too, and leave everything as it is.
 	removals []refusal
 	orders   []order
@@ -59,12 +66,13 @@ type ownedKey struct {
 }
 
 func newModel(in Input) *model {
-	if in.Base == nil {
+	noBase := in.Base == nil
+	if noBase {
 		in.Base, in.Whole = checks.NewBuilder().Snapshot(), true
 	}
 	in.Base = asApplied(in.Base, in.New)
 	m := &model{
-		Input: in, types: names{}, before: newWorld(in.Base), after: newWorld(in.New, in.remaining()),
+		Input: in, noBase: noBase, types: names{}, before: newWorld(in.Base), after: newWorld(in.New, in.remaining()),
 		clusters: checks.FindClusters(in.Base.With(in.Removed...), in.New), children: children(in.Base), madeObjects: map[ownedKey]*checks.Object{}, unchanged: map[className]bool{}, rivals: checks.Rivals(in.New, in.Base, same),
 	}
 	m.index()
@@ -77,6 +85,8 @@ func newModel(in Input) *model {
 	m.addTopologies()
 	m.addPlain()
 	m.addAffectedMachinePools()
+	m.findBootstrappers()
+	m.addUnjudged()
 	for _, p := range m.pools {
 		m.complete(p)
 		if p.Empty() && p.Replaces() {
@@ -265,6 +275,9 @@ func (m *model) ambiguous(objects ...*checks.Object) (n checks.NotEvaluated, fou
 }
 
 func (m *model) addPool(p *pool) {
+	if !m.generated(p.new) {
+		m.readNewMachines(p)
+	}
 	m.pools, m.plain = append(m.pools, p), append(m.plain, p)
 	for _, r := range p.refused {
 		m.refusals = append(m.refusals, refusal{p.new, r})

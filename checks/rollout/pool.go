@@ -28,6 +28,7 @@ type pool struct {
 	renamed int
 	// reordered is set if only the order of kubeadm's arguments replaces the machines.
 	reordered orderRemedy
+	machines  newMachines
 
 	// For what a topology makes: the entry, and the observed object.
 	topology *topology

@@ -179,7 +179,7 @@ func (t *topology) follow(leader *topology) {
 func (p *pool) copyVerdict(from *pool) {
 	p.Kind, p.Rolls, p.How, p.Because, p.refused = from.Kind, from.Rolls, from.How, from.Because, from.refused
 	p.image, p.ByImage, p.Due, p.TemplateChanges = from.image, from.ByImage, from.Due, from.TemplateChanges
-	p.Hosted, p.reordered = from.Hosted, from.reordered
+	p.Hosted, p.reordered, p.machines = from.Hosted, from.reordered, from.machines
 }
 
 // speaksForTwins reports whether the verdict about a pool rests only on its generated

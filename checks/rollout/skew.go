@@ -13,7 +13,7 @@ import (
 var plainSkew = Rule{Meta: checks.Meta{
 	ID: "rollout/plain-skew", Severity: checks.Error,
 	Title:  "A pool and its control plane violate the version skew policy",
-	Why:    "A kubelet must not be newer than the API server, or more than three minor versions older. Without a topology the webhooks accept this, but the MachineSet preflight checks block every new Machine. If the control plane's own change is refused, its old version counts. AKS also refuses a pool that is only a patch ahead, which is a warning.",
+	Why:    "A kubelet must not be newer than the API server, or more than three minor versions older. Without a topology the webhooks accept this, but the MachineSet preflight checks block every new Machine. If the control plane's own change is refused, its old version counts. AKS also refuses a pool that is only a patch ahead, which is a warning; the version that its upgrade channel has reached counts. A ROSA pool must be between two minors below its control plane and the control plane's exact version.",
 	Fix:    "Upgrade the control plane first, then the pool.",
 	Source: "Kubernetes version skew policy; preflight checks of Cluster API " + ClusterAPI,
 	Fails:  update([]string{workers{version: "v1.33.0"}.yaml(), plane{}.yaml()}, []string{workers{}.yaml(), plane{}.yaml()}),
@@ -23,6 +23,9 @@ var plainSkew = Rule{Meta: checks.Meta{
 		out.Report(f)
 	}
 	if f, ok := m.patchAboveAKS(p); ok {
+		out.Report(f)
+	}
+	if f, ok := m.outsideROSARange(p); ok {
 		out.Report(f)
 	}
 })}
@@ -47,6 +50,10 @@ func (m *model) skewed(p *pool) (checks.Finding, bool) {
 	if p.old != nil && !m.moved(p.new) {
 		f.Severity = checks.Warning
 	}
+	if version.Skew(server, pool) < 0 && m.mayBeAhead(plane) {
+		f.Message += ", unless its upgrade channel has moved it on, which the base does not show"
+		f.Severity = checks.Warning
+	}
 	return f, true
 }
 
@@ -63,6 +70,9 @@ func (m *model) sides(p *pool) (pool, server version.Version) {
 		server = parse(c.Get("spec", "topology", "version"))
 	} else if plane := m.planeOf(p); plane != nil {
 		server = parse(versionOf(plane))
+		if upgraded := m.autoUpgraded(plane); !upgraded.IsZero() { // the channel upgrades the pools too
+			return notBelow(parse(versionOf(p.new)), upgraded), notBelow(server, upgraded)
+		}
 	}
 	return parse(versionOf(p.new)), server
 }

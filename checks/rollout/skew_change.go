@@ -29,11 +29,11 @@ var minorSkipped = Rule{Meta: checks.Meta{
 	if running := p.old.Get("status", "version"); !parse(running).IsZero() && version.Older(parse(running), parse(from), version.Plain) {
 		from = running
 	}
-	a, b := parse(from), parse(to)
+	a, b := notBelow(parse(from), m.autoUpgraded(p.new)), parse(to)
 	if a.IsZero() || b.IsZero() || !version.SameMajor(a, b) || version.Skew(b, a) < 2 {
 		return
 	}
-	out.Report(p.finding(to, fmt.Sprintf("%s goes from %s to %s: upgrade it to %d.%d first", p.title(), from.Text(), to.Text(), a.Major(), a.Minor()+1)))
+	out.Report(p.finding(to, fmt.Sprintf("%s goes from %s to %s: upgrade it to %d.%d first", p.title(), a, to.Text(), a.Major(), a.Minor()+1)))
 })}
 
 func hostedPlane(release string) string {

@@ -19,7 +19,7 @@ func (m *model) overtakes(p *pool, plane *checks.Object) (checks.Finding, bool) 
 	if oldPlane == nil || p.Rolls == Refused || p.Empty() || tooFar(pool, server) {
 		return checks.Finding{}, false
 	}
-	running := parse(versionOf(oldPlane))
+	running := notBelow(parse(versionOf(oldPlane)), m.autoUpgraded(plane))
 	if running.IsZero() || pool.IsZero() || version.Skew(running, pool) >= 0 {
 		return checks.Finding{}, false
 	}
@@ -47,11 +47,6 @@ func (m *model) patchAboveAKS(p *pool) (checks.Finding, bool) {
 		return checks.Finding{}, false
 	}
 	pool, server := m.sides(p)
-	if stored := m.before.find(plane.GroupKind(), plane.Namespace, plane.Name); stored != nil {
-		if upgraded := parse(stored.Get("status", "autoUpgradeVersion")); version.Newer(upgraded, server, version.CoreOnly) {
-			server = upgraded
-		}
-	}
 	if server.IsZero() || pool.MinorString() != server.MinorString() || pool.Patch() <= server.Patch() {
 		return checks.Finding{}, false
 	}
@@ -59,6 +54,35 @@ func (m *model) patchAboveAKS(p *pool) (checks.Finding, bool) {
 	f.Severity = checks.Warning // an upgrade channel may have moved the control plane on
 	f.Related = []checks.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(versionOf(plane)), Message: "the control plane"}}
 	return f, true
+}
+
+// autoUpgraded is the version to which an upgrade channel of AKS has taken a control plane,
+// zero if the base shows none.
+func (m *model) autoUpgraded(plane *checks.Object) version.Version {
+	stored := m.before.find(plane.GroupKind(), plane.Namespace, plane.Name)
+	if stored == nil {
+		return version.Version{}
+	}
+	return parse(stored.Find("status", "autoUpgradeVersion"))
+}
+
+// mayBeAhead reports whether an upgrade channel may have taken a control plane to a newer minor,
+// which only its status would show.
+func (m *model) mayBeAhead(plane *checks.Object) bool {
+	stored := m.before.find(plane.GroupKind(), plane.Namespace, plane.Name)
+	if stored == nil || stored.Find("status").Exists() {
+		return false
+	}
+	channel := stored.Find("spec", "autoUpgradeProfile", "upgradeChannel").Text()
+	return channel == "stable" || channel == "rapid"
+}
+
+// notBelow raises a known version to a floor, which may be zero.
+func notBelow(v, floor version.Version) version.Version {
+	if !v.IsZero() && version.Newer(floor, v, version.CoreOnly) {
+		return floor
+	}
+	return v
 }
 
 func poolInfrastructure(p *pool) string {

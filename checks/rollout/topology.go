@@ -115,6 +115,7 @@ func (t *topology) judge() {
 		t.decide(p)
 		decided[p.key] = p
 	}
+	t.readNewMachines()
 	t.remove()
 	t.before.desired, t.after.desired, t.tries = nil, nil, nil // large, and done with
 	t.before.twins, t.after.twins, t.unknown, t.runs = nil, nil, nil, nil

@@ -17,17 +17,17 @@ var versionWithoutImage = Rule{Meta: checks.Meta{
 	Fails:  update([]string{scaleSet("v1.32.4", "node:1.32.1")}, []string{scaleSet("v1.32.1", "node:1.32.1")}),
 	Passes: update([]string{scaleSet("v1.32.4", "node:1.32.4")}, []string{scaleSet("v1.32.1", "node:1.32.1")}),
 }, Check: eachPool(func(m *model, p *pool, out *checks.Sink) {
-	if p.image == "" || len(p.Because) > 0 {
+	if !p.keepsImage() {
 		return
 	}
-	v := versionOf(p.new)
-	if p.topology != nil {
-		v = p.new.Get("spec", "topology", "version")
-	}
+	v := p.versionField()
 	f := p.finding(v, fmt.Sprintf("%s changes to %s, but its instances keep the image set in %s: none is replaced", p.title(), v.Text(), p.image))
 	f.Fix = &checks.Fix{Description: "change the image together with the version"}
 	out.Report(f)
 })}
+
+// keepsImage reports whether a new version replaces nothing because the pool names its image.
+func (p *pool) keepsImage() bool { return p.image != "" && len(p.Because) == 0 }
 
 // scaleSet is a MachinePool on Azure, with its infrastructure.
 func scaleSet(version, image string) string {

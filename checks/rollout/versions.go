@@ -71,7 +71,13 @@ func (v *view) version(key madeKey) string {
 	return cmp.Or(v.versions[key.String()], topologyVersion(v.cluster))
 }
 
-func (k madeKey) String() string { return k.kind + "/" + k.pool }
+// String is the key of the versions that the engine takes.
+func (k madeKey) String() string {
+	if k.pool == "" {
+		return "ControlPlane"
+	}
+	return k.kind + "/" + k.pool
+}
 
 // running is the version that the observed object of a pool asks for.
 func (t *topology) running(key madeKey) string {

@@ -50,6 +50,8 @@ type Change struct {
 	inventory    *inventory
 	// release is the oldest Cluster API that may see the change.
 	release install.Release
+	// newestRelease differs from release if the change upgrades Cluster API.
+	newestRelease install.Release
 
 	// first is a change that is the same but for names, and twins are its manifests with
 	// those of this one; nil for a change that is judged itself.

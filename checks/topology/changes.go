@@ -28,7 +28,7 @@ func Changes(in Input) []*Change {
 		in.New = checks.NewBuilder().Snapshot()
 	}
 	m := &matcher{Input: in, inventory: newInventory(in.Base, in.Live), first: map[string]*Change{}, classes: map[*checks.Object]*Class{}}
-	m.release, _ = install.CoreReleases(in.Base, in.New)
+	m.release, m.newestRelease = install.CoreReleases(in.Base, in.New)
 	var out []*Change
 	for _, o := range in.New.List(clusterKind, "") {
 		if c := m.change(o, baseCluster(in, o)); c != nil {
@@ -71,7 +71,7 @@ func (m *matcher) newChange(o, old *checks.Object) *Change {
 	if len(o.Duplicates) > 0 || (old != nil && len(old.Duplicates) > 0) {
 		return nil
 	}
-	c := &Change{Settings: m.Settings, Kind: Create, New: newCluster(o), live: m.Live, inventory: m.inventory, release: m.release}
+	c := &Change{Settings: m.Settings, Kind: Create, New: newCluster(o), live: m.Live, inventory: m.inventory, release: m.release, newestRelease: m.newestRelease}
 	if old != nil && !c.compareWith(c.New.before(old)) {
 		return nil
 	}

@@ -16,7 +16,7 @@ import (
 type matcher struct {
 	Input
 	*inventory
-	release install.Release
+	release, newestRelease install.Release
 	// first are the changes that others can follow, by their marks.
 	first map[string]*Change
 	mark  []byte

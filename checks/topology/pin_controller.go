@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 )
@@ -100,10 +99,10 @@ const fieldNotServedID = "pin/field-not-served"
 
 var pinNotImplemented = Rule{Meta: checks.Meta{
 	ID: "pin/not-implemented", Severity: checks.Warning,
-	Title: "Cluster API accepts a pin but may ignore it",
+	Title: "Cluster API accepts a pin but ignores it",
 	Why: "v1.15.0-rc.0 has the version field of workers and validates it, but its controller does not read it: the verdict upgrades a pinned pool with its Cluster. " +
-		"For later v1.15 releases that is not known, and the verdict shows the pool as held.",
-	Fix:    "Hold the pool with the annotation " + deferAnnotation + " instead, or try the pin on a test cluster first.",
+		"All of v1.15 counts like that candidate until a release is shown to hold pins.",
+	Fix:    "Hold the pool with the annotation " + deferAnnotation + " instead.",
 	Source: "Cluster API migration guide v1.14 to v1.15, at 0d4c4611; release notes of v1.15.0-rc.0",
 	Fails:  update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), coreProviderYAML("v1.15.0-rc.0")),
 	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0"), coreProviderYAML("v1.15.0-rc.0")),
@@ -112,12 +111,6 @@ var pinNotImplemented = Rule{Meta: checks.Meta{
 		if fate, clause := c.fateOf(p); fate == pinIgnored {
 			out.Report(fix(c.findPin(p, "%s: %s follows the topology version despite its pin", clause, p), "%s", c.insteadOfPin(p)))
 		}
-	}
-	if c.Kind == Unchanged || c.release.Version.MinorString() != version.MinorOf(1, 15) {
-		return
-	}
-	for _, p := range lists.Filter(c.Pools, func(p *Pool) bool { return !p.pin.IsZero() }) {
-		out.Report(c.findPin(p, "Cluster API v1.15 (according to %s) may accept the pin of %s and still upgrade the pool with the Cluster", c.release.Basis, p))
 	}
 }}
 

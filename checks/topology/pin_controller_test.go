@@ -48,7 +48,7 @@ func TestEvidenceDecidesWhetherPinsHold(t *testing.T) {
 		"v1.14, whatever the CRD has": {profile: CAEP, base: []string{coreProviderYAML("v1.14.4"), withField}, finding: ignored},
 		"upgraded in the same change": {profile: CAEP, base: []string{coreProviderYAML("v1.14.4")}, input: []string{coreProviderYAML("v1.16.0")}, finding: dropped},
 		"the candidate":               {profile: CAEP, base: []string{coreProviderYAML("v1.15.0-rc.0"), withField}, finding: ignored},
-		"a later v1.15":               {profile: CAEP, base: []string{coreProviderYAML("v1.15.0")}, finding: ignored, holds: true},
+		"a later v1.15":               {profile: CAEP, base: []string{coreProviderYAML("v1.15.0")}, finding: ignored},
 		"v1.16":                       {profile: CAEP, base: []string{coreProviderYAML("v1.16.0")}, holds: true},
 		"released":                    {profile: Released, finding: dropped},
 		"released, with the field":    {profile: Released, base: []string{withField}, finding: ignored},

@@ -46,7 +46,9 @@ func (c *Change) planning() plan.Input {
 		Concurrency: c.concurrency(),
 	}
 	in.ControlPlane, in.ControlPlaneAssumed = c.present()
-	if c.class != nil {
+	if c.newestRelease.LacksChains() {
+		in.ClassKnown = true // whatever it lists, that release ignores
+	} else if c.class != nil {
 		in.ClassKnown, in.ClassVersions, in.Extension = true, c.class.parsed(), c.class.extension
 	}
 	in.Pools = make([]plan.Pool, 0, len(c.Pools))

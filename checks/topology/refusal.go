@@ -59,6 +59,9 @@ func (c *Change) overCeiling() *refusal {
 		return nil
 	case c.class == nil && !version.SameMajor(c.From(), c.To()):
 		return &refusal{rule: ceilingID, text: fmt.Sprintf("%s has a different major version than %s, and major upgrades are not supported", c.To(), c.From())}
+	case c.newestRelease.LacksChains():
+		return &refusal{rule: ceilingID, text: fmt.Sprintf(
+			"%s is more than one minor above %s, and %s has no chained upgrades: they need v1.12", c.To(), c.From(), c.newestRelease)}
 	case c.class == nil, len(c.class.versions) > 0, c.class.extension:
 		return nil
 	}

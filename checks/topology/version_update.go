@@ -18,12 +18,16 @@ var versionDowngrade = Rule{Meta: checks.Meta{
 var versionCeiling = Rule{Meta: checks.Meta{
 	ID: ceilingID, Severity: checks.Error,
 	Title:  "The topology version skips a minor",
-	Why:    "A control plane goes up one minor at a time. Without kubernetesVersions in the ClusterClass, and without an upgrade plan extension, one change can reach the next minor only; a pre-release counts as its release.",
+	Why:    "A control plane goes up one minor at a time. Without kubernetesVersions in the ClusterClass, and without an upgrade plan extension, one change can reach the next minor only; a pre-release counts as its release. Both need Cluster API v1.12.",
 	Fix:    "Upgrade to the next minor first, or list kubernetesVersions in the ClusterClass for a chained upgrade.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 	Passes: update(cluster("v1.32.99", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 }, Check: func(c *Change, out *checks.Sink) {
+	if c.newestRelease.LacksChains() {
+		reportRefusals(ceilingID, "upgrade to the next minor first, or upgrade Cluster API to v1.12 or later")(c, out)
+		return
+	}
 	if c.bumps() && c.class == nil && c.beyondNextMinor() {
 		c.skipClass(out)
 	}

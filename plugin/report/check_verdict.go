@@ -72,7 +72,9 @@ func (d *Check) effects(m impact, describe func([]rollout.Rollout) string) strin
 		}
 	}
 	add("deletes ", deleted)
-	add("rolls ", rollout.Yes)
+	if rolling := m[rollout.Yes]; len(rolling) > 0 {
+		parts = append(parts, joined(", but ", "rolls "+describe(rolling)+d.replacements(rolling), d.startFailure()))
+	}
 	unknown := d.unknowns(m)
 	if len(parts) == 0 && unknown == "" && len(m[later]) > 0 {
 		parts = append(parts, "nothing rolls now")

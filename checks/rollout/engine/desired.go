@@ -82,7 +82,7 @@ type noWorkloads struct{ clustercache.ClusterCache }
 // Desired computes what a Cluster makes of the class, as for one that is created
 // now, so that nothing depends on how far a rollout is. Versions holds the
 // pools that do not follow the topology's version ("MachineDeployment/md-0"), and
-// theirs.
+// theirs. "ControlPlane" is the version of a control plane in the middle of a chained upgrade.
 func (b *Blueprint) Desired(cluster Object, versions map[string]string) (*Desired, []Refusal, error) {
 	defaulted, refused, err := b.Default(cluster)
 	if defaulted == nil {
@@ -209,7 +209,11 @@ func generate(s *scope.Scope, versions map[string]string) (*scope.ClusterState, 
 	if err != nil {
 		return nil, err
 	}
-	return generator.Generate(quiet(), s)
+	state, err := generator.Generate(quiet(), s)
+	if version, underWay := versions["ControlPlane"]; underWay && err == nil {
+		err = unstructured.SetNestedField(state.ControlPlane.Object.Object, version, "spec", "version")
+	}
+	return state, err
 }
 
 // hold keeps pools at their version, as the annotation does for deferred ones.

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
@@ -20,6 +21,8 @@ type Edit struct {
 	Release []string
 	// Create is true for a cluster that does not exist yet.
 	Create bool
+	// hold names the pools that get their defer and hold annotations, or get them back.
+	hold []string
 }
 
 // Choice is a version, or any patch of its minor when only that matters.
@@ -75,7 +78,35 @@ func NextEdits(in Input, settled bool) []Edit {
 	if !ok {
 		return nil
 	}
-	return append(out, edits...)
+	return append(out, w.catchUp(edits)...)
+}
+
+// catchUp lets the pools that are to be held follow every new version but the last. Admission
+// refuses a version while a deferred pool is behind.
+func (w *walk) catchUp(edits []Edit) []Edit {
+	var steps []*Edit
+	for i := range edits {
+		if !edits[i].Version.IsZero() {
+			steps = append(steps, &edits[i])
+		}
+	}
+	if len(steps) < 2 {
+		return edits
+	}
+	first, last, released := steps[0], steps[len(steps)-1], w.deferred()
+	for i := range w.in.Pools {
+		p := &w.in.Pools[i]
+		if !p.follows() {
+			continue
+		}
+		if p.WasBack && !slices.Contains(released, p.String()) {
+			first.Release = append(first.Release, p.String())
+		}
+		if p.Back {
+			last.hold = append(last.hold, p.String())
+		}
+	}
+	return edits
 }
 
 // createEdit lifts pins that are too low, and lowers pins that are too high.
@@ -167,6 +198,9 @@ func (e Edit) String() string {
 	}
 	if len(e.Release) > 0 {
 		parts = append(parts, "remove the annotations that defer "+enumerate(e.Release))
+	}
+	if len(e.hold) > 0 {
+		parts = append(parts, "defer "+enumerate(e.hold)+" only in this step")
 	}
 	for _, p := range e.Pins {
 		parts = append(parts, p.String())

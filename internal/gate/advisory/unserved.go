@@ -1,6 +1,7 @@
 package advisory
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
@@ -72,9 +74,53 @@ func appliedAs(o *checks.Object, apiVersion string) bool {
 	})
 }
 
+// Unserved reports the manifests whose API version a controller has stopped serving before the
+// change. Assess reports those that an upgrade strands. The base may be nil.
+func Unserved(base, desired *checks.Snapshot) checks.Result {
+	var before []*checks.Object
+	if base != nil {
+		before = base.All()
+	}
+	var out checks.Result
+	for _, c := range provider.Controllers() {
+		if len(c.Removals) == 0 {
+			continue
+		}
+		old, running := Running(c, before), Running(c, desired.All())
+		if running = cmp.Or(running, old); running == nil {
+			continue
+		}
+		for _, removal := range c.Removals {
+			if removed(running, removal) && (old == nil || removed(old, removal)) {
+				out.Findings = append(out.Findings, unservedManifests(desired, running, removal)...)
+			}
+		}
+	}
+	return out
+}
+
+func removed(in *install.Installation, r *provider.Removal) bool {
+	return !in.Version.IsZero() && !version.Older(in.Version, version.Read(r.In), version.CoreOnly)
+}
+
+func unservedManifests(desired *checks.Snapshot, running *install.Installation, r *provider.Removal) []checks.Finding {
+	var out []checks.Finding
+	for _, o := range desired.All() {
+		if o.APIVersion != r.APIVersion || !r.Covers(o.Kind) {
+			continue
+		}
+		f := unserved.Finding(fmt.Sprintf("%s %s cannot be applied: %s runs %s (according to %s %s), which is announced not to serve %s",
+			o.Kind, o.Name, running.Controller.Name, running.Version, running.Object.Kind, running.Object.Name, r.APIVersion))
+		f.Object, f.Field, f.Position = o.Ref(), "apiVersion", o.At(o.Get("apiVersion"))
+		f.Fix = &checks.Fix{Description: "migrate it to " + r.Use}
+		out = append(out, *f)
+	}
+	return out
+}
+
 var unserved = checks.Rule[Assessment]{Meta: checks.Meta{
 	ID: "rollout/api-version-removed", Severity: checks.Warning,
-	Title: "An upgrade stops serving the API version of manifests",
+	Title: "Cluster API stops serving the API version of manifests",
 	Why: "Cluster API has announced that v1.16 stops serving v1beta1. Stored objects keep running, but a manifest of that version can no longer be applied, " +
 		"so every sync that contains one fails. For a stored object, its last-applied annotation and its field managers tell the version of the manifest.",
 	Fix:    "Migrate the manifests to v1beta2 in an earlier change, and use `check` to confirm that the migration rolls nothing.",

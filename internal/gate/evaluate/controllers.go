@@ -16,6 +16,9 @@ import (
 
 // applyControllerChanges adds what an upgraded controller does to pools that may not change themselves.
 func (s *scope) applyControllerChanges() {
+	if s.runs("topology") {
+		s.Merge(s.selected(advisory.Unserved(s.base, s.desired), s.desired))
+	}
 	if s.base == nil || !s.runs("topology") && !s.runs("nodepool") {
 		return
 	}

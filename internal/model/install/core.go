@@ -18,8 +18,10 @@ var (
 
 	// firstWithPinField is the first release whose API has worker version pins.
 	firstWithPinField = version.Read("v1.15.0")
-	// lastIgnoringPins is the newest release whose controller is known to ignore them.
-	lastIgnoringPins = version.Read("v1.15.0-rc.0")
+	// firstThatMayHoldPins follows the minors whose controller is taken to ignore them.
+	firstThatMayHoldPins = version.Read("v1.16.0")
+	// firstWithChains is the first release with chained upgrades.
+	firstWithChains = version.Read("v1.12.0")
 )
 
 // Release is the version of Cluster API's core controller, and the object that shows it.
@@ -36,13 +38,17 @@ func (r Release) String() string {
 }
 
 // LacksPinField reports whether the release is known to refuse or drop a worker version pin.
-func (r Release) LacksPinField() bool {
-	return !r.Version.IsZero() && version.Older(r.Version, firstWithPinField, version.CoreOnly)
-}
+func (r Release) LacksPinField() bool { return r.precedes(firstWithPinField) }
 
 // HoldsNoPin reports whether the release is known to upgrade a pinned pool with its Cluster.
-func (r Release) HoldsNoPin() bool {
-	return !r.Version.IsZero() && !version.Newer(r.Version, lastIgnoringPins, version.Plain)
+func (r Release) HoldsNoPin() bool { return r.precedes(firstThatMayHoldPins) }
+
+// LacksChains reports whether the release is known to refuse a version that skips a minor,
+// whatever the ClusterClass says.
+func (r Release) LacksChains() bool { return r.precedes(firstWithChains) }
+
+func (r Release) precedes(first version.Version) bool {
+	return !r.Version.IsZero() && version.Older(r.Version, first, version.CoreOnly)
 }
 
 // CoreReleases finds the oldest and the newest release that the sides of a change show.

@@ -47,9 +47,9 @@ func TestCoreRelease(t *testing.T) {
 		{deployment("capv-controller-manager", "capv:v1.14.0"), "", false, false},
 		{checks.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: v1.14.2\n"), "v1.14.2", true, true},
 		{checks.ExampleObject("turtles-capi.cattle.io/v1alpha1", "CAPIProvider", "capi", "spec: {type: core, version: v1.9.5}\n"), "v1.9.5", true, true},
-		{coreProvider("spec: {version: v1.15.0-rc.1}"), "v1.15.0-rc.1", false, false},
+		{coreProvider("spec: {version: v1.15.0-rc.1}"), "v1.15.0-rc.1", false, true},
 		{coreProvider("status: {installedVersion: v1.14.4}"), "v1.14.4", true, true},
-		{crd(schema), "v1.15.0", false, false},
+		{crd(schema), "v1.15.0", false, true},
 		{crd("{}"), "", false, false},
 	} {
 		got, _ := CoreReleases(snapshot(t, v.manifest))

@@ -35,7 +35,7 @@ func (k *Kind) admit(old, changed Object, refused []Check) Admission {
 	name := text(changed, "metadata.name")
 	for _, c := range refused {
 		// If the base fails the same check, the installed release does not have it.
-		if c.fires(variables{self: self, oldSelf: oldSelf, name: name}) && (old == nil || !c.fires(variables{self: oldSelf, oldSelf: oldSelf, name: name})) {
+		if c.fires(variables{self: self, oldSelf: oldSelf, cluster: old, name: name}) && (old == nil || !c.fires(variables{self: oldSelf, oldSelf: oldSelf, name: name})) {
 			out.Refusals = append(out.Refusals, Refusal{k.root() + "." + c.Field, c.Message})
 		}
 	}

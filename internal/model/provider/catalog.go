@@ -4,6 +4,7 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -25,6 +26,7 @@ type catalog struct {
 	contracts    map[Role]*Kind
 	kinds        map[groupKind]*Kind
 	templateRefs [][]string
+	imageNames   map[string][]string
 }
 
 var builtin = sync.OnceValue(func() *catalog {
@@ -37,6 +39,7 @@ var builtin = sync.OnceValue(func() *catalog {
 
 func load(fsys fs.FS) (*catalog, error) {
 	c := &catalog{contracts: map[Role]*Kind{}, kinds: map[groupKind]*Kind{}, templateRefs: [][]string{split("spec." + templateRef)}}
+	c.imageNames = map[string][]string{}
 	names, err := fs.Glob(fsys, "data/*.yaml")
 	if err != nil {
 		return nil, err
@@ -53,6 +56,7 @@ func load(fsys fs.FS) (*catalog, error) {
 			return nil, err
 		}
 		c.providers = append(c.providers, p)
+		maps.Copy(c.imageNames, p.ImageNames)
 		for _, k := range p.Kinds {
 			k.since = p.Since
 			if err := c.add(k); err != nil {

@@ -15,6 +15,7 @@ import (
 // Condition is a CEL expression. As in a CRD, self and oldSelf are the two sides,
 // here after conversion and defaulting; on create they are equal. For a pool, cluster
 // is the whole object of [State.Cluster] in the base, empty when it is not known.
+// In Refused, it is the whole object itself in the base.
 // name is the object's name. minor(v) and newer(a, b) read versions. An advisory has
 // the variables of [Subject] instead.
 type Condition struct {

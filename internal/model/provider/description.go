@@ -16,6 +16,9 @@ type Provider struct {
 	// Older objects are evaluated by the Cluster API contract alone, and never refused.
 	Since string  `json:"since"`
 	Kinds []*Kind `json:"kinds"`
+	// ImageNames lists, by kind, the fields whose text names the image of a machine. A field may
+	// be a list of texts, and have one "*" for the items of a list. The kind needs no description.
+	ImageNames map[string][]string `json:"imageNames"`
 }
 
 // Source is the upstream code that a description was read from.

@@ -45,6 +45,9 @@ func Markdown() []byte {
 		if p.Since != "" {
 			fmt.Fprintf(&b, "\nAPI versions before %s are evaluated by the contract alone, and never refused.\n", p.Since)
 		}
+		for _, kind := range slices.Sorted(maps.Keys(p.ImageNames)) {
+			fmt.Fprintf(&b, "\nThe [image name](rules/rollout/image-version.md) of %s is in %s.\n", kind, code(p.ImageNames[kind]...))
+		}
 		for _, k := range p.Kinds {
 			k.document(&b)
 		}

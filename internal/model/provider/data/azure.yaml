@@ -5,6 +5,10 @@ sources:
   files: [azure/scope/machinepoolmachine.go, azure/services/agentpools/spec.go, azure/services/scalesets/spec.go,
     pkg/mutators, internal/api, internal/webhooks]
 since: v1beta1
+imageNames:
+  AzureMachineTemplate: [image.id, image.computeGallery.name, image.computeGallery.version, image.sharedGallery.name, image.marketplace.sku]
+  AzureMachinePool: [template.image.id, template.image.computeGallery.name, template.image.computeGallery.version,
+    template.image.sharedGallery.name, template.image.marketplace.sku]
 kinds:
 - kind: AzureMachinePool
   group: infrastructure
@@ -109,6 +113,9 @@ kinds:
   - field: version
     when: newer(oldSelf.version, self.version)
     message: cannot be lowered
+  - field: version
+    when: newer(self.version, oldSelf.version) && newer(cluster.status.autoUpgradeVersion, self.version)
+    message: cannot be below status.autoUpgradeVersion, which the upgrade channel has reached
   - field: networkPluginMode
     when: self.networkPluginMode == "overlay" && !has(oldSelf.networkPluginMode) && has(oldSelf.networkPolicy)
     message: cannot become overlay when networkPolicy is set

@@ -1,6 +1,11 @@
 name: Docker
 sources:
 - {repository: kubernetes-sigs/cluster-api, revision: ae7ff047db, files: [test/infrastructure/docker]}
+imageNames:
+  DockerMachineTemplate: [customImage]
+  DockerMachinePool: [template.customImage]
+  DevMachineTemplate: [backend.docker.customImage]
+  DevMachinePool: [backend.docker.customImage]
 kinds:
 - kind: DockerMachinePool
   group: infrastructure

@@ -4,6 +4,9 @@ sources:
   revision: 5e0bb3b2
   files: [cloud/services/container/nodepools/reconcile.go, cloud/services/container/clusters/reconcile.go, exp/webhooks, webhooks]
 since: v1beta1
+imageNames:
+  GCPMachineTemplate: [image, imageFamily]
+  GCPMachinePool: [image, imageFamily]
 kinds:
 - kind: GCPMachinePool
   group: infrastructure

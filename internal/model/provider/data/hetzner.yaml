@@ -1,6 +1,9 @@
 name: Hetzner
 sources:
 - {repository: syself/cluster-api-provider-hetzner, revision: 1c4fe745f, files: [pkg/webhook, config/crd]}
+imageNames:
+  HCloudMachineTemplate: [imageName]
+  HetznerBareMetalMachineTemplate: [installImage.image.name, installImage.image.url, installImage.image.path]
 kinds:
 - kind: HCloudMachineTemplate
   group: infrastructure

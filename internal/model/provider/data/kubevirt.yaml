@@ -1,6 +1,11 @@
 name: KubeVirt
 sources:
 - {repository: kubernetes-sigs/cluster-api-provider-kubevirt, revision: 0eadfed, files: [pkg/webhookhandler, config/crd]}
+imageNames:
+  KubevirtMachineTemplate: [virtualMachineTemplate.spec.template.spec.volumes.*.containerDisk.image,
+    virtualMachineTemplate.spec.dataVolumeTemplates.*.spec.source.http.url,
+    virtualMachineTemplate.spec.dataVolumeTemplates.*.spec.source.pvc.name,
+    virtualMachineTemplate.spec.dataVolumeTemplates.*.spec.source.registry.url]
 kinds:
 - kind: KubevirtMachineTemplate
   group: infrastructure

@@ -2,6 +2,8 @@ name: Metal3
 sources:
 - {repository: metal3-io/cluster-api-provider-metal3, revision: 2f6d76b8, files: [internal/webhooks/v1beta2]}
 since: v1beta1
+imageNames:
+  Metal3MachineTemplate: [image.url]
 kinds:
 - kind: Metal3MachineTemplate
   group: infrastructure

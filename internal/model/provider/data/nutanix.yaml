@@ -1,6 +1,8 @@
 name: Nutanix
 sources:
 - {repository: nutanix-cloud-native/cluster-api-provider-nutanix, revision: 946f0db3, files: [config/crd]}
+imageNames:
+  NutanixMachineTemplate: [image.name]
 kinds:
 - kind: NutanixMachineTemplate
   group: infrastructure

@@ -2,6 +2,8 @@ name: OpenStack
 sources:
 - {repository: kubernetes-sigs/cluster-api-provider-openstack, revision: e52de58ab, files: [pkg/webhooks, config/crd]}
 since: v1beta1
+imageNames:
+  OpenStackMachineTemplate: [image, image.filter.name]
 kinds:
 - kind: OpenStackCluster
   group: infrastructure

@@ -1,6 +1,8 @@
 name: Proxmox
 sources:
 - {repository: ionos-cloud/cluster-api-provider-proxmox, revision: 38e3ded, files: [internal/webhook, config/crd]}
+imageNames:
+  ProxmoxMachineTemplate: [templateSelector.matchTags]
 kinds:
 - kind: ProxmoxMachineTemplate
   group: infrastructure

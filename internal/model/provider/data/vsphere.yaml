@@ -2,6 +2,8 @@ name: vSphere
 sources:
 - {repository: kubernetes-sigs/cluster-api-provider-vsphere, revision: 111a1ba9b, files: [internal/webhooks]}
 since: v1beta1
+imageNames:
+  VSphereMachineTemplate: [template, imageName]
 kinds:
 - kind: VSphereClusterTemplate
   group: infrastructure

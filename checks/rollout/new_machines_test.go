@@ -1,0 +1,164 @@
+package rollout
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+)
+
+func kubeletFlag(section, name string) string {
+	return "{" + section + ": {nodeRegistration: {kubeletExtraArgs: [{name: " + name + ", value: x}]}}}"
+}
+
+func bootstrapTemplate(spec string) string {
+	return checks.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfigTemplate", "prod-md-0", "spec:\n  template:\n    spec: "+spec+"\n")
+}
+
+func TestRemovedFlagsOfPlainPools(t *testing.T) {
+	const gate, harmless = "{clusterConfiguration: {featureGates: {EtcdLearnerMode: true}}}", "{format: cloud-config}"
+	at := func(release, config string) []string { return []string{plane{version: release, config: config}.yaml()} }
+	old, next := workers{version: "v1.34.1"}.yaml(), workers{version: "v1.35.0"}.yaml()
+	stale, clean := bootstrapTemplate(kubeletFlag("joinConfiguration", "pod-infra-container-image")), bootstrapTemplate(harmless)
+	onInit := kubeletFlag("initConfiguration", "cloud-config")
+	asMap := strings.NewReplacer("v1beta2", "v1beta1", "[{name: pod-infra-container-image, value: x}]", "{pod-infra-container-image: x}").Replace(stale)
+	for name, test := range map[string]struct {
+		changed, base []string
+		want          string
+	}{
+		"an upgrade":                  {at("v1.33.4", cloudProviderFlag), at("v1.32.1", cloudProviderFlag), "^error .*--cloud-provider since v1.33; remove it[^\n]*$"},
+		"the flag is added":           {at("v1.33.4", cloudProviderFlag), at("v1.33.4", harmless), "^error"},
+		"the flag goes in time":       {at("v1.33.4", harmless), at("v1.32.1", cloudProviderFlag), "^$"},
+		"the base has it too":         {at("v1.34.1", cloudProviderFlag), at("v1.33.4", cloudProviderFlag), "^warning"},
+		"beyond the table":            {at("v1.99.1", cloudProviderFlag), at("v1.98.1", cloudProviderFlag), "^$"},
+		"joining skips kubeadm gates": {at("v1.33.4", gate), at("v1.32.1", gate), "^warning `kubeadm init` fails"},
+		"and initConfiguration":       {at("v1.34.1", onInit), at("v1.33.4", onInit), "^warning `kubeadm init` fails"},
+		"workers":                     {[]string{next, stale}, []string{old, stale}, "^error .*in KubeadmConfigTemplate prod-md-0, set the sandbox image"},
+		"v1beta1":                     {[]string{next, asMap}, []string{old, asMap}, "^error"},
+		"only the template is given":  {[]string{stale}, []string{next, clean}, "^error"},
+		"the base lacks the template": {[]string{next, stale}, []string{old}, "^error"},
+		"and may have had the flag":   {[]string{next, stale}, []string{next}, "^warning"},
+		"the base lacks the pool":     {[]string{next, stale}, []string{clean}, "^warning"},
+		"workers have no API server":  {[]string{next, bootstrapTemplate(cloudProviderFlag)}, []string{old, bootstrapTemplate(cloudProviderFlag)}, "^$"},
+	} {
+		assert.Regexp(t, test.want, findingsOf(t, removedFlag, test.changed, test.base), name)
+	}
+}
+
+func ofRule(rule Rule, in Input) []checks.Finding {
+	in.Now, in.Selects = now, func(*checks.Object) bool { return true }
+	_, result := Evaluate(in)
+	return lists.Filter(result.Findings, func(f checks.Finding) bool { return f.Rule == rule.ID })
+}
+
+func TestANewPoolIsAnErrorOnlyWithABase(t *testing.T) {
+	changed := snapshot(t, plane{version: "v1.33.4", config: "{clusterConfiguration: {featureGates: {EtcdLearnerMode: true}}}"}.yaml())
+	for severity, base := range map[checks.Severity]*checks.Snapshot{checks.Error: snapshot(t), checks.Warning: nil} {
+		found := ofRule(removedFlag, Input{New: changed, Base: base, Whole: true})
+		require.Len(t, found, 1)
+		assert.Equal(t, severity, found[0].Severity)
+		assert.Equal(t, "spec.kubeadmConfigSpec.clusterConfiguration.featureGates.EtcdLearnerMode", found[0].Field)
+	}
+}
+
+func TestAVersionBeyondTheTablesIsNotEvaluated(t *testing.T) {
+	for base, want := range map[string]int{"v1.98.1": 1, "v1.99.1": 0} {
+		_, result := evaluate(t, []string{plane{version: "v1.99.1", config: cloudProviderFlag}.yaml()}, []string{plane{version: base, config: cloudProviderFlag}.yaml()})
+		assert.Len(t, lists.Filter(result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "kubernetes-version" }), want, base)
+	}
+}
+
+// classWithFlag gives the API server --cloud-provider while a condition holds.
+func classWithFlag(condition string) string {
+	return strings.Replace(classes, "  patches:\n", `  patches:
+  - name: cloud provider
+    enabledIf: '{{ `+condition+` }}'
+    definitions:
+    - selector:
+        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+        kind: KubeadmControlPlaneTemplate
+        matchResources: {controlPlane: true}
+      jsonPatches:
+      - {op: add, path: /spec/template/spec/kubeadmConfigSpec, value: `+cloudProviderFlag+`}
+`, 1)
+}
+
+func TestRemovedFlagsInPatchesAndSteps(t *testing.T) {
+	steps := func(*checks.Object) []plan.Step {
+		return []plan.Step{{Target: plan.ControlPlane, To: "v1.33.4"}, {Target: plan.ControlPlane, To: "v1.34.1"}}
+	}
+	for condition, want := range map[string]string{
+		`semverCompare "<v1.33.0" .builtin.controlPlane.version`:     "^$",
+		`semverCompare "<v1.34.0" .builtin.controlPlane.version`:     "^error new machines of the control plane at v1.33.4, a step of the upgrade, .* in ClusterClass general",
+		`semverCompare "<v1.34.0" .builtin.cluster.topology.version`: "^$", // already the final one
+		"true": "^error [^\n]* at v1.33.4[^\n]*$",
+	} {
+		class := classWithFlag(condition)
+		found := ofRule(removedFlag, Input{
+			New: snapshot(t, documents(cluster{version: "v1.34.1"}.yaml(), class)...), Base: snapshot(t, documents(cluster{}.yaml(), class)...), Steps: steps,
+		})
+		assert.Regexp(t, want, strings.Join(lists.Map(found, func(f checks.Finding) string { return string(f.Severity) + " " + f.Message }), "\n"), condition)
+	}
+}
+
+func TestClustersThatShareAVerdictShareItsFindings(t *testing.T) {
+	one := cluster{version: "v1.33.4"}.yaml()
+	other := strings.Replace(one, "name: prod", "name: test", 1)
+	for name, in := range map[string]Input{
+		"new Clusters":    {New: snapshot(t, documents(one, other, classWithFlag("true"))...)},
+		"an edited class": {New: snapshot(t, documents(classWithFlag("true"))...), Base: snapshot(t, documents(one, other, classWithFlag("false"))...)},
+	} {
+		assert.ElementsMatch(t, []string{"prod", "test"}, lists.Map(ofRule(removedFlag, in), func(f checks.Finding) string { return f.Object.Name }), name)
+	}
+}
+
+func TestImageVersion(t *testing.T) {
+	as := func(kind string, docs []string) []string {
+		return []string{strings.Replace(docs[0], "KubeadmControlPlane", kind, 1), docs[1]}
+	}
+	patched := strings.Replace(classes, "{{ .registry }}/node:1", "kindest/node:v1.32.1", 1)
+	following := strings.Replace(classes, "{{ .registry }}/node:1", "kindest/node:{{ .builtin.machineDeployment.version }}", 1)
+	deferred := cluster{version: "v1.33.4", pool: "metadata: {annotations: {" + deferAnnotation + ": ''}}"}
+	for name, test := range map[string]struct {
+		changed, base []string
+		want          string
+	}{
+		"the image stays":         {onImage("v1.33.4", "v1.32.1"), onImage("v1.32.1", "v1.32.1"), "^warning .* at v1.33.4 .* gives v1.32.1"},
+		"the version stays":       {onImage("v1.32.1", "v1.33.4"), onImage("v1.32.1", "v1.32.1"), "^warning"},
+		"RKE2 brings its kubelet": {as("RKE2ControlPlane", onImage("v1.33.4", "v1.32.1")), as("RKE2ControlPlane", onImage("v1.32.1", "v1.32.1")), "^$"},
+		"a deferred pool":         {documents(deferred.yaml(), patched), documents(cluster{}.yaml(), patched), "^warning [^\n]*md-1[^\n]*$"},
+		"a patch by version":      {documents(cluster{version: "v1.33.4"}.yaml(), following), documents(cluster{}.yaml(), following), "^$"},
+	} {
+		assert.Regexp(t, test.want, findingsOf(t, imageVersion, test.changed, test.base), name)
+	}
+}
+
+func TestKubernetesTooOld(t *testing.T) {
+	old, newer := kubeadmProvider("v1.14.2"), kubeadmProvider("v1.15.0-rc.0")
+	core := func(release string) string {
+		return checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "CoreProvider", "cluster-api", "spec: {version: "+release+"}\n")
+	}
+	behind := workers{version: "v1.30.9"}.yaml()
+	talos := strings.Replace(behind, "KubeadmConfigTemplate", "TalosConfigTemplate", 1)
+	for name, test := range map[string]struct {
+		changed, base []string
+		want          string
+	}{
+		"the provider is upgraded":   {[]string{newer, behind}, []string{old, behind}, "^error"},
+		"only the base has the pool": {[]string{newer}, []string{old, behind}, "^error"},
+		"or the Cluster":             {[]string{newer}, documents(old, cluster{version: "v1.30.9"}.yaml(), classes), "^(error [^\n]*\n?){3}$"},
+		"it was upgraded before":     {[]string{behind}, []string{newer, behind}, "^warning"},
+		"the pool catches up":        {[]string{workers{version: "v1.31.0"}.yaml()}, []string{newer, behind}, "^$"},
+		"the provider is taken back": {[]string{old, behind}, []string{newer, behind}, "^$"},
+		"only the core is seen":      {[]string{core("v1.15.0"), behind}, []string{core("v1.14.2"), behind}, "^warning"},
+		"the provider stays behind":  {[]string{core("v1.15.0"), behind}, []string{core("v1.14.2"), old, behind}, "^$"},
+		"another bootstrap provider": {[]string{newer, talos}, []string{old, talos}, "^$"},
+	} {
+		assert.Regexp(t, test.want, findingsOf(t, kubernetesTooOld, test.changed, test.base), name)
+	}
+}

@@ -1,0 +1,66 @@
+package rollout
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// managedService is a Cluster with a managed control plane and one MachinePool.
+func managedService(group, planeKind, plane, poolKind, machineVersion, pool string) []string {
+	const core, infrastructure = "cluster.x-k8s.io/v1beta2", "infrastructure.cluster.x-k8s.io"
+	group += ".cluster.x-k8s.io"
+	return []string{
+		checks.ExampleObject(core, "Cluster", "prod", "spec: {controlPlaneRef: {apiGroup: "+group+", kind: "+planeKind+", name: prod}}\n"),
+		checks.ExampleObject(group+"/v1beta1", planeKind, "prod", plane+"\n"),
+		checks.ExampleObject(core, "MachinePool", "a", "spec: {clusterName: prod, replicas: 2, template: {spec: {clusterName: prod, "+machineVersion+
+			"bootstrap: {dataSecretName: ''}, infrastructureRef: {apiGroup: "+infrastructure+", kind: "+poolKind+", name: a}}}}\n"),
+		checks.ExampleObject(infrastructure+"/v1beta1", poolKind, "a", "spec: "+pool+"\n"),
+	}
+}
+
+func TestROSASkew(t *testing.T) {
+	rosa := func(plane, pool string) []string {
+		return managedService("controlplane", "ROSAControlPlane", "spec: {version: "+plane+"}", "ROSAMachinePool", "", "{version: '"+pool+"'}")
+	}
+	for name, test := range map[string]struct {
+		changed, base []string
+		want          string
+	}{
+		"a patch ahead":           {rosa("4.18.9", "4.18.10"), rosa("4.18.9", "4.18.4"), "^error .*newer than"},
+		"raised together":         {rosa("4.19.2", "4.19.2"), rosa("4.18.9", "4.18.9"), "^$"},
+		"two minors behind":       {rosa("4.19.2", "4.17.0"), rosa("4.18.9", "4.17.0"), "^$"},
+		"left three behind":       {rosa("4.19.2", "4.16.9"), rosa("4.18.9", "4.16.9"), "^warning .*more than two minors"},
+		"nothing changes":         {rosa("4.19.2", "4.16.9"), rosa("4.19.2", "4.16.9"), "^$"},
+		"the pool has no version": {rosa("4.19.2", ""), rosa("4.18.9", ""), "^$"},
+	} {
+		assert.Regexp(t, test.want, findingsOf(t, plainSkew, test.changed, test.base), name)
+	}
+}
+
+func TestAKSAfterAnAutoUpgrade(t *testing.T) {
+	const upgraded = "\nstatus: {autoUpgradeVersion: v1.33.2}"
+	aks := func(plane, status, pool string) []string {
+		return managedService("infrastructure", "AzureManagedControlPlane", "spec: {version: "+plane+", autoUpgradeProfile: {upgradeChannel: stable}}"+status,
+			"AzureManagedMachinePool", "version: "+pool+", ", "{mode: System}")
+	}
+	base := aks("v1.32.6", upgraded, "v1.32.6")
+	for name, test := range map[string]struct {
+		rule          Rule
+		changed, base []string
+		want          string
+	}{
+		"the pool follows the channel": {plainSkew, aks("v1.32.6", "", "v1.33.2"), base, "^$"},
+		"the pool overtakes it":        {plainSkew, aks("v1.32.6", "", "v1.34.0"), base, "^error"},
+		"the base has no status":       {plainSkew, aks("v1.32.6", "", "v1.33.2"), aks("v1.32.6", "", "v1.32.6"), "^warning .*upgrade channel"},
+		"both catch up":                {raisedTogether, aks("v1.33.2", "", "v1.33.2"), base, "^$"},
+		"the next minor from there":    {minorSkipped, aks("v1.34.0", "", "v1.32.6"), base, "^$"},
+		"a version below the channel":  {refused, aks("v1.32.9", "", "v1.32.6"), base, "^error .*autoUpgradeVersion"},
+		"the version of the channel":   {refused, aks("v1.33.2", "", "v1.32.6"), base, "^$"},
+		"the version stays":            {refused, aks("v1.32.6", "", "v1.32.6"), base, "^$"},
+	} {
+		assert.Regexp(t, test.want, findingsOf(t, test.rule, test.changed, test.base), name)
+	}
+}
