@@ -4,29 +4,28 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// replacements is " (60 replacements)" if a chained upgrade replaces machines more than once.
+// replacements is ", with 60 replacements" if a chained upgrade replaces machines more than once.
 func (d *Check) replacements(rolling []rollout.Rollout) string {
-	type cluster struct{ namespace, name, folder string }
-	chains := map[cluster][]plan.Step{}
-	for _, c := range d.Clusters {
-		if steps := c.Steps(); len(steps) > 1 {
-			chains[cluster{c.New.Namespace, c.New.Name, c.Folder}] = steps
-		}
-	}
+	upgrades := d.chainedUpgrades()
 	total, repeated, atLeast := 0, false, ""
 	for _, r := range rolling {
-		times := 1
-		if r.Group == "" && r.Kind != nodePoolKind && !r.ByImage {
-			times = max(1, upgradesOf(r, chains[cluster{r.Namespace, r.Cluster, r.Folder}]))
-		}
 		if r.Machines == nil {
 			atLeast = "at least "
 			continue
+		}
+		key := topologyPart{namespace: r.Namespace, cluster: r.Cluster, folder: r.Folder}
+		if r.Pool != "" {
+			key.kind, key.pool = r.Kind, r.Pool
+		}
+		times := 1
+		if r.Group == "" && r.Kind != nodePoolKind && !r.ByImage {
+			times = max(1, upgrades[key])
 		}
 		total += times * *r.Machines
 		repeated = repeated || times > 1 && *r.Machines > 0
@@ -34,26 +33,34 @@ func (d *Check) replacements(rolling []rollout.Rollout) string {
 	if !repeated {
 		return ""
 	}
-	return " (" + atLeast + count(total, "replacement") + ")"
+	return ", with " + atLeast + count(total, "replacement")
 }
 
-// upgradesOf counts the steps that give a pool or control plane a new version.
-func upgradesOf(r rollout.Rollout, steps []plan.Step) int {
-	n := 0
-	for _, s := range steps {
-		lane := s.MachineDeployments
-		if r.Kind == plan.MachinePool.String() {
-			lane = s.MachinePools
+// topologyPart is a pool of a Cluster, or without kind and pool its control plane.
+type topologyPart struct{ namespace, cluster, folder, kind, pool string }
+
+// chainedUpgrades counts the versions that each part of a chained upgrade goes to.
+func (d *Check) chainedUpgrades() map[topologyPart]int {
+	out := map[topologyPart]int{}
+	for _, c := range d.Clusters {
+		steps := lists.Filter(c.Steps(), func(s plan.Step) bool { return !s.Create && s.Target != plan.Delete })
+		if !slices.ContainsFunc(steps, func(s plan.Step) bool { return s.To != steps[0].To }) {
+			continue
 		}
-		switch {
-		case s.Create:
-		case s.Target == plan.ControlPlane && r.Pool == "":
-			n++
-		case s.Target == plan.Workers && slices.Contains(slices.Concat(lane...), r.Pool):
-			n++
+		add := func(kind string, pools ...string) {
+			for _, pool := range pools {
+				out[topologyPart{c.New.Namespace, c.New.Name, c.Folder, kind, pool}]++
+			}
+		}
+		for _, s := range steps {
+			if s.Target == plan.ControlPlane {
+				add("", "")
+			}
+			add(plan.MachineDeployment.String(), slices.Concat(s.MachineDeployments...)...)
+			add(plan.MachinePool.String(), slices.Concat(s.MachinePools...)...)
 		}
 	}
-	return n
+	return out
 }
 
 // startFailure warns in the verdict that a rollout would not get past its first machine.

@@ -48,6 +48,13 @@ func TestNextEdits(t *testing.T) {
 			want:   []string{"set topology.version to v1.32.x, and wait until the cluster has settled", "set topology.version to v1.33.0"},
 		},
 		{
+			vector: vector{id: "a skipped minor with held pools", from: "1.31.4", to: "1.33.0", pools: []string{"md-0 back wasback", "md-1 back", "md-2"}},
+			want: []string{
+				"set topology.version to v1.32.x; remove the annotations that defer MachineDeployment/md-0, and wait until the cluster has settled",
+				"set topology.version to v1.33.0; defer MachineDeployment/md-0, MachineDeployment/md-1 only in this step",
+			},
+		},
+		{
 			vector: vector{id: "V45", from: "1.32.0", to: "1.32.0", pools: []string{"md-0 was=1.31.0"}},
 			want:   []string{"raise MachineDeployment/md-0 from v1.31.0 to v1.32.0, and wait until the cluster has settled", "remove the pin of MachineDeployment/md-0"},
 		},

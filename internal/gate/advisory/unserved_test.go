@@ -42,3 +42,19 @@ func TestManifestsOfARemovedVersion(t *testing.T) {
 		assert.Equal(t, v.want, found, name)
 	}
 }
+
+func TestManifestsThatAreNoLongerServed(t *testing.T) {
+	manifest := object("cluster.x-k8s.io/v1beta1", "Cluster", "shop", "| spec: {}")
+	for name, v := range map[string]struct {
+		from, to string
+		want     int
+	}{
+		"removed before":        {"v1.16.0", "v1.16.1", 1},
+		"still served":          {"v1.15.0", "v1.15.1", 0},
+		"Assess tells of it":    {"v1.15.0", "v1.16.0", 0},
+		"the upgrade is undone": {"v1.16.0", "v1.15.1", 0},
+	} {
+		desired := snapshot(t, manifest).With(snapshot(t, operator("Core", "cluster-api", v.to)).All()...)
+		assert.Len(t, Unserved(snapshot(t, operator("Core", "cluster-api", v.from)), desired).Findings, v.want, name)
+	}
+}

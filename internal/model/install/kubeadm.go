@@ -24,12 +24,8 @@ type Bootstrapper struct {
 // KubeadmBootstrapper asks the first side that shows a release.
 func KubeadmBootstrapper(sides ...*checks.Snapshot) Bootstrapper {
 	for _, side := range sides {
-		for _, kind := range []checks.GroupKind{DeploymentKind, inventoryKind, bootstrapProviderKind, turtlesKind} {
-			for _, o := range side.List(kind, "") {
-				if in := Of(o); in != nil && in.Controller.Name == "bootstrap-kubeadm" && !in.Version.IsZero() {
-					return Bootstrapper{Release: Release{Version: in.Version, Basis: o.Kind + " " + o.Name}}
-				}
-			}
+		if oldest := oldestBootstrapper(side); !oldest.Version.IsZero() {
+			return Bootstrapper{Release: oldest}
 		}
 	}
 	for _, side := range sides {
@@ -38,6 +34,21 @@ func KubeadmBootstrapper(sides ...*checks.Snapshot) Bootstrapper {
 		}
 	}
 	return Bootstrapper{}
+}
+
+func oldestBootstrapper(s *checks.Snapshot) (oldest Release) {
+	for _, kind := range []checks.GroupKind{DeploymentKind, inventoryKind, bootstrapProviderKind, turtlesKind} {
+		for _, o := range s.List(kind, "") {
+			in := Of(o)
+			if in == nil || in.Controller.Name != "bootstrap-kubeadm" || in.Version.IsZero() {
+				continue
+			}
+			if oldest.Version.IsZero() || version.Older(in.Version, oldest.Version, version.Plain) {
+				oldest = Release{Version: in.Version, Basis: o.Kind + " " + o.Name}
+			}
+		}
+	}
+	return oldest
 }
 
 // OldestKubernetes is zero if no limit is known.
