@@ -81,7 +81,7 @@ func (s *scope) judgeRollouts() {
 		New: s.desired, Base: s.base, Whole: s.whole, Rejected: s.rejected,
 		Removed: lists.Filter(s.Removed, s.reports), Gone: s.goneForGood(),
 		Now: s.Now, Gates: s.Settings.Gates, Pins: s.pinsHold(),
-		Selects: s.judges, Renamed: s.renamed, Resize: s.resize,
+		Selects: s.judges, Renamed: s.renamed, Resize: s.resize, Steps: s.upgradeSteps(),
 		Refused: func(c *checks.Object) bool { return refused[c] },
 	})
 	s.Rollouts = verdicts
