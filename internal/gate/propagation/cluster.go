@@ -1,11 +1,13 @@
 package propagation
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
@@ -21,8 +23,8 @@ var workerLists = []workerList{
 	{pools.MachinePoolKind, "machinePools", "topology.cluster.x-k8s.io/pool-name"},
 }
 
-// entryOf is the name of a worker pool in its topology. Control planes are no workers.
-func entryOf(o *checks.Object) (entry string, worker bool) {
+// EntryOf is the name of a worker pool in its topology. Control planes are no workers.
+func EntryOf(o *checks.Object) (entry string, worker bool) {
 	for _, l := range workerLists {
 		if o.GroupKind() == l.kind {
 			entry, _ = o.Label(l.label)
@@ -43,15 +45,19 @@ type member struct {
 }
 
 func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
+	if err := t.fetchMissing(ctx, lists.Map(list, groupOf)); err != nil {
+		return err
+	}
 	var members []member
 	for _, p := range list {
+		t.populated[clusterOf(p)] = true
 		if deleting(p.Object) {
 			continue
 		}
-		cluster, found := t.Snapshot.Get(pools.ClusterKind, p.Namespace, p.Cluster)
-		entry, worker := entryOf(p.Object)
+		cluster := t.find(clusterOf(p))
+		entry, worker := EntryOf(p.Object)
 		switch {
-		case !found || !hasTopology(cluster):
+		case cluster == nil || !hasTopology(cluster):
 			t.record(p, t.ownEdit(p))
 		case worker && entry == "":
 			t.record(p, t.ownEdit(p))
@@ -66,6 +72,10 @@ func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
 	var open []member
 	for _, m := range members {
 		d := first(classes[checks.ClassOf(m.cluster)].unseen(), topologyDelay(m.cluster), m.removed())
+		if t.paused(m.cluster) {
+			// The pause is itself an edit that nobody reconciles. The comparison shows any other.
+			d = whilePaused(first(m.removed(), m.pendingVersion()))
+		}
 		if d.Stage == Arrived {
 			open = append(open, m)
 		}
@@ -78,27 +88,25 @@ func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
 	return err
 }
 
+func clusterOf(p Pool) checks.Reference {
+	return checks.Reference{GroupKind: pools.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}
+}
+
 // ownEdit follows an edit of the pool itself, or of the instance group of a MachinePool.
 func (t *trace) ownEdit(p Pool) Delay {
-	var group *checks.Object
-	if p.GroupKind() == pools.MachinePoolKind {
-		ref := referenceIn(p.Namespace, p.Get("spec", "template", "spec", "infrastructureRef"))
-		group, _ = t.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	}
 	var unfinished Delay
 	if done, ok := p.Get("status", "observedGeneration").Int(); ok && done < generation(p.Object) {
 		unfinished = delay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
 	}
-	return first(unseen(p.Object), unseen(group), unfinished)
+	d := first(unseen(p.Object), unfinished, t.instanceGroup(p))
+	if t.paused(p.Object) || t.paused(t.find(clusterOf(p))) {
+		return whilePaused(d)
+	}
+	return d
 }
 
 func topologyCondition(cluster *checks.Object) (health.Condition, bool) {
-	conditions := health.Conditions(cluster)
-	i := slices.IndexFunc(conditions, func(c health.Condition) bool { return c.Type == "TopologyReconciled" })
-	if i < 0 {
-		return health.Condition{}, false
-	}
-	return conditions[i], true
+	return condition(cluster, "TopologyReconciled")
 }
 
 // topologyDelay reads TopologyReconciled, which the topology controller writes after the
@@ -125,13 +133,31 @@ func topologyDelay(cluster *checks.Object) Delay {
 
 // removed is the delay of a pool that its topology no longer lists.
 func (m member) removed() Delay {
-	entry, _ := entryOf(m.Object)
+	entry, _ := EntryOf(m.Object)
 	for _, l := range workerLists {
 		if l.kind == m.GroupKind() && !slices.Contains(l.entries(m.cluster), entry) {
 			return delay(Underway, m.cluster, "NotDeleted", "pool %s was removed from the topology, and is not deleted yet", entry)
 		}
 	}
 	return Delay{}
+}
+
+// pendingVersion is the delay of a pool that has yet to get the version of its topology.
+func (m member) pendingVersion() Delay {
+	topology := m.cluster.Get("spec", "topology")
+	want := topology.Get("version").Text()
+	entry, _ := EntryOf(m.Object)
+	for _, l := range workerLists {
+		for _, item := range topology.Get("workers", l.field).Items() {
+			if l.kind == m.GroupKind() && item.Get("name").Text() == entry {
+				want = cmp.Or(item.Get("version").Text(), want)
+			}
+		}
+	}
+	if want == versionOf(m.Object) {
+		return Delay{}
+	}
+	return delay(Underway, m.cluster, "UpgradePending", "version %s has not reached the pool yet", want)
 }
 
 func (l workerList) entries(cluster *checks.Object) []string {
@@ -146,7 +172,10 @@ func (l workerList) entries(cluster *checks.Object) []string {
 type entryKey struct{ kind, namespace, cluster, entry string }
 
 // newPools finds the Clusters that may still get a pool.
-func (t *trace) newPools() {
+func (t *trace) newPools(ctx context.Context) error {
+	if err := t.fetchMissing(ctx, lists.Map(t.Whole, planeOf)); err != nil {
+		return err
+	}
 	exists := map[entryKey]bool{}
 	for _, l := range workerLists {
 		for _, o := range t.Snapshot.List(l.kind, "") {
@@ -169,18 +198,26 @@ func (t *trace) newPools() {
 		}
 		t.Clusters[cluster.Reference()] = d
 	}
+	return nil
+}
+
+func planeOf(cluster *checks.Object) checks.Reference {
+	return referenceIn(cluster.Namespace, cluster.Get("spec", "controlPlaneRef"))
 }
 
 // lacking names the first pool that a Cluster asks for and does not have.
 func (t *trace) lacking(cluster *checks.Object, exists map[entryKey]bool) Delay {
-	if deleting(cluster) {
+	empty := t.NeedsPool && !t.populated[cluster.Reference()]
+	plane := planeOf(cluster)
+	absent := plane.Name != "" && t.find(plane) == nil
+	switch {
+	case deleting(cluster) && empty:
+		return delay(Underway, cluster, "NotDeleted", "it has no pools, and is being deleted")
+	case deleting(cluster):
 		return Delay{}
-	}
-	plane := referenceIn(cluster.Namespace, cluster.Get("spec", "controlPlaneRef"))
-	_, found := t.Snapshot.Get(plane.GroupKind, plane.Namespace, plane.Name)
-	unnamed := plane.Name == "" && hasTopology(cluster)
-	absent := plane.Name != "" && !found && t.Snapshot.Complete(plane.GroupKind, plane.Namespace)
-	if unnamed || absent {
+	case absent && !t.Snapshot.Complete(plane.GroupKind, plane.Namespace):
+		return delay(Underway, cluster, "NotServed", "its control plane is a %s, a kind that is not served or cannot be read", plane.Kind)
+	case absent, plane.Name == "" && hasTopology(cluster):
 		return delay(Underway, cluster, "NotCreated", "its control plane is not created yet")
 	}
 	for _, l := range workerLists {
@@ -189,6 +226,9 @@ func (t *trace) lacking(cluster *checks.Object, exists map[entryKey]bool) Delay 
 				return delay(Underway, cluster, "NotCreated", "pool %s is not created yet", entry)
 			}
 		}
+	}
+	if empty {
+		return delay(Underway, cluster, "NotCreated", "it has no pool yet")
 	}
 	return Delay{}
 }

@@ -71,7 +71,7 @@ func (t *trace) candidates(members []member, classes map[checks.Reference]*class
 		last := t.compared[m.Reference()]
 		switch {
 		case last.inputs == c.inputs && last.equal():
-		case t.Now.Sub(c.edited) < backlogTime:
+		case t.Now.Sub(c.edited) < backlogTime, t.paused(m.cluster):
 			out = append(out, c)
 		case last.differs != "":
 			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, last.differs))
@@ -83,10 +83,14 @@ func (t *trace) candidates(members []member, classes map[checks.Reference]*class
 func (t *trace) delayOf(c candidate, result comparison) Delay {
 	fresh := t.Now.Sub(c.edited) < topologyTime
 	switch {
+	case t.paused(c.cluster) && result.differs != "":
+		return delay(Paused, c.cluster, "Paused", "it is paused, so %s is not written yet", result.differs)
+	case t.paused(c.cluster) && result.opaque != "":
+		t.Notes = append(t.Notes, fmt.Sprintf("Cluster %s/%s is paused and %s, so a pending edit of its topology may be missed", c.Namespace, c.cluster.Name, result.opaque))
 	case result.differs != "":
 		return delay(Unseen, c.cluster, "ClassNotApplied", "the topology controller has not written %s yet", result.differs)
 	case result.opaque != "" && fresh:
-		return delay(Unseen, c.cluster, "JustEdited", "%s; the topology controller gets %s to apply an edit", result.opaque, topologyTime)
+		return hold(topologyTime, c.cluster, "%s; the topology controller gets %s to apply an edit", result.opaque, topologyTime)
 	}
 	return Delay{}
 }
@@ -96,7 +100,7 @@ func (t *trace) delayOf(c candidate, result comparison) Delay {
 func heldVersions(group []candidate) map[string]string {
 	out := map[string]string{}
 	for _, c := range group {
-		entry, worker := entryOf(c.Object)
+		entry, worker := EntryOf(c.Object)
 		if have := versionOf(c.Object); worker && have != c.cluster.Get("spec", "topology", "version").Text() {
 			out[c.Kind+"/"+entry] = have
 		}
@@ -119,7 +123,7 @@ func templatesOf(o *checks.Object) []checks.Reference {
 
 // comparePool compares a pool and its templates with what was computed for them.
 func (t *trace) comparePool(m member, desired *engine.Desired) comparison {
-	entry, worker := entryOf(m.Object)
+	entry, _ := EntryOf(m.Object)
 	made := desired.ControlPlane
 	switch m.GroupKind() {
 	case pools.MachineDeploymentKind:
@@ -127,8 +131,8 @@ func (t *trace) comparePool(m member, desired *engine.Desired) comparison {
 	case pools.MachinePoolKind:
 		made = desired.MachinePools[entry]
 	}
-	if !worker && versionOf(m.Object) != m.cluster.Get("spec", "topology", "version").Text() {
-		return comparison{} // the controller leaves a control plane alone until it takes the version
+	if m.pendingVersion().Stage != Arrived {
+		return comparison{} // the controller leaves a pool alone until it takes the version
 	}
 	// Generated names end in random letters, and patches can copy them into templates.
 	names := map[string]string{m.Name: nameOf(made.Object)}

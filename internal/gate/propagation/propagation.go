@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -33,6 +34,8 @@ const (
 	Underway
 	// Failed means that a controller has seen the edit, and cannot pass it on.
 	Failed
+	// Paused means that the edit goes no further until a pause ends.
+	Paused
 )
 
 // Delay is where an edit is on its way to a pool. The zero value is no delay.
@@ -40,10 +43,19 @@ type Delay struct {
 	Stage Stage
 	// Object is "Kind/name".
 	Object, Reason, Message string
+	// Hold is set if the delay ends after this time, because no controller will give a sign.
+	Hold time.Duration
 }
 
 func delay(stage Stage, o *checks.Object, reason, format string, args ...any) Delay {
 	return Delay{Stage: stage, Object: o.Kind + "/" + o.Name, Reason: reason, Message: fmt.Sprintf(format, args...)}
+}
+
+// hold is a delay that ends with time.
+func hold(d time.Duration, o *checks.Object, format string, args ...any) Delay {
+	out := delay(Unseen, o, "JustEdited", format, args...)
+	out.Hold = d
+	return out
 }
 
 // Pool is a pool with the name of its Cluster or HostedCluster.
@@ -53,8 +65,8 @@ type Pool struct {
 }
 
 // Fetch reads single objects, in the given API versions where there are any. It leaves
-// out what is absent or refused.
-type Fetch func(ctx context.Context, refs []checks.Reference, versions map[checks.GroupKind]string) ([]*checks.Object, error)
+// out what is absent or refused; a refusal is a problem of the result.
+type Fetch func(ctx context.Context, refs []checks.Reference, versions map[checks.GroupKind]string) (*checks.Snapshot, error)
 
 // Input is one reading of a management cluster.
 type Input struct {
@@ -64,7 +76,9 @@ type Input struct {
 	// Whole are the Clusters of which every pool is wanted, also those that do not exist
 	// yet. Of Partly, a new pool may be wanted: that shows once it exists.
 	Whole, Partly []*checks.Object
-	Fetch         Fetch
+	// NeedsPool is true if a Cluster of Whole that has no pool is waited for until it has one.
+	NeedsPool bool
+	Fetch     Fetch
 }
 
 // Result has the edits that have not arrived.
@@ -83,6 +97,12 @@ type Tracer struct {
 	firstSeen map[checks.Reference]sighting
 	// compared has the last comparison of each pool with its class.
 	compared map[checks.Reference]comparison
+	// lastBusy is when the operator was last seen to have work left on a HostedCluster.
+	lastBusy map[checks.Reference]time.Time
+	// refreshes are those of the instance groups of MachinePools.
+	refreshes map[checks.Reference]*refresh
+	// populated are the Clusters that have had a pool.
+	populated map[checks.Reference]bool
 }
 
 // sighting is when a version of an object was first read.
@@ -104,6 +124,8 @@ type trace struct {
 func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 	if t.firstSeen == nil {
 		t.firstSeen, t.compared = map[checks.Reference]sighting{}, map[checks.Reference]comparison{}
+		t.lastBusy, t.refreshes = map[checks.Reference]time.Time{}, map[checks.Reference]*refresh{}
+		t.populated = map[checks.Reference]bool{}
 	}
 	tr := &trace{Tracer: t, Input: in, fetched: map[checks.Reference]*checks.Object{}, versions: map[checks.GroupKind]string{}}
 	tr.Result = Result{Pools: map[checks.Reference]Delay{}, Clusters: map[checks.Reference]Delay{}}
@@ -121,7 +143,9 @@ func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 	if err := tr.clusterPools(ctx, own); err != nil {
 		return Result{}, err
 	}
-	tr.newPools()
+	if err := tr.newPools(ctx); err != nil {
+		return Result{}, err
+	}
 	tr.Inputs = tr.inputs()
 	return tr.Result, nil
 }
@@ -175,10 +199,26 @@ func (t *trace) fetch(ctx context.Context, refs []checks.Reference) error {
 		return nil
 	}
 	found, err := t.Fetch(ctx, wanted, t.versions)
-	for _, o := range found {
+	if err != nil {
+		return err
+	}
+	for _, o := range found.All() {
 		t.fetched[o.Reference()] = o
 	}
-	return err
+	return nil
+}
+
+// find takes an object from the reading or from those fetched, nil if neither has it.
+func (t *trace) find(ref checks.Reference) *checks.Object {
+	if o, ok := t.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
+		return o
+	}
+	return t.fetched[ref]
+}
+
+// fetchMissing reads those of the objects that the reading lacks.
+func (t *trace) fetchMissing(ctx context.Context, refs []checks.Reference) error {
+	return t.fetch(ctx, slices.DeleteFunc(refs, func(ref checks.Reference) bool { return t.find(ref) != nil }))
 }
 
 func referenceIn(namespace string, ref checks.Value) checks.Reference {
@@ -191,6 +231,36 @@ func generation(o *checks.Object) int {
 }
 
 func deleting(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
+
+// condition finds a condition by its type.
+func condition(o *checks.Object, name string) (health.Condition, bool) {
+	for _, c := range health.Conditions(o) {
+		if c.Type == name {
+			return c, true
+		}
+	}
+	return health.Condition{}, false
+}
+
+// paused reports whether the controllers leave an object alone. It may be nil.
+func (t *trace) paused(o *checks.Object) bool {
+	if o == nil {
+		return false
+	}
+	if _, annotated := o.Annotation("cluster.x-k8s.io/paused"); annotated {
+		return true
+	}
+	until := o.Get("spec", "pausedUntil")
+	return o.Get("spec", "paused").Text() == "true" || strings.EqualFold(until.Text(), "true") || t.Now.Before(until.Time())
+}
+
+// whilePaused turns a delay into one that lasts as long as a pause.
+func whilePaused(d Delay) Delay {
+	if d.Stage != Arrived && d.Hold == 0 {
+		d.Stage = Paused
+	}
+	return d
+}
 
 // unseen is the delay of an object whose controller reports only earlier generations.
 // An object that reports no generation at all has none.

@@ -25,7 +25,7 @@ func object(t *testing.T, text string) *checks.Object {
 var noon = time.Date(2026, 9, 20, 12, 0, 0, 0, time.UTC)
 
 const (
-	editedAtNoon = `namespace: prod, generation: 2, managedFields: [{manager: flux, time: "2026-09-20T12:00:00Z"}]`
+	editedAtNoon = `namespace: prod, generation: 2, managedFields: [{manager: flux, fieldsV1: {"f:spec": {"f:image": {}}}, time: "2026-09-20T12:00:00Z"}]`
 	deployment   = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment,
 metadata: {name: web, namespace: prod, labels: {topology.cluster.x-k8s.io/deployment-name: web}}}`
 	topology = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: shop, namespace: prod, generation: 2},
@@ -36,6 +36,53 @@ spec: {patches: [{name: own, external: {generatePatchesExtension: own}}]}, statu
 	nodePool = `{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: web, namespace: prod}, spec: {config: [{name: kubelet}]}}`
 	hosted   = `{apiVersion: hypershift.openshift.io/v1beta1, kind: HostedCluster, metadata: {name: shop, ` + editedAtNoon + `}, status: {}}`
 )
+
+const machinePool = `{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachinePool, metadata: {name: web, namespace: prod},
+spec: {template: {spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachinePool, name: web}}}}}`
+
+func group(instances string) string {
+	return `{apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSMachinePool, metadata: {name: web, ` + editedAtNoon + `},
+spec: {providerIDList: [` + instances + `]}, status: {}}`
+}
+
+func upgraded(condition string) string {
+	return strings.Replace(hosted, "status: {}", `spec: {release: {image: "ocp:4.19"}}, status: {version: {desired: {image: "ocp@sha256:0"}}, conditions: [`+condition+`]}`, 1)
+}
+
+// stageAt traces the first of the objects, some time after noon.
+func stageAt(t *testing.T, tracer *Tracer, after time.Duration, texts ...string) Stage {
+	t.Helper()
+	var all []*checks.Object
+	for _, text := range texts {
+		all = append(all, object(t, text))
+	}
+	in := Input{Snapshot: checks.NewBuilder().Snapshot().With(all...), Now: noon.Add(after), Pools: []Pool{{all[0], "shop"}}}
+	in.Fetch = func(context.Context, []checks.Reference, map[checks.GroupKind]string) (*checks.Snapshot, error) {
+		return in.Snapshot, nil
+	}
+	got, err := tracer.Trace(t.Context(), in)
+	require.NoError(t, err)
+	return got.Pools[all[0].Reference()].Stage
+}
+
+func TestTheOperatorsTimeBeginsWhenItHasSeenTheEdit(t *testing.T) {
+	observed := func(generation string) string {
+		return strings.Replace(hosted, "status: {}", "status: {conditions: [{type: ReconciliationSucceeded, observedGeneration: "+generation+"}]}", 1)
+	}
+	var tracer Tracer
+	assert.Equal(t, Unseen, stageAt(t, &tracer, 0, nodePool, observed("1")))
+	assert.Equal(t, Unseen, stageAt(t, &tracer, time.Minute, nodePool, observed("1")))
+	assert.Equal(t, Unseen, stageAt(t, &tracer, time.Minute+time.Second, nodePool, observed("2")))
+	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+operatorTime, nodePool, observed("2")))
+}
+
+func TestARefreshThatStopsHalfway(t *testing.T) {
+	var tracer Tracer
+	assert.Equal(t, Unseen, stageAt(t, &tracer, 0, machinePool, group("a, b")))
+	assert.Equal(t, Underway, stageAt(t, &tracer, time.Minute, machinePool, group("b, c")))
+	assert.Equal(t, Underway, stageAt(t, &tracer, instanceTime, machinePool, group("b, c")))
+	assert.Equal(t, Arrived, stageAt(t, &tracer, time.Minute+instanceTime, machinePool, group("b, c")))
+}
 
 func TestStages(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -51,26 +98,20 @@ func TestStages(t *testing.T) {
 		"a patch fails":                                 {[]string{deployment, strings.Replace(topology, `"True"`, `"False", reason: ReconcileFailed`, 1), external}, Failed, Failed},
 		"another pool is deferred":                      {[]string{deployment, strings.Replace(topology, `"True"`, `"False", reason: MachineDeploymentsUpgradeDeferred`, 1), external}, Unseen, Arrived},
 		"a HostedCluster":                               {[]string{nodePool, hosted}, Unseen, Arrived},
-		"a control plane upgrade":                       {[]string{nodePool, strings.Replace(hosted, "status: {}", "status: {version: {history: [{state: Partial}, {state: Completed}]}}", 1)}, Unseen, Underway},
+		"a control plane upgrade":                       {[]string{nodePool, strings.Replace(hosted, "status: {}", "status: {version: {history: [{state: Partial}, {state: Completed}]}}", 1)}, Underway, Underway},
 		"a ConfigMap":                                   {[]string{nodePool, `{apiVersion: v1, kind: ConfigMap, metadata: {name: kubelet, ` + strings.Replace(editedAtNoon, "generation: 2, ", "", 1) + `}}`}, Unseen, Arrived},
 		"a server whose clock is ahead":                 {[]string{nodePool, strings.Replace(hosted, "T12:", "T13:", 1)}, Unseen, Arrived},
+		"a release that the operator blocks":            {[]string{nodePool, upgraded(`{type: Progressing, status: "False", reason: Blocked}`)}, Failed, Failed},
+		"a release that has yet to begin":               {[]string{nodePool, upgraded(`{type: Progressing, status: "True"}`)}, Underway, Underway},
+		"a tag that the status has as a digest":         {[]string{nodePool, upgraded(`{type: Progressing, status: "False", reason: AsExpected}`)}, Unseen, Arrived},
+		"an error from before the edit":                 {[]string{nodePool, upgraded(`{type: ReconciliationSucceeded, status: "False", lastTransitionTime: "2026-09-19T12:00:00Z"}`)}, Unseen, Arrived},
+		"an instance group":                             {[]string{machinePool, group("a, b")}, Unseen, Arrived},
+		"an instance group that reports its generation": {[]string{machinePool, strings.Replace(group("a"), "status: {}", "status: {observedGeneration: 2}", 1)}, Arrived, Arrived},
 		"an old edit":                                   {[]string{nodePool, strings.Replace(hosted, "T12:", "T11:", 1)}, Arrived, Arrived},
 	} {
-		var all []*checks.Object
-		for _, text := range c.objects {
-			all = append(all, object(t, text))
-		}
-		in := Input{Snapshot: checks.NewBuilder().Snapshot().With(all...), Now: noon, Pools: []Pool{{all[0], "shop"}}}
-		in.Fetch = func(context.Context, []checks.Reference, map[checks.GroupKind]string) ([]*checks.Object, error) {
-			return all, nil
-		}
 		var tracer Tracer
-		for _, want := range []Stage{c.first, c.later} {
-			got, err := tracer.Trace(t.Context(), in)
-			require.NoError(t, err)
-			assert.Equal(t, want, got.Pools[all[0].Reference()].Stage, "%s, at %s", name, in.Now)
-			in.Now = in.Now.Add(2 * time.Minute)
-		}
+		assert.Equal(t, c.first, stageAt(t, &tracer, 0, c.objects...), name)
+		assert.Equal(t, c.later, stageAt(t, &tracer, 2*time.Minute, c.objects...), "%s, later", name)
 	}
 }
 
