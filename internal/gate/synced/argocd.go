@@ -2,12 +2,16 @@ package synced
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
-var applicationKind = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
+var (
+	applicationKind    = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
+	applicationSetKind = checks.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
+)
 
 // argoResources are the objects that an Application manages, whatever its tracking method.
 func argoResources(o *checks.Object) []checks.Reference {
@@ -30,7 +34,7 @@ func oneOrMany(v checks.Value, field string) []checks.Value {
 }
 
 func application(o *checks.Object) *unit {
-	u := &unit{Object: o, applied: map[string][]string{}}
+	u := &unit{Object: o}
 	sync, operation := o.Get("status", "sync"), o.Get("status", "operationState")
 	synced, phase := sync.Get("status").Text() == "Synced", operation.Get("phase").Text()
 	// sync.revision is what was compared. It was applied only if nothing differs.
@@ -44,19 +48,26 @@ func application(o *checks.Object) *unit {
 	results = append(results, history...)
 
 	sources := oneOrMany(o.Get("spec"), "source")
-	for i, source := range sources {
-		id := sourceID(source.Get("repoURL").Text(), source.Get("targetRevision").Text())
-		revisions := u.applied[id]
+	for i, spec := range sources {
+		target := spec.Get("targetRevision").Text()
+		s := source{repository: repositoryOf(spec.Get("repoURL").Text()), ref: refOf(target), pinned: fixedRef.MatchString(target)}
+		s.commitless = spec.Get("chart").Exists() || strings.HasPrefix(spec.Get("repoURL").Text(), "oci://")
 		for _, result := range results {
 			if list := oneOrMany(result, "revision"); i < len(list) {
-				revisions = append(revisions, list[i].Text())
+				s.applied = append(s.applied, present(list[i].Text())...)
 			}
 		}
-		u.applied[id] = present(revisions...)
+		u.sources = append(u.sources, s)
+	}
+	for _, owner := range o.Get("metadata", "ownerReferences").Items() {
+		if owner.Get("kind").Text() == applicationSetKind.Kind {
+			set := checks.Reference{GroupKind: applicationSetKind, Namespace: o.Namespace, Name: owner.Get("name").Text()}
+			u.above, u.unrecorded = append(u.above, set), "comes from ApplicationSet "+set.Name+", which records no commit"
+		}
 	}
 
 	if phase == "Failed" || phase == "Error" {
-		u.trouble = operation.Get("message").Text()
+		u.failed, u.trouble = true, operation.Get("message").Text()
 	}
 	switch {
 	case !sameSources(sources, oneOrMany(sync.Get("comparedTo"), "source")):
@@ -67,7 +78,8 @@ func application(o *checks.Object) *unit {
 		u.busy = "is syncing"
 	}
 	automated := o.Get("spec", "syncPolicy", "automated").Exists()
-	u.fresh = automated && !synced && len(history) == 0 && u.trouble == ""
+	u.neverApplied = automated && !synced && len(history) == 0
+	u.fresh = u.neverApplied && !u.failed
 	return u
 }
 

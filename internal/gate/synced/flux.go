@@ -2,6 +2,7 @@ package synced
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -15,15 +16,19 @@ var (
 	releaseKind       = checks.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
 	chartKind         = checks.GroupKind{Group: sourceGroup, Kind: "HelmChart"}
 	repositoryKind    = checks.GroupKind{Group: sourceGroup, Kind: "GitRepository"}
+	artifactKind      = checks.GroupKind{Group: sourceGroup, Kind: "OCIRepository"}
 )
 
-// Kinds are those that Pending reads, by the name of their resource.
+// Kinds are those that Check reads, by the name of their resource.
 func Kinds() map[string]checks.GroupKind {
 	return map[string]checks.GroupKind{
 		"kustomizations": kustomizationKind, "helmreleases": releaseKind, "helmcharts": chartKind,
-		"gitrepositories": repositoryKind, "applications": applicationKind,
+		"gitrepositories": repositoryKind, "ocirepositories": artifactKind, "applications": applicationKind,
 	}
 }
+
+// Dispensable reports whether Check can do without a kind. The role of earlier releases lacks it.
+func Dispensable(kind checks.GroupKind) bool { return kind == artifactKind }
 
 // fluxOwners reads the labels that Flux puts on what it applies.
 func fluxOwners(o *checks.Object) []checks.Reference {
@@ -57,9 +62,7 @@ func fluxUnits(s *checks.Snapshot) []*unit {
 		out = append(out, release(s, o))
 	}
 	for _, o := range s.List(chartKind, "") {
-		u := fluxUnit(o)
-		u.applied[fluxSource(s, o)] = present(o.Get("status", "observedSourceArtifactRevision").Text())
-		out = append(out, u)
+		out = append(out, chart(s, o))
 	}
 	return out
 }
@@ -73,41 +76,87 @@ func condition(o *checks.Object, name string) health.Condition {
 	return health.Condition{}
 }
 
+// unobserved reports whether the controller has yet to finish with the latest spec.
+func unobserved(o *checks.Object) bool {
+	observed, _ := o.Get("status", "observedGeneration").Int()
+	generation, _ := o.Get("metadata", "generation").Int()
+	return observed < generation
+}
+
 func fluxUnit(o *checks.Object) *unit {
-	u := &unit{Object: o, applied: map[string][]string{}}
+	u := &unit{Object: o}
 	ready := condition(o, "Ready")
-	suspended, _ := o.Get("spec", "suspend").Bool()
+	u.suspended, _ = o.Get("spec", "suspend").Bool()
 	switch {
-	case suspended:
+	case u.suspended:
 		u.trouble = "it is suspended"
 	case ready.False():
 		u.trouble = ready.Summary()
 	}
-	observed, _ := o.Get("status", "observedGeneration").Int()
-	generation, _ := o.Get("metadata", "generation").Int()
-	if observed < generation {
-		u.busy = strings.TrimSuffix("has not applied its latest spec: "+u.trouble, ": ")
+	if unobserved(o) {
+		u.busy = "has not applied its latest spec" + u.troubleSuffix()
 	}
-	failed := ready.False() && ready.Reason != "DependencyNotReady"
-	u.fresh = observed < 1 && !suspended && !failed
+	observed, _ := o.Get("status", "observedGeneration").Int()
+	u.failed = ready.False() && ready.Reason != "DependencyNotReady"
+	u.fresh = observed < 1 && !u.failed
 	return u
 }
 
-// fluxSource names the repository of a Kustomization or HelmChart.
-func fluxSource(s *checks.Snapshot, o *checks.Object) string {
-	ref := o.Get("spec", "sourceRef")
-	kind, name := ref.Get("kind").Text(), ref.Get("name").Text()
-	namespace := cmp.Or(ref.Get("namespace").Text(), o.Namespace)
-	repository, found := s.Get(checks.GroupKind{Group: sourceGroup, Kind: kind}, namespace, name)
-	if !found {
-		return kind + " " + namespace + "/" + name
+// addSource gives a unit the source that a reference names, and the revisions that it has applied.
+func (u *unit) addSource(all *checks.Snapshot, ref checks.Value, applied ...string) *source {
+	s := source{applied: present(applied...)}
+	s.object.GroupKind = checks.GroupKind{Group: sourceGroup, Kind: ref.Get("kind").Text()}
+	s.object.Namespace, s.object.Name = cmp.Or(ref.Get("namespace").Text(), u.Namespace), ref.Get("name").Text()
+	s.repository = title(s.object)
+	s.commitless = s.object.Kind == "HelmRepository" || s.object.Kind == "Bucket"
+	if o, found := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name); found {
+		s.read(o)
+	} else {
+		s.unreadable = slices.ContainsFunc(all.Problems(), func(p checks.Problem) bool { return p.Kind == s.object.GroupKind })
 	}
-	followed := ""
-	for _, field := range []string{"commit", "name", "semver", "tag", "branch"} { // in Flux's order of precedence
-		followed = cmp.Or(followed, repository.Get("spec", "ref", field).Text())
-	}
-	return sourceID(repository.Get("spec", "url").Text(), followed)
+	u.sources, u.above = append(u.sources, s), append(u.above, s.object)
+	return &u.sources[len(u.sources)-1]
 }
+
+// read takes what a GitRepository or OCIRepository says.
+func (s *source) read(o *checks.Object) {
+	ref, artifact := o.Get("spec", "ref"), o.Get("status", "artifact")
+	s.repository, s.latest = repositoryOf(o.Get("spec", "url").Text()), artifact.Get("revision").Text()
+	for _, field := range []string{"commit", "digest", "name", "semver", "tag", "branch"} { // in Flux's order of precedence
+		if text := ref.Get(field).Text(); text != "" {
+			s.ref = refOf(text)
+			s.pinned = field == "commit" || field == "digest" || field != "branch" && fixedRef.MatchString(text)
+			s.pinned = s.pinned || field == "tag" && o.GroupKind() == repositoryKind
+			break
+		}
+	}
+	if o.GroupKind() == artifactKind {
+		s.commitless = !artifact.Get("metadata", originRevision).Exists() && artifact.Exists()
+		if origin := artifact.Get("metadata", "org.opencontainers.image.source").Text(); origin != "" {
+			s.repository, s.ref = repositoryOf(origin), "the artifact "+s.repository+":"+cmp.Or(s.ref, "latest")
+		}
+	}
+	s.behind = s.latest != "" && (len(s.applied) == 0 || s.applied[0] != s.latest)
+
+	// source-controller also sets observedGeneration when it gives up, and then keeps the old artifact.
+	ready := condition(o, "Ready")
+	switch s.edited = o.Get("status").Exists() && unobserved(o); {
+	case s.edited:
+		s.busy = strings.TrimSuffix(title(s.object)+" has not fetched its latest spec: "+failure(ready), ": ")
+	case ready.False():
+		s.busy = title(s.object) + " is not ready: " + ready.Summary()
+	}
+}
+
+func failure(c health.Condition) string {
+	if !c.False() {
+		return ""
+	}
+	return c.Summary()
+}
+
+// originRevision is the annotation of an OCI artifact that names the commit from which it was built.
+const originRevision = "org.opencontainers.image.revision"
 
 func kustomization(s *checks.Snapshot, o *checks.Object) *unit {
 	u, status := fluxUnit(o), o.Get("status")
@@ -120,13 +169,31 @@ func kustomization(s *checks.Snapshot, o *checks.Object) *unit {
 			u.busy, u.fresh = "", false
 		}
 	}
-	revisions = append(revisions, status.Get("lastAppliedRevision").Text(), status.Get("lastAppliedOriginRevision").Text())
+	revisions = append(revisions, status.Get("lastAppliedRevision").Text())
 	for _, entry := range status.Get("history").Items() {
 		if entry.Get("lastReconciledStatus").Text() == "ReconciliationSucceeded" {
 			revisions = append(revisions, entry.Get("metadata", "revision").Text(), entry.Get("metadata", "originRevision").Text())
 		}
 	}
-	u.applied[fluxSource(s, o)] = present(revisions...)
+	source := u.addSource(s, o.Get("spec", "sourceRef"), revisions...)
+	if origin := status.Get("lastAppliedOriginRevision").Text(); origin != "" {
+		source.applied, source.commitless = slices.Insert(source.applied, 0, origin), false
+	}
+	u.neverApplied = len(source.applied) == 0
+	if o.Get("spec", "postBuild", "substituteFrom").Exists() {
+		u.unrecorded = "does not record which values of its substituteFrom it has applied"
+	}
+	return u
+}
+
+// chart is applied once it is built. A failed build records the revision too, and keeps the old artifact.
+func chart(s *checks.Snapshot, o *checks.Object) *unit {
+	u := fluxUnit(o)
+	u.addSource(s, o.Get("spec", "sourceRef"), o.Get("status", "observedSourceArtifactRevision").Text())
+	u.neverApplied = !o.Get("status", "artifact").Exists()
+	if ready := condition(o, "Ready"); u.busy == "" && ready.Type != "" && !ready.True() {
+		u.busy = "is not built: " + ready.Summary()
+	}
 	return u
 }
 
@@ -139,21 +206,50 @@ func healthCheck(o *checks.Object) (health.Condition, bool) {
 	return progress, strings.HasPrefix(progress.Message, "Running health checks for revision "+o.Get("status", "lastAttemptedRevision").Text())
 }
 
-// release has no revision of its own: its spec comes from a parent, its chart from a HelmChart.
+// release has no revision of its own: its spec comes from a parent, its chart from a HelmChart
+// or an OCIRepository.
 func release(s *checks.Snapshot, o *checks.Object) *unit {
-	u := fluxUnit(o)
-	u.chart.GroupKind = chartKind
-	u.chart.Namespace, u.chart.Name, _ = strings.Cut(o.Get("status", "helmChart").Text(), "/")
-	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == chartKind.Kind {
-		u.chart.Namespace, u.chart.Name = cmp.Or(ref.Get("namespace").Text(), o.Namespace), ref.Get("name").Text()
+	u, status, ready := fluxUnit(o), o.Get("status"), condition(o, "Ready")
+	var outdated bool
+	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == artifactKind.Kind {
+		outdated = u.addArtifact(s, ref)
+	} else {
+		name := checks.Reference{GroupKind: chartKind}
+		name.Namespace, name.Name, _ = strings.Cut(status.Get("helmChart").Text(), "/")
+		if ref.Get("kind").Text() == chartKind.Kind {
+			name.Namespace, name.Name = cmp.Or(ref.Get("namespace").Text(), o.Namespace), ref.Get("name").Text()
+		}
+		built, found := s.Get(chartKind, name.Namespace, name.Name)
+		outdated = found && built.Get("status", "artifact", "revision").Text() != status.Get("lastAttemptedRevision").Text()
+		u.above = append(u.above, name)
 	}
-	chart, found := s.Get(chartKind, u.chart.Namespace, u.chart.Name)
 	switch {
 	case u.busy != "":
-	case found && chart.Get("status", "artifact", "revision").Text() != o.Get("status", "lastAttemptedRevision").Text():
+	case outdated:
 		u.busy = "has not installed the latest chart"
-	case !condition(o, "Ready").True():
-		u.busy = "is not ready: " + condition(o, "Ready").Summary()
+	case !ready.True():
+		u.busy = "is not ready: " + ready.Summary()
+	}
+	u.neverApplied = !ready.True() && !status.Get("history").Exists()
+	if o.Get("spec", "valuesFrom").Exists() {
+		u.unrecorded = "does not record which values of its valuesFrom it has installed"
 	}
 	return u
+}
+
+// addArtifact gives a release its OCIRepository, and reports whether it has installed another digest.
+func (u *unit) addArtifact(all *checks.Snapshot, ref checks.Value) (outdated bool) {
+	s := u.addSource(all, ref)
+	s.behind = false
+	if s.latest == "" {
+		return false
+	}
+	// Without a digest, the status has the chart's version with the first digits of one.
+	id, status := idOf(s.latest), u.Get("status")
+	if idOf(status.Get("lastAttemptedRevisionDigest").Text()) != id && !strings.HasSuffix(status.Get("lastAttemptedRevision").Text(), "+"+id[:min(len(id), 12)]) {
+		return true
+	}
+	o, _ := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)
+	s.applied = present(o.Get("status", "artifact", "metadata", originRevision).Text(), s.latest)
+	return false
 }

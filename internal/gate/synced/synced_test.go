@@ -81,10 +81,67 @@ status: {observedGeneration: 1, observedSourceArtifactRevision: "main@sha1:`+com
 		"the upgrade is running":  {byHelm, []string{release("2.0.0", "Unknown"), chart("NEW")}, "is not ready"},
 		"the release is upgraded": {byHelm, []string{release("2.0.0", "True"), chart("NEW")}, ""},
 	} {
-		got, err := Pending(checks.NewBuilder().Snapshot().With(objects(t, c.units...)...), objects(t, c.objects...), "bbbbbbb", Found)
-		require.NoError(t, err, name)
-		assert.Contains(t, got, c.want, name)
-		assert.Equal(t, c.want == "", got == "", "%s: %s", name, got)
+		got := ask(t, &Follower{Commit: "bbbbbbb"}, Found, c.objects, c.units...)
+		assert.Contains(t, got.Reason, c.want, name)
+		assert.Equal(t, c.want == "", got.State == Applied, "%s: %+v", name, got)
+	}
+}
+
+func ask(t *testing.T, f *Follower, scope Scope, pools []string, units ...string) Answer {
+	t.Helper()
+	got, err := f.Check(Input{Snapshot: checks.NewBuilder().Snapshot().With(objects(t, units...)...), Objects: objects(t, pools...), Scope: scope})
+	require.NoError(t, err)
+	return got
+}
+
+// ofRoot labels an object as applied by the Kustomization root.
+func ofRoot(text string) string {
+	return strings.Replace(text, "generation:", "labels: {kustomize.toolkit.fluxcd.io/name: root, kustomize.toolkit.fluxcd.io/namespace: flux}, generation:", 1)
+}
+
+func TestStates(t *testing.T) {
+	root := []string{applied("root", "fleet", "NEW"), fluxObject("source", "GitRepository", "fleet", `spec: {url: "https://example.com/fleet", ref: {branch: main}}`)}
+	other := func(url, ref, rest string) string {
+		return ofRoot(fluxObject("source", "GitRepository", "other", `spec: {url: "`+url+`", ref: {`+ref+`}}, status: {observedGeneration: 1, `+rest+`}`))
+	}
+	child := ofRoot(applied("clusters", "other", "OLD"))
+	at := func(commit string) string { return `artifact: {revision: "main@sha1:` + commit + `"}` }
+	artifact := ofRoot(fluxObject("source", "OCIRepository", "chart", `spec: {url: "oci://example.com/chart", ref: {tag: 2.0.0}}, status: {observedGeneration: 1, artifact: {revision: "2.0.0@sha256:LATER"}}`))
+	release := func(digest, spec string) string {
+		return ofRoot(fluxObject("helm", "HelmRelease", "clusters", `spec: {`+spec+`chartRef: {kind: OCIRepository, name: chart}},
+status: {observedGeneration: 1, lastAttemptedRevisionDigest: "sha256:`+digest+`", conditions: [{type: Ready, status: "True"}]}`))
+	}
+	for name, c := range map[string]struct {
+		tool  string
+		scope Scope
+		units []string
+		want  State
+	}{
+		"a raised tag is fetched":        {"kustomize", Found, []string{child, other("https://example.com/base", "tag: v2", at("LATER"))}, Pending},
+		"and applied":                    {"kustomize", Found, []string{child, other("https://example.com/base", "tag: v2", at("OLD"))}, Applied},
+		"a tag that does not exist":      {"kustomize", Found, []string{child, other("https://example.com/base", "tag: v2", at("OLD")+`, conditions: [{type: Ready, status: "False"}]`)}, Pending},
+		"a tag of the same repository":   {"kustomize", Found, []string{child, other("https://example.com/fleet", "tag: v2", at("OLD"))}, Applied},
+		"another branch":                 {"kustomize", Found, []string{child, other("https://example.com/fleet", "branch: prod", at("OLD"))}, Unprovable},
+		"a range":                        {"kustomize", Found, []string{child, other("https://example.com/fleet", "semver: 1.x", at("OLD"))}, Unprovable},
+		"the default port":               {"kustomize", Found, []string{child, other("ssh://git@example.com:22/fleet.git", "branch: main", at("OLD"))}, Pending},
+		"another port":                   {"kustomize", Found, []string{child, other("ssh://git@example.com:2222/fleet", "branch: main", at("OLD"))}, Pending},
+		"an old digest of a chart":       {"helm", Found, []string{release("OLD", ""), artifact}, Pending},
+		"the new digest":                 {"helm", Found, []string{release("LATER", ""), artifact}, Applied},
+		"values from a ConfigMap":        {"helm", Found, []string{release("LATER", "valuesFrom: [{name: a}], "), artifact}, Doubtful},
+		"a unit without pools, so far":   {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), applied("apps", "fleet", "OLD")}, Doubtful},
+		"a new unit":                     {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Pending},
+		"a new unit, and names of pools": {"kustomize", Found, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Applied},
+	} {
+		got := ask(t, &Follower{Commit: "bbbbbbb"}, c.scope, []string{cluster(c.tool, "clusters")}, append(c.units, root...)...)
+		assert.Equal(t, c.want, got.State, "%s: %s", name, got.Reason)
+	}
+}
+
+func TestALaterCommit(t *testing.T) {
+	pools := []string{cluster("kustomize", "clusters")}
+	for relation, want := range map[Relation]State{Contains: Applied, Lacks: Pending, Untold: Pending, Unfetched: Unprovable} {
+		f := &Follower{Commit: "bbbbbbb", Relate: func(string) Relation { return relation }}
+		assert.Equal(t, want, ask(t, f, Found, pools, applied("clusters", "fleet", "LATER")).State, relation)
 	}
 }
 
