@@ -4,6 +4,8 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"testing"
@@ -15,6 +17,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
@@ -117,31 +120,51 @@ func (p *plane) testWait(t *testing.T) {
 			name := clusterOf(t, objects)
 			w := p.world(t, name)
 			require.NoError(t, w.apply(t.Context(), objects))
-			w.follow(t, "cluster/"+name)
+			w.follow(t, w.wait(t, "cluster/"+name, "--timeout", "0"))
+			dir := t.TempDir()
+			w.commit(t, dir, objects)
 			for i := first; i < min(first+editsInLife, *waits); i++ {
 				n := *seed + uint64(i)
 				kind := kinds[n%uint64(len(kinds))]
 				cluster := objects[slices.IndexFunc(objects, func(o *unstructured.Unstructured) bool { return o.GetKind() == "Cluster" })]
 				edited, where := draw(rand.New(rand.NewPCG(n, 3)), kind.edits(n, cluster), objects)
 				objects = complete(edited)
-				require.NoError(t, w.apply(t.Context(), objects))
 				t.Logf("seed %d, %s: %v", n, kind.name, where)
-				w.follow(t, "cluster/"+name)
+				w.commit(t, dir, objects)
+				byChange := w.wait(t, "-f", dir, "--base-ref", "HEAD^", "--timeout", "0")
+				byChange.Running() // it reads the cluster before the change is applied
+				require.NoError(t, w.apply(t.Context(), objects))
+				w.follow(t, byChange, w.wait(t, "cluster/"+name, "--timeout", "0"))
 			}
 		})
 	}
 }
 
-// follow starts wait before any controller has acted, and lets them go on one at a time.
-// When wait succeeds, the machines must be ready, and be those that stay.
-func (w *world) follow(t *testing.T, args ...string) {
+// commit records the objects as the next revision of a repository.
+func (w *world) commit(t *testing.T, dir string, objects []*unstructured.Unstructured) {
+	var stream []byte
+	for _, o := range objects {
+		o = o.DeepCopy()
+		o.SetNamespace(w.namespace)
+		text, err := yaml.Marshal(o.Object)
+		require.NoError(t, err)
+		stream = fmt.Appendf(stream, "---\n%s", text)
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "cluster.yaml"), stream, 0o600))
+	(&fleet{dir: dir, bin: t.TempDir()}).shell(t, "git init -q; git add -A; git commit --allow-empty -m edit")
+}
+
+// follow takes runs of wait that began before any controller has acted, and lets those go on one
+// at a time. When a run succeeds, the machines must be ready, and be those that stay.
+func (w *world) follow(t *testing.T, runs ...*waittest.Run) {
 	t.Helper()
 	before := w.readiness(t)
-	run := w.wait(t, append(args, "--timeout", "0")...)
-	var atExit map[string]bool
+	atExit := map[*waittest.Run]map[string]bool{}
 	pause := func() {
-		if atExit == nil && !run.Running() {
-			atExit = w.readiness(t)
+		for _, run := range runs {
+			if atExit[run] == nil && !run.Running() {
+				atExit[run] = w.readiness(t)
+			}
 		}
 	}
 	pause()
@@ -159,18 +182,20 @@ func (w *world) follow(t *testing.T, args ...string) {
 		}
 		pause()
 	}
-	require.NotNil(t, atExit, "the controllers are at rest, and wait is not:\n%s", run.Output())
-	run.Exits(0)
-	require.NotContains(t, run.Output(), "warning:")
-	require.Equal(t, w.readiness(t), atExit, "wait succeeded early:\n%s", run.Output())
-	kept := 0
-	for name, ready := range atExit {
-		require.True(t, ready, "%s is not ready:\n%s", name, run.Output())
+	after, kept := w.readiness(t), 0
+	for _, run := range runs {
+		require.NotNil(t, atExit[run], "the controllers are at rest, and wait is not:\n%s", run.Output())
+		run.Exits(0)
+		require.NotContains(t, run.Output(), "warning:")
+		require.Equal(t, after, atExit[run], "wait succeeded early:\n%s", run.Output())
+	}
+	for name, ready := range after {
+		require.True(t, ready, "%s is not ready:\n%s", name, runs[0].Output())
 		if before[name] {
 			kept++
 		}
 	}
-	t.Logf("machines: %d before, %d after, %d kept", len(before), len(atExit), kept)
+	t.Logf("machines: %d before, %d after, %d kept", len(before), len(after), kept)
 }
 
 // readiness has every Machine, with whether it is ready.
@@ -239,5 +264,5 @@ func (p *plane) testRepair(t *testing.T) {
 	w.broken = ""
 	apply(newImage[0], "name: shop-md-3\n")
 	w.wait(t, "--timeout", "1ms").Exits(3)
-	w.follow(t)
+	w.follow(t, w.wait(t, "--timeout", "0"))
 }

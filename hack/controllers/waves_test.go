@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/require"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -47,7 +46,7 @@ func kustomizationCRD() *apiextensionsv1.CustomResourceDefinition {
 	return crd
 }
 
-// fleet is a repository of Clusters. The test syncs it in place of Flux.
+// fleet is a repository of Clusters. The test syncs it in place of a GitOps tool.
 type fleet struct {
 	*world
 	dir, bin string
@@ -82,11 +81,11 @@ func (p *plane) testWaves(t *testing.T) {
 	f.sync(t)
 	for wave := range slices.Chunk(names, waveSize) {
 		before := f.machines(t.Context())
+		previous := strings.TrimSpace(f.shell(t, "git rev-parse main"))
 		f.shell(t, fmt.Sprintf("wave=%q\n%s%s", strings.Join(wave, " "), moveWave, merge))
 		live := slices.DeleteFunc(slices.Clone(wave), func(name string) bool { return !slices.Contains(f.live, name) })
-		command := strings.Replace(strings.TrimSpace(waitForWave), "-n prod", "-n "+f.namespace, 1)
 		script := func(ctx context.Context, argv []string, _ io.Reader, out, _ io.Writer) int {
-			cmd := f.command(ctx, fmt.Sprintf("wave=%q; exec %s --interval 200ms %s", strings.Join(live, " "), command, strings.Join(argv[1:], " ")))
+			cmd := f.command(ctx, fmt.Sprintf("previous=%s; exec %s -l live --interval 200ms %s", previous, strings.TrimSpace(waitForWave), strings.Join(argv[1:], " ")))
 			cmd.Stdout, cmd.Stderr = out, out
 			_ = cmd.Run() // the exit code tells
 			return cmd.ProcessState.ExitCode()
@@ -112,29 +111,34 @@ func (p *plane) testWaves(t *testing.T) {
 // newFleet makes Clusters with one worker each, whose pool is named after its Cluster.
 func (p *plane) newFleet(t *testing.T) (*fleet, []string) {
 	f := &fleet{dir: t.TempDir(), bin: t.TempDir()}
+	var names []string
+	for i := range fleetSize {
+		names = append(names, fmt.Sprintf("shop-%02d", i+1))
+		if i%waveSize < *running*waveSize/fleetSize {
+			f.live = append(f.live, names[i])
+		}
+	}
+	f.world = p.world(t, f.live...)
 	self, err := os.Executable()
 	require.NoError(t, err)
 	require.NoError(t, os.Symlink(self, filepath.Join(f.bin, "kubectl")))
 	f.shell(t, "git init -b main; mkdir classes clusters templates; printf 'requireApproval: true\nmaxMachines: 10\n' > .rollout-pin.yaml")
 	save := func(file string, o *unstructured.Unstructured) {
-		o.SetNamespace("prod")
+		o.SetNamespace(f.namespace)
 		text, err := yaml.Marshal(o.Object)
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(filepath.Join(f.dir, file+".yaml"), text, 0o600))
 	}
-	var names []string
 	for _, o := range complete(decode(t, []byte(managed(t)))) {
 		switch o.GetKind() {
 		case "ClusterClass":
 			save("classes/general", o)
 		case "Cluster":
-			for i := range fleetSize {
-				name := fmt.Sprintf("shop-%02d", i+1)
-				names = append(names, name)
-				if i%waveSize < *running*waveSize/fleetSize {
-					f.live = append(f.live, name)
-				}
+			for _, name := range names {
 				o.SetName(name)
+				if o.SetLabels(nil); slices.Contains(f.live, name) {
+					o.SetLabels(map[string]string{"live": "true"})
+				}
 				put(o.Object, strings.Split(workers, "."), []any{map[string]any{"class": "default-worker", "name": name, "replicas": 1}})
 				save("clusters/"+name, o)
 			}
@@ -143,30 +147,21 @@ func (p *plane) newFleet(t *testing.T) (*fleet, []string) {
 		}
 	}
 	f.shell(t, "git add -A; git commit -m fleet")
-	f.world = p.world(t, f.live...)
 	return f, names
 }
 
-// sync applies the work tree and reports its commit, as a Flux Kustomization does.
+// sync applies the work tree.
 func (f *fleet) sync(t *testing.T) {
 	t.Helper()
 	var objects []*unstructured.Unstructured
 	for _, folder := range []string{"templates", "classes", "clusters"} {
 		for _, o := range readFolder(t, filepath.Join(f.dir, folder)) {
 			if folder != "clusters" || slices.Contains(f.live, o.GetName()) {
-				o.SetLabels(map[string]string{"kustomize.toolkit.fluxcd.io/name": "fleet", "kustomize.toolkit.fluxcd.io/namespace": f.namespace})
 				objects = append(objects, o)
 			}
 		}
 	}
 	require.NoError(t, f.apply(t.Context(), objects))
-	k := decode(t, fmt.Appendf(nil, `
-apiVersion: kustomize.toolkit.fluxcd.io/v1
-kind: Kustomization
-metadata: {name: fleet, namespace: %s}
-spec: {sourceRef: {kind: GitRepository, name: fleet}}
-status: {observedGeneration: 1000, lastAppliedRevision: "main@sha1:%s"}`, f.namespace, strings.TrimSpace(f.shell(t, "git rev-parse main"))))[0]
-	require.NoError(t, f.plane.client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(k), client.FieldOwner("flux")))
 }
 
 func (f *fleet) command(ctx context.Context, script string) *exec.Cmd {

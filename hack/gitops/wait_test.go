@@ -17,23 +17,24 @@ const alwaysAvailable = `[{"op": "add", "path": "/spec/versions/0/schema/openAPI
 	"type": "object", "x-kubernetes-preserve-unknown-fields": true,
 	"default": {"replicas": 0, "conditions": [{"type": "Available", "status": "True"}]}}}}]`
 
-// restingPool has no machines, so it is Healthy whenever it exists. Only --revision keeps
-// wait from returning.
+// restingPool has no machines, so it is Healthy whenever it exists. Only --revision or
+// --base-ref keeps wait from returning.
 func restingPool(name, version string) string { return pool(name, version, "0") }
 
-func (p *plane) wait(t *testing.T, args ...string) *waittest.Run {
-	transport, err := rest.TransportFor(p.cfg)
+// wait runs in the clone.
+func (f *flux) wait(t *testing.T, args ...string) *waittest.Run {
+	transport, err := rest.TransportFor(f.cfg)
 	require.NoError(t, err)
 	run := func(ctx context.Context, argv []string, _ io.Reader, out, _ io.Writer) int {
-		cmd := exec.CommandContext(ctx, p.program, argv[1:]...)
-		cmd.Stdout, cmd.Stderr = out, out
+		cmd := exec.CommandContext(ctx, f.program, argv[1:]...)
+		cmd.Dir, cmd.Stdout, cmd.Stderr = f.dir, out, out
 		_ = cmd.Run() // the exit code tells
 		return cmd.ProcessState.ExitCode()
 	}
-	return waittest.Start(t, run, &waittest.Cluster{URL: p.cfg.Host, Transport: transport}, append([]string{"wait", "-n", "waiting", "--interval", "100ms"}, args...)...)
+	return waittest.Start(t, run, &waittest.Cluster{URL: f.cfg.Host, Transport: transport}, append([]string{"wait", "-n", "waiting", "--interval", "100ms"}, args...)...)
 }
 
-func TestWaitForRevision(t *testing.T) {
+func TestWaitForASync(t *testing.T) {
 	t.Parallel()
 	f := startFlux(t, "1s")
 	f.run(t, "", f.kubectl, "patch", "crd", "machinedeployments.cluster.x-k8s.io", "--type=json", "--patch", alwaysAvailable)
@@ -45,40 +46,52 @@ func TestWaitForRevision(t *testing.T) {
 	pools := func(name string, fields ...string) string {
 		return kustomization(name, append(fields, "prune: true", "targetNamespace: waiting")...)
 	}
-	// deliver starts wait before the sync, and returns when it has succeeded.
-	deliver := func(t *testing.T, name string) string {
+	f.write(t, "README.md", "a fleet")
+	previous := f.commit(t)
+	// deliver starts wait in both ways before the sync, and returns when they have succeeded.
+	deliver := func(t *testing.T, name, pool, want string) string {
 		t.Helper()
 		commit := f.commit(t)
 		run := f.wait(t, name, "--revision", commit)
 		require.True(t, run.Running(), run.Output())
 		require.Contains(t, run.Output(), "has not applied "+commit[:12])
+		byChange := f.wait(t, "-f", ".", "--base-ref", previous)
+		require.True(t, byChange.Running(), byChange.Output())
 		f.notify(t, commit)
+		byChange.Exits(0)
+		require.Equal(t, want, version(pool), "wait -f returned early")
+		require.NotContains(t, byChange.Output(), "warning:")
 		run.Exits(0)
+		previous = commit
 		return commit
 	}
 	f.write(t, "root/web.yaml", pools("web"))
 	f.write(t, "web/pool.yaml", restingPool("web", "v1.32.1"))
 	f.apply(t, kustomization("root", "prune: true"))
-	first := deliver(t, "md/web")
-	require.Equal(t, "v1.32.1", version("web"))
+	f.write(t, "clusters/root.yaml", kustomization("root", "prune: true"))
+	first := deliver(t, "md/web", "web", "v1.32.1")
 
 	step(t, "an edit", func(t *testing.T) {
 		f.write(t, "web/pool.yaml", restingPool("web", "v1.32.2"))
-		deliver(t, "md/web")
-		require.Equal(t, "v1.32.2", version("web"))
+		deliver(t, "md/web", "web", "v1.32.2")
 	})
 	step(t, "an earlier commit", func(t *testing.T) { f.wait(t, "web", "--revision", first[:7]).Exits(0) })
+	step(t, "a commit that one of the README follows", func(t *testing.T) {
+		f.write(t, "README.md", "the fleet")
+		readme := f.commit(t)
+		f.notify(t, readme)
+		f.wait(t, "web", "--revision", readme).Exits(0)
+		f.wait(t, "web", "--revision", previous, "--timeout", "1ms").Exits(0)
+	})
 	step(t, "a patch from the parent", func(t *testing.T) {
 		f.write(t, "root/web.yaml", pools("web",
 			`patches: [{target: {kind: MachineDeployment}, patch: '[{"op": "replace", "path": "/spec/template/spec/version", "value": "v1.32.3"}]'}]`))
-		deliver(t, "md/web")
-		require.Equal(t, "v1.32.3", version("web"))
+		deliver(t, "md/web", "web", "v1.32.3")
 	})
 	step(t, "a pool of a new Kustomization, whose health check never ends", func(t *testing.T) {
 		f.write(t, "root/gpu.yaml", pools("gpu", "timeout: 30m", "healthChecks: [{apiVersion: v1, kind: ConfigMap, name: absent, namespace: waiting}]"))
 		f.write(t, "gpu/pool.yaml", restingPool("gpu", "v1.32.4"))
-		deliver(t, "md")
-		require.Equal(t, "v1.32.4", version("gpu"))
+		deliver(t, "md", "gpu", "v1.32.4")
 	})
 	step(t, "a commit that does not build", func(t *testing.T) {
 		f.write(t, "web/pool.yaml", "kind: [")

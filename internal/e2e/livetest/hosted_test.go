@@ -44,6 +44,7 @@ func startOwn(t *testing.T) *plane {
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, env.Stop()) })
 	p := &plane{env: env}
+	cfg.QPS = -1
 	p.client, err = client.New(cfg, client.Options{})
 	require.NoError(t, err)
 	return p
@@ -190,5 +191,5 @@ func (h *hosted) start(args ...string) *waittest.Run {
 }
 
 func (h *hosted) wait(args ...string) *waittest.Run {
-	return h.start(append([]string{"wait", "--interval", "200ms"}, args...)...)
+	return h.start(append([]string{"wait", "--interval", "200ms", "--timeout", "3m"}, args...)...)
 }

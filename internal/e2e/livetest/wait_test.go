@@ -3,6 +3,7 @@ package livetest
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -18,13 +19,18 @@ import (
 func TestWaitAndMetrics(t *testing.T) {
 	t.Parallel()
 	p := startOwn(t)
+	p.installSceneKinds(t)
 	account := p.account(t, "pipeline", "explain-no-secrets", "wait")
-	// These mostly sleep, so all run at once, however few processors there are.
-	var all sync.WaitGroup
-	for name, test := range map[string]func(*testing.T, *hosted){
+	scenes := map[string]func(*testing.T, *hosted){
 		"release": testNewRelease, "hostedcluster": testHostedClusterEdit, "stuck": testStuckPool, "repair": testRepairingEdit,
 		"deletion": testDeletion, "endings": testEndings, "watch": testWatchJSON, "metrics": testMetrics,
-	} {
+	}
+	maps.Copy(scenes, changeScenes)
+	maps.Copy(scenes, editScenes)
+	maps.Copy(scenes, revisionScenes)
+	// These mostly sleep, so all run at once, however few processors there are.
+	var all sync.WaitGroup
+	for name, test := range scenes {
 		all.Go(func() { t.Run(name, func(t *testing.T) { test(t, p.hosted(t, name, account.Config())) }) })
 	}
 	all.Wait()

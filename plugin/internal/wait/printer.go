@@ -11,7 +11,6 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
@@ -39,14 +38,19 @@ func newPrinter(streams genericiooptions.IOStreams, json bool) *printer {
 	return p
 }
 
-func (p *printer) show(r *reading) error {
-	p.display.clear()
-	for _, note := range r.notes {
-		if !p.noted[note] {
-			p.noted[note] = true
-			fmt.Fprintln(p.ErrOut, "warning:", report.Clean(note))
+// warn prints each warning once.
+func (p *printer) warn(warnings []string) {
+	for _, text := range warnings {
+		if !p.noted[text] {
+			p.noted[text] = true
+			fmt.Fprintln(p.ErrOut, "warning:", report.Clean(text))
 		}
 	}
+}
+
+func (p *printer) show(r *reading) error {
+	p.display.clear()
+	p.warn(r.warnings)
 	events := p.changes(r)
 	switch {
 	case p.display != nil:
@@ -68,8 +72,7 @@ func headline(r *reading) string {
 	if r.unsynced != "" {
 		return "Waiting for the commit"
 	}
-	healthy := lists.Filter(r.pools, func(s status) bool { return s.Health == health.Healthy })
-	return fmt.Sprintf("Healthy pools: %d of %d", len(healthy), len(r.pools))
+	return fmt.Sprintf("Healthy pools: %d of %d", len(r.with(healthy)), len(r.pools))
 }
 
 // changes compares a reading with the one before. Pools are left out until the commit is

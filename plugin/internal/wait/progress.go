@@ -1,14 +1,24 @@
 package wait
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // failureTime is how long a pool must fail without progress before the command does.
 // Controllers take a moment to clear the conditions that an edit repairs.
 const failureTime = 30 * time.Second
+
+// steadyTime is how long a pool must be Healthy to stay done whatever its size does next. The
+// new size of a topology's pool can be read a moment after its Cluster.
+const steadyTime = time.Second
 
 type verdict int
 
@@ -27,7 +37,16 @@ type progress struct {
 	last        verdict
 	// seen are all pools that any reading had.
 	seen    map[pool.ID]bool
+	healthy map[pool.ID]*spell
 	failing []failure
+	// remarks go with a success.
+	remarks []string
+}
+
+// spell is a time in which a pool was Healthy with one spec.
+type spell struct {
+	spec         string
+	since, until time.Time
 }
 
 // failure is a pool that has failed in the same way since some time.
@@ -36,12 +55,15 @@ type failure struct {
 	since time.Time
 }
 
+// take judges a reading, and corrects the standing of its pools by the earlier ones.
 func (p *progress) take(r *reading) verdict {
 	if p.seen == nil {
-		p.seen = map[pool.ID]bool{}
+		p.seen, p.healthy = map[pool.ID]bool{}, map[pool.ID]*spell{}
 	}
-	for _, s := range r.pools {
-		p.seen[s.ID] = true
+	if r.current() {
+		for i := range r.pools {
+			p.track(&r.pools[i], r.at)
+		}
 	}
 	p.trackFailures(r)
 	switch {
@@ -55,6 +77,41 @@ func (p *progress) take(r *reading) verdict {
 		p.last = waiting
 	}
 	return p.last
+}
+
+// track keeps a pool done that has been Healthy since the last edit, because a busy fleet is
+// never at rest as a whole.
+func (p *progress) track(s *status, now time.Time) {
+	p.seen[s.ID] = true
+	if d := s.delay; d.Hold > 0 {
+		remark := fmt.Sprintf("held for up to %s after an edit of %s: no controller records when it has passed that on", d.Hold, d.Object)
+		if !slices.Contains(p.remarks, remark) {
+			p.remarks = append(p.remarks, remark)
+		}
+	}
+	last := p.healthy[s.ID]
+	switch {
+	case s.standing == healthy && (last == nil || last.spec != s.spec):
+		p.healthy[s.ID] = &spell{spec: s.spec, since: now, until: now}
+	case s.standing == healthy:
+		last.until = now
+	case last != nil && last.outlasts(s):
+		s.standing = healthy
+	default:
+		delete(p.healthy, s.ID)
+	}
+}
+
+// outlasts reports whether a pool that is no longer Healthy has had no edit since the spell.
+func (last *spell) outlasts(s *status) bool {
+	editedAbove := s.delay.Stage != propagation.Arrived && s.delay.Object != s.Kind+"/"+s.Name
+	if last.spec != s.spec || editedAbove || rolling(s.Status) {
+		return false
+	}
+	if s.Health == health.Deleting || s.Health == health.Suspended {
+		return false
+	}
+	return s.autoscaled || last.until.Sub(last.since) >= steadyTime
 }
 
 func (p *progress) trackFailures(r *reading) {
@@ -81,4 +138,33 @@ func (p *progress) lasting(now time.Time) []status {
 		}
 	}
 	return out
+}
+
+// success is the result of a reading in which all is done, and the lines that qualify it.
+func (p *progress) success(r *reading) (result string, lines []string) {
+	var parts []string
+	for _, count := range []struct {
+		n    int
+		what string
+	}{
+		{len(r.with(healthy)), "Healthy"},
+		{len(r.with(idle)), "paused with nothing pending"},
+		{len(r.with(leftWaiting)), "left waiting by design"},
+		{len(p.seen) - len(r.pools) + r.goneBefore, "gone"},
+	} {
+		if count.n > 0 {
+			parts = append(parts, countPools(count.n)+" "+count.what)
+		}
+	}
+	for _, s := range r.with(leftWaiting) {
+		lines = append(lines, "not waited for: "+s.ID.String()+" "+s.String())
+	}
+	return cmp.Or(strings.Join(parts, ", "), "no pool is left"), append(lines, p.remarks...)
+}
+
+func countPools(n int) string {
+	if n == 1 {
+		return "1 pool is"
+	}
+	return fmt.Sprintf("%d pools are", n)
 }

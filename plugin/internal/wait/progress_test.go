@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,7 +19,11 @@ import (
 )
 
 func withHealth(name string, h health.Health, available int) status {
-	return status{Status: pool.Status{ID: pool.ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: h, Available: &available}}
+	s := status{Status: pool.Status{ID: pool.ID{Kind: "NodePool", Namespace: "clusters", Name: name}, Health: h, Available: &available}}
+	if h == health.Healthy {
+		s.standing = healthy
+	}
+	return s
 }
 
 func only(s status) reading { return reading{pools: []status{s}} }
@@ -27,6 +32,8 @@ func TestVerdicts(t *testing.T) {
 	healthy, rolling, stuck := only(withHealth("a", health.Healthy, 2)), only(withHealth("a", health.Progressing, 1)), only(withHealth("a", health.Stuck, 1))
 	edited := only(withHealth("a", health.Stuck, 1))
 	edited.pools[0].generation++
+	autoscaled, reshaped := only(withHealth("a", health.Progressing, 1)), only(withHealth("a", health.Progressing, 1))
+	autoscaled.pools[0].autoscaled, reshaped.pools[0].spec = true, "new"
 	unread, unsynced := healthy, stuck
 	unread.err, unsynced.unsynced = errors.New("refused"), "not applied"
 	for name, c := range map[string]struct {
@@ -37,6 +44,9 @@ func TestVerdicts(t *testing.T) {
 		"one healthy reading":           {[]reading{healthy}, confirming},
 		"two":                           {[]reading{healthy, healthy}, succeeded},
 		"two, but not in a row":         {[]reading{healthy, rolling, healthy}, confirming},
+		"an autoscaler after health":    {[]reading{healthy, autoscaled}, succeeded},
+		"an autoscaler before health":   {[]reading{autoscaled, autoscaled}, waiting},
+		"a late edit":                   {[]reading{healthy, reshaped}, waiting},
 		"an old reading":                {[]reading{healthy, unread}, waiting},
 		"a suspended pool":              {[]reading{only(withHealth("a", health.Suspended, 2))}, waiting},
 		"a pool without status":         {[]reading{only(withHealth("a", health.Unknown, 0))}, waiting},
@@ -49,6 +59,7 @@ func TestVerdicts(t *testing.T) {
 	} {
 		p, got := &progress{}, waiting
 		for i, r := range c.readings {
+			r.pools = slices.Clone(r.pools)
 			r.at = time.Unix(int64(20*i), 0)
 			got = p.take(&r)
 		}

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -13,8 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/synced"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -25,8 +21,10 @@ type reader struct {
 	// cluster is that of the latest observation.
 	cluster *source.Cluster
 	tracer  propagation.Tracer
-	// commit is empty once it is applied.
-	commit synced.Commit
+	// change is nil without --filename.
+	change *change
+	// revision is nil without --revision, and once the commit is applied.
+	revision *revision
 	// found is true once the selection has matched. What is missing later was deleted.
 	found bool
 	// hyperShift and clusterAPI say whose pools were selected in any reading.
@@ -60,46 +58,57 @@ func (r *reader) read(ctx context.Context, now time.Time) (*reading, error) {
 	if err != nil {
 		return nil, err
 	}
+	var out *reading
+	if r.change != nil {
+		out, err = r.readChange(ctx, now, seen)
+	} else {
+		out, err = r.readSelection(ctx, now, seen)
+	}
+	if err != nil {
+		return nil, err
+	}
+	out.warnings = append(out.warnings, notes...)
+	return out, nil
+}
+
+// readSelection makes a reading of the pools that names and selectors mean.
+func (r *reader) readSelection(ctx context.Context, now time.Time, seen *explain.Observation) (*reading, error) {
 	if seen.NotFound == nil {
 		r.found = true
 	}
-	if !r.found && r.commit == "" {
+	if !r.found && r.revision == nil {
 		return nil, usageError{seen.NotFound}
 	}
-	in := propagation.Input{Snapshot: seen.Snapshot, Now: now, Whole: seen.Whole, Partly: seen.Partly, Fetch: r.fetch}
-	for _, p := range seen.Pools {
-		in.Pools = append(in.Pools, propagation.Pool{Object: p.Object, Cluster: p.Cluster})
-	}
+	in := propagation.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Whole: seen.Whole, Partly: seen.Partly, Fetch: r.fetch}
+	in.NeedsPool = !seen.Open || len(seen.Pools) == 0
 	delays, err := r.tracer.Trace(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	out := newReading(now, seen, delays)
-	out.notes = append(out.notes, notes...)
-	if r.commit == "" {
+	out := &reading{at: now, warnings: delays.Notes}
+	for _, p := range seen.Pools {
+		out.pools = append(out.pools, newStatus(p, delays.Pools[p.Object.Reference()], seen.Redact))
+	}
+	out.addAbsent(delays.Clusters, seen.Redact)
+	if r.revision == nil {
 		return out, nil
 	}
-	if out.unsynced, err = r.unsynced(ctx, seen, delays.Inputs); err != nil || out.unsynced != "" {
+	doubt, err := r.awaitRevision(ctx, out, seen, delays.Inputs)
+	if err != nil || out.unsynced != "" {
 		return out, err
 	}
-	r.commit = ""
-	return r.read(ctx, time.Now()) // the pools were read before the commit was known to be applied
+	r.revision = nil
+	r.observer.Refresh() // the pools were read before the commit was known to be applied
+	if out, err = r.read(ctx, time.Now()); err == nil && doubt != "" {
+		out.warnings = append(out.warnings, doubt)
+	}
+	return out, err
 }
 
-func newReading(now time.Time, seen *explain.Observation, delays propagation.Result) *reading {
-	out := &reading{at: now, notes: delays.Notes}
-	for _, p := range seen.Pools {
-		s := status{Status: p.Status}
-		s.generation, _ = p.Object.Get("metadata", "generation").Int()
-		out.pools = append(out.pools, s.delayed(delays.Pools[p.Object.Reference()], seen.Redact))
-	}
-	for _, c := range slices.Concat(seen.Whole, seen.Partly) {
-		if d, ok := delays.Clusters[c.Reference()]; ok {
-			s := status{Status: pool.Status{ID: pool.IDOf(c), Cluster: c.Name}}
-			out.clusters = append(out.clusters, s.delayed(d, seen.Redact))
-		}
-	}
-	return out
+func poolsOf(observed []explain.Observed) []propagation.Pool {
+	return lists.Map(observed, func(p explain.Observed) propagation.Pool {
+		return propagation.Pool{Object: p.Object, Cluster: p.Cluster}
+	})
 }
 
 // unreadKinds refuses a reading that can lack a pool or an edit. explain only notes that,
@@ -139,58 +148,12 @@ func ownsMachines(kind checks.GroupKind) bool {
 	return kind.Group == pools.KubeadmPlaneKind.Group
 }
 
-// fetch implements propagation.Fetch.
-func (r *reader) fetch(ctx context.Context, refs []checks.Reference, versions map[checks.GroupKind]string) ([]*checks.Object, error) {
+// fetch reads single objects. What is refused is a problem of the result.
+func (r *reader) fetch(ctx context.Context, refs []checks.Reference, versions map[checks.GroupKind]string) (*checks.Snapshot, error) {
 	r.cluster.Versions = versions
 	found, err := r.cluster.FollowAll(ctx, refs, source.TemplateEvidence)
 	if err != nil {
 		return nil, err
 	}
-	return found.Snapshot().All(), nil
-}
-
-// unsynced asks Flux and Argo CD about the commit. The inputs are what else the pools are made from.
-func (r *reader) unsynced(ctx context.Context, seen *explain.Observation, inputs []*checks.Object) (string, error) {
-	objects := slices.Concat(lists.Map(seen.Pools, func(p explain.Observed) *checks.Object { return p.Object }), seen.Whole, inputs)
-	// A role may be limited to the tools' usual namespaces.
-	fluxSpaces := lists.Set(synced.Namespaces(objects))
-	byFlux := len(fluxSpaces) > 0
-	if !byFlux {
-		fluxSpaces = []string{"flux-system"}
-	}
-	var wanted []source.Listing
-	for name, kind := range synced.Kinds() {
-		l := source.Listing{Resource: source.Resource{Group: kind.Group, Kind: kind.Kind, Name: name, Optional: true}, Otherwise: fluxSpaces}
-		if kind.Kind == "Application" {
-			l.Otherwise = []string{"argocd", "openshift-gitops"}
-		}
-		wanted = append(wanted, l)
-	}
-	listed, err := r.cluster.List(ctx, wanted)
-	if err != nil {
-		return "", err
-	}
-	scope := synced.Found
-	switch {
-	case !r.found:
-		scope = synced.Missing
-	case seen.Open:
-		scope = synced.Open
-	}
-	units := listed.Snapshot()
-	pending, err := synced.Pending(units, objects, r.commit, scope)
-	for _, p := range units.Problems() {
-		// Without a part of Flux's objects, the others could report the commit too early.
-		partial := byFlux && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
-		if err != nil || partial {
-			return "", fmt.Errorf("--revision: %s: grant the role in gitops/rbac/wait.yaml", p.Message)
-		}
-	}
-	switch {
-	case err == nil:
-		return seen.Redact(pending), nil
-	case !r.found:
-		return "", usageError{seen.NotFound}
-	}
-	return "", usageError{fmt.Errorf("--revision: %w: wait for the sync with the GitOps tool, and leave the flag out", err)}
+	return found.Snapshot(), nil
 }

@@ -6,62 +6,70 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 )
 
-// reading is where the pools stand at one time.
-type reading struct {
-	at    time.Time
-	pools []status
-	// clusters are those that have yet to get a pool.
-	clusters []status
-	// unsynced says what has yet to apply --revision, "" if nothing has.
-	unsynced string
-	// err is set if the cluster could not be read. The rest is then from the last good reading.
-	err   error
-	notes []string
-}
+// standing says whether a pool still holds the command.
+type standing int
 
-func (r *reading) all() []status { return slices.Concat(r.pools, r.clusters) }
-
-// current reports whether the pools are known, and have the commit.
-func (r *reading) current() bool { return r.err == nil && r.unsynced == "" }
-
-func (r *reading) open() []status {
-	return lists.Filter(r.all(), func(s status) bool { return s.Health != health.Healthy })
-}
-
-func (r *reading) done() bool { return r.current() && len(r.open()) == 0 }
-
-func (r *reading) failures() []status {
-	if !r.current() {
-		return nil
-	}
-	return lists.Filter(r.all(), status.Failing)
-}
-
-// remaining says what is still waited for.
-func (r *reading) remaining() []string {
-	var out []string
-	if r.err != nil {
-		out = append(out, "the cluster cannot be read: "+r.err.Error())
-	}
-	if r.unsynced != "" {
-		return append(out, r.unsynced)
-	}
-	for _, s := range r.open() {
-		out = append(out, s.ID.String()+" "+s.String())
-	}
-	return out
-}
+const (
+	unfinished standing = iota
+	// healthy pools are so, or have been, since the latest edit reached them.
+	healthy
+	// idle pools are paused with nothing pending.
+	idle
+	// leftWaiting pools have the change of --filename, and wait by design.
+	leftWaiting
+)
 
 // status is a pool's health, corrected for edits that have not reached it.
 type status struct {
 	pool.Status
+	standing standing
+	// delay is that of the latest edit.
+	delay      propagation.Delay
 	generation int
+	// spec changes with every edit but scaling.
+	spec       string
+	autoscaled bool
+}
+
+func newStatus(p explain.Observed, d propagation.Delay, redact func(string) string) status {
+	s := status{Status: p.Status, spec: arrival.Fingerprint(p.Object), autoscaled: arrival.Autoscaled(p.Object.Value)}
+	s.generation, _ = p.Object.Get("metadata", "generation").Int()
+	switch s = s.delayed(d, redact); {
+	case s.Health == health.Healthy:
+		s.standing = healthy
+	case s.paused() && d.Stage == propagation.Arrived && s.complete():
+		s.standing = idle
+	}
+	return s
+}
+
+func (s status) paused() bool { return s.Health == health.Suspended && s.Reason() == "Paused" }
+
+// waitsForPeople is true for a pool that goes no further by itself.
+func (s status) waitsForPeople() bool {
+	return s.Health == health.Suspended && slices.Contains([]string{"Paused", "OnDelete", "UpgradeDeferred"}, s.Reason())
+}
+
+// complete reports whether the counts show no work.
+func (s status) complete() bool {
+	for _, n := range []*int{s.UpToDate, s.Available} {
+		if n != nil && s.Desired != nil && *n != *s.Desired {
+			return false
+		}
+	}
+	return true
+}
+
+// rolling reports whether an available machine is outdated, which scaling never causes.
+func rolling(s pool.Status) bool {
+	return s.UpToDate != nil && s.Available != nil && *s.UpToDate < *s.Available
 }
 
 // delayed applies a delay. An edit that no controller has seen can break a healthy pool or
@@ -69,10 +77,16 @@ type status struct {
 func (s status) delayed(d propagation.Delay, redact func(string) string) status {
 	settled := s.Health == health.Healthy || s.Health == ""
 	failing := s.Failing()
-	switch {
+	switch s.delay = d; {
 	case d.Stage == propagation.Failed && s.Health != health.Suspended && !failing:
 		s.Health, s.WaitingFor = health.Stuck, ""
 		s.Cause = &pool.Cause{Object: d.Object, Reason: d.Reason, Text: redact(d.Message)}
+	case d.Stage == propagation.Paused && settled:
+		s.Health, s.WaitingFor = health.Suspended, "the pause to end"
+		s.Cause = &pool.Cause{Object: d.Object, Reason: "Paused", Text: redact(d.Message)}
+	case d.Stage == propagation.Unseen && d.Hold == 0 && (s.Health == health.Suspended || s.Health == health.Progressing):
+		s.WaitingFor = d.Object + ": " + redact(d.Message)
+		return s
 	case d.Stage == propagation.Unseen && (settled || failing), d.Stage == propagation.Underway && settled:
 		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
 		s.Cause = nil

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
@@ -24,6 +25,7 @@ type Options struct {
 	keepWaiting bool
 	revision    string
 	format      string
+	input       changeOptions
 
 	// commit is empty without --revision.
 	commit synced.Commit
@@ -39,18 +41,26 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 and NodePool to the machines, and every selected pool is Healthy. It selects pools as
 explain does; cluster/NAME includes the pools that an edit creates.
 
-Exit codes: 0 all are Healthy or deleted, 1 a pool is Stuck or Degraded, 2 wrong usage,
-no matching pool or no access to the cluster, 3 the time ran out.`,
-		Example: `  # after kubectl apply
+With --filename and --base-ref it waits for a change, rendered as check renders it: it
+selects the pools that the change creates, deletes, scales or may roll, waits until the
+changed fields are in the cluster, and then for the pools. Any tool may apply the change.
+
+Exit codes: 0 all are Healthy, paused with nothing pending or deleted, 1 a pool is Stuck or
+Degraded, 2 wrong usage, no matching pool, no access to the cluster or a change that cannot
+be followed, 3 the time ran out.`,
+		Example: `  # after a merge, with the commit that the branch had before the push
+  kubectl rollout-pin wait -f . --base-ref "$PREVIOUS" --timeout 2h
+
+  # after kubectl apply
   kubectl rollout-pin wait cluster/shop -n prod
 
-  # after a merge: first wait for Flux or Argo CD to apply the commit
-  kubectl rollout-pin wait -A --revision "$(git rev-parse HEAD)" --timeout 2h
+  # without the repository: first wait for Flux or Argo CD to apply a commit
+  kubectl rollout-pin wait -A --revision 3f2a9c1
 
   # a NodePool, with one JSON object for each change
   kubectl rollout-pin wait np/workers -n clusters -o json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := o.Complete(args, cmd.Flags().Changed("revision")); err != nil {
+			if err := o.Complete(cmd, args); err != nil {
 				return err
 			}
 			if err := o.Validate(); err != nil {
@@ -66,13 +76,17 @@ no matching pool or no access to the cluster, 3 the time ran out.`,
 	fs.BoolVar(&o.keepWaiting, "keep-waiting", false, "keep waiting when a pool is Stuck or Degraded")
 	fs.StringVar(&o.revision, "revision", "", "first wait until the Flux or Argo CD objects that deliver the pools have applied this commit")
 	fs.StringVarP(&o.format, "output", "o", "text", "Output format. One of: (text, json). json prints one object per line.")
+	o.input.addFlags(sh, fs)
 	return cmd
 }
 
 // Complete resolves arguments and flags. An empty --revision is an error, since it is
 // usually a variable that was not set.
-func (o *Options) Complete(args []string, hasRevision bool) error {
-	if hasRevision {
+func (o *Options) Complete(cmd *cobra.Command, args []string) error {
+	if err := o.input.complete(cmd, args); err != nil {
+		return err
+	}
+	if cmd.Flags().Changed("revision") {
 		var err error
 		if o.commit, err = synced.ParseCommit(o.revision); err != nil {
 			return fmt.Errorf("--revision %q: %w", o.revision, err)
@@ -96,8 +110,25 @@ func (o *Options) Validate() error {
 
 var errTimeout = errors.New("the time ran out")
 
-// Run polls until there is a result.
+// Run reads the cluster until there is a result.
 func (o *Options) Run(ctx context.Context) error {
+	started := time.Now()
+	r := &reader{observer: o.observer}
+	out := newPrinter(o.IOStreams, o.format == "json")
+	if o.input.given() {
+		plan, err := o.input.plan(ctx)
+		if err != nil {
+			return err
+		}
+		if out.warn(plan.Notes); len(plan.Pools) == 0 {
+			return out.finish(cli.ExitOK, "the change creates, deletes, scales and rolls no pool", nil)
+		}
+		o.observer.SelectClusters(plan.Clusters())
+		r.change = &change{Follower: arrival.NewFollower(plan), hasBase: o.input.Ref != ""}
+	}
+	if o.commit != "" {
+		r.revision = newRevision(ctx, o.commit)
+	}
 	_, err := cli.OpenCluster(o.Config)
 	if errors.Is(err, cli.ErrNoCluster) {
 		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig")
@@ -106,10 +137,11 @@ func (o *Options) Run(ctx context.Context) error {
 		return err
 	}
 	defer o.observer.Close()
-	started := time.Now()
-	r := &reader{observer: o.observer, commit: o.commit}
+	return o.follow(ctx, r, out, started)
+}
+
+func (o *Options) follow(ctx context.Context, r *reader, out *printer, started time.Time) error {
 	p := &progress{keepWaiting: o.keepWaiting}
-	out := newPrinter(o.IOStreams, o.format == "json")
 	// The timeout leaves the first read alone: without it there is nothing to report.
 	current, err := r.read(ctx, started)
 	if err != nil {
@@ -127,7 +159,8 @@ func (o *Options) Run(ctx context.Context) error {
 		}
 		switch verdict {
 		case succeeded:
-			return out.finish(cli.ExitOK, successLine(current, len(p.seen)), nil)
+			result, lines := p.success(current)
+			return out.finish(cli.ExitOK, result, lines)
 		case failed:
 			return out.fail(p.lasting(current.at))
 		case confirming: // read again at once, even if the time has run out
@@ -158,20 +191,9 @@ func (o *Options) giveUp(ctx context.Context, out *printer, last *reading) error
 	if failures := last.failures(); len(failures) > 0 && !o.keepWaiting {
 		return out.fail(failures)
 	}
-	return out.finish(cli.ExitIncomplete, fmt.Sprintf("timed out after %s", o.timeout), last.remaining())
-}
-
-func successLine(r *reading, seen int) string {
-	text := countPools(len(r.pools)) + " Healthy"
-	if gone := seen - len(r.pools); gone > 0 {
-		text += ", " + countPools(gone) + " gone"
+	lines := last.remaining()
+	if last.unsynced != "" {
+		lines = append(lines, "if a later commit overtook this one, no status may ever show it; "+useFilename)
 	}
-	return text
-}
-
-func countPools(n int) string {
-	if n == 1 {
-		return "1 pool is"
-	}
-	return fmt.Sprintf("%d pools are", n)
+	return out.finish(cli.ExitIncomplete, fmt.Sprintf("timed out after %s", o.timeout), lines)
 }

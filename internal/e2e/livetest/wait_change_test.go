@@ -1,0 +1,142 @@
+package livetest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+var changeScenes = map[string]func(*testing.T, *hosted){
+	"change": testChange, "change-overtaken": testOvertakenChange, "change-new": testNewPool, "change-deletion": testDeletedPool,
+	"change-paused": testChangeOfAPausedPool, "change-secret": testChangeOfASecret, "change-refusals": testChangesThatCannotBeFollowed,
+}
+
+// runningPool is the Cluster plain with a Healthy pool.
+func (h *hosted) runningPool(name, metadata string) (cluster, pool string) {
+	cluster, pool = h.plainCluster(""), h.deployment(name, metadata, 2, "v1.32.1")
+	h.deliver(cluster, pool)
+	h.counts(name, 2, 2, 2)
+	return cluster, pool
+}
+
+func testChange(t *testing.T, h *hosted) {
+	cluster, old := h.runningPool("web", autoscaler)
+	other := h.deployment("other", "", 2, "v1.32.1")
+	h.deliver(other) // it never gets a status, and is not waited for
+	run := h.wait(h.repository(cluster+old+other, cluster+h.deployment("web", autoscaler, 3, "v1.32.2")+other)...)
+	run.Prints("MachineDeployment/web: the change of spec.template.spec.version is not applied yet")
+	throughout(t, run,
+		func() { h.deliver(h.deployment("web", autoscaler, 2, "v1.32.2")) },
+		func() { h.counts("web", 3, 1, 2) },
+	)
+	h.counts("web", 2, 2, 2)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: 1 pool is Healthy\n")
+	require.NotContains(t, run.Output(), "overtaken")
+
+	run = h.wait(h.repository(cluster+old+other, "# a comment\n"+cluster+old+other)...)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "scales and rolls no pool")
+
+	run = h.wait(append(h.repository(cluster + old + other)[:2], "--timeout", "1ms")...)
+	run.Exits(3)
+	require.Contains(t, run.Output(), "timed out after 1ms\n  MachineDeployment change/other")
+}
+
+func testOvertakenChange(t *testing.T, h *hosted) {
+	cluster, old := h.runningPool("web", "")
+	run := h.wait(h.repository(cluster+old, cluster+h.deployment("web", "", 3, "v1.32.1"))...)
+	throughout(t, run, func() { h.deliver(h.deployment("web", "", 4, "v1.32.1")) })
+	h.counts("web", 4, 4, 4)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "neither the old nor the new value of spec.replicas: the change was overtaken")
+}
+
+func testNewPool(t *testing.T, h *hosted) {
+	cluster, pool := h.plainCluster(""), h.deployment("web", "", 2, "v1.32.1")
+	run := h.wait(h.repository("# nothing yet\n", cluster+pool)...)
+	throughout(t, run, func() { h.deliver(cluster) }, func() { h.deliver(pool) })
+	h.counts("web", 2, 2, 2)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "MachineDeployment/web: it does not exist yet")
+}
+
+func testDeletedPool(t *testing.T, h *hosted) {
+	cluster, pool := h.runningPool("web", "")
+	change := h.repository(cluster+pool, cluster)
+	run := h.wait(change...)
+	throughout(t, run)
+	h.remove(pool)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: 1 pool is gone")
+	h.wait(change...).Exits(0)
+	h.remove(cluster)
+	h.wait(change...).Exits(0)
+
+	elsewhere := *h
+	elsewhere.namespace = "elsewhere"
+	cluster = elsewhere.plainCluster("")
+	run = elsewhere.wait(h.repository(cluster+elsewhere.deployment("web", "", 2, "v1.32.1"), cluster)...)
+	run.Exits(2)
+	require.Contains(t, run.Output(), "this may be the wrong cluster")
+}
+
+func testChangeOfAPausedPool(t *testing.T, h *hosted) {
+	const paused = `annotations: {cluster.x-k8s.io/paused: ""}`
+	cluster, old := h.runningPool("web", paused)
+	changed := h.deployment("web", paused, 2, "v1.32.2")
+	run := h.wait(h.repository(cluster+old, cluster+changed)...)
+	throughout(t, run)
+	h.deliver(changed)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "1 pool is left waiting by design\n  not waited for: MachineDeployment change-paused/web Suspended")
+}
+
+func testChangeOfASecret(t *testing.T, h *hosted) {
+	manifests := func(key string) string {
+		return fmt.Sprintf(`
+apiVersion: hypershift.openshift.io/v1beta1
+kind: HostedCluster
+metadata: {name: shop, namespace: %[1]s}
+spec: {platform: {type: AWS}, release: {image: %[2]q}, sshKey: {name: ssh}}
+---
+apiVersion: hypershift.openshift.io/v1beta1
+kind: NodePool
+metadata: {name: workers, namespace: %[1]s}
+spec: {clusterName: shop, replicas: 2, platform: {type: AWS}, management: {upgradeType: Replace}, release: {image: %[2]q}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: ssh, namespace: %[1]s}, stringData: {id_rsa.pub: %[3]s}}
+`, h.namespace, fmt.Sprintf(releaseImage, "4.18.5"), key)
+	}
+	run := h.wait(h.repository(manifests("first-key"), manifests("second-key"))...)
+	run.Prints("the arrival cannot be compared; the pool gets 5m0s to react")
+	throughout(t, run, func() {
+		h.observePool("UpdatingConfig")
+		h.deploy("bbbb2222", "4.18.5")
+		h.count(3, 1, 2)
+	})
+	h.count(2, 2, 2)
+	h.complete("bbbb2222", "4.18.5")
+	run.Exits(0)
+	require.Contains(t, run.Output(), "the pool has reacted")
+	require.NotContains(t, run.Output(), "-key")
+}
+
+func testChangesThatCannotBeFollowed(t *testing.T, h *hosted) {
+	cluster, pool := h.plainCluster(""), h.deployment("web", "", 2, "v1.32.1")
+	release := h.manifest("HelmRelease", "pools", "", "chart: {spec: {chart: pools, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}")
+	change := h.repository(cluster+pool, cluster+h.deployment("web", "", 3, "v1.32.1"))
+	for want, args := range map[string][]string{
+		"web is not in this cluster":                 change,
+		"not with names":                             append([]string{"md/web"}, change...),
+		"cannot be combined":                         append([]string{"--revision", "abc1234"}, change...),
+		"--fetch says how a change is rendered":      {"--fetch"},
+		"cannot be evaluated: HelmRelease change-re": h.repository(release, strings.Replace(release, "1.0.0", "2.0.0", 1)),
+	} {
+		run := h.wait(args...)
+		run.Exits(2)
+		require.Contains(t, run.Output(), want)
+	}
+}

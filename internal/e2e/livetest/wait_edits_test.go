@@ -1,0 +1,99 @@
+package livetest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+var editScenes = map[string]func(*testing.T, *hosted){
+	"instances": testInstanceGroupEdit, "refused": testRefusedHostedCluster, "begun": testHostedClusterJustBegun,
+	"no-pools": testClustersWithoutPools, "autoscaler": testBusyAutoscaler, "paused": testPausedPools,
+}
+
+func testInstanceGroupEdit(t *testing.T, h *hosted) {
+	group := func(spec string) string { return h.manifest("AWSMachinePool", "spot", ofPlain, spec) }
+	instances := func(ids string) func() {
+		return func() { h.applyAs("provider", group("providerIDList: ["+ids+"]")) }
+	}
+	h.deliver(h.plainCluster(""), group("awsLaunchTemplate: {instanceType: small}"), h.manifest("MachinePool", "spot", ofPlain,
+		"clusterName: plain, replicas: 2, template: {spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachinePool, name: spot}}}"))
+	h.setStatus("AWSMachinePool", "spot", "ready: true, replicas: 2")
+	h.setStatus("MachinePool", "spot", "observedGeneration: GENERATION, replicas: 2, upToDateReplicas: 2, availableReplicas: 2, readyReplicas: 2")
+	h.wait("mp/spot").Exits(0)
+
+	instances("a, b")()
+	h.deliver(group("awsLaunchTemplate: {instanceType: large}"))
+	run := h.wait("mp/spot")
+	throughout(t, run, instances("b, c"))
+	instances("c, d")()
+	run.Exits(0)
+	require.Contains(t, run.Output(), "held for up to 2m0s after an edit of AWSMachinePool/spot")
+}
+
+func testRefusedHostedCluster(t *testing.T, h *hosted) {
+	h.edit("HostedCluster", "spec: {release: {image: %q}}", fmt.Sprintf(releaseImage, "4.99.0"))
+	h.report("HostedCluster", "{conditions: [%s]}", condition("ValidReleaseImage", "False", "InvalidImage", "the latest version supported is 4.20"))
+	run := h.wait("hc/shop", "--timeout", "1s")
+	run.Exits(1)
+	require.Contains(t, run.Output(), "the latest version supported is 4.20")
+}
+
+// testHostedClusterJustBegun requires reasons that do not end with time.
+func testHostedClusterJustBegun(t *testing.T, h *hosted) {
+	finished := condition("ReconciliationSucceeded", "True", "ReconciliatonSucceeded", "")
+	h.report("HostedCluster", "{version: {desired: {image: %[1]q}, history: [{state: Completed, image: %[1]q}]}}", fmt.Sprintf(releaseImage, "4.18.9"))
+	h.edit("HostedCluster", "spec: {release: {image: %q}}", fmt.Sprintf(releaseImage, "4.19.1"))
+	h.report("HostedCluster", `{conditions: [%s, {type: ReconciliationSucceeded, status: "True", observedGeneration: 1}]}`, condition("ValidReleaseImage", "True", "AsExpected", ""))
+	run := h.wait("hc/shop")
+	run.Prints("HostedCluster/shop: the operator has not finished reconciling generation 2")
+	h.report("HostedCluster", "{conditions: [%s]}", finished)
+	run.Prints("its control plane is being upgraded")
+	throughout(t, run)
+}
+
+func testClustersWithoutPools(t *testing.T, h *hosted) {
+	h.deliver(h.plainCluster(""))
+	run := h.wait("cluster/plain", "--timeout", "1ms")
+	run.Exits(3)
+	require.Contains(t, run.Output(), "it has no pool yet")
+	h.wait().Exits(0) // it is not named, and the NodePool is Healthy
+
+	h.runningPool("web", "")
+	h.wait("cluster/plain").Exits(0)
+	h.deliver(h.plainCluster("controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: TalosControlPlane, name: plain}"))
+	run = h.wait("cluster/plain", "--timeout", "1ms")
+	run.Exits(3)
+	require.Contains(t, run.Output(), "TalosControlPlane, a kind that is not served")
+}
+
+func testBusyAutoscaler(t *testing.T, h *hosted) {
+	h.runningPool("web", autoscaler)
+	h.runningPool("batch", autoscaler)
+	h.counts("batch", 2, 2, 1)
+	run := h.wait("cluster/plain")
+	throughout(t, run, func() {
+		h.deliver(h.deployment("web", autoscaler, 3, "v1.32.1"))
+		h.counts("web", 3, 3, 2)
+	})
+	h.counts("batch", 2, 2, 2)
+	run.Exits(0)
+}
+
+func testPausedPools(t *testing.T, h *hosted) {
+	h.runningPool("web", "")
+	h.deliver(h.plainCluster("paused: true"))
+	h.edit("NodePool", "spec: {pausedUntil: %q}", time.Now().Add(time.Hour).UTC().Format(time.RFC3339))
+	h.observePool("")
+	run := h.wait()
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: 2 pools are paused with nothing pending")
+
+	h.deliver(h.deployment("web", "", 2, "v1.32.2"))
+	h.wait("md/web", "--timeout", "1ms").Exits(3)
+	h.edit("NodePool", "spec: {release: {image: %q}}", fmt.Sprintf(releaseImage, "4.18.9"))
+	h.observePool("UpdatingVersion")
+	h.wait("np/workers", "--timeout", "1ms").Exits(3)
+}

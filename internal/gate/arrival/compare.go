@@ -1,0 +1,139 @@
+package arrival
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+func equal(a, b checks.Value) bool { return holds(a, b) && holds(b, a) }
+
+// unset is true for what typed clients omit. An empty text is not: an annotation can act by
+// being there.
+func unset(v checks.Value) bool {
+	if v.IsMap() || v.IsList() {
+		return v.Blank()
+	}
+	return !v.Exists()
+}
+
+// holds reports whether a stored value has all that a manifest wants. Its maps may have more,
+// which are defaults.
+func holds(stored, want checks.Value) bool {
+	switch {
+	case want.IsMap():
+		for name, v := range want.Fields() {
+			if !holds(stored.Find(name), v) {
+				return false
+			}
+		}
+		return true
+	case unset(want) || unset(stored):
+		return unset(want) && unset(stored)
+	case want.IsList():
+		return slices.EqualFunc(stored.Items(), want.Items(), holds)
+	}
+	return stored.IsScalar() && sameScalar(stored, want)
+}
+
+// sameScalar allows for what a round trip through Go types and webhooks does to a spelling.
+func sameScalar(a, b checks.Value) bool {
+	x, y := a.Text(), b.Text()
+	if x == y || x == "v"+y && strings.Contains(y, ".") || y == "v"+x && strings.Contains(x, ".") {
+		return true
+	}
+	if p, ok := a.Bool(); ok {
+		q, ok := b.Bool()
+		return ok && p == q
+	}
+	if p, ok := a.Int(); ok {
+		q, ok := b.Int()
+		return ok && p == q
+	}
+	if p, err := time.ParseDuration(x); err == nil {
+		q, err := time.ParseDuration(y)
+		return err == nil && p == q
+	}
+	if p := a.Time(); !p.IsZero() {
+		return p.Equal(b.Time())
+	}
+	// Without a unit, 1.30 and 1.3 are versions.
+	if !strings.HasSuffix(x, "i") || !strings.HasSuffix(y, "i") {
+		return false
+	}
+	p, errX := resource.ParseQuantity(x)
+	q, errY := resource.ParseQuantity(y)
+	return errX == nil && errY == nil && p.Cmp(q) == 0
+}
+
+// state says whose value a field has in the cluster.
+type state int
+
+const (
+	pending state = iota
+	arrived
+	overtaken
+)
+
+// comparison is the state of an object, and the fields that have it.
+type comparison struct {
+	state state
+	paths []string
+}
+
+// stateOf compares all changed fields of an object. One that is pending decides.
+func stateOf(fields []field, live *checks.Object) comparison {
+	paths := map[state][]string{}
+	for _, f := range fields {
+		s := f.in(live)
+		paths[s] = append(paths[s], f.path.String())
+	}
+	for _, s := range []state{pending, overtaken} {
+		if len(paths[s]) > 0 {
+			return comparison{s, paths[s]}
+		}
+	}
+	return comparison{state: arrived}
+}
+
+// in finds the state of the field in a live object.
+func (f field) in(live *checks.Object) state {
+	stored := f.path.in(live.Value)
+	isOld, isNew := holds(stored, f.old), holds(stored, f.new)
+	switch {
+	case isOld && isNew && !holds(f.new, f.old):
+		return pending // the entries of a list lose fields, which are still there
+	case isNew:
+		return arrived
+	case unset(stored) && f.new.IsScalar() && f.new.Text() == "" && f.path[0].name == "spec":
+		return arrived // a conversion drops an empty text
+	case unset(f.new) && !f.path.owner(live).Owned():
+		return arrived // what is there now is a default
+	case isOld, f.oldHidden:
+		return pending
+	case unset(f.new):
+		return arrived // or a later change has set it again
+	case unset(f.old):
+		// The value may be the default that the field had all along.
+		if owner := f.path.owner(live); !owner.Certain || !owner.Owned() {
+			return pending
+		}
+	case stored.IsList() && len(stored.Items()) > len(f.old.Items()) && hasEntries(stored, f.old) && !hasEntries(stored, f.new):
+		return pending // a controller has added entries of its own
+	}
+	return overtaken
+}
+
+// hasEntries reports whether a stored list has every entry of another.
+func hasEntries(stored, want checks.Value) bool {
+	for _, entry := range want.Items() {
+		if !slices.ContainsFunc(stored.Items(), func(have checks.Value) bool { return holds(have, entry) }) {
+			return false
+		}
+	}
+	return true
+}

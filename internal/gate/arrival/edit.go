@@ -1,0 +1,190 @@
+package arrival
+
+import (
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// edit is what a change does to one object, as far as the cluster can show it.
+type edit struct {
+	ref checks.Reference
+	// version is the API version in which the object is best read.
+	version string
+	// created objects have arrived when they exist, others when their fields have.
+	created bool
+	fields  []field
+}
+
+// newEdit returns nil if nothing of the object can be compared.
+func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
+	if o == nil || !o.Changes() || len(o.Desired) == 0 {
+		return nil
+	}
+	if !kinds.Describes(o.GroupKind) && o.GroupKind != manifest.ConfigMap {
+		return nil // Secrets are never read
+	}
+	e := &edit{ref: o.Reference, version: o.Desired[0].Version(), created: len(o.Old) == 0}
+	if e.created {
+		return e
+	}
+	old, changed := stored(o.Old[0], schemas), stored(o.Desired[0], schemas)
+	if old == nil || changed == nil {
+		return nil
+	}
+	ignoresSize := o.IgnoresSize()
+	for _, f := range changedFields(old, changed) {
+		if hidden(o.Head, o.Desired[0], f.new) || hidden(o.Head, o.Desired[0], f.old) && unset(f.new) {
+			continue
+		}
+		if f.isSize() && (ignoresSize || f.autoscaled(changed)) {
+			continue
+		}
+		f.oldHidden = hidden(o.Base, o.Old[0], f.old)
+		e.fields = append(e.fields, f)
+	}
+	if len(e.fields) == 0 {
+		return nil
+	}
+	return e
+}
+
+// changedFields leaves out the labels and annotations that no controller of machines acts on.
+// Delivery tools rewrite those.
+func changedFields(old, changed *checks.Object) []field {
+	var out []field
+	for _, name := range []string{"spec", "data", "binaryData"} {
+		out = append(out, diff(path{{name: name}}, old.Find(name), changed.Find(name))...)
+	}
+	for _, name := range []string{"labels", "annotations"} {
+		at := path{{name: "metadata"}, {name: name}}
+		for _, f := range diff(at, at.in(old.Value), at.in(changed.Value)) {
+			if domain, _, _ := strings.Cut(f.name(), "/"); kinds.InAPI(domain) {
+				out = append(out, f)
+			}
+		}
+	}
+	return out
+}
+
+// stored gives an object one form, whichever version it was written or read in: Cluster API's
+// own kinds in v1beta2, and with the defaults of its CRD. It is nil if that fails.
+func stored(o *checks.Object, schemas *crd.Catalog) *checks.Object {
+	if !crd.Relevant(o.GroupKind()) {
+		return o
+	}
+	if o.Version() == "v1beta1" && engine.TypeOf(o.APIVersion, o.Kind) != nil && o.Group() != kinds.HyperShift {
+		if o = converted(o); o == nil {
+			return nil
+		}
+	}
+	return schemas.For(o).Default(crd.WithCurrentReferences(o))
+}
+
+func converted(o *checks.Object) *checks.Object {
+	data, ok := crd.Unstructured(o)
+	if !ok {
+		return nil
+	}
+	hub, err := engine.ToHub(data)
+	if err != nil {
+		return nil
+	}
+	hub["apiVersion"], hub["kind"] = o.Group()+"/v1beta2", o.Kind
+	var node yaml.Node
+	if node.Encode(hub) != nil {
+		return nil
+	}
+	return checks.NewObject(&node, o.Origin)
+}
+
+// hidden reports whether a value of a manifest is a stand-in, or has one in it.
+func hidden(members []target.Member, o *checks.Object, v checks.Value) bool {
+	if !v.Exists() {
+		return false
+	}
+	keys := manifest.Keys(v.Path())
+	for _, m := range members {
+		for _, opaque := range m.Opaque {
+			other := manifest.Keys(opaque.Field)
+			if n := min(len(keys), len(other)); !opaque.Guard && slices.Equal(keys[:n], other[:n]) {
+				return true
+			}
+		}
+	}
+	return crd.Opaque(o, v.Path()) || crd.OpaqueText(v.Text())
+}
+
+func (f field) name() string { return f.path[len(f.path)-1].name }
+
+// holder is the path of the object or the entry of a topology whose size or version the field
+// may be. It is nil for the object.
+func (f field) holder() (holder path, rest string) {
+	text := f.path.String()
+	for _, prefix := range []struct {
+		text  string
+		steps int
+	}{{"spec.topology.workers.", 5}, {"spec.topology.controlPlane.", 3}} {
+		if strings.HasPrefix(text, prefix.text) && len(f.path) > prefix.steps {
+			return f.path[:prefix.steps], f.path[prefix.steps:].String()
+		}
+	}
+	return nil, strings.TrimPrefix(text, "spec.")
+}
+
+func (f field) isSize() bool {
+	_, rest := f.holder()
+	return rest == "replicas"
+}
+
+func (f field) autoscaled(o *checks.Object) bool {
+	holder, _ := f.holder()
+	return Autoscaled(holder.in(o.Value))
+}
+
+// Autoscaled reports whether an autoscaler owns the size of a pool, or of an entry of a topology.
+func Autoscaled(pool checks.Value) bool {
+	annotations := pool.Find("metadata", "annotations")
+	if by := annotations.Find("cluster.x-k8s.io/replicas-managed-by"); by.Exists() && by.Text() != "false" {
+		return true
+	}
+	return annotations.Find("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size").Exists() || pool.Find("spec", "autoScaling").Exists()
+}
+
+// scalesOrUpgrades reports whether the edit sets the size or the version of a pool. No verdict
+// calls that a rollout if the pool is deferred or empty, or a hosted control plane.
+func (e *edit) scalesOrUpgrades(p *Pool) bool {
+	if e == nil {
+		return false
+	}
+	for _, f := range e.fields {
+		holder, rest := f.holder()
+		switch {
+		case holder != nil && !p.isAt(holder):
+		case rest == "replicas", strings.HasPrefix(rest, "autoScaling."):
+			return true
+		case rest == "version", rest == "topology.version", rest == "template.spec.version":
+			return true
+		}
+	}
+	return false
+}
+
+// isAt reports whether a path leads to the pool's entry in a topology.
+func (p *Pool) isAt(holder path) bool {
+	last := holder[len(holder)-1]
+	if p.Entry == "" {
+		return last.name == "controlPlane"
+	}
+	list := holder[len(holder)-2].name
+	return strings.EqualFold(list, p.Kind+"s") && (last.kind == byIndex || last.value == p.Entry)
+}

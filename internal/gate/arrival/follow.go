@@ -1,0 +1,316 @@
+package arrival
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// reactionTime is how long a pool gets to react to a change that cannot be compared. It has to
+// cover the sync: Argo CD looks for commits every three minutes by default.
+const reactionTime = 5 * time.Minute
+
+// Input is one reading of a management cluster.
+type Input struct {
+	// Snapshot has the Clusters, HostedClusters and pools of Plan.Clusters.
+	Snapshot *checks.Snapshot
+	Now      time.Time
+	Pools    []propagation.Pool
+	// Rolling are the pools that have outdated machines.
+	Rolling map[checks.Reference]bool
+	Fetch   propagation.Fetch
+}
+
+// Result says where the change is.
+type Result struct {
+	// Pools has the existing pools that the change concerns, with no delay once it has arrived.
+	Pools map[checks.Reference]propagation.Delay
+	// Absent has the delays of pools that do not exist, by their definition.
+	Absent map[checks.Reference]propagation.Delay
+	// Growing are the Clusters that have the change, and lack one of its pools.
+	Growing []*checks.Object
+	// Gone are the deleted pools that no reading had.
+	Gone []*Pool
+	// Notes say where the arrival is assumed, not seen.
+	Notes []string
+}
+
+// MismatchError says that the change cannot be followed in this cluster, however long one waits.
+type MismatchError struct{ message string }
+
+func (e MismatchError) Error() string { return e.message }
+
+// Follower follows a plan over successive readings.
+type Follower struct {
+	plan    *Plan
+	schemas *crd.Catalog
+	// started is the time of the first reading.
+	started time.Time
+	// settled are the edits that have arrived or were overtaken. A later revert does not undo that.
+	settled map[*edit]state
+	// seen are the pools that some reading had.
+	seen map[*Pool]bool
+	// baselines are the first sights of pools with hidden changes, nil once they have reacted.
+	baselines map[checks.Reference]*baseline
+}
+
+type baseline struct {
+	spec    string
+	rolling bool
+}
+
+// NewFollower starts to follow a plan.
+func NewFollower(plan *Plan) *Follower {
+	return &Follower{
+		plan: plan, schemas: crd.NewCatalog(nil),
+		settled: map[*edit]state{}, seen: map[*Pool]bool{}, baselines: map[checks.Reference]*baseline{},
+	}
+}
+
+// pass is the work on one reading.
+type pass struct {
+	*Follower
+	Input
+	Result
+	fetched *checks.Snapshot
+	// delays are those of the edits that are not settled.
+	delays map[*edit]propagation.Delay
+}
+
+// Follow compares one reading with the plan.
+func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
+	p := &pass{Follower: f, Input: in, delays: map[*edit]propagation.Delay{}}
+	p.Result = Result{Pools: map[checks.Reference]propagation.Delay{}, Absent: map[checks.Reference]propagation.Delay{}}
+	if err := p.compareEdits(ctx); err != nil {
+		return Result{}, err
+	}
+	live := p.match()
+	if f.started.IsZero() {
+		if err := p.verifyCluster(ctx, live); err != nil {
+			return Result{}, err
+		}
+		f.started = in.Now
+	}
+	for _, pool := range f.plan.Pools {
+		for _, one := range live[pool] {
+			f.seen[pool] = true
+			p.Result.Pools[one.Reference()] = p.delayOfLive(pool, one)
+		}
+		if len(live[pool]) == 0 {
+			p.addAbsent(pool)
+		}
+	}
+	p.Growing = lists.Distinct(p.Growing)
+	return p.Result, nil
+}
+
+// listed reports whether a reading has the objects of a kind. The roles allow no get on them.
+func listed(kind checks.GroupKind) bool {
+	return kinds.RoleOf(kind) == kinds.Cluster || kinds.RoleOf(kind) == kinds.Pool
+}
+
+func (p *pass) find(ref checks.Reference) *checks.Object {
+	for _, s := range []*checks.Snapshot{p.fetched, p.Snapshot} {
+		if o, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
+			return o
+		}
+	}
+	return nil
+}
+
+func (p *pass) compareEdits(ctx context.Context) error {
+	var open []*edit
+	var refs []checks.Reference
+	versions := map[checks.GroupKind]string{}
+	for _, e := range lists.Distinct(lists.Concat(p.plan.Pools, func(pool *Pool) []*edit { return pool.edits })) {
+		if p.settled[e] != pending {
+			continue
+		}
+		open = append(open, e)
+		if !listed(e.ref.GroupKind) {
+			refs, versions[e.ref.GroupKind] = append(refs, e.ref), e.version
+		}
+	}
+	var err error
+	if p.fetched, err = p.Fetch(ctx, refs, versions); err != nil {
+		return err
+	}
+	if refused := p.fetched.Problems(); len(refused) > 0 {
+		return fmt.Errorf("%s: grant the role in gitops/rbac/wait.yaml", refused[0].Message)
+	}
+	for _, e := range open {
+		p.compare(e)
+	}
+	return nil
+}
+
+func (p *pass) compare(e *edit) {
+	live := p.find(e.ref)
+	if live == nil {
+		p.delays[e] = notArrived(e.ref, "NotCreated", "it does not exist yet")
+		return
+	}
+	if converted := stored(live, p.schemas); converted != nil {
+		live = converted
+	}
+	switch c := stateOf(e.fields, live); c.state {
+	case pending:
+		p.delays[e] = notArrived(e.ref, "NotApplied", "the change of "+lists.Few(c.paths, 2)+" is not applied yet")
+	case overtaken:
+		p.settled[e] = overtaken
+		p.Notes = append(p.Notes, fmt.Sprintf("%s has neither the old nor the new value of %s: the change was overtaken by a later one, so only the health is waited for",
+			title(e.ref), lists.Few(c.paths, 2)))
+	case arrived:
+		p.settled[e] = arrived
+	}
+}
+
+func notArrived(ref checks.Reference, reason, message string) propagation.Delay {
+	return propagation.Delay{Stage: propagation.Unseen, Object: ref.Kind + "/" + ref.Name, Reason: reason, Message: message}
+}
+
+// match finds the live pools of each planned one.
+func (p *pass) match() map[*Pool][]propagation.Pool {
+	candidates := map[checks.Reference][]propagation.Pool{}
+	for _, live := range p.Input.Pools {
+		for _, ref := range []checks.Reference{live.Reference(), clusterOf(live.Kind, live.Namespace, live.Cluster)} {
+			candidates[ref] = append(candidates[ref], live)
+		}
+	}
+	out := map[*Pool][]propagation.Pool{}
+	for _, pool := range p.plan.Pools {
+		out[pool] = lists.Filter(candidates[pool.Definition], pool.is)
+	}
+	return out
+}
+
+// verifyCluster looks for signs that the change is for another management cluster, in which
+// every deletion would look done.
+func (p *pass) verifyCluster(ctx context.Context, live map[*Pool][]propagation.Pool) error {
+	const advice = "check --context and --namespace; with several management clusters, name the folder of one with --filename"
+	var unproven []*Pool
+	for _, pool := range p.plan.Pools {
+		switch {
+		case len(live[pool]) > 0, pool.Fate == Created, p.find(pool.Definition) != nil:
+		case pool.Fate == Changed:
+			return MismatchError{fmt.Sprintf("%s is not in this cluster, although it is older than the change: %s", title(pool.Definition), advice)}
+		case p.find(pool.Cluster) == nil:
+			unproven = append(unproven, pool)
+		}
+	}
+	namespaceOf := func(pool *Pool) checks.Reference {
+		return checks.Reference{GroupKind: manifest.Namespace, Name: pool.Definition.Namespace}
+	}
+	namespaces, err := p.Fetch(ctx, lists.Distinct(lists.Map(unproven, namespaceOf)), nil)
+	if err != nil {
+		return err
+	}
+	for _, pool := range unproven {
+		name := pool.Definition.Namespace
+		if _, exists := namespaces.Get(manifest.Namespace, "", name); exists {
+			continue
+		}
+		if slices.ContainsFunc(p.Snapshot.All(), func(o *checks.Object) bool { return o.Namespace == name }) {
+			continue
+		}
+		if len(namespaces.Problems()) > 0 {
+			return MismatchError{fmt.Sprintf("%s is not in this cluster, and namespace %s cannot be read to tell whether it ever was: grant the role in gitops/rbac/wait.yaml", pool, name)}
+		}
+		return MismatchError{fmt.Sprintf("the change deletes %s, but neither its cluster nor namespace %s is here, so this may be the wrong cluster: %s", pool, name, advice)}
+	}
+	return nil
+}
+
+// delayOfEdits is that of the first edit of a pool that is missing. The change that overtook
+// another may also have removed what that one created.
+func (p *pass) delayOfEdits(pool *Pool) propagation.Delay {
+	outdated := slices.ContainsFunc(pool.edits, func(e *edit) bool { return p.settled[e] == overtaken })
+	for _, e := range pool.edits {
+		if d, missing := p.delays[e]; missing && (!outdated || p.find(e.ref) != nil) {
+			return d
+		}
+	}
+	return propagation.Delay{}
+}
+
+func (p *pass) delayOfLive(pool *Pool, live propagation.Pool) propagation.Delay {
+	switch {
+	case pool.hidden:
+		return p.awaitReaction(live)
+	case pool.Fate != Deleted:
+		return p.delayOfEdits(pool)
+	case deleting(live.Object), deleting(p.find(pool.Cluster)):
+		return propagation.Delay{}
+	case pool.inTopology() && len(pool.edits) > 0 && pool.edits[0].ref == pool.Definition:
+		return p.delayOfEdits(pool) // then it is the turn of the topology controller
+	}
+	return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet")
+}
+
+func deleting(o *checks.Object) bool {
+	return o != nil && o.Get("metadata", "deletionTimestamp").Exists()
+}
+
+func (p *pass) addAbsent(pool *Pool) {
+	definition := p.find(pool.Definition)
+	d := p.delayOfEdits(pool)
+	switch {
+	case pool.Fate == Deleted && pool.isCluster() && definition != nil:
+		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotDeleted", "it is not gone yet")
+	case pool.Fate == Deleted && !p.seen[pool]:
+		p.Gone = append(p.Gone, pool)
+	case pool.Fate == Deleted, pool.Fate == Changed && p.seen[pool]:
+	case d.Stage != propagation.Arrived:
+		p.Absent[pool.Definition] = d
+	case definition == nil:
+		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotCreated", "it does not exist yet")
+	case pool.inTopology():
+		p.Growing = append(p.Growing, definition)
+	default: // it came after the pools were read
+		p.Absent[pool.Definition] = notArrived(pool.Definition, "NotRead", "it is not among the pools yet")
+	}
+}
+
+// awaitReaction stands in for the comparison of a hidden value.
+func (p *pass) awaitReaction(live propagation.Pool) propagation.Delay {
+	const why = "only a hidden value, a Secret or a controller changes, so the arrival cannot be compared"
+	ref := live.Reference()
+	now := baseline{spec: Fingerprint(live.Object), rolling: p.Rolling[ref]}
+	first, known := p.baselines[ref]
+	switch {
+	case !known:
+		p.baselines[ref] = &now
+	case first == nil:
+		return propagation.Delay{}
+	case now.spec != first.spec, now.rolling && !first.rolling:
+		p.baselines[ref] = nil
+		p.Notes = append(p.Notes, title(ref)+": "+why+"; the pool has reacted")
+		return propagation.Delay{}
+	case p.Now.Sub(p.started) >= reactionTime:
+		p.baselines[ref] = nil
+		p.Notes = append(p.Notes, fmt.Sprintf("%s: %s; the pool did not react within %s", title(ref), why, reactionTime))
+		return propagation.Delay{}
+	default:
+		first.rolling = now.rolling
+	}
+	return notArrived(ref, "NotComparable", fmt.Sprintf("%s; the pool gets %s to react", why, reactionTime))
+}
+
+// Fingerprint changes with every edit of a pool, except for what scaling writes.
+func Fingerprint(pool *checks.Object) string {
+	parts := []string{pool.Get("metadata", "uid").Text()}
+	for name, v := range pool.Get("spec").Fields() {
+		if name != "replicas" && name != "providerIDList" {
+			parts = append(parts, name, manifest.Canonical(v))
+		}
+	}
+	return manifest.Hash(parts...)
+}

@@ -1,0 +1,309 @@
+// Package arrival tells which pools a change concerns, and whether the change has reached a
+// cluster. It compares the changed fields with the live objects, so it needs no status of the
+// tool that applies them.
+package arrival
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Fate is what a change does to a pool.
+type Fate int
+
+// The fates.
+const (
+	// Changed pools are scaled, or may roll.
+	Changed Fate = iota
+	// Created pools may be absent at first. That includes those which are deleted and created again.
+	Created
+	Deleted
+)
+
+// Pool is a pool that a change concerns, or a Cluster that is deleted with pools of unknown names.
+type Pool struct {
+	// Definition is the pool, or the Cluster whose topology has it.
+	Definition checks.Reference
+	// Cluster has no name if the input does not say it.
+	Cluster checks.Reference
+	Kind    string
+	// Entry is the name in the topology, "" for a control plane and outside a topology.
+	Entry string
+	Fate  Fate
+
+	// edits are those of the pool and its inputs.
+	edits []*edit
+	// hidden is true if nothing that changes the pool can be compared.
+	hidden bool
+}
+
+func (p *Pool) isCluster() bool {
+	return p.Kind == manifest.Cluster.Kind || p.Kind == manifest.HostedCluster.Kind
+}
+
+func (p *Pool) inTopology() bool { return p.Definition.GroupKind == manifest.Cluster && !p.isCluster() }
+
+// is reports whether a live pool is the one that is meant.
+func (p *Pool) is(live propagation.Pool) bool {
+	if !p.isCluster() && !p.inTopology() {
+		return live.Reference() == p.Definition
+	}
+	if clusterOf(live.Kind, live.Namespace, live.Cluster) != p.Definition {
+		return false
+	}
+	entry, worker := propagation.EntryOf(live.Object)
+	if p.Entry == "" {
+		return p.isCluster() || !worker
+	}
+	return live.Kind == p.Kind && entry == p.Entry
+}
+
+func (p *Pool) String() string {
+	if !p.inTopology() {
+		return title(p.Definition)
+	}
+	if p.Entry == "" {
+		return "the control plane of " + title(p.Definition)
+	}
+	return "pool " + p.Entry + " of " + title(p.Definition)
+}
+
+func title(ref checks.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
+
+func clusterOf(poolKind, namespace, name string) checks.Reference {
+	if poolKind == manifest.NodePool.Kind || poolKind == manifest.HostedCluster.Kind {
+		return checks.Reference{GroupKind: manifest.HostedCluster, Namespace: namespace, Name: name}
+	}
+	return checks.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: name}
+}
+
+// Plan is what to wait for.
+type Plan struct {
+	Pools []*Pool
+	// Notes say what is not waited for, or is unlikely to arrive.
+	Notes []string
+}
+
+// planner holds the work on one change.
+type planner struct {
+	Plan
+	change  *pipeline.Change
+	schemas *crd.Catalog
+	edits   map[*apply.Outcome]*edit
+	// unaccounted are the changes whose effect no rule knows, and that no selected pool has as an input.
+	unaccounted map[string]evaluate.Change
+	// doubted are the titles of all such changes.
+	doubted map[string]bool
+}
+
+// NewPlan selects the pools that a change creates, deletes, scales or may roll; without a base,
+// all of the input. It fails if a part of the change that may do so could not be evaluated.
+func NewPlan(change *pipeline.Change, result *evaluate.Result) (*Plan, error) {
+	p := &planner{
+		change: change, schemas: crd.NewCatalog(nil), edits: map[*apply.Outcome]*edit{},
+		unaccounted: map[string]evaluate.Change{}, doubted: map[string]bool{},
+	}
+	for _, c := range result.Changes {
+		switch {
+		case c.Disposition == evaluate.NotCovered:
+			p.Notes = append(p.Notes, c.Title()+" is not waited for: "+c.Reason)
+		case c.Disposition == evaluate.Unaccounted && c.Type != evaluate.Unit:
+			p.unaccounted[c.Title()], p.doubted[c.Title()] = c, true
+		}
+	}
+	if err := p.readGaps(result.Gaps); err != nil {
+		return nil, err
+	}
+	var sides []*checks.Snapshot
+	for _, s := range change.Scopes {
+		sides = append(sides, s.Desired, s.Base)
+	}
+	for _, v := range verdict.Join(result.Rollouts, result.NodePools, sides...) {
+		if err := p.add(v.Rollout); err != nil {
+			return nil, err
+		}
+	}
+	if len(p.unaccounted) > 0 {
+		c := p.unaccounted[slices.Min(slices.Collect(maps.Keys(p.unaccounted)))]
+		return nil, notEvaluated(c.Position, c.Title()+": "+c.Reason, "name the pools to wait for instead of --filename")
+	}
+	p.Notes = lists.Distinct(p.Notes)
+	return &p.Plan, nil
+}
+
+func notEvaluated(at checks.Position, what, how string) error {
+	if at.File != "" {
+		what = fmt.Sprintf("%s:%d: %s", at.File, at.Line, what)
+	}
+	return fmt.Errorf("the change cannot be evaluated: %s; %s", what, how)
+}
+
+// readGaps fails for a part that may hide pools. One that only hides fields puts the objects of
+// its unit in doubt.
+func (p *planner) readGaps(gaps []evaluate.Gap) error {
+	for _, g := range gaps {
+		switch {
+		case !p.change.HasBase() && !g.Excluded && g.Extent == render.AnyObjects && g.Cause != render.Latent:
+			p.Notes = append(p.Notes, g.Message+"; any pools in it are not waited for")
+		case !g.Blocks():
+		case g.Extent == render.OnlyFields && slices.ContainsFunc(g.Unit.Objects, isPool):
+			for _, o := range g.Unit.Objects {
+				p.doubted[title(o.Reference())] = true
+			}
+		default:
+			return notEvaluated(checks.Position{}, g.Message, "supply it as for check, name it with --unrelated if it makes no machines, or name the pools to wait for instead of --filename")
+		}
+	}
+	return nil
+}
+
+func isPool(o *render.Object) bool { return kinds.HasVerdict(o.GroupKind()) }
+
+// add selects the pool of a verdict if the change concerns it.
+func (p *planner) add(r *rollout.Rollout) error {
+	pool := &Pool{Definition: definitionOf(r), Kind: r.Kind, Entry: r.Pool}
+	if kinds.RoleOf(pool.Definition.GroupKind) == kinds.Machine {
+		p.Notes = append(p.Notes, pool.String()+" is not waited for: it is no pool")
+		return nil
+	}
+	s := p.scopeOf(pool.Definition, r.Folder)
+	own := s.Outcome(pool.Definition)
+	name := r.Cluster
+	if own != nil && len(own.Old) > 0 {
+		name = cmp.Or(name, own.Old[0].Find("spec", "clusterName").Text())
+	}
+	pool.Cluster = clusterOf(r.Kind, r.Namespace, name)
+	pool.Fate = p.fateOf(r, own, s.Outcome(pool.Cluster))
+
+	doubted := false
+	for _, ref := range inputsOf(r, pool, s) {
+		if e := p.editOf(s.Outcome(ref)); e != nil {
+			pool.edits = append(pool.edits, e)
+		}
+		doubted = doubted || p.doubted[title(ref)]
+		delete(p.unaccounted, title(ref))
+	}
+	rolls := r.Rolls != rollout.No || !r.Due.IsZero()
+	if pool.Fate == Changed && !rolls && !doubted && !p.editOf(own).scalesOrUpgrades(pool) {
+		return nil
+	}
+	pool.hidden = len(pool.edits) == 0 && p.change.HasBase() && pool.Fate != Deleted
+
+	if s.Ambiguous(pool.Definition) {
+		return fmt.Errorf("%s is in several management clusters: name the folder of one with --filename, such as %s", title(pool.Definition), cmp.Or(s.Folder, "clusters/prod"))
+	}
+	if at, variable, open := openName(s.Desired, pool.Definition); open {
+		return notEvaluated(at, "the name of a "+pool.Definition.Kind+" depends on "+variable, "give its value with --set or --set-from")
+	}
+	if r.Rolls == rollout.Refused {
+		p.Notes = append(p.Notes, "check expects the cluster to refuse the change of "+title(pool.Definition))
+	}
+	p.Pools = append(p.Pools, pool)
+	return nil
+}
+
+func definitionOf(r *rollout.Rollout) checks.Reference {
+	ref := checks.Reference{GroupKind: checks.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
+	switch {
+	case r.Kind == manifest.NodePool.Kind:
+		ref.GroupKind = manifest.NodePool
+	case r.Group == "":
+		ref.GroupKind, ref.Name = manifest.Cluster, r.Cluster
+	}
+	return ref
+}
+
+// scopeOf finds the management cluster that a verdict is from. Among namesakes, that is the one
+// in which something changes.
+func (p *planner) scopeOf(ref checks.Reference, folder string) *pipeline.Scope {
+	found := p.change.Scopes[0]
+	for _, s := range p.change.Scopes {
+		o := s.Outcome(ref)
+		if o == nil || !s.Reports(slices.Concat(o.Desired, o.Old, []*checks.Object{{}})[0]) {
+			continue
+		}
+		if found = s; s.Folder == folder && folder != "" || folder == "" && s.Reached(ref) {
+			break
+		}
+	}
+	return found
+}
+
+func (p *planner) fateOf(r *rollout.Rollout, own, cluster *apply.Outcome) Fate {
+	switch {
+	case own == nil && p.change.HasBase():
+		return Changed
+	case own == nil, len(own.Old) == 0:
+		return Created
+	case leaves(own), leaves(cluster):
+		return Deleted
+	case r.Pool != "" && len(own.Desired) > 0 && !r.TopologyEntry(own.Desired[0]).Exists():
+		return Deleted
+	case r.Pool != "" && !r.TopologyEntry(own.Old[0]).Exists(), r.How == rollout.Deleted:
+		return Created
+	}
+	return Changed
+}
+
+func leaves(o *apply.Outcome) bool {
+	return o != nil && len(o.Desired) == 0 && o.Action >= apply.MayDelete
+}
+
+// inputsOf lists the definition of a pool, and then all that its machines depend on.
+func inputsOf(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) []checks.Reference {
+	out := slices.Concat([]checks.Reference{pool.Definition, pool.Cluster}, r.Inputs)
+	if deps := s.Dependencies(); deps != nil {
+		out = append(out, slices.SortedFunc(maps.Keys(deps.Used(pool.Definition)), compareReferences)...)
+	}
+	return lists.Distinct(out)
+}
+
+func compareReferences(a, b checks.Reference) int { return strings.Compare(title(a), title(b)) }
+
+func (p *planner) editOf(o *apply.Outcome) *edit {
+	if _, known := p.edits[o]; !known {
+		p.edits[o] = newEdit(o, p.schemas)
+	}
+	return p.edits[o]
+}
+
+// openName finds a variable without a value in the name of an object, which no cluster then has.
+func openName(s *checks.Snapshot, ref checks.Reference) (at checks.Position, variable string, open bool) {
+	o, found := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	if !found {
+		return at, "", false
+	}
+	for _, p := range o.Placeholders {
+		identifies := p.Field == "metadata.name" || p.Field == "metadata.namespace"
+		if identifies && (p.Use == checks.Open || p.Use == checks.Named) {
+			return p.Position, p.String(), true
+		}
+	}
+	return at, "", false
+}
+
+// Clusters are those whose pools must be read, and the pools whose Cluster is not known.
+func (p *Plan) Clusters() []checks.Reference {
+	return lists.Distinct(lists.Map(p.Pools, func(pool *Pool) checks.Reference {
+		if pool.Cluster.Name == "" {
+			return pool.Definition
+		}
+		return pool.Cluster
+	}))
+}

@@ -1,0 +1,75 @@
+package wait
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+)
+
+// reading is where the pools stand at one time.
+type reading struct {
+	at    time.Time
+	pools []status
+	// absent are the pools that do not exist yet, or the Clusters that have yet to get them.
+	absent []status
+	// goneBefore counts the pools that a change deletes, and that no reading had.
+	goneBefore int
+	// unsynced says what has yet to apply --revision, "" if nothing has.
+	unsynced string
+	// err is set if the cluster could not be read. The rest is then from the last good reading.
+	err      error
+	warnings []string
+}
+
+func (r *reading) addAbsent(delays map[checks.Reference]propagation.Delay, redact func(string) string) {
+	for _, ref := range slices.SortedFunc(maps.Keys(delays), compareReferences) {
+		s := status{Status: pool.Status{ID: pool.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}}}
+		if ref.Kind == "Cluster" {
+			s.Cluster = ref.Name
+		}
+		r.absent = append(r.absent, s.delayed(delays[ref], redact))
+	}
+}
+
+func compareReferences(a, b checks.Reference) int {
+	return strings.Compare(a.Namespace+"/"+a.Name+" "+a.Kind, b.Namespace+"/"+b.Name+" "+b.Kind)
+}
+
+func (r *reading) all() []status { return slices.Concat(r.pools, r.absent) }
+
+// current reports whether the pools are known, and have the commit.
+func (r *reading) current() bool { return r.err == nil && r.unsynced == "" }
+
+func (r *reading) with(wanted standing) []status {
+	return lists.Filter(r.all(), func(s status) bool { return s.standing == wanted })
+}
+
+func (r *reading) done() bool { return r.current() && len(r.with(unfinished)) == 0 }
+
+func (r *reading) failures() []status {
+	if !r.current() {
+		return nil
+	}
+	return lists.Filter(r.with(unfinished), status.Failing)
+}
+
+// remaining says what is still waited for.
+func (r *reading) remaining() []string {
+	var out []string
+	if r.err != nil {
+		out = append(out, "the cluster cannot be read: "+r.err.Error())
+	}
+	if r.unsynced != "" {
+		return append(out, r.unsynced)
+	}
+	for _, s := range r.with(unfinished) {
+		out = append(out, s.ID.String()+" "+s.String())
+	}
+	return out
+}
