@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -26,13 +27,6 @@ const InPlaceFailed = "InplaceUpgradeFailed"
 // managementDrift is the reason of a True ConfigUpdatePending.
 const managementDrift = "ManagementConfigDrift"
 
-// stopping lists, in the order of evaluation, the conditions whose False ends
-// the operator's pass.
-var stopping = []string{
-	"UpdateManagementEnabled", validRelease, "IgnitionEndpointAvailable", "ValidArchPlatform",
-	"ValidMachineConfig", "ValidPlatformImage", "AWSSecurityGroupAvailable", "ValidMachineTemplate", "ValidTuningConfig",
-}
-
 // afterPause lists the conditions that a pass writes only after it has looked at a
 // pause of the pool, in every generation. The others are kept up to date in a pause.
 var afterPause = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
@@ -49,16 +43,13 @@ func (c Condition) False() bool { return health.Condition(c).False() }
 // Summary is the message on one line or, without one, the type, status and reason.
 func (c Condition) Summary() string { return health.Condition(c).Summary() }
 
-// Failed reports whether the message tells of a failure.
-func (c Condition) Failed() bool { return health.Condition(c).Failed() }
-
 // Conditions are the conditions of one object, in its order.
 type Conditions []Condition
 
 // ReadConditions reads a list of conditions, as found below status.
 func ReadConditions(list checks.Value) Conditions {
 	var out Conditions
-	for _, c := range health.Read(list) {
+	for _, c := range conditions.Read(list) {
 		out = append(out, Condition(c))
 	}
 	return out
@@ -75,8 +66,8 @@ func (cs Conditions) Get(typ string) (Condition, bool) {
 // Blocking lists the conditions that stop the operator's pass, in the order
 // of evaluation; the conditions after the first are stale.
 func (cs Conditions) Blocking() []Condition {
-	return lists.Pick(stopping, func(typ string) (Condition, bool) {
+	return lists.Pick(conditions.StopsPass, func(typ string) (Condition, bool) {
 		c, _ := cs.Get(typ)
-		return c, c.False()
+		return c, health.Condition(c).EndsPass()
 	})
 }

@@ -1,7 +1,9 @@
 package nodepool
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 )
@@ -84,3 +86,13 @@ func (s Selection) selects(p *Pool) bool {
 		(len(s.Names) == 0 || slices.Contains(s.Names, p.Name) || slices.Contains(s.Names, p.ID())) &&
 		(s.Matches == nil || s.Matches(labels))
 }
+
+// Failed reports whether the message tells of a failure.
+//
+// Deprecated: Words prove nothing, as they include the names of objects. Read [Pool.Health].
+func (c Condition) Failed() bool {
+	// Every kubelet reports this until its network plugin runs.
+	return failureWords.MatchString(strings.ReplaceAll(strings.ToLower(c.Message), "network plugin returns error", ""))
+}
+
+var failureWords = regexp.MustCompile(`\b(fail|error|cannot|denied|forbidden|invalid|insufficient|exceed|not found|unauthorized)|quota|limit\s?exceeded`)

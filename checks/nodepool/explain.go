@@ -5,12 +5,16 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Explain reads the evidence of a linked pool and decides. Package hazards adds
 // warnings. It fills the pool and reads nothing else, so different pools can be
 // explained at the same time.
-func (p *Pool) Explain() {
+func (p *Pool) Explain() { p.ExplainWith(func(*Pool, *health.Input) {}) }
+
+// ExplainWith is Explain for package hazards, which completes the input of the pool's health.
+func (p *Pool) ExplainWith(complete func(*Pool, *health.Input)) {
 	p.Evidence = readEvidence(p)
 	recomputeRollout(p)
 	p.Rollout = readRollout(p)
@@ -24,8 +28,15 @@ func (p *Pool) Explain() {
 	default:
 		p.explainState()
 	}
-	p.diagnose()
 	examinePayload(p)
+	if !unread(p.Object) {
+		in := p.healthInput()
+		complete(p, &in)
+		p.health = health.Assess(in)
+	}
+	for _, b := range p.Health().Blockers {
+		p.Rollout.BlockedBy = append(p.Rollout.BlockedBy, b.Subject()+" "+Describe(b))
+	}
 	if !p.Brief {
 		p.Next = append(nextActions(p), payloadActions(p)...)
 	}

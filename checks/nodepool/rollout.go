@@ -3,6 +3,8 @@ package nodepool
 import (
 	"cmp"
 	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // readRollout judges the progress of the workload.
@@ -12,6 +14,10 @@ func readRollout(p *Pool) Rollout {
 		return withoutWorkload(p, r)
 	}
 	c := p.Workload.Counters
+	if conditions.KubeletsDiffer(p.Workload.Object) {
+		c.Updated = p.updatedByTemplate()
+		c.NativeUpdated = c.Updated
+	}
 	r.Desired, r.Total, r.Updated, r.Available = c.Desired, c.Total, c.Updated, c.Available
 	if c.HasNative && c.NativeUpdated != nil {
 		r.Updated = c.NativeUpdated
@@ -25,6 +31,27 @@ func readRollout(p *Pool) Rollout {
 	r.Active = active(p, r)
 	r.BlockedBy = append(r.BlockedBy, blockers(p, r)...)
 	return r
+}
+
+// updatedByTemplate counts the machines that were made from the workload's template. Cluster API's
+// own counter stays 0 from v1.14, which compares their kubelets with the version of OpenShift.
+func (p *Pool) updatedByTemplate() *int {
+	w := p.Workload
+	all, current := 0, 0
+	for _, set := range p.Revisions {
+		if n := set.Counters.Total; n != nil {
+			all += *n
+			if set.matches(w) && set.Version == w.Version {
+				current += *n
+			}
+		}
+	}
+	if w.Counters.Total != nil && all >= *w.Counters.Total {
+		return &current
+	}
+	// The older counter goes by the template too.
+	status := w.Object.Get("status")
+	return cmp.Or(status.Get("deprecated", "v1beta1", "updatedReplicas").Count(), status.Get("updatedReplicas").Count())
 }
 
 func withoutWorkload(p *Pool, r Rollout) Rollout {

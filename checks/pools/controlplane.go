@@ -94,7 +94,7 @@ func (p *Pool) members() []member {
 			m.differ, whole = p.compareOther(o)
 			there = whole
 		}
-		told, _ := conditions(o).Get("UpToDate")
+		told, _ := conditionsOf(o).Get("UpToDate")
 		switch {
 		case told.True():
 			m.told = nodepool.Yes

@@ -32,15 +32,9 @@ func (p *Pool) Explain() {
 	}
 	p.Rollout.Active, p.Rollout.Complete = p.active(), p.complete()
 	p.upgrade()
-	if p.health.Pool != nil {
-		p.diagnose()
-	}
 	p.Next = p.next()
 	p.Merge(checks.Run(rules, p))
 	p.Sort()
-	if p.health.Pool != nil {
-		p.health.Assess(p.healthFacts())
-	}
 }
 
 func (p *Pool) read() {
@@ -55,7 +49,11 @@ func (p *Pool) read() {
 	}
 	p.readTopology()
 	p.waits()
-	p.findBlockers()
+	p.waitsForTopology()
+	p.health = health.Assess(p.healthInput())
+	for _, b := range p.health.Blockers {
+		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
+	}
 	if p.owner == nil && p.Cluster != "" && !p.said("Paused") && !p.fleet.Complete(ClusterKind, p.Namespace) {
 		p.lack("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether it is paused or being deleted",
 			"add the Cluster to the input: kubectl get clusters -n "+p.Namespace+" -o yaml")
@@ -77,7 +75,7 @@ func (p *Pool) how() string {
 
 // said reports whether a condition of the pool is there.
 func (p *Pool) said(condition string) bool {
-	_, ok := conditions(p.Object).Get(condition)
+	_, ok := conditionsOf(p.Object).Get(condition)
 	return ok
 }
 
@@ -98,7 +96,7 @@ func (p *Pool) paused() (by place, ok bool) {
 			return place{o, v}, true
 		}
 	}
-	if c, _ := conditions(p.Object).Get("Paused"); p.owner == nil && c.True() {
+	if c, _ := conditionsOf(p.Object).Get("Paused"); p.owner == nil && c.True() {
 		return place{p.Object, c.Value}, true
 	}
 	return place{}, false

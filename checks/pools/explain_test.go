@@ -102,7 +102,7 @@ func TestMachineDeployments(t *testing.T) {
 		"bootstrap, older API":             {with(newSpec, "{type: BootstrapReady, status: 'False'}"), "Blocked " + byVersion + " bootstrap:Machine/md-0-b-0"},
 		"node":                             {with(newSpec, "{type: NodeHealthy, status: Unknown}"), "Blocked " + byVersion + " node:Machine/md-0-b-0"},
 		"node that still starts":           {append(with(newSpec, "{type: NodeHealthy, status: Unknown}"), "2026-09-20T09:00:00Z", "2026-09-20T10:28:00Z"), "RollingOut " + byVersion},
-		"young machine that failed":        {append(with(newSpec, "{type: InfrastructureReady, status: 'False', message: quota exceeded}"), "2026-09-20T09:00:00Z", "2026-09-20T10:28:00Z"), "Blocked " + byVersion + " quota:Machine/md-0-b-0"},
+		"young machine that failed":        {append(with(newSpec, "{type: InfrastructureReady, status: 'False', severity: Error, message: quota exceeded}"), "2026-09-20T09:00:00Z", "2026-09-20T10:28:00Z"), "Blocked " + byVersion + " quota:Machine/md-0-b-0"},
 		"remediation":                      {with(oldSpec, "{type: OwnerRemediated, status: 'False', reason: WaitingForRemediation}"), "Blocked " + byVersion + " remediation:Machine/md-0-a-0"},
 		"updated in place":                 {with(newSpec, "{type: UpToDate, status: 'False', reason: Updating}"), "RollingOut " + byVersion},
 		"failed in place":                  {append(with(newSpec, "{type: UpToDate, status: 'False', reason: Updating}, {type: Updating, status: 'True', reason: InPlaceUpdateFailed}"), oldSet, newSet), "Blocked update:Machine/md-0-b-0"},

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -52,7 +53,7 @@ var counterNames = map[string][]string{
 // counter reads a counter of the status, nil when it is not there. The newer ones
 // stand in another place in the older API version.
 func counter(o *checks.Object, name string) *int {
-	for _, path := range health.StatusPaths {
+	for _, path := range conditions.StatusPaths {
 		for _, field := range counterNames[name] {
 			if n, ok := o.Get(path...).Get(field).Int(); ok {
 				return &n
@@ -78,7 +79,7 @@ func omitsZero(o *checks.Object, name string) bool {
 	if name == "upToDateReplicas" {
 		return slices.Contains(countsUpdated, o.Kind) && (has("readyReplicas") || has("unavailableReplicas"))
 	}
-	return has("replicas") || o.Group() == clusterGroup && has("observedGeneration")
+	return has("replicas") || has("unavailableReplicas") || o.Group() == clusterGroup && has("observedGeneration")
 }
 
 // availableOf counts the available ones among an owner's n machines, from its status
@@ -89,7 +90,7 @@ func availableOf(owner *checks.Object, machines []*checks.Object, n int) *int {
 	}
 	count := 0
 	for _, m := range machines {
-		list := conditions(m)
+		list := conditionsOf(m)
 		c, ok := list.Get("Available")
 		if !ok {
 			c, ok = list.Get("NodeHealthy")
@@ -108,7 +109,9 @@ func hasNode(m *checks.Object) bool { return m.Get("status", "nodeRef", "name").
 
 // lasting reports whether a condition has had its status for longer than a normal
 // step of a rollout takes.
-func (p *Pool) lasting(c health.Condition) bool { return p.now.Sub(c.Changed) >= nodepool.Startup }
+func (p *Pool) lasting(c health.Condition) bool {
+	return p.now.Sub(c.Changed) >= p.fleet.Clock.Limit(health.Startup)
+}
 
 // referenced is the object that a reference names, nil when the input lacks it.
 func (p *Pool) referenced(ref checks.Value) *checks.Object {
@@ -116,9 +119,9 @@ func (p *Pool) referenced(ref checks.Value) *checks.Object {
 	return o
 }
 
-// conditions of an object, those of the newer kind first.
-func conditions(o *checks.Object) nodepool.Conditions {
-	return lists.Map(health.Conditions(o), func(c health.Condition) nodepool.Condition { return nodepool.Condition(c) })
+// conditionsOf an object, those of the newer kind first.
+func conditionsOf(o *checks.Object) nodepool.Conditions {
+	return lists.Map(conditions.Of(o), func(c health.Condition) nodepool.Condition { return nodepool.Condition(c) })
 }
 
 // current reports whether the controller has seen the object as it is.
@@ -133,7 +136,7 @@ func dying(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp"
 // updating reports whether a Machine is being updated in place, by an extension of
 // Cluster API.
 func updating(m *checks.Object) bool {
-	c, _ := conditions(m).Get("UpToDate")
+	c, _ := conditionsOf(m).Get("UpToDate")
 	return c.False() && c.Reason == "Updating" && !dying(m)
 }
 

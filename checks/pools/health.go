@@ -1,22 +1,37 @@
 package pools
 
 import (
+	"cmp"
 	"slices"
-	"time"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// findBlockers hands the pool's objects, and what the comparison found, to package health.
-func (p *Pool) findBlockers() {
+// Health is the assessment that Cluster API pools share with NodePools. Explain fills it.
+func (p *Pool) Health() *health.Report {
+	if p.health == nil {
+		return health.Unassessed()
+	}
+	return p.health
+}
+
+// healthInput is the pool's objects with what the comparison found.
+func (p *Pool) healthInput() health.Input {
 	_, paused := p.paused()
 	in := health.Input{
-		Now: p.now, Snapshot: p.fleet.Snapshot, Relations: &p.fleet.relations,
+		Now: p.now, Clock: p.fleet.Clock, Snapshot: p.fleet.Snapshot, Relations: &p.fleet.relations,
 		Pool: p.Object, Workload: p.Object, Cluster: p.owner, Parent: p.owner, Infrastructure: p.infrastructurePool(),
-		Machines: p.machines, AllMachines: p.seen && len(p.machines) > 0,
-		Manager: p.manager(), Work: p.work(), Paused: paused, Empty: p.Rollout.Desired != nil && *p.Rollout.Desired == 0,
+		Machines: p.machines, Current: p.current(), AllMachines: p.seen && len(p.machines) > 0,
+		Manager: p.manager(), Work: p.work(), Paused: paused, Converged: p.managed != "" && !p.behind,
+		Holds: p.holds(), Faults: append(p.topologyFaults(), p.endlessFaults()...),
+		Edits: lists.Map(p.Why, Cause.String), Attributed: slices.ContainsFunc(p.Why, p.isEdit),
+	}
+	if in.Manager != health.NoMachines {
+		in.Counts = p.counts()
 	}
 	if p.Rollout.How == rollout.OnDelete {
 		in.Strategy = health.OnDelete
@@ -24,86 +39,81 @@ func (p *Pool) findBlockers() {
 	for _, set := range p.sets {
 		in.Sets = append(in.Sets, health.Set{Object: set, Machines: p.fleet.children(machineKind, set), Counted: size(set)})
 	}
+	if after := follow(p.Object, "spec.rollout.after").Time(); after.Before(p.now) {
+		in.Requested = after
+	}
+	if p.onlyInCluster() {
+		in.Owed = &health.Fault{Step: health.ApplyClass, Condition: health.Condition{Message: "the topology controller has not written the new version to the pool"}}
+		if p.pending.By != nil {
+			in.Requested = parseTime(p.pending.By.At)
+		}
+	}
+	return in
+}
+
+// onlyInCluster reports whether the Cluster asks for a version that has not reached the pool.
+func (p *Pool) onlyInCluster() bool { return p.pending != nil && p.old() == 0 && !p.behind }
+
+// current are the Machines and MachineSets that match the spec.
+func (p *Pool) current() map[*checks.Object]bool {
 	for _, m := range p.machines {
 		// Without a full comparison, the version is the best sign of a new machine.
 		if !p.counted && sameCore(versionOf(m), p.wantedVersion()) {
 			p.need(m)
 		}
 	}
-	in.Current = p.needed
-	p.health = health.Analyze(in)
-	p.blockedByTopology()
-	for _, b := range p.health.Blockers {
-		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
-	}
+	return p.needed
 }
 
 func (p *Pool) manager() health.Manager {
 	switch {
-	case p.managed != "", p.Object.GroupKind() == MachinePoolKind:
+	case p.Object.GroupKind() == MachinePoolKind:
 		return health.Provider
 	case p.Object.GroupKind() == MachineDeploymentKind:
 		return health.MachineSets
+	case p.isManaged():
+		return health.NoMachines
 	}
 	return health.ControlPlane
 }
 
 // work is what the comparison and the counters leave to do.
 func (p *Pool) work() health.Work {
-	if p.changes() {
-		return health.Rollout
-	}
-	total, available := &p.total, p.Rollout.Available
-	if !p.counted {
-		total, available = counter(p.Object, "replicas"), counter(p.Object, "availableReplicas")
-	}
-	desired := p.Rollout.Desired
-	if desired == nil {
-		desired = total
-	}
+	c := p.counts()
 	switch {
-	case total != nil && *total != deref(desired):
-		return health.Scaling
-	case available != nil && *available < deref(desired):
+	case p.changes():
+		return health.Rollout
+	case p.manager() == health.NoMachines:
+		return health.NoWork
+	case c.Total != nil && *c.Total != deref(c.Desired), c.Available != nil && *c.Available < deref(c.Desired):
 		return health.Scaling
 	}
 	return health.NoWork
 }
 
-// diagnose looks for stalls, once the state says whether progress is due.
-func (p *Pool) diagnose() {
-	var triggers []time.Time
-	if after := follow(p.Object, "spec.rollout.after").Time(); after.Before(p.now) {
-		triggers = append(triggers, after)
+// counts come from the comparison, or else from the pool's own status.
+func (p *Pool) counts() health.Counts {
+	c := health.Counts{
+		Total:     counter(p.Object, "replicas"),
+		UpToDate:  cmp.Or(p.Rollout.UpToDate, counter(p.Object, "upToDateReplicas")),
+		Available: cmp.Or(p.Rollout.Available, counter(p.Object, "availableReplicas")),
 	}
-	if p.pending != nil {
-		triggers = append(triggers, p.health.Activity(p.owner))
+	if p.counted {
+		c.Total = &p.total
 	}
-	p.health.Expect = p.expectation()
-	p.health.Diagnose(triggers...)
+	c.Desired = cmp.Or(p.Rollout.Desired, c.Total)
+	return c
 }
 
-// expectation says whether some timestamp belongs to the unfinished work.
-func (p *Pool) expectation() health.Expectation {
-	onlyInCluster := p.pending != nil && p.old() == 0
-	unobserved := p.Object.Get("metadata", "generation").Exists() && !current(p.Object)
-	switch {
-	case !p.is(RollingOut, WillRoll, Scaling, Undetermined), !p.moves(), slices.Contains(p.Candidates, Waiting):
-		return health.NoProgress
-	case onlyInCluster && p.pending.By != nil:
-		return health.Dated
-	case onlyInCluster && current(p.owner):
-		return health.Undated
-	case onlyInCluster, unobserved && health.SpecEdited(p.Object).IsZero():
-		return health.Unseen
-	case unobserved:
-		return health.Dated
-	case len(p.machines) == 0, !p.seen:
-		return health.Undated // progress would not show in the input
-	case p.old() > 0 && p.started, p.leaving > 0, len(p.Why) > 0 && p.Why[0].By != nil:
-		return health.Dated
+// isEdit is false for a difference that a new controller may see in an unchanged spec: one
+// in a field that is older than every outdated machine, or in the bootstrap configuration.
+func (p *Pool) isEdit(c Cause) bool {
+	if c.By == nil {
+		return !strings.Contains(c.Path, "ConfigSpec")
 	}
-	return health.Undated
+	return len(p.machines) == 0 || slices.ContainsFunc(p.machines, func(m *checks.Object) bool {
+		return !p.needed[m] && made(m).Before(parseTime(c.By.At))
+	})
 }
 
 // healthRules are the rules that pools share with NodePools.

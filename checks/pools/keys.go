@@ -3,7 +3,7 @@ package pools
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 const (
@@ -26,7 +26,7 @@ var (
 )
 
 const (
-	pausedAnnotation      = health.PausedAnnotation
+	pausedAnnotation      = conditions.PausedAnnotation
 	revisionAnnotation    = "machinedeployment.clusters.x-k8s.io/revision"
 	holdAnnotation        = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
 	deferAnnotation       = "topology.cluster.x-k8s.io/defer-upgrade"

@@ -12,7 +12,7 @@ import (
 func (p *Pool) next() []string {
 	switch p.State {
 	case Deleting:
-		if p.health.Stuck.Ailment == health.StuckDeletion {
+		if p.health.Assessment.Health == health.Stuck {
 			return append(p.health.Advice(), "the "+p.Kind+" is deleted once its machines are gone and its finalizers are removed")
 		}
 		return []string{"the machines are deleted, then the " + p.Kind}

@@ -54,7 +54,7 @@ func (p *Pool) compareOther(m *checks.Object) (differ []engine.Difference, compl
 // reportedUpToDate reports whether the controller has seen the current spec and found a
 // Machine up to date.
 func (p *Pool) reportedUpToDate(m *checks.Object) bool {
-	if c, ok := conditions(m).Get("UpToDate"); ok {
+	if c, ok := conditionsOf(m).Get("UpToDate"); ok {
 		return current(p.Object) && c.True()
 	}
 	return current(p.Object) && deref(counter(p.Object, "upToDateReplicas")) == len(p.machines)

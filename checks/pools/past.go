@@ -192,7 +192,7 @@ func causes(owner *checks.Object, last, g generation) []Cause {
 
 // end tells whether the newest rollout goes on, as the controller's condition has it.
 func (e *Event) end(owner *checks.Object) {
-	c, ok := conditions(owner).Get("RollingOut")
+	c, ok := conditionsOf(owner).Get("RollingOut")
 	switch {
 	case ok && c.True():
 		e.Running = true

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var blocked = checks.Rule[*Pool]{Meta: checks.Meta{
@@ -18,7 +19,8 @@ var blocked = checks.Rule[*Pool]{Meta: checks.Meta{
 		"version: v1.32.1}\nstatus: {conditions: []}", "version: v1.32.1}\nstatus: {conditions: [{type: Deleting, status: \"True\", reason: DrainingNode, message: \"cannot evict pod prod/db-0: it would violate the disruption budget\"}]}"),
 	Passes: example(samplePool),
 }, Check: func(p *Pool, out *checks.Sink) {
-	if !p.is(Blocked) {
+	stuckInPause := p.is(Paused) && p.health.Assessment.Health == health.Stuck && len(p.BlockedBy) > 0
+	if !p.is(Blocked) && !stuckInPause {
 		return
 	}
 	count := map[string]int{}

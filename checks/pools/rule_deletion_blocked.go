@@ -1,9 +1,6 @@
 package pools
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/checks"
 
 var deletionBlocked = checks.Rule[*Pool]{Meta: checks.Meta{
 	ID: "rollout/deletion-blocked", Severity: checks.Warning,
@@ -14,7 +11,7 @@ var deletionBlocked = checks.Rule[*Pool]{Meta: checks.Meta{
 	Fails:  example(samplePool, "{name: md-0, namespace: default, ", `{name: md-0, namespace: default, deletionTimestamp: "2026-09-20T09:05:00Z", `),
 	Passes: example(samplePool, "{name: md-0, namespace: default, ", `{name: md-0, namespace: default, deletionTimestamp: "2026-09-20T10:25:00Z", `),
 }, Check: func(p *Pool, out *checks.Sink) {
-	if p.health.Stuck.Ailment == health.StuckDeletion {
-		out.Report(p.health.StuckFinding())
+	if f, stuck := p.health.DeletionFinding(); stuck {
+		out.Report(f)
 	}
 }}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -15,32 +16,47 @@ var endless = checks.Rule[*Pool]{Meta: checks.Meta{
 	ID: "rollout/endless", Severity: checks.Warning,
 	Title:  "The rollout will not end: new machines are already out of date",
 	Why:    "The controller created a Machine or MachineSet from the current spec, and it does not match that spec. Usually a mutating webhook, a default or the machine image changes a compared field, so every replacement is out of date too.",
-	Fix:    "Pause the pool. Then make the spec match what new machines get, or stop whatever changes them.",
+	Fix:    endlessFix,
 	Source: "Cluster API's own comparison, with creation times and managedFields",
 	Fails:  example(samplePlane, "generation: 2}", "generation: 1}", "2026-03-01T08", "2026-09-20T10", "upToDateReplicas: 1", "upToDateReplicas: 0", "{certificatesDir: /etc/pki}}", "{certificatesDir: /pki}}"),
 	Passes: example(samplePlane),
 }, Check: func(p *Pool, out *checks.Sink) {
-	o := p.outdatedNewest
-	if o == nil || !p.createdByThisRollout(o) || updating(o) || p.is(Deleting) || !current(p.Object) {
-		return
-	}
-	i := slices.IndexFunc(p.Why, func(c Cause) bool { return !scheduled(c.Path) && !strings.HasPrefix(c.Path, "spec.topology") })
-	if i < 0 {
-		return
-	}
-	path := p.Why[i].Path
-	report := func(format string) {
-		out.Report(p.finding(place{p.Object, follow(p.Object, path)}, fmt.Sprintf(format, o.Kind+"/"+o.Name, path)))
-	}
-	generation, _ := p.Object.Get("metadata", "generation").Int()
-	// The margin covers a controller that acted on a cached copy of the previous spec.
-	switch edited := health.SpecEdited(p.Object); {
-	case generation == 1, !edited.IsZero() && made(o).Sub(edited) > time.Minute:
-		report("the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)")
-	case edited.IsZero() && p.replacedTwice():
-		report("the rollout will not end, unless the spec has just changed again: %s was created during this rollout and is already out of date (%s); add --show-managed-fields to kubectl get to see when the spec changed")
+	if c, found := p.endless(); found {
+		out.Report(p.finding(place{p.Object, c.Value}, c.Message))
 	}
 }}
+
+const endlessFix = "Pause the pool. Then make the spec match what new machines get, or stop whatever changes them."
+
+// endlessFaults make such a pool Stuck, although it advances all the time.
+func (p *Pool) endlessFaults() []health.Fault {
+	if c, found := p.endless(); found {
+		return []health.Fault{{Step: health.UpdateMachines, Object: p.Object, Condition: c, Remedy: endlessFix}}
+	}
+	return nil
+}
+
+// endless finds a field in which even the newest machine is out of date.
+func (p *Pool) endless() (health.Condition, bool) {
+	o := p.outdatedNewest
+	i := slices.IndexFunc(p.Why, func(c Cause) bool { return !scheduled(c.Path) && !strings.HasPrefix(c.Path, "spec.topology") })
+	if o == nil || i < 0 || !p.createdByThisRollout(o) || updating(o) || p.deleting() || !current(p.Object) {
+		return health.Condition{}, false
+	}
+	var format string
+	generation, _ := p.Object.Get("metadata", "generation").Int()
+	// The margin covers a controller that acted on a cached copy of the previous spec.
+	switch edited := conditions.SpecEdited(p.Object); {
+	case generation == 1, !edited.IsZero() && made(o).Sub(edited) > time.Minute:
+		format = "the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)"
+	case edited.IsZero() && p.replacedTwice():
+		format = "the rollout will not end, unless the spec has just changed again: %s was created during this rollout and is already out of date (%s); add --show-managed-fields to kubectl get to see when the spec changed"
+	default:
+		return health.Condition{}, false
+	}
+	path := p.Why[i].Path
+	return health.Condition{Reason: "EndlessRollout", Message: fmt.Sprintf(format, o.Kind+"/"+o.Name, path), Value: follow(p.Object, path)}, true
+}
 
 // createdByThisRollout excludes an old machine that became outdated without an edit, as
 // after an upgrade of the controllers: its replacement will match.
@@ -66,7 +82,7 @@ func (p *Pool) replacedTwice() bool {
 
 // rolloutBegan is when the controller first found outdated machines, zero if not recorded.
 func (p *Pool) rolloutBegan() time.Time {
-	for _, c := range conditions(p.Object) {
+	for _, c := range conditionsOf(p.Object) {
 		if c.Type == "RollingOut" && c.True() || c.Type == "MachinesSpecUpToDate" && c.False() {
 			return c.Changed
 		}

@@ -24,7 +24,7 @@ func (p *Pool) readModel() {
 	ref, infra := p.infrastructureRef(), p.infrastructurePool()
 	stale, outdated := howMany(p.machines, p.oldModel), false
 	if infra != nil {
-		c, _ := conditions(infra).Get("ScaleSetModelUpdated")
+		c, _ := conditionsOf(infra).Get("ScaleSetModelUpdated")
 		stale, outdated = max(stale, oldInstances(infra)), c.False()
 	} else if ref.Get("kind").Text() == "AzureMachinePool" {
 		p.lack("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",

@@ -149,7 +149,7 @@ func TestIncidents(t *testing.T) {
 		"hook named only in the message":    {incident{upgrade: true, cluster: topology("ClusterUpgrading", "* Following hooks are blocking upgrade: BeforeClusterUpgrade")}, Blocked, blocked.ID, "lifecycle hook"},
 		"another pool upgrades":             {incident{cluster: topology("ClusterUpgrading", "")}, Settled, "", ""},
 		"upgrade on hold":                   {incident{upgrade: true, cluster: topology("MachineDeploymentsUpgradePending", "")}, Waiting, "", "on hold"},
-		"no known cause":                    {incident{deleting: true, machine: cond("Custom", "False", "Odd", "")}, Scaling, "rollout/stalled", "for 3h30m .*Custom is False: Odd"},
+		"no known cause":                    {incident{deleting: true, machine: cond("Custom", "False", "Odd", "")}, Scaling, "rollout/stalled", "for 3h30m.*Custom is False .Odd."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := explained(t, test.in.String())

@@ -1,10 +1,11 @@
 package pools
 
 import (
-	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -19,13 +20,11 @@ const (
 	topologyFails
 )
 
-var (
-	// blockingHook is needed because newer releases name a blocking hook only in the
-	// message, under the reason ClusterUpgrading.
-	blockingHook = regexp.MustCompile(`hooks are blocking|hook "\w+" is blocking`)
-	// routineReason matches the reasons that a healthy Cluster passes through.
-	routineReason = regexp.MustCompile(`^(ClusterUpgrading|ClusterCreating|Delet\w+|\w+CreatePending|\w+Deferred)$`)
-)
+// routineReasons are those that a healthy Cluster passes through.
+var routineReasons = []string{
+	"ClusterUpgrading", "ClusterCreating", "Deleting", "Deleted", "MachineDeploymentsCreatePending", "MachinePoolsCreatePending",
+	"MachineDeploymentsUpgradeDeferred", "MachinePoolsUpgradeDeferred",
+}
 
 // topologyCondition classifies TopologyReconciled. A reason that is not known counts as
 // a failure.
@@ -33,44 +32,58 @@ func (p *Pool) topologyCondition() (health.Condition, topologyStatus) {
 	if !p.inTopology() {
 		return health.Condition{}, topologyWorks
 	}
-	found, ok := conditions(p.owner).Get("TopologyReconciled")
+	found, ok := conditionsOf(p.owner).Get("TopologyReconciled")
 	c := health.Condition(found)
 	switch {
 	case !ok || c.True():
 		return c, topologyWorks
 	case strings.HasSuffix(c.Reason, "Failed"):
 		return c, topologyFails
-	case c.Reason == "LifecycleHookBlocking" || blockingHook.MatchString(c.Message):
+	case c.HookBlocks():
 		return c, topologyHooked
 	case c.Reason == "Paused":
 		return c, topologyPaused
 	case strings.HasSuffix(c.Reason, "UpgradePending"), c.Reason == "ClusterClassNotReconciled" && !p.lasting(c):
 		return c, topologyOnHold
-	case routineReason.MatchString(c.Reason):
+	case slices.Contains(routineReasons, c.Reason):
 		return c, topologyWorks
 	}
 	return c, topologyFails
 }
 
-// blockedByTopology finds why the Cluster's version does not reach the pool. A rollout
-// that the pool has already been given continues without the topology controller.
-func (p *Pool) blockedByTopology() {
-	if p.pending == nil || p.old() > 0 || p.behind {
+// waitsForTopology adds the waits that only the Cluster's condition shows.
+func (p *Pool) waitsForTopology() {
+	if !p.onlyInCluster() || len(p.WaitingFor) > 0 {
 		return
 	}
 	switch c, status := p.topologyCondition(); {
-	case status == topologyFails:
-		p.health.Block(p.owner, c, ByTopology)
-	case len(p.WaitingFor) > 0: // it is not this pool's turn anyway
-	case status == topologyPaused && current(p.owner):
-		p.health.Block(p.owner, c, ByPause)
-	case status == topologyHooked && p.lasting(c):
-		p.health.Block(p.owner, c, ByHook).Remedy = "the upgrade continues when the lifecycle hook stops blocking: check the Runtime Extension or annotation that the message names"
-	case status == topologyHooked:
+	case status == topologyHooked && !p.lasting(c):
 		p.WaitingFor = append(p.WaitingFor, ForHook)
 	case status == topologyOnHold:
 		p.WaitingFor = append(p.WaitingFor, ForTopology)
 	}
+}
+
+// topologyFaults find why edits of the Cluster do not reach the pool. A rollout that the pool
+// has already been given continues without the topology controller.
+func (p *Pool) topologyFaults() []health.Fault {
+	c, status := p.topologyCondition()
+	fault := health.Fault{Step: health.ApplyClass, Object: p.owner, Condition: c}
+	switch {
+	case status == topologyFails && p.onlyInCluster():
+		fault.Blocks = ByTopology
+	case status == topologyFails:
+		fault.Limit = health.Startup
+	case !p.onlyInCluster(), len(p.WaitingFor) > 0:
+		return nil // it is not this pool's turn anyway
+	case status == topologyPaused && current(p.owner):
+		fault.Step, fault.Blocks = health.Unpause, ByPause
+	case status == topologyHooked:
+		fault.Step, fault.Blocks = health.LifecycleHooks, ByHook
+	default:
+		return nil
+	}
+	return []health.Fault{fault}
 }
 
 var topologyNotReconciled = checks.Rule[*Pool]{Meta: checks.Meta{
@@ -89,6 +102,6 @@ var topologyNotReconciled = checks.Rule[*Pool]{Meta: checks.Meta{
 		}
 	}
 	if c, status := p.topologyCondition(); !p.is(Deleting) && (status == topologyFails || status == topologyHooked && p.lasting(c)) {
-		out.Report(p.finding(place{p.owner, c.Value}, "changes to Cluster "+p.Cluster+" may not have reached this pool: "+health.Quote(c)))
+		out.Report(p.finding(place{p.owner, c.Value}, "changes to Cluster "+p.Cluster+" may not have reached this pool: "+conditions.Quote(c)))
 	}
 }}

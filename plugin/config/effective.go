@@ -41,6 +41,7 @@ func (l *Loaded) Effective() []Row {
 		l.row("setFrom", len(l.SetFrom) > 0, l.SetFrom, []string{}),
 		l.row("failOn", l.FailOn != "", l.FailOn, "error"),
 		l.row("requireComplete", l.RequireComplete != nil, deref(l.RequireComplete), false),
+		l.row("stuckAfter", l.StuckAfter != "", l.StuckAfter, nil),
 		l.row("emit", l.Emit != "", l.Emit, "items"),
 		l.row("stamp", l.Stamp != nil, deref(l.Stamp), false),
 		l.row("prune", l.Prune != nil, deref(l.Prune), false),

@@ -85,6 +85,9 @@ func (l *Loaded) complete() error {
 			return &Error{l.Positions[n.name], n.name + " must not be negative"}
 		}
 	}
+	if limit, err := time.ParseDuration(l.StuckAfter); l.StuckAfter != "" && (err != nil || limit < 0) {
+		return &Error{l.Positions["stuckAfter"], fmt.Sprintf("stuckAfter %q: use a duration such as 45m or 2h", l.StuckAfter)}
+	}
 	for i := range l.Ignore {
 		if err := l.entry(i); err != nil {
 			return err

@@ -60,6 +60,8 @@ type Settings struct {
 	FailOn string `json:"failOn,omitempty"`
 	// RequireComplete makes missing evidence fail the run.
 	RequireComplete *bool `json:"requireComplete,omitempty"`
+	// StuckAfter is a duration that raises every shorter limit of a pool's health.
+	StuckAfter string `json:"stuckAfter,omitempty"`
 	// Emit is items or none: what the function returns.
 	Emit string `json:"emit,omitempty"`
 	// Stamp makes the function mark the objects that it checked.

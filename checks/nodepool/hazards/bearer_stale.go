@@ -30,7 +30,7 @@ var bearerStale = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		at := u.Secret.Object.Get("metadata", "name")
 		switch u.Bearer {
 		case payload.BearerStale:
-			out.Report(about(p, u.Secret, at, "machines that boot with "+u.Secret.Name+" send a token that is neither the current nor the previous one: the ignition server answers 511"))
+			out.Report(about(p, u.Secret, at, staleMessage(u)))
 		case payload.BearerPrevious:
 			f := about(p, u.Secret, at, "machines that boot with "+u.Secret.Name+" send the previous token, which becomes invalid at the next rotation")
 			f.Severity = checks.Warning
@@ -40,6 +40,10 @@ var bearerStale = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		}
 	}
 }}
+
+func staleMessage(u nodepool.Inspected) string {
+	return "machines that boot with " + u.Secret.Name + " send a token that is neither the current nor the previous one: the ignition server answers 511"
+}
 
 // readableUserData is the same without the secrets that cannot be read, which
 // are reported as missing evidence where payloads were asked for.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 var completionNotRecorded = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -27,9 +28,14 @@ var completionNotRecorded = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		out.Skip(lackWorkload(p))
 	case p.Rollout.Complete == nodepool.Yes && p.Workload != nil && len(old) > 0:
 		message := p.WorkloadName() + " is complete, but " + strings.Join(old, " and ") + "; if this persists after the next reconcile, the operator does not see the completion"
+		if conditions.KubeletsDiffer(p.Workload.Object) {
+			message += ": " + kubeletComparison
+		}
 		out.Report(finding(p, p.Object, p.Object.Get("metadata", "annotations", nodepool.AnnotationCompleted), message))
 	}
 }}
+
+const kubeletComparison = "Cluster API v1.14 compares each kubelet's version with that of OpenShift, and so counts no machine as up to date"
 
 // unrecorded lists what the pool records that is not what the workload runs.
 func unrecorded(p *nodepool.Pool) []string {

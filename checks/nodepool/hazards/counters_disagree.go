@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 var countersDisagree = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -28,7 +29,7 @@ var countersDisagree = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		return
 	}
 	old, native, both := bothCounts(p.Workload)
-	if !both || old == native {
+	if !both || old == native || conditions.KubeletsDiffer(p.Workload.Object) {
 		return
 	}
 	message := "the v1beta1 counters say complete, the v1beta2 counters (upToDateReplicas) do not; the operator needs both"

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -46,8 +45,8 @@ var deletionBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	}
 	var reasons []string
 	f := finding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"), "")
-	if report := p.Health(); report.Stuck.Ailment == health.StuckDeletion {
-		f = report.StuckFinding()
+	if found, stuck := p.Health().DeletionFinding(); stuck {
+		f = found
 		reasons = append(reasons, f.Message)
 		if n := len(p.Machines); n > 0 {
 			names := lists.Map(p.Machines, func(m *nodepool.Machine) string { return m.Object.Name })

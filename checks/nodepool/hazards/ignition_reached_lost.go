@@ -41,6 +41,9 @@ var ignitionReachedLost = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 
 // nodesReady looks for any sign of a ready node.
 func nodesReady(p *nodepool.Pool) bool {
+	if wanted := p.Rollout.Desired; wanted != nil && *wanted == 0 || p.Object.Find("spec", "replicas").Text() == "0" {
+		return false // a pool without machines is Ready too
+	}
 	for _, typ := range []string{"AllNodesHealthy", "Ready"} {
 		if c, ok := p.Conditions.Get(typ); ok && c.True() {
 			return true

@@ -1,9 +1,6 @@
 package hazards
 
 import (
-	"regexp"
-	"time"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
@@ -33,9 +30,6 @@ var machinesStuck = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	}
 })}
 
-// ignitionTimeout is how long the first machine may take to be provisioned and boot.
-const ignitionTimeout = 30 * time.Minute
-
 var ignitionNotReached = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/ignition-not-reached", Severity: checks.Warning,
 	Title:  "No machine has reached the ignition server",
@@ -46,54 +40,8 @@ var ignitionNotReached = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		"  - {type: ReachedIgnitionEndpoint, status: \"False\", reason: ignitionNotReached, lastTransitionTime: \"2026-09-20T07:00:00Z\", observedGeneration: 4}\n"),
 	Passes: example("", samplePool),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
-	c, _ := p.Current(nodepool.ReachedIgnition)
-	if !c.False() || c.Reason != "ignitionNotReached" || c.Changed.IsZero() || !p.Automated || p.Paused() {
-		return
-	}
-	if _, invalid := p.InvalidPayload(); invalid {
-		return // the server has nothing to serve, so the network is not to blame
-	}
-	if waited := ignitionWait(p, c.Changed); waited >= ignitionTimeout {
-		out.Report(finding(p, p.Object, c.Value, "no new machine has reached the ignition server for "+span(waited)+
+	if problem, late := p.Health().Late(health.FetchIgnition); late {
+		out.Report(finding(p, p.Object, problem.Condition.Value, "no new machine has reached the ignition server for "+span(p.Now().Sub(problem.Since()))+
 			" (ReachedIgnitionEndpoint is False): check the instances' console logs and their network path to the ignition endpoint"))
 	}
 })}
-
-// ignitionWait is how long a machine has been expected at the ignition server. The
-// condition alone does not tell: it is also False while a pool has no machines.
-func ignitionWait(p *nodepool.Pool, since time.Time) time.Duration {
-	if len(p.Machines) == 0 {
-		replicas, _ := p.Object.Get("spec", "replicas").Int()
-		least, _ := p.Object.Get("spec", "autoScaling", "min").Int()
-		if replicas+least == 0 || nodesReady(p) || lacksInstances(p) {
-			return 0
-		}
-		return p.Now().Sub(since)
-	}
-	var longest time.Duration
-	for _, m := range p.Machines {
-		if m.Node == "" && !m.Deleting && !lacksInstance(m.Object) {
-			longest = max(longest, p.Now().Sub(m.Object.Get("metadata", "creationTimestamp").Time()))
-		}
-	}
-	return min(longest, p.Now().Sub(since))
-}
-
-// lacksInstance reports whether a Machine is known to have nothing that could boot.
-func lacksInstance(m *checks.Object) bool {
-	for _, c := range health.Conditions(m) {
-		if c.Type == "InfrastructureReady" {
-			return c.False()
-		}
-	}
-	return m.Find("status", "phase").Text() == "Pending"
-}
-
-// onlyNodeMissing is in AllMachinesReady when the instances run.
-var onlyNodeMissing = regexp.MustCompile(`Node(Healthy|Provisioning|Ref)|a Node|[Ii]gnition`)
-
-// lacksInstances is lacksInstance for a pool whose Machines are not in the input.
-func lacksInstances(p *nodepool.Pool) bool {
-	c, _ := p.Conditions.Get("AllMachinesReady")
-	return c.False() && !onlyNodeMissing.MatchString(c.Reason+c.Message)
-}

@@ -1,6 +1,7 @@
 package hazards
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -22,62 +23,71 @@ var payloadNotGenerated = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	if p.Ended() {
 		return
 	}
+	fault, unknown := ungeneratedPayload(p)
+	if unknown {
+		out.Skip(lackConditions(p))
+	}
+	if fault != nil {
+		f := finding(p, fault.object, fault.at, fault.message())
+		f.Subject = fault.secret
+		out.Report(f)
+	}
+}}
+
+// payloadFault says why the ignition server has not generated a payload.
+type payloadFault struct {
+	object *checks.Object
+	at     checks.Value
+	// secret names the token secret, "" when the hash is not certain.
+	hash, secret  string
+	reason, words string
+}
+
+func (f *payloadFault) message() string {
+	return fmt.Sprintf("payload %s is not generated (%s: %s): machines cannot boot with it", f.hash, cmp.Or(f.reason, "no reason yet"), nodepool.Quoted(f.words))
+}
+
+// ungeneratedPayload asks the token secret, and else the condition. It is nil if neither has a fault.
+func ungeneratedPayload(p *nodepool.Pool) (fault *payloadFault, unknown bool) {
 	if p.EffectiveHash == "" {
-		reportInvalidPayload(p, out)
-		return
+		return invalidPayload(p), false
 	}
 	token, there := p.Secret(nodepool.TokenSecret, p.EffectiveHash)
 	if there {
-		reason, readable := payload.Text(token.Object, "reason")
-		if readable && (reason == "InvalidConfig" || reason == "CloudConfigPending") {
-			message, _ := payload.Text(token.Object, "message")
-			f := about(p, token, token.Object.Get("data", "reason"), notGenerated(p.EffectiveHash, reason, message))
-			out.Report(f)
-			return
-		}
-		if readable && reason == "AsExpected" {
-			return
+		switch reason, _ := payload.Text(token.Object, "reason"); reason {
+		case "InvalidConfig", "CloudConfigPending":
+			words, _ := payload.Text(token.Object, "message")
+			return &payloadFault{token.Object, token.Object.Get("data", "reason"), p.EffectiveHash, token.Name, reason, words}, false
+		case "AsExpected":
+			return nil, false
 		}
 	}
-	reportPayloadCondition(p, out, there)
-}}
-
-// reportPayloadCondition reads the condition. While the operator keeps an older
-// payload than it would make now, the condition may speak of one that is never
-// made; the same goes for a token secret that is still to come.
-func reportPayloadCondition(p *nodepool.Pool, out *checks.Sink, there bool) {
+	// While the operator keeps an older payload than it would make now, the condition may speak of
+	// one that is never made; the same goes for a token secret that is still to come.
 	switch p.State {
 	case nodepool.ManagementDrift, nodepool.CompletedDrift:
-		return
+		return nil, false
 	case nodepool.ContinuedRollout, nodepool.AdoptedRollout, nodepool.Undetermined:
-		reportInvalidPayload(p, out)
-		return
+		return invalidPayload(p), false
 	}
 	c, ok := p.Current(nodepool.ValidPayload)
 	absent := c.Reason == "NotFound" || c.Reason == "FailedToGet"
+	// Older ignition servers record no status, so a ready pool proves more than the condition.
+	served := !c.False() && c.Reason == "" && nodesReady(p)
 	switch {
 	case !ok:
-		if _, old := p.Conditions.Get(nodepool.ValidPayload); old || len(p.Conditions) == 0 {
-			out.Skip(lackConditions(p))
-		}
-	case c.True() || (absent && !there):
-	default:
-		f := finding(p, p.Object, c.Value, notGenerated(p.EffectiveHash, c.Reason, c.Message))
-		f.Subject = nodepool.SecretName(nodepool.TokenSecret, p.Name, p.EffectiveHash)
-		out.Report(f)
+		_, old := p.Conditions.Get(nodepool.ValidPayload)
+		return nil, old || len(p.Conditions) == 0
+	case c.True(), absent && !there, served:
+		return nil, false
 	}
+	return &payloadFault{p.Object, c.Value, p.EffectiveHash, nodepool.SecretName(nodepool.TokenSecret, p.Name, p.EffectiveHash), c.Reason, c.Message}, false
 }
 
-// reportInvalidPayload reports a rejected payload whose hash is not certain.
-func reportInvalidPayload(p *nodepool.Pool, out *checks.Sink) {
+// invalidPayload finds a rejected payload whose hash is not certain.
+func invalidPayload(p *nodepool.Pool) *payloadFault {
 	if c, invalid := p.InvalidPayload(); invalid {
-		out.Report(finding(p, p.Object, c.Value, notGenerated("for the current configuration", c.Reason, c.Message)))
+		return &payloadFault{p.Object, c.Value, "for the current configuration", "", c.Reason, c.Message}
 	}
-}
-
-func notGenerated(hash, reason, message string) string {
-	if reason == "" {
-		reason = "no reason yet"
-	}
-	return fmt.Sprintf("payload %s is not generated (%s: %s): machines cannot boot with it", hash, reason, nodepool.Quoted(message))
+	return nil
 }

@@ -19,23 +19,24 @@ var userDataMissing = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails:  example("", sampleSettled, "dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-7419af7f"),
 	Passes: example("", sampleSettled),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
-	unseen := false
-	for _, r := range references(p) {
-		switch {
-		case r.exists(p):
-		case !p.Has.Secrets:
-			unseen = true
-		case !r.cleanedUp(p):
-			out.Report(r.finding(p))
-		}
+	for _, r := range missingUserData(p) {
+		out.Report(r.finding(p))
 	}
-	if unseen {
+	if !p.Has.Secrets && slices.ContainsFunc(references(p), func(r bootReference) bool { return !r.exists(p) }) {
 		out.Skip(lackSecrets(p))
 	}
 	if p.Automated && !p.Has.Machines {
 		out.Skip(lackMachines(p))
 	}
 })}
+
+// missingUserData are the bootstrap secrets that are needed, and known not to exist.
+func missingUserData(p *nodepool.Pool) []bootReference {
+	if !p.Has.Secrets {
+		return nil
+	}
+	return lists.Filter(references(p), func(r bootReference) bool { return !r.exists(p) && !r.cleanedUp(p) })
+}
 
 // bootReference is a bootstrap secret with everything that names it.
 type bootReference struct {
@@ -102,13 +103,17 @@ func (r bootReference) cleanedUp(p *nodepool.Pool) bool {
 		!slices.ContainsFunc(r.users, func(u user) bool { return !u.joined })
 }
 
-func (r bootReference) finding(p *nodepool.Pool) checks.Finding {
+func (r bootReference) message(p *nodepool.Pool) string {
 	first := r.users[0]
 	message := first.object.Kind + " " + first.object.Name + " boots from secret " + r.name + ", which does not exist: new machines cannot start"
 	if p.ClusterPlatform == "KubeVirt" {
 		message += ", and existing ones fail when they restart"
 	}
-	f := finding(p, first.object, first.at, message)
+	return message
+}
+
+func (r bootReference) finding(p *nodepool.Pool) checks.Finding {
+	f := finding(p, r.users[0].object, r.users[0].at, r.message(p))
 	f.Subject = r.name
 	for _, u := range r.users {
 		f.Related = append(f.Related, related(u.object, u.at, u.object.Kind+"/"+u.object.Name, "references the secret"))

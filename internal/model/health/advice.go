@@ -1,75 +1,58 @@
 package health
 
-// advice says what ends a blocker.
-var advice = map[string]string{
-	ByDrain:          "the drain continues once the pods can be evicted: add replicas or relax the PodDisruptionBudget",
-	ByInfrastructure: "the provider has not provisioned the machine: check the infrastructure object and the provider's logs",
-	ByBootstrap:      "the machine is waiting for bootstrap data: check its bootstrap config",
-	ByNode:           "the machine has no healthy node: check its console and kubelet logs",
-	ByPreflight:      "no machine is added or removed until the preflight check passes",
-	ByRemediation:    "the unhealthy machine is replaced first",
-	ByHook:           "the hook's owner must remove its annotation from the Machine",
-	ByUpdate:         "the update extension failed or is blocking the rollout: check its logs and those of Cluster API",
-	ByQuota:          "raise the quota or free up capacity; the provider retries automatically",
-	ByPause:          "remove the annotation " + PausedAnnotation + " to let the controller continue",
-	BySelector:       "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
-	byTime:           "fix what the condition reports; the controllers retry automatically",
-	ByTopology:       "fix the error in the Cluster's TopologyReconciled condition; the topology controller retries automatically",
+import "github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+
+// advice says what ends a problem. It comes from the step.
+func (in *Input) advice(p Problem) string {
+	switch {
+	case p.terminal && isMachine(p.Object):
+		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
+	case p.terminal:
+		return "the failure is terminal: fix the cause, then check the controller's logs"
+	case p.Remedy != "":
+		return p.Remedy
+	case p.Step == DetachVolumes:
+		return steps[p.Step].advice + "; to limit the wait, set " + in.timeoutField("nodeVolumeDetachTimeout")
+	case p.Step == Drain:
+		return steps[p.Step].advice + "; to limit the wait, set " + in.timeoutField("nodeDrainTimeout")
+	case p.Step == CreateInstance && namesQuota(p.chain()[0].Message):
+		return "raise the quota or free up capacity; the provider retries automatically"
+	}
+	return steps[p.Step].advice
 }
 
-const (
-	providerHookAdvice = "the control plane provider removes its own hook once the member has left the cluster: check etcd and the provider's logs"
-	providerIDAdvice   = "if the node has joined, compare its spec.providerID with the Machine's: the cloud controller manager or the kubelet sets it"
-	volumeAdvice       = "deletion continues once the volumes are detached: check the node's VolumeAttachments and the CSI driver"
-)
-
-// WaitsForVolumes tells the blockers of reason ByDrain whose pods are already gone.
-func (b Blocker) WaitsForVolumes() bool { return b.Remedy == volumeAdvice }
-
-// IsDrain tells the blockers of reason ByDrain that still wait for pods.
-func (b Blocker) IsDrain() bool { return b.Reason == ByDrain && !b.WaitsForVolumes() }
-
-func (r *Report) advice(b Blocker) string {
+// adviceFor is the advice for the cause. Where that says little, its controller's logs say more.
+func (a *assessor) adviceFor(p Problem, cause Link) string {
+	advice := a.advice(p)
 	switch {
-	case b.WaitsForVolumes():
-		return volumeAdvice + "; to limit the wait, set " + r.timeoutField("nodeVolumeDetachTimeout")
-	case b.IsDrain():
-		return advice[ByDrain] + "; to limit the wait, set " + r.timeoutField("nodeDrainTimeout")
-	case b.Reason == byTime && deleting(b.Object):
-		return "read the logs of the controller that owns the finalizer; removing a finalizer by hand can leave an instance running"
-	case b.Condition.Reason == "RemediationLoop":
-		return "read the console and bootstrap logs of the newest machine before it is deleted; if machines are merely slow, raise the health check's node startup timeout"
-	case b.Reason == byTime && b.Condition.Reason == "NoProgress":
-		return "check that the controllers of Cluster API, the provider and HyperShift are running, and read their logs"
-	case b.final && isMachine(b.Object):
-		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
-	case b.final:
-		return "the failure is terminal: fix the cause, then check the controller's logs"
-	case b.Remedy != "":
-		return b.Remedy
-	case b.Reason == ByInfrastructure && deleting(b.Object):
-		return "the provider has not deleted the machine: check the infrastructure object and the provider's logs"
+	case p.terminal, p.Remedy != "":
+		return advice
+	case cause.Reason == "Paused":
+		return steps[Unpause].advice
+	case cause.Object != p.Object && !p.Step.ofDeletion() && advice == steps[p.Step].advice:
+		advice = "start with " + cause.Object.Kind + " " + cause.Object.Name + " and the logs of its controller"
+	case isMachine(cause.Object), p.Step == FetchIgnition, p.Step == JoinNode:
+		return advice // Cluster API only waits, so its logs do not tell
 	}
-	return advice[b.Reason]
+	if cause.weight < explained {
+		advice += a.logsOf(cause.Object)
+	}
+	return advice
 }
 
 // Advice says what ends the blockers, each piece once.
 func (r *Report) Advice() []string {
 	out := []string{}
-	said := map[string]bool{}
-	for _, b := range r.Blockers {
-		if !said[r.advice(b)] {
-			said[r.advice(b)] = true
-			out = append(out, b.Subject()+": "+r.advice(b))
-		}
+	for _, group := range lists.Groups(r.Blockers, func(b Blocker) string { return r.advice(b.Problem) }) {
+		out = append(out, group[0].Subject()+": "+r.advice(group[0].Problem))
 	}
 	return out
 }
 
 // timeoutField is the place of a deletion timeout in the pool's own API version.
-func (r *Report) timeoutField(name string) string {
-	o := r.Pool
-	if o.Kind == "NodePool" {
+func (in *Input) timeoutField(name string) string {
+	o := in.Pool
+	if in.hosted() {
 		return "spec." + name
 	}
 	_, inTopology := o.Label("topology.cluster.x-k8s.io/owned")
@@ -79,7 +62,7 @@ func (r *Report) timeoutField(name string) string {
 	switch {
 	case inTopology:
 		return name + " in the Cluster's topology"
-	case r.Manager != ControlPlane:
+	case in.Manager != ControlPlane:
 		return "spec.template.spec." + name
 	case o.Version() == "v1beta2":
 		return "spec.machineTemplate.spec." + name

@@ -1,167 +1,177 @@
 package health
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// Health says in one word whether a pool is all right. The words are those of Argo CD, plus
-// Stuck and Deleting.
-type Health string
+// assessor holds what is known while one pool is assessed.
+type assessor struct {
+	Input
+	// nested is true for a pool that another waits for. It does not look at further pools.
+	nested bool
 
-// The healths. decide says when each applies.
-const (
-	Unknown     Health = "Unknown"
-	Stuck       Health = "Stuck"
-	Deleting    Health = "Deleting"
-	Suspended   Health = "Suspended"
-	Progressing Health = "Progressing"
-	Degraded    Health = "Degraded"
-	Healthy     Health = "Healthy"
-)
+	problems []Problem
+	// underway is true if a step that the pool needs is not done, late or not. The pool's
+	// summaries then say nothing new.
+	underway bool
+	due      time.Time
+	wanted   []checks.Reference
 
-// All lists the healths, the worst first.
-func All() []Health {
-	return []Health{Stuck, Degraded, Unknown, Suspended, Deleting, Progressing, Healthy}
+	// read has the conditions of each object, and readOrder those objects.
+	read      map[*checks.Object]conditions.List
+	readOrder []*checks.Object
 }
 
-// Rank is the place in All.
-func (h Health) Rank() int { return slices.Index(All(), h) }
+// Assess says whether a pool is all right and, if not, why. It reads nothing but its input.
+func Assess(in Input) *Report { return newAssessor(in).assess() }
 
-// Assessment is the answer about a pool.
-type Assessment struct {
-	Health Health
-	// Since is when the pool got its health, zero when that is not recorded.
-	Since  time.Time
-	Counts Counts
-	// Summary gives the counts in a sentence.
-	Summary string
-	// WaitingFor completes "waiting for". It is empty for a Healthy pool.
-	WaitingFor string
-	// Unseen is true while a controller has not observed the latest edit.
-	Unseen bool
-	// Due is when the next limit ends, and so the answer can change although no object does.
-	// It is zero when no clock runs.
-	Due time.Time
-	// Chain begins with the cause and leads back to the pool.
-	Chain []Link
-	// Also are failures beside the cause.
-	Also   []Link
-	Advice []string
-	// Notes name the status fields that cannot be read.
-	Notes []string
-}
-
-// Cause is the first link of the chain.
-func (a Assessment) Cause() (Link, bool) {
-	if len(a.Chain) == 0 {
-		return Link{}, false
+func newAssessor(in Input) *assessor {
+	if in.Relations == nil {
+		in.Relations = &Relations{}
 	}
-	return a.Chain[0], true
+	in.Holds = slices.Clone(in.Holds)
+	return &assessor{Input: in, read: map[*checks.Object]conditions.List{}}
 }
 
-// Counts are numbers of machines, nil when not known.
-type Counts struct{ Desired, Total, UpToDate, Available *int }
-
-// Facts are what only the caller can know of a pool.
-type Facts struct {
-	Counts Counts
-	// Machineless is true for a pool without machines, such as a hosted control plane.
-	// Converged is true if such a pool runs the version that it should.
-	Machineless, Converged bool
-	// Rolls is true if machines are being replaced, or will be at the next reconcile.
-	Rolls bool
-	// NextStep says what a controller has to do before a rollout begins or ends, "" while it runs.
-	NextStep string
-	// InputEdited is when an input outside the pool was edited that the controller has not
-	// acted on yet, zero otherwise.
-	InputEdited time.Time
-	// Holds are the reasons for which the pool waits by design.
-	Holds []Hold
-	// Failures are blockers that the caller found, with Failure.
-	Failures []Blocker
-	// Edits are the changes for which the pool rolls, one line each. Attributed is true if
-	// one of them is known to come from somebody's edit.
-	Edits      []string
-	Attributed bool
-}
-
-// signs are the observations from which the health follows.
-type signs struct {
-	// reported: the input has a status.
-	reported bool
-	// pending: first provisioning, a rollout, scaling or a deletion is not finished.
-	pending bool
-	// blocked: a blocker is visible, or nothing has advanced within the limits.
-	blocked  bool
-	deleting bool
-	// held: the pool waits by design.
-	held bool
-	// failed: something has failed for longer than its limit.
-	failed       bool
-	availability availability
-}
-
-// availability says whether the wanted machines are available.
-type availability int
-
-const (
-	notReported availability = iota
-	available
-	unavailable
-)
-
-// decide is the one place that gives a pool its health.
-func decide(s signs) Health {
-	switch {
-	case !s.reported:
-		return Unknown
-	case s.pending && s.blocked:
-		return Stuck
-	case s.deleting:
-		return Deleting
-	case s.held:
-		return Suspended
-	case s.pending:
-		return Progressing
-	case s.blocked, s.failed:
-		return Degraded
-	case s.availability == unavailable:
-		return Progressing // a machine is starting, or has not been down for long
-	case s.availability == available:
-		return Healthy
+func (a *assessor) assess() *Report {
+	a.findProblems()
+	a.sortProblems()
+	r := &Report{problems: a.problems, moves: a.moves()}
+	r.Blockers, r.Latent = a.blockers(r.moves)
+	_, unseen := a.unseenEdit()
+	r.Assessment = Assessment{Health: a.decide(), Counts: a.Counts, Pending: a.pending(), Rolling: a.Work == Rollout, Unseen: unseen}
+	a.explain(r)
+	r.Assessment.Summary = a.summary(r.Assessment.Health)
+	r.Assessment.WaitingFor = a.waitingFor(r.Assessment)
+	r.Assessment.Notes = a.unreadableFields()
+	for _, h := range a.Holds {
+		a.due = earliest(a.due, h.Ends)
 	}
-	return Unknown
+	r.Input, r.Assessment.Due, r.wanted = a.Input, a.due, fewRequests(a.wanted)
+	return r
 }
 
-// Assess sets the Assessment of a diagnosed pool.
-func (r *Report) Assess(facts Facts) {
-	if r.Pool == nil {
+// findProblems goes through the steps. The order matters: the later functions look only at
+// what the earlier ones leave unexplained.
+func (a *assessor) findProblems() {
+	for _, m := range a.Machines {
+		if deleting(m) && !a.pausedPart(m) {
+			a.machineGoes(m)
+		}
+	}
+	if a.Deleting() {
+		a.poolGoes()
 		return
 	}
-	r.facts = facts
-	r.holds = slices.Concat(facts.Holds, r.holdsAmongBlockers())
-	r.obstacles = r.findObstacles()
-	s := signs{
-		reported:     r.reported(),
-		pending:      r.pending(),
-		blocked:      len(r.obstacles) > 0,
-		deleting:     r.Deleting(),
-		held:         len(r.holds) > 0,
-		failed:       len(r.failures()) > 0,
-		availability: r.availability(),
-	}
-	_, unseen := r.unseenEdit()
-	r.Assessment = Assessment{Health: decide(s), Counts: facts.Counts, Unseen: unseen, Notes: r.unreadableFields()}
-	r.explain()
-	r.Assessment.Summary = r.summary()
-	r.Assessment.WaitingFor = r.waitingFor()
-	clear(r.conditions) // reports of a whole fleet are kept
+	a.machinesCome()
+	a.faults()
+	a.operatorPass()
+	a.ignition()
+	a.ownerSteps()
+	a.remediationLoop()
+	a.stall()
 }
 
-// Unassessed is the report of a pool whose objects cannot be trusted.
-func Unassessed() *Report {
-	return &Report{Assessment: Assessment{
-		Health: Unknown, Summary: "The pool cannot be read.", WaitingFor: "a pool that can be read",
-	}}
+// add records a problem.
+func (a *assessor) add(p Problem) { a.problems = append(a.problems, p) }
+
+// faults takes over what the caller found.
+func (a *assessor) faults() {
+	for _, f := range a.Faults {
+		p := Problem{Step: f.Step, Object: f.Object, Condition: f.Condition, Remedy: f.Remedy, kind: ruled, since: f.Condition.Changed}
+		p.late = a.late(p.since, max(f.Limit, grace))
+		switch {
+		case f.Step == Unpause:
+			p.effect = byDesign
+			a.holdForPause(p)
+		case f.Step == OperatorPass, f.Step == UpdateMachines:
+			p.effect = provesWork
+		case f.Step == ApplyClass && f.Blocks == "":
+			p.effect = besideWork // a rollout that the pool has been given goes on
+		}
+		if f.Step == ApplyClass {
+			p.behind = a.quote(a.class(), time.Time{})
+		}
+		if f.Blocks != "" {
+			p.kind, p.reason = blocking, f.Blocks
+		}
+		if p.late || p.kind == blocking {
+			a.add(p)
+		}
+	}
 }
+
+// sortProblems puts the first step first. Within a step, the object that says most comes first.
+func (a *assessor) sortProblems() {
+	slices.SortStableFunc(a.problems, func(x, y Problem) int {
+		if x.Step != y.Step {
+			return cmp.Compare(x.Step, y.Step)
+		}
+		return cmp.Or(cmp.Compare(y.chain()[0].weight, x.chain()[0].weight), x.since.Compare(y.since))
+	})
+}
+
+// blockers lists the problems that hold the pool's work, or would hold the next.
+func (a *assessor) blockers(moves bool) (now, latent []Blocker) {
+	for _, p := range a.problems {
+		switch {
+		case p.kind != blocking:
+		case moves && p.effect != besideWork:
+			now = append(now, a.blockerOf(p))
+		case p.late, p.Step == Unpause:
+			latent = append(latent, a.blockerOf(p))
+		}
+	}
+	bySubject := func(x, y Blocker) int { return strings.Compare(x.Subject(), y.Subject()) }
+	slices.SortStableFunc(now, bySubject)
+	slices.SortStableFunc(latent, bySubject)
+	return now, latent
+}
+
+// decide is the one place that gives a pool its health.
+func (a *assessor) decide() Health {
+	pending := a.pending()
+	switch {
+	case !a.reported():
+		return Unknown
+	case pending && slices.ContainsFunc(a.problems, a.stops):
+		return Stuck
+	case a.Deleting():
+		return Deleting
+	case len(a.Holds) > 0:
+		return Suspended
+	case pending:
+		return Progressing
+	case slices.ContainsFunc(a.problems, degrades):
+		return Degraded
+	}
+	switch a.availability() {
+	case available:
+		return Healthy
+	case unavailable:
+		return Progressing // a machine has not been down for long
+	default:
+		return Unknown
+	}
+}
+
+// stops reports whether a problem makes a pool with pending work Stuck.
+func (a *assessor) stops(p Problem) bool {
+	switch {
+	case !p.late, p.effect == besideWork, p.effect == byDesign:
+		return false
+	case a.Deleting():
+		return true
+	case a.clusterPaused():
+		return false // no controller updates the conditions
+	}
+	return len(a.Holds) == 0 || p.kind == blocking || p.kind == ruled
+}
+
+func degrades(p Problem) bool { return p.late && p.effect != byDesign }

@@ -1,30 +1,33 @@
-package health
+package health_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-func TestDecide(t *testing.T) {
-	for name, c := range map[string]struct {
-		signs signs
-		want  Health
+// The first health that applies wins.
+func TestOrderOfHealths(t *testing.T) {
+	booting := machine{age: 4, noNode: true, conditions: []fields{cond(4, "NodeHealthy Unknown")}}
+	dead := machine{age: month, conditions: []fields{cond(hour, "NodeHealthy False")}}
+	held := machine{age: month, deleted: hour, conditions: []fields{cond(hour, "Deleting True DrainingNode")}}
+	const pause = "cluster.x-k8s.io/paused"
+	for name, test := range map[string]struct {
+		scene
+		want health.Health
 	}{
-		"a manifest":                      {signs{pending: true, held: true}, Unknown},
-		"a status without counters":       {signs{reported: true}, Unknown},
-		"a blocked rollout":               {signs{reported: true, pending: true, blocked: true, availability: available}, Stuck},
-		"a blocked deletion":              {signs{reported: true, pending: true, blocked: true, deleting: true}, Stuck},
-		"a blocker beside a wait":         {signs{reported: true, pending: true, blocked: true, held: true}, Stuck},
-		"a deletion":                      {signs{reported: true, pending: true, deleting: true, held: true, failed: true}, Deleting},
-		"a deferred upgrade":              {signs{reported: true, pending: true, held: true}, Suspended},
-		"a pause at rest":                 {signs{reported: true, held: true, availability: available}, Suspended},
-		"a rollout past a failed machine": {signs{reported: true, pending: true, failed: true}, Progressing},
-		"a node that just went down":      {signs{reported: true, availability: unavailable}, Progressing},
-		"a node that stays down":          {signs{reported: true, failed: true, availability: unavailable}, Degraded},
-		"a missing Secret at rest":        {signs{reported: true, blocked: true, availability: available}, Degraded},
-		"all machines available":          {signs{reported: true, availability: available}, Healthy},
+		"a late step before a deletion":  {scene{deleted: hour, machines: []machine{held}}, health.Stuck},
+		"a late step before a pause":     {scene{machines: []machine{healthy, held}, setAnnotation: pause}, health.Stuck},
+		"a pause that holds a deletion":  {scene{deleted: 5, setAnnotation: pause}, health.Stuck},
+		"a deletion before a failure":    {scene{deleted: 5, machines: []machine{dead}}, health.Deleting},
+		"a pause before work":            {scene{machines: []machine{healthy}, setAnnotation: pause}, health.Suspended},
+		"work before an outdated node":   {scene{rolling: 5, machines: []machine{{age: month, old: true, conditions: dead.conditions}, booting}}, health.Progressing},
+		"a failure without pending work": {scene{machines: []machine{healthy, dead}}, health.Degraded},
+		"nothing":                        {scene{machines: []machine{healthy, healthy}}, health.Healthy},
 	} {
-		assert.Equal(t, c.want, decide(c.signs), name)
+		a, _ := assess(t, health.Clock{}, test.objects()...)
+		assert.Equal(t, test.want, a.Health, name)
 	}
 }

@@ -1,13 +1,13 @@
 package health
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // Reasons of a cause that reports treat specially.
@@ -22,272 +22,273 @@ const (
 const maxAlso = 2
 
 // explain finds the cause of the health, since when it holds, and what to do.
-func (r *Report) explain() {
-	a := &r.Assessment
-	switch a.Health {
-	case Stuck, Degraded:
-		r.explainFailure()
+func (a *assessor) explain(r *Report) {
+	out := &r.Assessment
+	if len(a.problems) > 0 {
+		r.evidence = a.evidence()
+	}
+	switch out.Health {
+	case Stuck:
+		a.explainFailure(out, lists.Filter(a.problems, a.stops), r.evidence)
+	case Degraded:
+		a.explainFailure(out, lists.Filter(a.problems, degrades), r.evidence)
 	case Suspended:
-		r.explainHold()
+		a.explainHold(out)
 	case Progressing:
-		r.explainProgress()
-	case Deleting:
-		a.Since = r.deletionStart()
+		a.explainProgress(out)
 	case Unknown:
-		r.explainUnknown()
+		a.explainUnknown(out)
 	case Healthy:
-		a.Since = r.healthySince()
+		out.Since = a.healthySince()
+	case Deleting:
 	}
-	a.Chain = withoutRepeats(a.Chain)
-	if a.Health != Healthy && a.Health != Unknown {
-		r.wantContext()
+	if a.Deleting() {
+		out.Since = a.deletionStart()
 	}
-}
-
-// wantContext asks for the objects that can hold a pool although none of its own names them.
-func (r *Report) wantContext() {
-	if r.Workload == nil {
-		return
-	}
-	group, namespace := "cluster.x-k8s.io", r.Workload.Namespace
-	if r.Cluster == nil {
-		r.want(checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: "Cluster"}, Namespace: namespace})
-	}
-	if r.Assessment.Health == Stuck || r.Assessment.Health == Degraded {
-		r.want(checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: "MachineHealthCheck"}, Namespace: namespace})
+	out.Chain = withoutRepeats(out.Chain)
+	if a.Cluster == nil && a.Workload != nil && out.Health != Healthy && out.Health != Unknown {
+		a.want(checks.Reference{GroupKind: clusterAPI("Cluster"), Namespace: a.Workload.Namespace})
 	}
 }
 
-func (r *Report) explainFailure() {
-	a := &r.Assessment
-	blockers := r.obstacles
-	if len(blockers) == 0 {
-		blockers = lists.Map(r.failures(), func(p Problem) Blocker { return Blocker{Problem: p, Reason: byTime} })
-		slices.SortStableFunc(blockers, func(a, b Blocker) int { return cmp.Compare(weight(b.Condition), weight(a.Condition)) })
+func (a *assessor) explainFailure(out *Assessment, problems []Problem, evidence []Link) {
+	first := firstCause(problems)
+	alike := lists.Filter(problems, first.resembles)
+	out.Step, out.Since = first.Step, earliest(lists.Map(alike, func(p Problem) time.Time { return p.since })...)
+	out.Chain = first.chain()
+	own := &out.Chain[len(out.Chain)-1]
+	if len(first.behind) == 0 && isMachine(own.Object) {
+		*own = a.withWarning(*own)
 	}
-	groups := lists.Groups(blockers, func(b Blocker) [4]string {
-		return [4]string{b.Object.Kind, b.Reason, b.Condition.Type, b.Condition.Reason}
+	own.Alike = len(lists.Set(lists.Map(alike, Problem.Subject))) - 1
+	out.Advice = []string{a.adviceFor(first, out.Chain[0])}
+	if above := a.causeAbove(first, out.Chain[0]); len(above) > 0 {
+		out.Advice = []string{"repair " + above[0].Object.Kind + " " + above[0].Object.Name + " first; the pool then continues by itself"}
+		if above[0].Object == a.Pool {
+			out.Advice = []string{fixCondition}
+		}
+		out.Chain = append(above, out.Chain[0])
+	}
+	out.Also = a.also(first, out.Chain, evidence)
+}
+
+// firstCause picks among problems that are sorted by step. Machines come and go side by side.
+// A new one that merely waits may wait for the host of an old one, which was late first.
+func firstCause(problems []Problem) Problem {
+	first := problems[0]
+	if first.Step < BootstrapData || first.chain()[0].weight == failed {
+		return first
+	}
+	for _, p := range problems {
+		if p.Step.ofDeletion() && (first.Step > JoinNode || p.since.Before(first.since)) {
+			return p
+		}
+	}
+	return first
+}
+
+func (p Problem) resembles(other Problem) bool {
+	return p.Step == other.Step && p.Object.Kind == other.Object.Kind &&
+		p.Condition.Type == other.Condition.Type && p.Condition.Reason == other.Condition.Reason
+}
+
+// causeAbove finds a failure outside the pool's machines that explains a problem which has no
+// fault of its own to show.
+func (a *assessor) causeAbove(p Problem, cause Link) []Link {
+	if conflict := a.condition(a.Pool, "ClusterNetworkCIDRConflict"); p.Step == JoinNode && conflict.True() {
+		return []Link{linkOf(a.Pool, conflict)}
+	}
+	c := p.Condition
+	awaitsCluster := p.Step == OperatorPass && c.AwaitsHostedCluster() || p.Step == InitializeControlPlane && a.hosted()
+	awaitsNode := p.Step == FetchIgnition || p.Step == JoinNode && len(p.behind) == 0 && (!joined(p.Object) && !c.LostNode() || c.Reason == "ConnectionDown")
+	if !awaitsCluster && !awaitsNode && (cause.weight >= explained || p.terminal || p.Step == Unpause) {
+		return nil
+	}
+	if !p.Step.ofDeletion() {
+		for _, chain := range a.clusterFailures() {
+			// A failure cannot explain a step that was late before it began.
+			began := chain[len(chain)-1].since
+			if awaitsCluster || !a.beforeLastJoin(began) && began.Before(p.since.Add(recovery)) && chain[0].Object != cause.Object {
+				return chain
+			}
+		}
+	}
+	if down, ok := a.controllerDown(cause.Object); ok {
+		return []Link{down}
+	}
+	return nil
+}
+
+// beforeLastJoin reports whether a machine has come and joined since a time. What has failed
+// since then does not keep machines from joining.
+func (a *assessor) beforeLastJoin(t time.Time) bool {
+	return !t.IsZero() && slices.ContainsFunc(a.Machines, func(m *checks.Object) bool {
+		return hasNode(m) && created(m).After(t) && !a.condition(m, "NodeHealthy").Open()
 	})
-	first := blockers[0]
-	a.Since = earliest(lists.Map(groups[0], func(b Blocker) time.Time { return b.since })...)
-	a.Chain = r.traceGroup(groups[0])
-	a.Advice = []string{r.advice(first)}
-	if cause := a.Chain[0]; cause.Object != first.Object && !first.final && first.Reason != ByQuota && !deleting(cause.Object) {
-		a.Advice = []string{"start with " + cause.Object.Kind + " " + cause.Object.Name + " and the logs of its controller; the pool continues once that is repaired"}
-	}
-	if first.Reason == ByNode && r.awaitsProviderID(first.Object) {
-		a.Advice = append(a.Advice, providerIDAdvice)
-	}
-	if r.Deleting() {
-		a.Since = r.deletionStart()
-	} else {
-		r.lookAround(first)
-		r.lookUp(first)
-	}
-	for _, group := range groups[1:] {
-		// What only time reveals is mostly the same failure, seen from another object.
-		if group[0].Reason != byTime || group[0].role == validity || deleting(group[0].Object) {
-			a.Also = append(a.Also, r.traceGroup(group)[0])
-		}
-	}
-	a.Also = append(a.Also, r.ownFailures(blockers)...)
-	if r.Stuck.Ailment == RemediationLoop && first.Message != r.Stuck.Message {
-		a.Also = append(a.Also, r.Stuck.link())
-	}
-	for _, p := range r.causesOutside() {
-		if p.Object.Kind == "MachineHealthCheck" {
-			a.Also = append(a.Also, p.link())
-		}
-	}
-	var also []Link
-	for _, l := range a.Also {
-		if !slices.ContainsFunc(a.Chain, l.repeats) && !slices.ContainsFunc(also, l.repeats) {
-			also = append(also, l)
-		}
-	}
-	slices.SortStableFunc(also, func(x, y Link) int { return cmp.Compare(y.weight, x.weight) })
-	a.Also = also[:min(len(also), maxAlso)]
 }
 
-// ownFailures are the overdue conditions of the pool that give a reason which no blocker has.
-func (r *Report) ownFailures(blockers []Blocker) []Link {
+// evidence lists what has long been open in the pool and its cluster, whether or not it is a problem.
+func (a *assessor) evidence() []Link {
 	var out []Link
-	for _, p := range r.Overdue {
-		c := p.Condition
-		if p.Object != r.Pool || weight(c) < reasonWeight {
-			continue
+	noProgress := slices.ContainsFunc(a.problems, func(p Problem) bool { return p.kind == stalled })
+	for _, o := range a.owners() {
+		for _, c := range a.open(o) {
+			if c.Role() == conditions.Progress && !noProgress && c.Type != "Deleting" {
+				continue
+			}
+			ignored := o == a.Pool && slices.Contains(a.Ignore, c.Type) && !c.EndsPass()
+			if !ignored && a.Now.Sub(c.Changed) >= Startup {
+				out = append(out, linkOf(o, c))
+			}
 		}
-		mirrors := func(b Blocker) bool {
-			named := b.Object != r.Pool && strings.Contains(c.Message, b.Object.Name)
-			sameReason := b.Condition.Reason != "" && strings.HasPrefix(c.Reason, b.Condition.Reason)
-			return named || sameReason
+	}
+	if p := a.problems[0]; p.kind == stalled && isMachine(p.Object) {
+		for _, c := range a.open(p.Object) {
+			if c.Role() == conditions.Unlisted {
+				out = append(out, linkOf(p.Object, c))
+			}
 		}
-		if !slices.ContainsFunc(blockers, mirrors) {
-			out = append(out, p.link())
+	}
+	for _, chain := range a.clusterFailures() {
+		out = append(out, chain[0])
+	}
+	if len(a.Machines) > 0 {
+		for _, check := range a.healthChecks(a.Machines[0]) {
+			if c := a.condition(check, "RemediationAllowed"); c.False() {
+				out = append(out, linkOf(check, c))
+			}
 		}
 	}
 	return out
 }
 
-// traceGroup follows blockers that look alike, and keeps the chain that says most.
-func (r *Report) traceGroup(group []Blocker) []Link {
-	var best []Link
-	for _, b := range group[:min(len(group), sampled)] {
-		b.Condition.Message = b.words()
-		chain := []Link{r.withWarning(b.link())}
-		if b.Reason != ByDrain && b.Reason != ByHook && b.Reason != ByPause {
-			chain = r.trace(b.Problem)
-		}
-		chain[len(chain)-1].Alike = len(lists.Set(lists.Map(group, Blocker.Subject))) - 1
-		chain = trimmed(chain)
-		if best == nil || chain[0].weight > best[0].weight {
-			best = chain
+// also lists the other failures, the newest first.
+func (a *assessor) also(first Problem, chain, evidence []Link) []Link {
+	var others []Link
+	if first.Step.ofDeletion() && isMachine(first.Object) {
+		// A dead instance explains a drain or a volume that does not end.
+		if c := a.condition(first.Object, "InfrastructureReady"); c.False() && first.Step < DeleteInstance {
+			others = append(others, linkOf(first.Object, c))
 		}
 	}
-	return best
+	for _, group := range lists.Groups(lists.Filter(a.problems, degrades), func(p Problem) string { return p.Step.String() + p.Condition.Type + p.Condition.Reason }) {
+		// Silence and the owners' summaries are the same failure, seen from further away.
+		p := group[0]
+		if !p.resembles(first) && (isMachine(p.Object) && p.Object != first.Object || p.kind == invalid || p.kind == ruled || p.kind == blocking) {
+			others = append(others, p.chain()[0])
+		}
+	}
+	others = append(others, lists.Filter(evidence, func(l Link) bool { return a.standsAlone(l, chain) })...)
+	if running := a.running(); first.Object == a.Pool && first.kind == stalled && len(first.behind) == 0 && len(running) > 0 {
+		others = append(others, running[0])
+	}
+	slices.SortStableFunc(others, func(x, y Link) int { return y.since.Compare(x.since) })
+	var out []Link
+	for _, l := range others {
+		if len(out) < maxAlso && !slices.ContainsFunc(chain, l.repeats) && !slices.ContainsFunc(out, l.repeats) {
+			out = append(out, l)
+		}
+	}
+	return out
 }
 
-// lookAround finds words for a standstill that no condition explains: a Warning Event of the
-// pool or a MachineSet, or a node that failed its update.
-func (r *Report) lookAround(first Blocker) {
-	a := &r.Assessment
-	if first.Reason != byTime || a.Chain[0].weight >= reasonWeight {
-		return
+// standsAlone reports whether a piece of evidence says something that the machines do not.
+func (a *assessor) standsAlone(l Link, chain []Link) bool {
+	if !a.isOwner(l.Object) {
+		return true
 	}
-	for _, o := range r.owners() {
-		if event, ok := r.warning(o, r.Now.Add(-eventLifetime)); ok {
-			a.Chain = slices.Insert(a.Chain, 0, event)
-			return
-		}
-	}
-	for _, node := range present(lists.Map(r.Machines, r.nodeOf)...) {
-		if l, failing := nodeFailure(node); failing {
-			a.Chain = slices.Insert(a.Chain, 0, l)
-			a.Advice = []string{"start with Node " + node.Name + "; the pool continues once that is repaired"}
-			return
-		}
-	}
-}
-
-// lookUp makes a failure of the cluster the cause, unless the pool has one of its own.
-func (r *Report) lookUp(first Blocker) {
-	a := &r.Assessment
-	chain := r.above()
-	waits := a.Chain[0].weight < reasonWeight || slices.Contains([]string{ByCluster, ByIgnition, ByPreflight}, first.Reason)
-	if len(chain) == 0 && waits {
-		if down, ok := r.controllerDown(); ok {
-			chain = []Link{down}
-		}
-	}
+	c := a.condition(l.Object, l.Type)
+	reason, _, mirrored := strings.Cut(c.Reason, " @ ")
 	switch {
-	case len(chain) == 0:
-	case waits:
-		chain = append(chain, a.Chain[0])
-		a.Chain = chain
-		a.Advice = []string{"repair " + chain[0].Object.Kind + " " + chain[0].Object.Name + " first; the pool then continues by itself"}
-	default:
-		a.Also = append(a.Also, chain[0])
+	case c.Activity(), c.Generic(), mirrored, c.Role() == conditions.MachineSummary:
+		return false
+	case c.Role() == conditions.Preflight && isMachine(chain[len(chain)-1].Object):
+		return c.Fault() && c.Type != "ControlPlaneComponentsHealthy"
 	}
+	return !slices.ContainsFunc(chain, func(cause Link) bool { return cause.Reason == reason })
 }
 
-func (r *Report) explainHold() {
-	a := &r.Assessment
-	hold := r.holds[0]
-	a.Since = hold.Condition.Changed
-	a.Chain = []Link{linkOf(hold.Object, hold.Condition)}
-	for _, h := range r.holds {
-		a.Advice = append(a.Advice, h.Advice)
-	}
-	a.Advice = lists.Distinct(a.Advice)
-	for _, other := range hold.Others {
-		chain := r.below(other, 0)
-		if len(chain) > 0 && (chain[0].isError || r.older(chain[0].since, Startup)) {
-			a.Chain = append(chain, a.Chain...)
-			a.Advice = slices.Insert(a.Advice, 0, "repair "+other.Kind+" "+other.Name+", which this pool waits for")
+func (a *assessor) explainHold(out *Assessment) {
+	hold := a.Holds[0]
+	out.Hold, out.Since = hold.Kind, hold.Condition.Changed
+	out.Chain = []Link{linkOf(hold.Object, hold.Condition)}
+	out.Advice = lists.Distinct(lists.Map(a.Holds, func(h Hold) string { return h.Advice }))
+	for _, o := range present(hold.Others...) {
+		if other := a.assessOther(o); other.Health == Stuck || other.Health == Degraded {
+			out.Chain = append(other.Chain, out.Chain...)
+			out.Advice = slices.Insert(out.Advice, 0, "repair "+o.Kind+" "+o.Name+", which this pool waits for")
 			return
 		}
 	}
 }
 
-func (r *Report) explainProgress() {
-	a := &r.Assessment
-	a.Since = r.workStart()
-	edits := Link{Object: r.Pool, Reason: SpecChanged, Message: strings.Join(r.facts.Edits, "; ")}
-	if len(r.facts.Edits) > 0 {
-		a.Chain = []Link{edits}
+func (a *assessor) explainProgress(out *Assessment) {
+	out.Since = a.workStart()
+	if len(a.Edits) > 0 {
+		out.Chain = []Link{{Object: a.Pool, Reason: SpecChanged, Message: strings.Join(a.Edits, "; ")}}
+	} else if unseen, ok := a.unseenEdit(); ok {
+		out.Chain, out.Since = []Link{unseen}, earliest(out.Since, unseen.since)
 	}
-	if unseen, ok := r.unseenEdit(); ok && len(a.Chain) == 0 {
-		a.Chain = []Link{unseen}
-		a.Since = earliest(a.Since, unseen.since)
-	}
-	rolls := r.facts.Rolls || r.Work == Rollout
-	if !rolls || r.facts.Attributed {
+	if a.Work != Rollout || a.Attributed {
 		return
 	}
-	if upgrade, ok := r.controllerUpgrade(a.Since); ok {
-		a.Chain = slices.Insert(a.Chain, 0, upgrade)
+	if upgrade, ok := a.controllerUpgrade(out.Since); ok {
+		out.Chain = slices.Insert(out.Chain, 0, upgrade)
 	}
 }
 
 // workStart is when the pending work began.
-func (r *Report) workStart() time.Time {
-	if at := earliest(lists.Map(r.running(), func(p Problem) time.Time { return p.since })...); !at.IsZero() {
+func (a *assessor) workStart() time.Time {
+	if at := earliest(lists.Map(a.running(), func(l Link) time.Time { return l.since })...); !at.IsZero() {
 		return at
 	}
-	var times []time.Time
-	for _, m := range r.Machines {
+	var at time.Time
+	for _, m := range a.Machines {
 		switch {
 		case deleting(m):
-			times = append(times, deleted(m))
-		case isStarting(m), r.Work == Rollout && r.Current[m]:
-			times = append(times, created(m))
+			at = earliest(at, deleted(m))
+		case !joined(m), a.Work == Rollout && a.Current[m]:
+			at = earliest(at, created(m))
 		}
 	}
-	if c := r.readiness(); c.False() {
-		times = append(times, c.Changed)
-	}
-	return earliest(times...)
-}
-
-func (r *Report) explainUnknown() {
-	a := &r.Assessment
-	l := Link{Object: r.Pool, Reason: "NoStatus"}
-	switch {
-	case r.reported():
-		l.Reason, l.Message = "StatusIncomplete", "its status does not say how many machines are available"
-		a.Advice = []string{"add the pool's Machines to the input, or run explain against the cluster"}
-	case created(r.Pool).IsZero() && !r.Pool.Find("metadata", "resourceVersion").Exists():
-		l.Reason, l.Message = Manifest, "it is a manifest, without a status"
-	case created(r.Pool).IsZero():
-		l.Message = "no controller has written a status"
-	default:
-		l.Message = "no controller has written a status since it was created " + r.age(created(r.Pool)) + " ago"
-		a.Since = created(r.Pool)
-		a.Advice = []string{"check that its controller is running, and read its logs"}
-	}
-	a.Chain = []Link{l}
-	if len(r.holds) > 0 {
-		a.Also = []Link{linkOf(r.holds[0].Object, r.holds[0].Condition)}
-	}
-}
-
-// healthySince is the last transition of a condition that says whether machines are ready or rolling.
-func (r *Report) healthySince() time.Time {
-	var at time.Time
-	for _, c := range r.of(r.Pool) {
-		if k := classes[c.Type]; k.role == readiness || k.role == progress {
-			at = latest(at, c.Changed)
-		}
+	if c := a.readiness(); c.False() {
+		at = earliest(at, c.Changed)
 	}
 	return at
 }
 
-// repeats reports whether a link says nothing that another does not.
-func (l Link) repeats(other Link) bool {
-	if l.Message != "" && other.Message != "" {
-		return strings.Contains(l.Message, other.Message) || strings.Contains(other.Message, l.Message)
+func (a *assessor) explainUnknown(out *Assessment) {
+	l := Link{Object: a.Pool, Reason: "NoStatus"}
+	switch {
+	case a.reported():
+		l.Reason, l.Message = "StatusIncomplete", "its status does not say how many machines are available"
+		out.Advice = []string{"add the pool's Machines to the input, or run explain against the cluster"}
+	case created(a.Pool).IsZero() && !a.Pool.Find("metadata", "resourceVersion").Exists():
+		l.Reason, l.Message = Manifest, "it is a manifest, without a status"
+	case created(a.Pool).IsZero():
+		l.Message = "no controller has written a status"
+	default:
+		l.Message = "no controller has written a status since it was created " + a.age(created(a.Pool)) + " ago"
+		out.Since = created(a.Pool)
+		out.Advice = []string{"check that its controller is running, and read its logs" + a.logsOf(a.Pool)}
 	}
-	return l.Message == "" && l.Reason == other.Reason
+	out.Chain = []Link{l}
+	if len(a.Holds) > 0 {
+		out.Also = []Link{linkOf(a.Holds[0].Object, a.Holds[0].Condition)}
+	}
+}
+
+// healthySince is the last transition of a condition that says whether machines are ready or rolling.
+func (a *assessor) healthySince() time.Time {
+	var at time.Time
+	for _, c := range a.of(a.Pool) {
+		switch c.Role() {
+		case conditions.Step, conditions.Preflight, conditions.Summary, conditions.MachineSummary, conditions.Progress:
+			at = latest(at, c.Changed)
+		default:
+		}
+	}
+	return at
 }
 
 // withoutRepeats drops the links between the cause and the pool that only mirror the cause,
@@ -295,14 +296,15 @@ func (l Link) repeats(other Link) bool {
 func withoutRepeats(chain []Link) []Link {
 	var out []Link
 	for i, l := range chain {
+		mirrors := func(cause Link) bool {
+			return l.repeats(cause) || cause.Message != "" && strings.HasSuffix(l.Message, cause.Message)
+		}
 		switch {
-		case !slices.ContainsFunc(out, l.repeats):
+		case !slices.ContainsFunc(out, mirrors):
 			out = append(out, l)
-		case i == len(chain)-1:
+		case i == len(chain)-1 && l.Type != "":
 			l.Reason, l.Message = "", ""
-			if l.Type != "" {
-				out = append(out, l)
-			}
+			out = append(out, l)
 		}
 	}
 	return out

@@ -1,10 +1,33 @@
 package health
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/duration"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+)
+
+// How long a step may take. docs/how-it-decides.md has them in one table.
+const (
+	// grace is the least that any fault gets, and the time for a wait that is part of every
+	// rollout, such as a refused eviction or a hook.
+	grace = 2 * time.Minute
+	// Startup is for one step, such as a boot or a drain. It is the default node startup
+	// timeout of MachineHealthChecks.
+	Startup = 10 * time.Minute
+	// recovery is for several steps in a row, such as the start of a cluster.
+	recovery = 30 * time.Minute
+	// slowMachine is for the slowest machines: bare metal can take most of an hour.
+	slowMachine = time.Hour
+	// idle is how long a pool may show no progress while nothing fails.
+	idle = 2 * time.Hour
+	// longRollout is for work whose progress the input cannot show.
+	longRollout = 24 * time.Hour
 )
 
 // Clock is what a caller knows about time beyond the timestamps of the objects.
@@ -15,14 +38,164 @@ type Clock struct {
 	Advanced map[checks.Reference]time.Time
 }
 
-// ProgressMark changes when an object advances in a way that leaves no timestamp, such as
-// fewer pods left to drain. It is "" for an object that has no such progress.
+// Limit is a limit as the caller's setting leaves it.
+func (c Clock) Limit(limit time.Duration) time.Duration { return max(limit, c.StuckAfter) }
+
+// ProgressMark changes when an object advances in a way that leaves no timestamp: fewer pods are
+// left to drain, a wait gets another reason, a host another state, or a pool other counters.
+// Faults and messages are left out, because a retry changes them too.
 func ProgressMark(o *checks.Object) string {
-	var marks []string
-	for _, c := range Conditions(o) {
-		if !c.True() || c.Type == "Deleting" {
-			marks = append(marks, c.Type+"="+c.Reason)
+	status := o.Find("status")
+	marks := []string{o.Find("metadata", "generation").Text(), status.Find("provisioning", "state").Text()}
+	for _, field := range counterFields {
+		marks = append(marks, status.Find(field).Text())
+	}
+	for _, c := range conditions.Of(o) {
+		if c.Open() && !c.Fault() && c.Role() != conditions.Summary && c.Role() != conditions.MachineSummary {
+			marks = append(marks, c.Type, c.Reason, strconv.Itoa(c.PodsLeft()))
 		}
 	}
 	return strings.Join(marks, ",")
+}
+
+// late reports whether a limit has passed, and otherwise records when it will. What has no
+// date counts at once.
+func (a *assessor) late(since time.Time, limit time.Duration) bool {
+	if since.IsZero() {
+		return true
+	}
+	due := since.Add(a.Clock.Limit(limit))
+	if a.Now.Before(due) {
+		a.due = earliest(a.due, due)
+		return false
+	}
+	return true
+}
+
+// lasts reports whether a condition has been as it is for a limit.
+func (a *assessor) lasts(c Condition, limit time.Duration) bool { return a.late(c.Changed, limit) }
+
+// stepClock has the times of one step.
+type stepClock struct {
+	// succeeded is when the step began, or a part of it last succeeded.
+	succeeded time.Time
+	// advanced also counts a wait that gave way to another.
+	advanced time.Time
+	// faulted is the start of the oldest fault that is reported, if hasFault.
+	faulted  time.Time
+	hasFault bool
+}
+
+func startClock(began time.Time) stepClock { return stepClock{succeeded: began, advanced: began} }
+
+// observe moves a clock by the conditions of an object that takes part in the step.
+func (a *assessor) observe(k *stepClock, o *checks.Object, list conditions.List) {
+	k.succeeded = latest(k.succeeded, created(o), deleted(o), a.watched(o))
+	for _, c := range list {
+		switch {
+		case c.Fault():
+			k.faulted, k.hasFault = earliest(k.faulted, c.Changed), true
+		case c.Open():
+			k.advanced = latest(k.advanced, c.Changed)
+		case c.Role() != conditions.Setting:
+			k.succeeded = latest(k.succeeded, c.Changed)
+		}
+	}
+	if _, erring := conditions.Error(o); erring {
+		k.hasFault = true
+	}
+	k.advanced = latest(k.advanced, k.succeeded)
+}
+
+// observeAll moves a clock by an object, which may be nil, and all that is behind it.
+func (a *assessor) observeAll(k *stepClock, o *checks.Object) {
+	for _, part := range a.subtree(o) {
+		a.observe(k, part, a.of(part))
+	}
+}
+
+// stepIsLate judges a clock. The older API version renews a condition's time with its message,
+// so only a success can extend a step for ever.
+func (a *assessor) stepIsLate(k stepClock, limit, faultLimit time.Duration) (since time.Time, late bool) {
+	if !k.hasFault {
+		if a.late(k.advanced, limit) {
+			return k.advanced, true
+		}
+		return k.succeeded, a.late(k.succeeded, max(limit, idle))
+	}
+	if since := latest(k.faulted, k.succeeded); a.late(since, faultLimit) {
+		return since, true
+	}
+	return k.succeeded, a.late(k.succeeded, max(limit, recovery))
+}
+
+// watched is when the caller last saw an object advance.
+func (a *assessor) watched(o *checks.Object) time.Time {
+	return a.Clock.Advanced[checks.Reference{GroupKind: o.GroupKind(), Namespace: o.Namespace, Name: o.Name}]
+}
+
+// activity is the latest recorded time at which anything happened to some objects.
+func (a *assessor) activity(objects ...*checks.Object) time.Time {
+	var at time.Time
+	for _, o := range objects {
+		if o == nil {
+			continue
+		}
+		at = latest(at, created(o), deleted(o), edited(o), a.watched(o))
+		for _, c := range a.of(o) {
+			if !c.Fault() { // a retry is no progress
+				at = latest(at, c.Changed)
+			}
+		}
+	}
+	return at
+}
+
+// lastSuccess is when a condition of some objects was last fulfilled.
+func (a *assessor) lastSuccess(objects ...*checks.Object) time.Time {
+	var k stepClock
+	for _, o := range objects {
+		a.observe(&k, o, a.of(o))
+	}
+	return k.succeeded
+}
+
+// edited is when the spec was last written, also by an autoscaler. It is zero if not recorded.
+func edited(o *checks.Object) time.Time {
+	at := conditions.SpecEdited(o)
+	for _, entry := range o.Find("metadata", "managedFields").Items() {
+		if entry.Find("subresource").Text() == "scale" {
+			at = latest(at, entry.Find("time").Time())
+		}
+	}
+	return at
+}
+
+// age is the time since something happened, as kubectl prints it.
+func (in *Input) age(t time.Time) string {
+	if t.IsZero() {
+		return "an unknown time"
+	}
+	return duration.HumanDuration(in.Now.Sub(t))
+}
+
+// ago is age with the time itself.
+func (in *Input) ago(t time.Time) string {
+	if t.IsZero() {
+		return in.age(t)
+	}
+	return in.age(t) + " (since " + t.UTC().Format(time.RFC3339) + ")"
+}
+
+func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
+
+// earliest is the first recorded time, zero when there is none.
+func earliest(times ...time.Time) time.Time {
+	var at time.Time
+	for _, t := range times {
+		if !t.IsZero() && (at.IsZero() || t.Before(at)) {
+			at = t
+		}
+	}
+	return at
 }

@@ -1,82 +1,99 @@
 package health
 
 import (
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 var deploymentKind = checks.GroupKind{Group: "apps", Kind: "Deployment"}
 
-// hostedComponents are the Deployments of a hosted control plane that new nodes need.
-var hostedComponents = []string{"capi-provider", "cluster-api", "ignition-server", "machine-approver", "cloud-controller-manager", "kube-apiserver"}
-
-// managers are the Deployments of the controllers that reconcile the pool's kind.
-func (r *Report) managers() []*checks.Object {
-	var out []*checks.Object
-	for _, controller := range provider.Controllers() {
-		namespace, name, known := strings.Cut(controller.Deployment, "/")
-		if known && slices.Contains(controller.Manages, r.Pool.Kind) {
-			out = append(out, r.get(checks.Reference{GroupKind: deploymentKind, Namespace: namespace, Name: name}))
+// controllerOf names the Deployment that reconciles an object. The name is "" if it is not known.
+func (a *assessor) controllerOf(o *checks.Object) checks.Reference {
+	ref := checks.Reference{GroupKind: deploymentKind}
+	core := o.Group() == clusterGroup
+	if a.hosted() && strings.HasSuffix(o.Group(), clusterGroup) {
+		// Each hosted cluster runs its own.
+		ref.Namespace, ref.Name = o.Namespace, "capi-provider"
+		if core {
+			ref.Name = "cluster-api"
+		}
+		return ref
+	}
+	kind := o.Kind
+	if core {
+		kind = "MachineDeployment"
+	}
+	for _, d := range a.Snapshot.List(deploymentKind, "") {
+		label, _ := d.Label("cluster.x-k8s.io/provider")
+		if c := provider.ControllerLabelled(label); c != nil && reconciles(c, kind, o.Group()) {
+			ref.Namespace, ref.Name = d.Namespace, d.Name
+			return ref
 		}
 	}
-	return present(out...)
+	for _, c := range provider.Controllers() {
+		if c.Deployment != "" && reconciles(c, kind, o.Group()) {
+			ref.Namespace, ref.Name, _ = strings.Cut(c.Deployment, "/")
+			break
+		}
+	}
+	return ref
 }
 
-// controllerDown finds a controller that the pool needs, and that has long been unavailable.
-func (r *Report) controllerDown() (Link, bool) {
-	deployments := r.managers()
-	if r.Pool.Kind == "NodePool" && r.Workload != nil {
-		for _, name := range hostedComponents {
-			deployments = append(deployments, r.get(checks.Reference{GroupKind: deploymentKind, Namespace: r.Workload.Namespace, Name: name}))
-		}
-	} else if len(r.Machines) > 0 {
-		deployments = append(deployments, r.providerOf(r.Machines[0]))
+// reconciles tells the bootstrap, control plane and infrastructure providers of one name apart.
+func reconciles(c *provider.Controller, kind, group string) bool {
+	plane := strings.HasPrefix(group, "controlplane.")
+	return c.ManagesAny([]string{kind}) && (!plane || !strings.HasPrefix(c.Name, "bootstrap-"))
+}
+
+// logsOf continues a sentence with the command that shows the logs of an object's controller.
+func (a *assessor) logsOf(o *checks.Object) string {
+	ref := a.controllerOf(o)
+	if ref.Name == "" {
+		return ""
 	}
-	for _, o := range present(deployments...) {
-		if c := r.condition(o, "Available"); c.False() && r.lasting(c) {
-			return r.withWarning(linkOf(o, c)), true
+	return ": kubectl logs -n " + ref.Namespace + " deployment/" + ref.Name
+}
+
+// controllerDown finds a controller that an object needs, and that has long been unavailable.
+func (a *assessor) controllerDown(o *checks.Object) (Link, bool) {
+	refs := []checks.Reference{a.controllerOf(o), a.controllerOf(a.Pool)}
+	if a.hosted() && a.Workload != nil {
+		for _, name := range conditions.HostedComponents {
+			refs = append(refs, checks.Reference{GroupKind: deploymentKind, Namespace: a.Workload.Namespace, Name: name})
+		}
+	}
+	for _, d := range present(lists.Map(refs, a.get)...) {
+		if c := a.condition(d, "Available"); c.False() && a.lasts(c, Startup) {
+			return a.withWarning(linkOf(d, c)), true
 		}
 	}
 	return Link{}, false
 }
 
-// providerOf is the Deployment of a Machine's infrastructure provider, nil when the input lacks it.
-func (r *Report) providerOf(m *checks.Object) *checks.Object {
-	kind := strings.ToLower(m.Find("spec", "infrastructureRef", "kind").Text())
-	for _, o := range r.Snapshot.List(deploymentKind, "") {
-		label, _ := o.Label("cluster.x-k8s.io/provider")
-		if name, ok := strings.CutPrefix(label, "infrastructure-"); ok && strings.HasPrefix(kind, name) {
-			return o
-		}
-	}
-	return nil
-}
-
-// controllerUpgrade finds a Deployment of the pool's controllers that changed just before a rollout began.
-func (r *Report) controllerUpgrade(began time.Time) (Link, bool) {
+// controllerUpgrade finds that the pool's controller changed just before a rollout began.
+func (a *assessor) controllerUpgrade(began time.Time) (Link, bool) {
 	if began.IsZero() {
 		return Link{}, false
 	}
-	for _, o := range r.managers() {
-		// The update time of Progressing is that of the end of the Deployment's last rollout.
-		changed := r.condition(o, "Progressing").Value.Find("lastUpdateTime").Time()
-		if lead := began.Sub(changed); changed.IsZero() || lead > recovery || lead < -Startup {
-			continue
-		}
-		who := "the controller"
-		if r.Pool.Kind == "NodePool" {
-			who = "the operator"
-		}
-		message := who + " was upgraded or reconfigured at " + changed.Format(time.RFC3339)
-		if containers := o.Find("spec", "template", "spec", "containers").Items(); len(containers) > 0 {
-			message += " (image " + containers[0].Find("image").Text() + ")"
-		}
-		message += ", just before this rollout; no edit explains it, so that is the likely cause"
-		return Link{Object: o, Reason: "ControllerUpgraded", Message: printable(message)}, true
+	o := a.get(a.controllerOf(a.Pool))
+	// The update time of Progressing is that of the end of the Deployment's last rollout.
+	changed := a.condition(o, "Progressing").Value.Find("lastUpdateTime").Time()
+	if lead := began.Sub(changed); changed.IsZero() || lead > recovery || lead < -Startup {
+		return Link{}, false
 	}
-	return Link{}, false
+	who := "the controller"
+	if a.hosted() {
+		who = "the operator"
+	}
+	message := who + " was upgraded or reconfigured at " + changed.Format(time.RFC3339)
+	if containers := o.Find("spec", "template", "spec", "containers").Items(); len(containers) > 0 {
+		message += " (image " + containers[0].Find("image").Text() + ")"
+	}
+	message += ", just before this rollout; no edit explains it, so that is the likely cause"
+	return Link{Object: o, Reason: "ControllerUpgraded", Message: printable(message)}, true
 }

@@ -1,116 +1,155 @@
 package health
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
-// Finding makes a finding about the pool that points at a problem.
-func (r *Report) Finding(at Problem, message string) checks.Finding {
-	f := checks.Finding{Object: r.Pool.Ref(), Message: message, Position: at.Object.At(at.At)}
-	if at.Object == r.Pool {
-		f.Field = at.At.Path()
+// maxDetails keeps the finding of a large pool readable.
+const maxDetails = 10
+
+// finding makes a finding about the pool that points at a problem.
+func (r *Report) finding(p Problem, message string) checks.Finding {
+	at := p.Condition.Value
+	f := checks.Finding{Object: r.Pool.Ref(), Message: message, Position: p.Object.At(at)}
+	if p.Object == r.Pool {
+		f.Field = at.Path()
 	}
 	return f
 }
 
-// BlockerFinding names the first blocker in the message. The others, and the conditions
-// that fail along with them, are related.
+// ofKind lists the problems that one rule reports.
+func (r *Report) ofKind(kind problemKind) []Problem {
+	return lists.Filter(r.problems, func(p Problem) bool { return p.kind == kind })
+}
+
+// Late finds the problem of a step that has passed its limit.
+func (r *Report) Late(step Step) (Problem, bool) {
+	if i := slices.IndexFunc(r.problems, func(p Problem) bool { return p.late && p.Step == step }); i >= 0 {
+		return r.problems[i], true
+	}
+	return Problem{}, false
+}
+
+// Since is when the step began or last advanced, zero when that is not recorded.
+func (p Problem) Since() time.Time { return p.since }
+
+// BlockerFinding names the first blocker in the message. The others, and what fails along
+// with them, are related.
 func (r *Report) BlockerFinding(prefix string, blockers []Blocker) checks.Finding {
-	f := r.Finding(blockers[0].Problem, prefix+blockers[0].Subject()+": "+blockers[0].Message)
+	f := r.finding(blockers[0].Problem, prefix+blockers[0].Subject()+": "+blockers[0].Message)
 	f.Related = append(lists.Map(blockers[1:], Blocker.Related), r.Symptoms()...)
 	return f
 }
 
-// Symptoms quotes the overdue conditions that belong in the finding of a blocker.
+// Symptoms quotes what belongs in the finding of a blocker, beside the blockers.
 func (r *Report) Symptoms() []checks.Related {
-	var quoted []Problem
-	for _, b := range slices.Concat(r.Blockers, r.Latent) {
-		quoted = append(quoted, b.Problem)
+	return r.details(lists.Map(slices.Concat(r.Blockers, r.Latent), func(b Blocker) Problem { return b.Problem })...)
+}
+
+// details quotes the causes, the other problems and the evidence, except what has been said.
+// Objects that report the same are counted.
+func (r *Report) details(said ...Problem) []checks.Related {
+	var links []Link
+	for _, p := range r.problems {
+		links = append(links, p.behind...)
+		l := linkOf(p.Object, p.Condition)
+		if p.kind == blocking && p.Step.ofDeletion() && l.Message != "" {
+			l.Type, l.Reason = "", cmp.Or(l.Type, l.Reason) // as blockedBy words it
+		}
+		if p.kind != invalid && p.kind != ruled && p.late {
+			links = append(links, l)
+		}
 	}
-	return details(quoted, r.symptoms())
+	type place struct {
+		object    *checks.Object
+		condition string
+	}
+	seen := map[place]bool{}
+	for _, p := range said {
+		seen[place{p.Object, cmp.Or(p.Condition.Type, p.Condition.Reason)}] = true
+	}
+	var fresh []Link
+	for _, l := range append(links, r.evidence...) {
+		if at := (place{l.Object, cmp.Or(l.Type, l.Reason)}); !seen[at] {
+			seen[at], fresh = true, append(fresh, l)
+		}
+	}
+	var out []checks.Related
+	for _, group := range lists.Groups(fresh, func(l Link) string { return l.Object.Kind + l.Text() }) {
+		l := group[0]
+		if len(out) < maxDetails || l.Object == r.Pool {
+			out = append(out, checks.Related{Subject: l.Subject(), Message: l.Text() + andMore(len(group)-1), Position: l.Object.At(l.at)})
+		}
+	}
+	return out
 }
 
-// symptoms are the overdue conditions that a blocker or a diagnosis may explain, with the
-// likely causes outside the pool.
-func (r *Report) symptoms() []Problem {
-	return append(lists.Filter(r.Overdue, func(p Problem) bool { return p.role != validity }), r.causesOutside()...)
+func andMore(n int) string {
+	if n <= 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (and on %d more)", n)
 }
 
-// StuckFinding reports the diagnosis with its first piece of evidence. The rest is related.
-func (r *Report) StuckFinding() checks.Finding {
-	f := r.Finding(r.Stuck.Problem, r.Stuck.Message)
-	f.Related = details(nil, slices.Concat(r.Stuck.Evidence, r.symptoms()))
-	if len(f.Related) > 0 {
+// withEvidence completes a finding about the whole pool with its first detail. The rest is related.
+func (r *Report) withEvidence(f checks.Finding, said ...Problem) checks.Finding {
+	if f.Related = r.details(said...); len(f.Related) > 0 {
 		f.Message += "; " + f.Related[0].Subject + ": " + f.Related[0].Message
 		f.Related = f.Related[1:]
 	}
 	return f
 }
 
-// unexplained are the overdue conditions that no other finding quotes.
+// DeletionFinding reports a deletion that is Stuck.
+func (r *Report) DeletionFinding() (checks.Finding, bool) {
+	if !r.Deleting() || r.Assessment.Health != Stuck {
+		return checks.Finding{}, false
+	}
+	o, who := r.Pool, "the pool"
+	if !deleting(o) {
+		o, who = r.Parent, r.Parent.Kind+" "+r.Parent.Name
+	}
+	message := who + " has been deleting for " + r.ago(deleted(o)) + finalizers(o)
+	if r.Paused {
+		message += ", and the pool is paused"
+	}
+	p := Problem{Object: o, Condition: Condition{Reason: "DeletionPending", Value: o.Get("metadata", "deletionTimestamp")}}
+	return r.withEvidence(r.finding(p, message), p), true
+}
+
+// unexplained are the failing conditions that no other finding quotes.
 func (r *Report) unexplained() []Problem {
-	blocked := len(r.Blockers) > 0 && !r.Paused
-	switch {
-	case r.Deleting():
-		return nil
-	case blocked, len(r.Latent) > 0, r.Stuck.Ailment != 0:
-		return lists.Filter(r.Overdue, func(p Problem) bool { return p.role == validity })
+	quoted := len(r.Blockers) > 0 && !r.Paused || len(r.Latent) > 0 || len(r.ofKind(stalled)) > 0 || len(r.ofKind(looping)) > 0
+	for _, p := range r.ofKind(ruled) {
+		quoted = quoted || p.effect != besideWork
 	}
-	return r.Overdue
-}
-
-// maxMachineDetails keeps the finding of a large pool readable.
-const maxMachineDetails = 10
-
-// details quotes the problems that say something new. Machines with the same problem are
-// counted, and the pool's own conditions are never left out.
-func details(quoted, problems []Problem) []checks.Related {
-	var out []checks.Related
-	machines := 0
-	for _, group := range lists.Groups(problems, func(p Problem) string { return p.Message }) {
-		group = slices.DeleteFunc(group, func(p Problem) bool { return slices.ContainsFunc(quoted, p.samePlace) })
-		if len(group) == 0 {
-			continue
-		}
-		detail := group[0].Related()
-		if isMachine(group[0].Object) {
-			if machines++; machines > maxMachineDetails {
-				continue
-			}
-			if others := len(lists.Set(lists.Map(group, Problem.Subject))) - 1; others > 0 {
-				detail.Message += fmt.Sprintf(" (and on %d more)", others)
-			}
-		}
-		out = append(out, detail)
-	}
-	return out
-}
-
-func (p Problem) samePlace(other Problem) bool {
-	return p.Object == other.Object && p.At.Path() == other.At.Path()
+	return lists.Filter(r.problems, func(p Problem) bool { return p.kind == invalid || p.kind == unhealthy && !quoted })
 }
 
 // Headline names the pool's worst problem in one sentence, "" when it has none.
 func (r *Report) Headline() string {
 	switch {
-	case r.Stuck.Ailment == StuckDeletion:
+	case r.Deleting() && r.Assessment.Health == Stuck:
 		return "The deletion is stuck."
 	case r.Deleting():
 		return ""
 	case len(r.Blockers) > 0:
 		return "Blocked by " + r.BlockerNames() + "."
-	case r.Stuck.Ailment == RemediationLoop:
+	case len(r.ofKind(looping)) > 0:
 		return "New machines do not join, and seem to be replaced in a loop."
-	case r.Stuck.Ailment == Stall:
+	case len(r.ofKind(stalled)) > 0:
 		return "No progress is visible."
 	case len(r.Latent) > 0:
 		return r.Latent[0].Subject() + " has a problem that may block the next rollout."
-	case len(r.Overdue) > 0:
-		return r.Overdue[0].Subject() + " has been unhealthy for " + r.ago(r.Overdue[0].since) + "."
+	}
+	if failing := r.unexplained(); len(failing) > 0 {
+		return failing[0].Subject() + " has been unhealthy for " + r.ago(failing[0].since) + "."
 	}
 	return ""
 }

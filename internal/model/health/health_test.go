@@ -186,9 +186,9 @@ func TestNodePoolsAndMachineDeploymentsAgree(t *testing.T) {
 		"a provider's own condition": {scene: scene{machines: []machine{healthy, with(healthy, cond(day, "Upgrading False Idle"))}}},
 
 		"a drain lasts":       {scene{rolling: 50, machines: []machine{old, draining(15, "pod a"), {age: 50}}}, blocked, "nodepool/drain-blocked", "pod a"},
-		"an eviction fails":   {scene{rolling: 20, machines: []machine{old, draining(1, "cannot evict"), {age: 20}}}, blocked, "nodepool/drain-blocked", "cannot evict"},
-		"a quota is used up":  {scene{rolling: 5, machines: []machine{old, old, with(booting, cond(4, "InfrastructureReady False NotReady quota exceeded"))}}, blocked, stuck, "quota exceeded"},
-		"a preflight check":   {scene{rolling: day, machines: []machine{old, old}, set: []fields{cond(day, "ScalingUp True ScalingUp blocked: preflight")}}, blocked, stuck, "blocked: preflight"},
+		"an eviction fails":   {scene{rolling: 20, machines: []machine{old, draining(1, "cannot evict pod a"), {age: 20}}}, blocked, "nodepool/drain-blocked", "cannot evict"},
+		"a quota is used up":  {scene{rolling: 15, machines: []machine{old, old, with(machine{age: 15, noNode: true}, cond(15, "InfrastructureReady False NotReady quota exceeded"))}}, blocked, stuck, "quota exceeded"},
+		"a preflight check":   {scene{rolling: day, machines: []machine{old, old}, set: []fields{cond(day, "ScalingUp True ScalingUp is blocked because: skew")}}, blocked, stuck, "because: skew"},
 		"a paused MachineSet": {scene{rolling: 5, machines: []machine{old, old}, setAnnotation: "cluster.x-k8s.io/paused"}, blocked, stuck, "cluster.x-k8s.io/paused"},
 		"a dead node":         {scene{machines: []machine{healthy, with(healthy, cond(day, "NodeHealthy Unknown Gone kubelet stopped"))}}, "rollout/will-block", "", "kubelet stopped"},
 		"a dead old node": {
@@ -199,9 +199,9 @@ func TestNodePoolsAndMachineDeploymentsAgree(t *testing.T) {
 			scene{machines: slices.Repeat([]machine{with(healthy, cond(hour, "HealthCheckSucceeded False UnhealthyNode deadlock"))}, 2)},
 			"rollout/unhealthy", "", `deadlock \(and on 1 more\)`,
 		},
-		"a provider's failure": {scene{machines: []machine{healthy, with(healthy, cond(day, "DiskAttached False AttachFailed"))}}, "rollout/unhealthy", "", "AttachFailed"},
+		"a provider's failure": {scene{machines: []machine{healthy, with(healthy, cond(day, "DiskAttached False AttachFailed no such disk"))}}, "rollout/unhealthy", "", "AttachFailed"},
 		"a machine stays while others come": {
-			scene{machines: []machine{{age: month, deleted: day}, healthy, booting}}, "rollout/unhealthy", "", "deletion does not finish",
+			scene{machines: []machine{{age: month, deleted: day}, healthy, booting}}, "rollout/stalled", "", "deleting for 24h",
 		},
 		"nothing happens":    {scene{rolling: day, machines: []machine{old, old, {age: day}}}, "rollout/stalled", "", "for 24h"},
 		"a remediation loop": {scene{rolling: day, machines: []machine{old, old, booting}}, "rollout/remediation-loop", "", "m2 is only 4m old"},
@@ -252,7 +252,7 @@ func TestNodePoolWithoutItsMachines(t *testing.T) {
 		"a rollout of days":         {two, 2, []fields{cond(2*day, "UpdatingConfig True")}, "rollout/unhealthy", "UpdatingConfig is True"},
 		"no machine changes":        {two, 2, []fields{cond(3*hour, "UpdatingConfig True"), cond(month, "AllMachinesReady True")}, "rollout/stalled", "for 3h"},
 		"a node is down":            {two, 1, []fields{cond(40, "AllNodesHealthy False NodeConditionsFailed Machine a")}, "rollout/unhealthy", "Machine a"},
-		"no capacity":               {scaled, 0, []fields{cond(15, "AllMachinesReady False InstanceProvisionFailed InsufficientInstanceCapacity")}, "rollout/unhealthy", "Capacity"},
+		"no capacity":               {scaled, 0, []fields{cond(35, "AllMachinesReady False InstanceProvisionFailed InsufficientInstanceCapacity")}, "rollout/unhealthy", "Capacity"},
 		"a negative condition":      {two, 2, []fields{cond(hour, "ClusterNetworkCIDRConflict True InvalidConfiguration collides")}, "rollout/unhealthy", "collides"},
 		"a setting that is invalid": {scaled, 0, []fields{cond(hour, "AutoscalingEnabled False ValidationFailed not supported")}, "rollout/unhealthy", "not supported"},
 		"a condition with its rule": {two, 2, []fields{cond(day, "ValidMachineConfig False ValidationFailed bad file")}, "nodepool/blocked", "bad file"},

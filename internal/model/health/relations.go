@@ -3,7 +3,6 @@ package health
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -47,12 +46,9 @@ type objectKey struct{ kind, namespace, name string }
 
 func keyOf(o *checks.Object) objectKey { return objectKey{o.Kind, o.Namespace, o.Name} }
 
-func (r *Report) relations() *Relations {
-	if r.Relations == nil {
-		r.Relations = &Relations{}
-	}
-	r.Relations.once.Do(func() { r.Relations.index(r.Snapshot) })
-	return r.Relations
+func (a *assessor) relations() *Relations {
+	a.Relations.once.Do(func() { a.Relations.index(a.Snapshot) })
+	return a.Relations
 }
 
 func (x *Relations) index(s *checks.Snapshot) {
@@ -100,10 +96,10 @@ func lastSeen(e *checks.Object) time.Time {
 }
 
 // warning is the latest Warning Event of an object that is not older than a time.
-func (r *Report) warning(o *checks.Object, after time.Time) (Link, bool) {
-	r.want(checks.Reference{GroupKind: EventKind, Namespace: o.Namespace})
+func (a *assessor) warning(o *checks.Object, after time.Time) (Link, bool) {
+	a.want(checks.Reference{GroupKind: EventKind, Namespace: o.Namespace})
 	var newest *checks.Object
-	for _, e := range r.relations().events[keyOf(o)] {
+	for _, e := range a.relations().events[keyOf(o)] {
 		uid, own := regarding(e).Find("uid").Text(), o.Find("metadata", "uid").Text()
 		if uid != "" && own != "" && uid != own || lastSeen(e).Before(after) {
 			continue
@@ -117,77 +113,6 @@ func (r *Report) warning(o *checks.Object, after time.Time) (Link, bool) {
 	}
 	reason := newest.Find("reason").Text()
 	words := printable(cmp.Or(newest.Find("message").Text(), newest.Find("note").Text()))
-	return Link{Object: o, Reason: reason, Message: "Event " + reason + ": " + words, weight: errorWeight}, true
-}
-
-// Wanted lists the objects that would tell more about the cause, but are not in the input.
-// A reference without a name stands for all objects of the kind in the namespace.
-func (r *Report) Wanted() []checks.Reference { return r.wanted }
-
-func (r *Report) want(ref checks.Reference) {
-	if !slices.Contains(r.wanted, ref) && !r.Snapshot.Complete(ref.GroupKind, ref.Namespace) {
-		r.wanted = append(r.wanted, ref)
-	}
-}
-
-// get finds an object, or records that it is wanted and returns nil.
-func (r *Report) get(ref checks.Reference) *checks.Object {
-	if ref.Kind == "" || ref.Name == "" {
-		return nil
-	}
-	o, ok := r.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	if !ok {
-		r.want(ref)
-		return nil
-	}
-	return o
-}
-
-// follow finds the object that a reference of Cluster API names.
-func (r *Report) follow(from *checks.Object, ref checks.Value) *checks.Object {
-	return r.get(checks.Reference{GroupKind: checks.RefKind(ref), Namespace: from.Namespace, Name: ref.Find("name").Text()})
-}
-
-// behind lists the objects that an object names or owns, those of earlier steps first.
-func (r *Report) behind(o *checks.Object) []*checks.Object {
-	var out []*checks.Object
-	spec := o.Find("spec")
-	if o.Kind == "MachinePool" {
-		spec = spec.Find("template", "spec")
-	}
-	if isMachine(o) || o.Kind == "MachinePool" {
-		out = append(out, r.follow(o, spec.Find("bootstrap", "configRef")), r.follow(o, spec.Find("infrastructureRef")))
-	}
-	if isMachine(o) && !deleting(o) {
-		out = append(out, r.nodeOf(o))
-	}
-	for _, l := range provider.Links() {
-		if l.From == o.Kind {
-			out = append(out, r.linked(o, l))
-		}
-	}
-	return present(append(out, r.relations().owned[keyOf(o)]...)...)
-}
-
-// nodeOf is nil unless a dump has the Machine's Node. The management cluster cannot be asked for it.
-func (r *Report) nodeOf(m *checks.Object) *checks.Object {
-	node, _ := r.Snapshot.Get(checks.GroupKind{Kind: "Node"}, "", m.Find("status", "nodeRef", "name").Text())
-	return node
-}
-
-// linked follows a provider's link. It is nil for owned objects, which the index finds.
-func (r *Report) linked(o *checks.Object, l provider.Link) *checks.Object {
-	ref := checks.Reference{GroupKind: targetOf(l), Namespace: o.Namespace}
-	v := o.Find(l.Ref...)
-	switch {
-	case l.Owned:
-		r.want(ref)
-	case len(l.Ref) == 0:
-		ref.Name = o.Name
-	case v.IsMap():
-		ref.Namespace, ref.Name = cmp.Or(v.Find("namespace").Text(), o.Namespace), v.Find("name").Text()
-	default:
-		ref.Namespace, ref.Name, _ = strings.Cut(v.Text(), "/")
-	}
-	return r.get(ref)
+	first := earliest(created(newest), newest.Find("firstTimestamp").Time(), newest.Find("deprecatedFirstTimestamp").Time(), newest.Find("eventTime").Time())
+	return Link{Object: o, Reason: reason, Message: "Event " + reason + ": " + words, since: first, weight: explained}, true
 }

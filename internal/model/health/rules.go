@@ -4,15 +4,17 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// Rules lists the rules that apply to diagnosed pools of every kind. Blockers and stuck
+// Rules lists the rules that apply to assessed pools of every kind. Blockers and stuck
 // deletions have a rule id for each kind of pool, so callers report those.
 func Rules() []checks.Rule[*Report] { return rules }
 
-var rules = []checks.Rule[*Report]{willBlock, stalled, remediationLoop, unhealthy}
+var rules = []checks.Rule[*Report]{willBlockRule, stalledRule, loopRule, unhealthyRule}
 
-var willBlock = checks.Rule[*Report]{Meta: checks.Meta{
+var willBlockRule = checks.Rule[*Report]{Meta: checks.Meta{
 	ID: "rollout/will-block", Severity: checks.Warning,
 	Title:  "A problem would block the next rollout",
 	Why:    "A paused Machine, an unhealthy node or an etcd cluster that cannot be inspected blocks nothing while no machine has to be replaced. It can stop the next upgrade, scaling or remediation.",
@@ -26,17 +28,17 @@ var willBlock = checks.Rule[*Report]{Meta: checks.Meta{
 	}
 }}
 
-var stalled = checks.Rule[*Report]{Meta: checks.Meta{
+var stalledRule = checks.Rule[*Report]{Meta: checks.Meta{
 	ID: "rollout/stalled", Severity: checks.Warning,
 	Title:  "A pool has made no progress for a long time",
-	Why:    "The pool has work left and no known blocker, but no machine was created or deleted and no condition changed for two hours, or for one hour while a condition is failing.",
+	Why:    "The pool has work left and no known blocker, but the object that owes the next step says nothing. Without a step to blame, the limit is two hours in which no machine was created or deleted and no condition changed, or one hour while a condition is failing.",
 	Fix:    "Check the listed conditions, then check that the controllers of Cluster API, the provider and HyperShift are running and read their logs. For an in-place update of a NodePool, check the nodes' machineconfiguration.openshift.io annotations.",
 	Source: "Timestamps and conditions of the pool, its MachineSets and its Machines",
 	Fails:  example("  replicas: 1\n  selector", "  replicas: 2\n  selector", "conditions: []", `conditions: [{type: ScalingUp, status: "True", lastTransitionTime: "2026-09-20T07:00:00Z"}]`),
 	Passes: example(),
-}, Check: reportAilment(Stall)}
+}, Check: reportKind(stalled)}
 
-var remediationLoop = checks.Rule[*Report]{Meta: checks.Meta{
+var loopRule = checks.Rule[*Report]{Meta: checks.Meta{
 	ID: "rollout/remediation-loop", Severity: checks.Warning,
 	Title:  "New machines are replaced before they join",
 	Why:    "A MachineHealthCheck deletes a machine that has no node when its startup timeout ends. If every replacement fails in the same way, the pool always looks as if a machine were just booting. The sign is a machine that was created an hour or more after the pool began to wait for a node.",
@@ -45,17 +47,24 @@ var remediationLoop = checks.Rule[*Report]{Meta: checks.Meta{
 	Fails: example("availableReplicas: 1", "availableReplicas: 0", "2026-03-02T08:00", "2026-09-20T10:25", "  nodeRef: {name: node-0}\n", "",
 		"conditions: []", `conditions: [{type: Available, status: "False", lastTransitionTime: "2026-09-20T07:00:00Z"}]`),
 	Passes: example(),
-}, Check: reportAilment(RemediationLoop)}
+}, Check: reportKind(looping)}
 
-func reportAilment(a Ailment) func(*Report, *checks.Sink) {
+func reportKind(kind problemKind) func(*Report, *checks.Sink) {
 	return func(r *Report, out *checks.Sink) {
-		if r.Stuck.Ailment == a {
-			out.Report(r.StuckFinding())
+		problems := r.ofKind(kind)
+		if len(problems) == 0 || r.Deleting() {
+			return
 		}
+		p := problems[0]
+		message := printable(conditions.Quote(p.Condition))
+		if kind == stalled && p.Object != r.Pool {
+			message = p.Subject() + ": " + message
+		}
+		out.Report(r.withEvidence(r.finding(p, message), p))
 	}
 }
 
-var unhealthy = checks.Rule[*Report]{Meta: checks.Meta{
+var unhealthyRule = checks.Rule[*Report]{Meta: checks.Meta{
 	ID: "rollout/unhealthy", Severity: checks.Warning,
 	Title:  "A condition has been failing for too long",
 	Why:    "A condition of the pool or one of its machines has been unhealthy for longer than a boot, a drain or a repair takes. Examples are a failed health check that is not remediated, a node that is not ready, and an instance that cannot be provisioned.",
@@ -69,9 +78,10 @@ var unhealthy = checks.Rule[*Report]{Meta: checks.Meta{
 		return
 	}
 	first := problems[0]
-	all := details(nil, append(problems, r.causesOutside()...))
-	f := r.Finding(first, first.Subject()+" has been unhealthy for "+r.ago(first.since)+": "+all[0].Message)
-	f.Related = all[1:]
+	alike := lists.Filter(problems, func(p Problem) bool { return p.resembles(first) && p.Condition.Message == first.Condition.Message })
+	words := conditions.Quote(first.Condition) + andMore(len(alike)-1)
+	f := r.finding(first, first.Subject()+" has been unhealthy for "+r.ago(first.since)+": "+words)
+	f.Related = r.details(alike...)
 	out.Report(f)
 }}
 

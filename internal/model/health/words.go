@@ -2,28 +2,24 @@ package health
 
 import (
 	"fmt"
-	"time"
-
-	"k8s.io/apimachinery/pkg/util/duration"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// age is the time since something happened, as kubectl prints it.
-func (r *Report) age(t time.Time) string { return duration.HumanDuration(r.Now.Sub(t)) }
-
 // summary gives the counts in a sentence.
-func (r *Report) summary() string {
-	c := r.facts.Counts
+func (a *assessor) summary(h Health) string {
+	c := a.Counts
 	switch {
-	case !r.reported():
+	case !a.reported():
 		return "The input has no status for this pool."
-	case r.Deleting() && c.Total != nil:
+	case a.Deleting() && c.Total != nil:
 		return "It is being deleted, with " + plural.Count(*c.Total, "machine") + " left."
-	case r.Deleting():
+	case a.Deleting():
 		return "It is being deleted."
-	case r.facts.Machineless:
+	case a.Manager == NoMachines:
 		return "It manages no machines."
 	case c.Desired == nil && c.Available == nil:
 		return "The input does not say how many machines are available."
@@ -41,7 +37,7 @@ func (r *Report) summary() string {
 		text = fmt.Sprintf("%s available, %d wanted", plural.Count(*c.Available, "machine"), *c.Desired)
 	}
 	switch {
-	case r.Assessment.Health == Healthy:
+	case h == Healthy:
 		return text + " and up to date."
 	case c.UpToDate != nil && c.Total != nil && *c.UpToDate < *c.Total:
 		text += "; "
@@ -61,20 +57,20 @@ func machinesAre(n, of int) string {
 }
 
 // waitingFor says what has to happen next for the pool to be Healthy, or gone.
-func (r *Report) waitingFor() string {
-	a, c := r.Assessment, r.facts.Counts
+func (a *assessor) waitingFor(out Assessment) string {
+	c := a.Counts
 	switch {
-	case a.Health == Healthy:
+	case out.Health == Healthy:
 		return ""
-	case a.Health == Unknown:
+	case out.Health == Unknown:
 		return "a controller to report its status"
-	case r.Deleting() && exceeds(c.Total, new(0)):
+	case a.Deleting() && exceeds(c.Total, new(0)):
 		return plural.Count(*c.Total, "machine") + " to be deleted"
-	case r.Deleting():
+	case a.Deleting():
 		return "its finalizers to be removed"
-	case a.Health == Suspended:
-		return r.holds[0].Until
-	case a.Unseen:
+	case out.Health == Suspended:
+		return a.Holds[0].Until
+	case out.Unseen:
 		return "the controller to see the latest edit"
 	case exceeds(c.Total, c.UpToDate):
 		return plural.Count(*c.Total-*c.UpToDate, "outdated machine") + " to be replaced or updated"
@@ -84,9 +80,9 @@ func (r *Report) waitingFor() string {
 		return plural.Count(*c.Desired-*c.Available, "machine") + " to become available"
 	case exceeds(c.Total, c.Desired):
 		return plural.Count(*c.Total-*c.Desired, "machine") + " to be deleted"
-	case a.Health != Progressing:
-		return a.Chain[0].Subject() + " to recover"
-	case r.facts.Rolls || r.Work == Rollout:
+	case out.Health != Progressing:
+		return out.Chain[0].Subject() + " to recover"
+	case a.Work == Rollout:
 		return "the rollout to finish"
 	}
 	return "the controller to report that the pool is ready"
@@ -97,44 +93,50 @@ func exceeds(a, b *int) bool { return a != nil && b != nil && *a > *b }
 // maxNotes keeps a dump with one systematic fault readable.
 const maxNotes = 3
 
+const oddTime = "an RFC 3339 time, so it cannot show that a step is in time"
+
 var counterFields = []string{"replicas", "readyReplicas", "availableReplicas", "updatedReplicas", "upToDateReplicas", "observedGeneration"}
 
 // unreadableFields names the fields that have another type than the API gives them.
-func (r *Report) unreadableFields() []string {
+func (a *assessor) unreadableFields() []string {
 	var out []string
 	note := func(o *checks.Object, v checks.Value, wanted string) {
 		if len(out) < maxNotes {
-			out = append(out, fmt.Sprintf("%s %s: %s is not %s, and was ignored", o.Kind, o.Name, v.Path(), wanted))
+			out = append(out, fmt.Sprintf("%s %s: %s is not %s", o.Kind, o.Name, v.Path(), wanted))
 		}
 	}
-	for _, o := range append(r.owners(), r.Machines...) {
+	for _, o := range slices.Clone(a.readOrder) {
 		status := o.Find("status")
 		if status.Exists() && !status.IsMap() {
-			note(o, status, "a map")
+			note(o, status, "a map, and was ignored")
 		}
 		numbers := []checks.Value{o.Find("spec", "replicas")}
 		for _, field := range counterFields {
 			numbers = append(numbers, status.Find(field), status.Find("v1beta2", field))
 		}
 		for _, v := range numbers {
-			if _, ok := v.Int(); v.Exists() && !ok && HasStatus(o) {
-				note(o, v, "a number")
+			if _, ok := v.Int(); v.Exists() && !ok && conditions.HasStatus(o) {
+				note(o, v, "a number, and was ignored")
 			}
 		}
 		if v := status.Find("conditions"); v.Exists() && !v.IsList() {
-			note(o, v, "a list")
+			note(o, v, "a list, and was ignored")
 		}
-		for _, field := range []string{"creationTimestamp", "deletionTimestamp"} {
-			if v := o.Find("metadata", field); v.Exists() && v.Time().IsZero() {
-				note(o, v, "an RFC 3339 time")
+		times := []checks.Value{o.Find("metadata", "creationTimestamp"), o.Find("metadata", "deletionTimestamp")}
+		for _, v := range status.Find("deletion").Fields() {
+			times = append(times, v)
+		}
+		for _, v := range times {
+			if v.Exists() && v.Time().IsZero() {
+				note(o, v, oddTime)
 			}
 		}
-		for _, c := range r.of(o) {
-			if c.Changed.IsZero() && c.Value.Find("lastTransitionTime").Exists() {
-				note(o, c.Value.Find("lastTransitionTime"), "an RFC 3339 time")
+		for _, c := range a.of(o) {
+			if c.Changed.IsZero() && c.HasTime() {
+				note(o, c.Value.Find("lastTransitionTime"), oddTime)
 			}
 			if !c.True() && !c.False() && c.Status != "Unknown" && c.Status != "" {
-				note(o, c.Value.Find("status"), "True, False or Unknown")
+				note(o, c.Value.Find("status"), "True, False or Unknown, and counts as Unknown")
 			}
 		}
 	}

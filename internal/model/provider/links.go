@@ -2,6 +2,7 @@ package provider
 
 import (
 	_ "embed" // for links.yaml
+	"slices"
 	"strings"
 	"sync"
 
@@ -30,10 +31,26 @@ func (l Link) Target() (group, kind string) {
 var linksFile []byte
 
 // Links lists the links of all providers. Callers must not modify it.
-func Links() []Link { return links() }
+func Links() []Link { return statusFacts().Links }
 
-var links = sync.OnceValue(func() []Link {
-	var out []Link
+// BareMetal reports whether the instance of an infrastructure machine, or of its template, is a physical host.
+func BareMetal(kind string) bool {
+	return slices.Contains(statusFacts().BareMetal, strings.TrimSuffix(kind, "Template"))
+}
+
+// HarmlessCondition reports whether a provider's condition type says nothing about health.
+func HarmlessCondition(typ string) bool {
+	return slices.Contains(statusFacts().HarmlessConditions, typ)
+}
+
+type statusFile struct {
+	Links              []Link   `json:"links"`
+	BareMetal          []string `json:"bareMetal"`
+	HarmlessConditions []string `json:"harmlessConditions"`
+}
+
+var statusFacts = sync.OnceValue(func() statusFile {
+	var out statusFile
 	if err := yaml.UnmarshalStrict(linksFile, &out); err != nil {
 		panic(err) // the file is embedded, and the tests load it
 	}

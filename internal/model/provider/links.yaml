@@ -1,6 +1,9 @@
-# The objects behind an infrastructure machine, in which `explain` looks for the cause of a
-# failure. In a dump, owner references between Cluster API kinds need no entry. A cluster is
-# asked only for what is listed here. links.go documents the keys.
+# What `explain` knows about the status of providers' objects. links.go documents the keys.
+
+# The objects behind an infrastructure machine, in which it looks for the cause of a failure.
+# In a dump, owner references between Cluster API kinds need no entry. A cluster is asked only
+# for what is listed here.
+links:
 - {from: AgentMachine, to: Agent.agent-install.openshift.io, ref: [status, agentRef]}
 - {from: HetznerBareMetalMachine, to: HetznerBareMetalHost.infrastructure.cluster.x-k8s.io, ref: [metadata, annotations, infrastructure.cluster.x-k8s.io/HetznerBareMetalHost]}
 - {from: KubevirtMachine, to: VirtualMachine.kubevirt.io}
@@ -16,3 +19,27 @@
 - {from: TinkerbellMachine, to: Workflow.tinkerbell.org}
 - {from: VSphereMachine, to: VSphereVM.infrastructure.cluster.x-k8s.io}
 - {from: VSphereVM, to: IPAddressClaim.ipam.cluster.x-k8s.io, owned: true}
+
+# Infrastructure machines whose instance is a physical host, which takes up to an hour.
+bareMetal:
+- AgentMachine
+- ByoMachine
+- ElementalMachine
+- HetznerBareMetalMachine
+- HivelocityMachine
+- MaasMachine
+- Metal3Machine
+- MetalMachine
+- MetalStackMachine
+- PacketMachine
+- TinkerbellMachine
+
+# Condition types that may be open on an object that is in order.
+harmlessConditions:
+- AgentConnected        # KubeVirt: the guest agent is optional
+- LiveMigratable        # KubeVirt
+- StorageLiveMigratable # KubeVirt
+- VMLiveMigratable      # KubeVirt provider
+- RestartRequired       # KubeVirt
+- Cleanup               # Agent
+- AvailableForProvisioning # BareMetalHost: False once a machine has it

@@ -37,6 +37,7 @@ type Options struct {
 	since         []string
 	history       bool
 	demo          bool
+	stuckAfter    string
 	table         report.Table
 	answerFilter
 	liveOptions
@@ -114,6 +115,7 @@ nodes on any payload change, and others defer management-side changes until the 
 	o.SelectionOptions.AddFlags(fs)
 	o.OutputOptions.AddFlags(fs)
 	o.addClusterFlags(fs)
+	o.addLimitFlags(fs)
 	o.answerFilter.addFlags(fs)
 	fs.StringVar(&o.Generation, "operator-generation", "auto", "HyperShift operator design: auto, A (any payload change rolls nodes), B (management-side changes wait for the next rollout) or C (like B, and the workload records the target)")
 	fs.StringVar(&o.controllers, "controllers", "", "version of the running Cluster API controllers, for example v1.11.2 (default: detected from the input)")
@@ -171,7 +173,7 @@ func (o *Options) CompleteParameters() error {
 		}
 		o.params.Assume = append(o.params.Assume, a)
 	}
-	return nil
+	return o.completeLimits()
 }
 
 // Validate checks that the flags fit together.

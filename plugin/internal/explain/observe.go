@@ -39,6 +39,7 @@ func NewObserver(sh *cli.Shared, cmd *cobra.Command, interval *feed.Interval) *O
 	cmd.ValidArgsFunction = ob.options.completePools
 	ob.options.SelectionOptions.AddFlags(cmd.Flags())
 	ob.options.addClusterFlags(cmd.Flags())
+	ob.options.addLimitFlags(cmd.Flags())
 	return ob
 }
 

@@ -1,0 +1,50 @@
+package nodepool
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+// InPlaceFailure finds the condition that reports a failed in-place upgrade.
+func (p *Pool) InPlaceFailure() (Condition, bool) {
+	for _, typ := range []string{UpdatingConfig, UpdatingVersion} {
+		if c, ok := p.Conditions.Get(typ); ok && c.False() && c.Reason == InPlaceFailed {
+			return c, true
+		}
+	}
+	return Condition{}, false
+}
+
+// Describe words a blocker as the rest of a sentence that begins with its object's name.
+func Describe(b health.Blocker) string {
+	machine := b.Object.GroupKind() == machineKind
+	switch {
+	case b.Reason == health.ByPause && b.Remedy == "":
+		return "is paused: remove its annotation " + conditions.PausedAnnotation
+	case b.WaitsForVolumes():
+		return "is waiting for its volumes to detach (spec.nodeVolumeDetachTimeout limits the wait): " + b.Message
+	case b.Reason == health.ByDrain:
+		return "is waiting for its node to drain: " + b.Message
+	case b.Reason == health.ByRemediation:
+		return "is waiting for remediation: " + b.Message
+	case !machine:
+		return "blocks the pool (" + b.Reason + "): " + b.Message
+	case newMachine(b.Object).Deleting:
+		return "is stuck in deletion: " + b.Message
+	case newMachine(b.Object).Node == "":
+		return "does not become a node: " + b.Message
+	}
+	return "is unhealthy: " + b.Message
+}
+
+// MachineProblem says why a Machine of an explained pool is a blocker, as the rest of a
+// sentence that begins with its name. It is "" for a healthy Machine and for a drain, which
+// Machine.Drain reports.
+func (p *Pool) MachineProblem(m *Machine) string {
+	for _, b := range p.Health().Blockers {
+		if b.Object == m.Object && !b.IsDrain() {
+			return Describe(b)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,238 @@
+package nodepool
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+var clusterKind = checks.GroupKind{Group: capiGroup, Kind: "Cluster"}
+
+// Health is the assessment that NodePools share with Cluster API pools. It is Unknown before
+// Explain, and for a pool that cannot be read.
+func (p *Pool) Health() *health.Report {
+	if p.health == nil {
+		return health.Unassessed()
+	}
+	return p.health
+}
+
+// healthInput is the pool's objects with what its secret state adds.
+func (p *Pool) healthInput() health.Input {
+	in := health.Input{
+		Now: p.Now(), Clock: p.Params.Clock, Snapshot: p.Snapshot, Relations: p.relations, Pool: p.Object, Parent: p.HostedCluster,
+		AllMachines: p.hasAllMachines(), Manager: health.NoMachines, Work: p.work(), Paused: p.Paused(),
+		InputEdited: p.inputEdited(), Holds: p.holds(), Faults: p.operatorFaults(), Ignore: p.judgedConditions(),
+	}
+	if p.Automated {
+		in.Manager, in.Counts = health.MachineSets, p.counts()
+	}
+	if w := p.Workload; w != nil {
+		in.Workload = w.Object
+		in.Cluster, _ = p.Snapshot.Get(clusterKind, w.Object.Namespace, w.Object.Find("spec", "clusterName").Text())
+		if w.OnDelete {
+			in.Strategy = health.OnDelete
+		}
+	}
+	if p.UpgradeType == "InPlace" {
+		in.Strategy = health.InPlace
+	}
+	p.addMachines(&in)
+	return in
+}
+
+// addMachines lists the MachineSets and Machines, and marks those that match the workload.
+func (p *Pool) addMachines(in *health.Input) {
+	w, sets := p.Workload, p.Revisions
+	if w != nil && p.UpgradeType == "InPlace" {
+		sets = []*Workload{w}
+	}
+	in.Current = map[*checks.Object]bool{}
+	index := map[string]int{}
+	for i, set := range sets {
+		index[set.Object.Name] = i
+		in.Sets = append(in.Sets, health.Set{Object: set.Object})
+		if n := set.Counters.Total; n != nil {
+			in.Sets[i].Counted = *n
+		}
+		in.Current[set.Object] = w == nil || set.matches(w)
+	}
+	for _, m := range p.Machines {
+		in.Machines = append(in.Machines, m.Object)
+		name, _ := owner(m.Object, "MachineSet")
+		if i, ok := index[name]; ok {
+			in.Sets[i].Machines = append(in.Sets[i].Machines, m.Object)
+			in.Current[m.Object] = in.Current[sets[i].Object]
+		} else {
+			in.Current[m.Object] = w == nil || p.UpgradeType == "InPlace" || m.Reference == w.Reference
+		}
+	}
+}
+
+func (w *Workload) matches(other *Workload) bool {
+	return w.Reference == other.Reference && w.Template == other.Template
+}
+
+func (p *Pool) hasAllMachines() bool {
+	if len(p.Machines) == 0 {
+		return false
+	}
+	if total := p.Rollout.Total; total != nil && len(p.Machines) >= *total {
+		return true
+	}
+	return p.Has.Machines
+}
+
+// judgedConditions are the condition types whose meaning depends on the state of the
+// payloads. Rules of package hazards report them.
+func (p *Pool) judgedConditions() []string {
+	out := append(slices.Clone(conditions.StopsPass), ReachedIgnition)
+	c, _ := p.Conditions.Get(ValidPayload)
+	// Operators that defer a payload look for its token secret all the same.
+	mayBeDeferred := c.Reason == "NotFound" && p.Operator.Value != GenerationA
+	_, invalid := p.InvalidPayload()
+	if invalid || mayBeDeferred || p.Paused() || p.knowsItsPayload() {
+		out = append(out, ValidPayload)
+	}
+	return out
+}
+
+// knowsItsPayload reports whether it is certain which payload ValidGeneratedPayload is about.
+func (p *Pool) knowsItsPayload() bool { return p.EffectiveHash != "" && p.State != Undetermined }
+
+// isNew reports whether the pool is getting its first machines, which the operator also
+// reports as an update.
+func (p *Pool) isNew() bool { return p.Hashes.Completed.Absent() && updateRuns(p) }
+
+// InvalidPayload finds the current condition with which the ignition server rejects a
+// payload. The token secret of that payload exists, so the operator wants it in any state.
+func (p *Pool) InvalidPayload() (Condition, bool) {
+	c, ok := p.Current(ValidPayload)
+	return c, ok && !c.True() && c.Reason == "InvalidConfig"
+}
+
+// onlyScales is true where Rolls takes a workload for rolling that only lacks an available machine.
+func (p *Pool) onlyScales() bool {
+	r := p.Rollout
+	current := r.Updated != nil && r.Total != nil && *r.Updated == *r.Total
+	return current && p.WillWrite() != Yes && p.Outdated != Yes
+}
+
+func (p *Pool) work() health.Work {
+	r := p.Rollout
+	switch {
+	case !p.Automated:
+		return health.NoWork
+	case p.isNew() && r.Complete != Yes:
+		return health.Scaling
+	case updateRuns(p), p.Rolls() == Yes && !p.onlyScales():
+		return health.Rollout
+	case r.Complete == No:
+		return health.Scaling
+	case r.Desired != nil && r.Available != nil && *r.Available < *r.Desired:
+		return health.Scaling // an in-place pool is complete whatever its counters say
+	case r.Desired != nil && r.Total != nil && *r.Total != *r.Desired:
+		return health.Scaling
+	}
+	return health.NoWork
+}
+
+func (p *Pool) counts() health.Counts {
+	r := p.Rollout
+	c := health.Counts{Desired: r.Desired, Total: r.Total, UpToDate: r.Updated, Available: r.Available}
+	if p.Workload == nil && p.Has.Workload {
+		c.Total = new(0)
+	}
+	if c.Total != nil {
+		c.Total = new(max(*c.Total, len(p.Machines))) // the counter lags behind them
+	}
+	// The operator copies the available machines to status.replicas, and omits a zero.
+	if nodes := p.Object.Find("status", "replicas"); c.Available == nil {
+		c.Available = nodes.Count()
+		if !nodes.Exists() && len(p.Conditions) > 0 {
+			c.Available = new(0)
+		}
+	}
+	scaling := p.Object.Find("spec", "autoScaling")
+	if !scaling.Exists() {
+		c.Desired = cmp.Or(p.Object.Find("spec", "replicas").Count(), c.Desired)
+		return c
+	}
+	if least := scaling.Find("min").Count(); c.Desired == nil && least != nil && c.Available != nil {
+		c.Desired = new(max(*least, *c.Available))
+	}
+	return c
+}
+
+// inputEdited is when the HostedCluster or a ConfigMap was edited after the operator's last trace.
+func (p *Pool) inputEdited() time.Time {
+	if p.Pass.InputEdited == "" {
+		return time.Time{}
+	}
+	var inputs []*checks.Object
+	if p.HostedCluster != nil {
+		inputs = append(inputs, p.HostedCluster)
+	}
+	for _, ref := range slices.Concat(p.Object.Find("spec", "config").Items(), p.Object.Find("spec", "tuningConfig").Items()) {
+		if o, ok := p.Snapshot.Get(ConfigMapKind, p.Namespace, ref.Find("name").Text()); ok {
+			inputs = append(inputs, o)
+		}
+	}
+	var at time.Time
+	for _, entry := range lists.Concat(inputs, func(o *checks.Object) []checks.Value { return o.Find("metadata", "managedFields").Items() }) {
+		if t := entry.Find("time").Time(); entry.Find("subresource").Text() == "" && t.After(at) {
+			at = t
+		}
+	}
+	return at
+}
+
+func (p *Pool) holds() []health.Hold {
+	var out []health.Hold
+	if p.Paused() {
+		pause := health.Condition{Reason: "Paused", Message: "it is paused (spec.pausedUntil is " + p.Object.Find("spec", "pausedUntil").Text() + ")"}
+		if c, _ := p.Conditions.Get("ReconciliationActive"); c.False() {
+			pause.Changed = c.Changed
+		}
+		out = append(out, health.Hold{
+			Kind: health.HoldPaused, Object: p.Object, Condition: pause, Ends: p.Resumes(),
+			Until: "the pause to end", Advice: "to continue, remove spec.pausedUntil",
+		})
+	}
+	r := p.Rollout
+	outdated := r.Updated != nil && r.Total != nil && *r.Updated < *r.Total
+	leaving := slices.ContainsFunc(p.Machines, func(m *Machine) bool { return m.Deleting })
+	if p.Workload != nil && p.Workload.OnDelete && outdated && !leaving {
+		out = append(out, health.OnDeleteHold(p.Object, p.ControlPlaneNamespace))
+	}
+	return out
+}
+
+// operatorFaults are the failures of the operator that no condition of its pass shows.
+func (p *Pool) operatorFaults() []health.Fault {
+	var out []health.Fault
+	add := func(step health.Step, c Condition, remedy string) {
+		out = append(out, health.Fault{Step: step, Object: p.Object, Condition: health.Condition(c), Remedy: remedy})
+	}
+	missing := Condition{Reason: "HostedClusterNotFound", Message: "HostedCluster " + p.ClusterName + " does not exist"}
+	if p.ClusterMissing() {
+		add(health.OperatorPass, missing, "create the HostedCluster, or delete the NodePool")
+	}
+	if b, _ := p.Blocked(); b.Ahead {
+		add(health.OperatorPass, Condition{Reason: b.Reason, Message: "the operator will refuse its release: " + b.Message}, "revert spec.release.image")
+	}
+	c, failed := p.InPlaceFailure()
+	if !failed && p.Workload != nil {
+		text, _ := p.Workload.Object.Annotation(AnnotationInPlaceFailed)
+		c, failed = Condition{Reason: InPlaceFailed, Message: "the in-place upgrade failed: " + text}, text != ""
+	}
+	if failed {
+		add(health.UpdateMachines, c, "fix the error that the upgrader reports; it retries when the node is healthy")
+	}
+	return out
+}

@@ -1,0 +1,86 @@
+package pools
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+// holds are the reasons for which the pool waits by design.
+func (p *Pool) holds() []health.Hold {
+	var out []health.Hold
+	if by, paused := p.paused(); paused {
+		c, _ := conditionsOf(p.Object).Get("Paused")
+		pause := health.Condition{Reason: "Paused", Message: "it is paused (" + by.value.Path() + ")"}
+		if c.True() {
+			pause.Changed = c.Changed
+		}
+		out = append(out, health.Hold{
+			Kind: health.HoldPaused, Object: by.object, Condition: pause, Until: "the pause of " + by.object.Kind + "/" + by.object.Name + " to end",
+			Advice: "to continue, remove " + by.value.Path() + " from " + by.object.Kind + " " + by.object.Name,
+		})
+	}
+	waitingFor := p.WaitingFor
+	if len(waitingFor) == 0 && p.Rollout.How == ForDeletion && p.changes() {
+		waitingFor = []string{ForDeletion} // only the counters show the outdated machines
+	}
+	if p.busy() {
+		return out
+	}
+	for _, reason := range waitingFor {
+		out = append(out, p.hold(reason))
+	}
+	return out
+}
+
+// busy reports whether machines come or go although something else waits.
+func (p *Pool) busy() bool {
+	if p.Rollout.How != ForDeletion && p.old() > 0 {
+		return true
+	}
+	return p.leaving > 0 || p.counted && p.managed == "" && p.total < deref(p.Rollout.Desired)
+}
+
+func (p *Pool) hold(reason string) health.Hold {
+	h := health.Hold{Kind: health.HoldOthersFirst, Object: p.Object, Advice: p.awaited(reason)}
+	h.Condition.Reason = "UpgradePending"
+	switch reason {
+	case ForDeletion:
+		return health.OnDeleteHold(p.Object, p.Namespace)
+	case ForHold, ForDefer:
+		annotation := holdAnnotation
+		if reason == ForDefer {
+			annotation = deferAnnotation
+		}
+		h.Kind, h.Condition.Reason, h.Until = health.HoldDeferred, "UpgradeDeferred", "annotation "+annotation+" to be removed"
+	case ForConcurrency:
+		h.Others = p.upgrading()
+		h.Until = "the upgrade of " + lists.Few(lists.Map(h.Others, func(o *checks.Object) string { return o.Name }), 3)
+	case ForControlPlane:
+		h.Others, h.Until = []*checks.Object{p.plane()}, "the upgrade of the control plane"
+	case ForChain:
+		h.Others, h.Until = p.upgrading(), "the other pools to finish this step of the upgrade"
+	default:
+		h.Object, h.Until = p.owner, "the topology controller to continue the upgrade"
+		h.Condition, _ = p.topologyCondition()
+		if reason == ForHook {
+			h.Ends = h.Condition.Changed.Add(p.fleet.Clock.Limit(health.Startup))
+		}
+		h.Others = p.namedIn(h.Condition.Message)
+		return h
+	}
+	h.Condition.Message = "its upgrade to " + p.pending.To + " waits for " + h.Until
+	if p.pending.By != nil {
+		h.Condition.Changed = parseTime(p.pending.By.At)
+	}
+	return h
+}
+
+// namedIn finds the other workers that a message names.
+func (p *Pool) namedIn(message string) []*checks.Object {
+	words := strings.FieldsFunc(message, func(r rune) bool { return strings.ContainsRune(" ,\n", r) })
+	return lists.Filter(p.workers(), func(o *checks.Object) bool { return o != p.Object && slices.Contains(words, o.Name) })
+}

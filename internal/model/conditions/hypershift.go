@@ -1,0 +1,86 @@
+package conditions
+
+import (
+	"slices"
+	"strings"
+)
+
+// StopsPass lists the conditions of a NodePool whose False ends the operator's reconcile, in
+// the order in which it evaluates them.
+var StopsPass = []string{
+	"UpdateManagementEnabled", "ValidReleaseImage", "IgnitionEndpointAvailable", "ValidArchPlatform",
+	"ValidMachineConfig", "ValidPlatformImage", "AWSSecurityGroupAvailable", "ValidMachineTemplate", "ValidTuningConfig",
+}
+
+// EveryPass lists the conditions that the operator writes for a NodePool of any platform, in that order.
+var EveryPass = []string{
+	"UpdateManagementEnabled", "ValidReleaseImage", "ValidMachineConfig", "UpdatingConfig", "UpdatingVersion",
+	"ValidGeneratedPayload", "ReachedIgnitionEndpoint", "AllMachinesReady", "AllNodesHealthy", "UpdatingPlatformMachineTemplate",
+}
+
+// EndsPass reports whether the operator's reconcile of a NodePool stops at a condition.
+func (c Condition) EndsPass() bool { return slices.Contains(StopsPass, c.Type) && c.Open() }
+
+// archOnlyNoted is true where the operator finds no entry for the platform and architecture, and
+// goes on. It stops, with the same reason, only if the release lacks the architecture.
+func (c Condition) archOnlyNoted() bool {
+	return c.Type == "ValidArchPlatform" && strings.HasPrefix(c.Message, "CPU arch ") && strings.Contains(c.Message, " is not supported for platform: ")
+}
+
+// AwaitsHostedCluster reports whether a NodePool waits for something that a new cluster provides late.
+func (c Condition) AwaitsHostedCluster() bool {
+	return c.Role() == ClusterValidity || c.Type == "ValidMachineConfig" && strings.Contains(c.Message, " core ignition configs, found ")
+}
+
+// NamesMachines reports whether a NodePool's summary is about machines, and not about having none.
+func (c Condition) NamesMachines() bool {
+	return (c.Type == "AllMachinesReady" || c.Type == "AllNodesHealthy") && c.Reason != "NotFound" && c.Reason != "AsExpected"
+}
+
+// hostedClusterSteps are conditions of a HostedCluster that new machines need, the earliest first.
+var hostedClusterSteps = []string{
+	"SupportedHostedCluster", "ValidConfiguration", "ValidReleaseImage", "ValidReleaseInfo", "PlatformCredentialsFound",
+	"ValidOIDCConfiguration", "ValidAWSIdentityProvider", "ValidAWSKMSConfig", "ValidAzureKMSConfig", "ValidProxyConfiguration",
+	"ValidHostedControlPlaneConfiguration", "ReconciliationSucceeded", "InfrastructureReady",
+	"AWSDefaultSecurityGroupCreated", "AWSEndpointServiceAvailable", "AWSEndpointAvailable",
+	"EtcdAvailable", "KubeAPIServerAvailable", "ExternalDNSReachable", "IgnitionEndpointAvailable",
+}
+
+// notForMachines begin the types of a HostedCluster that fail because nodes are missing, or
+// that no machine depends on.
+var notForMachines = []string{
+	"ClusterVersion", "DataPlane", "ControlPlaneConnection", "ClusterSize", "CloudResourcesDestroyed", "HostedClusterDestroyed",
+	"HostedClusterRestored", "ValidIDPConfiguration", "ValidKubeVirtInfraNetworkMTU", "AutoNode", "EtcdBackup", "EtcdRecovery",
+}
+
+// HostedComponents are the Deployments of a hosted control plane that new nodes need.
+var HostedComponents = []string{"capi-provider", "cluster-api", "ignition-server", "machine-approver", "cloud-controller-manager", "kube-apiserver"}
+
+// OfHostedCluster picks the failures that can keep machines from joining, the earliest step first.
+// The operator leaves conditions Unknown that do not apply.
+func OfHostedCluster(all List) List {
+	var out List
+	for _, c := range all {
+		irrelevant := slices.ContainsFunc(notForMachines, func(prefix string) bool { return strings.HasPrefix(c.Type, prefix) })
+		switch {
+		case !c.Open(), c.Status == "Unknown", c.Activity(), irrelevant:
+		case c.Type != "Degraded" || c.namesHostedComponent():
+			out = append(out, c)
+		}
+	}
+	place := func(c Condition) int {
+		if i := slices.Index(hostedClusterSteps, c.Type); i >= 0 {
+			return i
+		}
+		if c.Type == "Available" {
+			return len(hostedClusterSteps) + 1
+		}
+		return len(hostedClusterSteps)
+	}
+	slices.SortStableFunc(out, func(a, b Condition) int { return place(a) - place(b) })
+	return out
+}
+
+func (c Condition) namesHostedComponent() bool {
+	return slices.ContainsFunc(HostedComponents, func(name string) bool { return strings.Contains(c.Message, name+" deployment has ") })
+}

@@ -1,0 +1,72 @@
+package conditions
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// PausedAnnotation stops the reconciliation of a Cluster API object.
+const PausedAnnotation = "cluster.x-k8s.io/paused"
+
+// HasStatus is false for the empty values that a generator such as `hypershift create --render` writes.
+func HasStatus(o *checks.Object) bool {
+	for _, field := range o.Find("status").Fields() {
+		switch {
+		case len(field.Items()) > 0:
+			return true
+		case field.IsMap() && len(field.Find("conditions").Items()) > 0:
+			return true
+		case field.IsScalar() && !slices.Contains([]string{"", "0", "false"}, field.Text()):
+			return true
+		}
+	}
+	return false
+}
+
+// Generations are those of an object's spec and status. The latter is 0 when not recorded.
+func Generations(o *checks.Object, list List) (spec, observed int) {
+	spec, _ = o.Find("metadata", "generation").Int()
+	if observed, ok := o.Find("status", "observedGeneration").Int(); ok {
+		return spec, observed
+	}
+	for _, c := range list {
+		observed = max(observed, c.ObservedGeneration)
+	}
+	return spec, observed
+}
+
+// SpecEdited is when a manager of the spec last wrote an object, zero if not recorded.
+func SpecEdited(o *checks.Object) time.Time {
+	var at time.Time
+	for _, entry := range o.Get("metadata", "managedFields").Items() {
+		t := entry.Find("time").Time()
+		if entry.Find("subresource").Text() == "" && entry.Get("fieldsV1", "f:spec").Present() && t.After(at) {
+			at = t
+		}
+	}
+	return at
+}
+
+// Failure reads the fields in which a controller says that it has given up. The result has no type.
+func Failure(o *checks.Object) (Condition, bool) {
+	for _, path := range StatusPaths {
+		status := o.Get(path...)
+		if message := status.Get("failureMessage"); message.Text() != "" {
+			return Condition{Reason: status.Find("failureReason").Text(), Message: message.Text(), Value: message}, true
+		}
+	}
+	return Condition{}, false
+}
+
+// Error reads the fields in which hosts and address claims report an error. Unlike a Failure,
+// it is retried.
+func Error(o *checks.Object) (Condition, bool) {
+	for _, status := range []checks.Value{o.Get("status"), o.Get("spec", "status")} {
+		if message := status.Get("errorMessage"); message.Text() != "" {
+			return Condition{Reason: status.Find("errorType").Text(), Message: message.Text(), Value: message}, true
+		}
+	}
+	return Condition{}, false
+}

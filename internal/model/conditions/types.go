@@ -1,0 +1,160 @@
+package conditions
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// Role is what a condition type reports.
+type Role int
+
+// The roles.
+const (
+	// Unlisted is a provider's own type.
+	Unlisted Role = iota
+	// Step is True once one step of a machine or pool is done.
+	Step
+	// Preflight must be True before a control plane adds or removes a member.
+	Preflight
+	// Summary repeats other conditions of the object.
+	Summary
+	// MachineSummary repeats conditions of the pool's Machines.
+	MachineSummary
+	// Validity is open only when a configuration or a controller's action is wrong.
+	Validity
+	// ClusterValidity is a Validity that is also open while a new cluster starts.
+	ClusterValidity
+	// Progress is open for as long as a rollout, scaling or deletion runs.
+	Progress
+	// Setting is never open.
+	Setting
+)
+
+const performanceProfile = "performance.operator.openshift.io/"
+
+// types covers Cluster API's core and kubeadm APIs in v1beta1 and v1beta2, HyperShift's
+// NodePool, and a few types of providers. A test compares it with their source.
+var types = byType(map[Role][]string{
+	Step: {
+		"BootstrapConfigReady", "BootstrapReady", "DataSecretAvailable", "InfrastructureReady", "NodeHealthy", "NodeReady",
+		"HealthCheckSucceeded", "OwnerRemediated", "ExternallyRemediated", "RemediationAllowed", "MachinesCreated",
+		"DrainingSucceeded", "VolumeDetachSucceeded", "PreDrainDeleteHookSucceeded", "PreTerminateDeleteHookSucceeded",
+		"NodeKubeadmLabelsAndTaintsSet", "RemoteConnectionProbe", "ReachedIgnitionEndpoint", "ReplicasReady",
+		"ControlPlaneInitialized", "ControlPlaneReady", "ControlPlaneAvailable", "ScaleSetDesiredReplicas",
+	},
+	Preflight: {
+		"EtcdClusterHealthy", "EtcdClusterHealthyCondition", "EtcdMemberHealthy", "EtcdPodHealthy", "AgentHealthy",
+		"ControlPlaneComponentsHealthy", "APIServerPodHealthy", "ControllerManagerPodHealthy", "SchedulerPodHealthy",
+	},
+	Summary:        {"Ready", "Available", "Initialized", "MachineSetReady", "WorkersAvailable"},
+	MachineSummary: {"MachinesReady", "AllMachinesReady", "AllNodesHealthy", "ControlPlaneMachinesReady", "WorkerMachinesReady"},
+	Validity: {
+		"CertificatesAvailable", "ExternalRemediationTemplateAvailable", "ExternalRemediationRequestAvailable",
+		"TopologyReconciled", "VariablesReady", "VariablesReconciled",
+		"UpdateManagementEnabled", "ValidReleaseImage", "ValidArchPlatform", "ValidMachineConfig", "ValidMachineTemplate",
+		"ValidPlatformImage", "ValidPlatformConfig", "ValidTuningConfig", "ClusterNetworkCIDRConflict", "AWSResourceTagConflict",
+	},
+	ClusterValidity: {
+		"ValidGeneratedPayload", "SupportedVersionSkew", "IgnitionEndpointAvailable", "AWSSecurityGroupAvailable",
+		performanceProfile + "Degraded",
+	},
+	Progress: {
+		"Updating", "Deleting", "RollingOut", "ScalingUp", "ScalingDown", "Remediating",
+		"UpdatingVersion", "UpdatingConfig", "UpdatingPlatformMachineTemplate", performanceProfile + "Progressing",
+		"EKSControlPlaneCreating", "EKSControlPlaneUpdating", "ScaleSetModelUpdated",
+		"UpToDate", "MachinesUpToDate", "MachinesSpecUpToDate", "Resized", "ControlPlaneMachinesUpToDate", "WorkerMachinesUpToDate",
+	},
+	Setting: {
+		"Paused", "ReconciliationActive", "AutoscalingEnabled", "AutorepairEnabled", "ConfigUpdatePending",
+		"KubeVirtNodesLiveMigratable", "RefVersionsUpToDate", performanceProfile + "Upgradeable", performanceProfile + "Available",
+	},
+})
+
+func byType(roles map[Role][]string) map[string]Role {
+	out := map[string]Role{}
+	for role, names := range roles {
+		for _, name := range names {
+			out[name] = role
+		}
+	}
+	return out
+}
+
+// By the API conventions, the last word of a type says which status is the good one.
+var (
+	activities = []string{
+		"Creating", "Updating", "Upgrading", "Deleting", "Provisioning", "Progressing", "Reconciling", "Remediating", "Scaling",
+		"ScalingUp", "ScalingDown", "RollingOut", "Pending", "InProgress", "Terminating", "Migrating", "Rebooting", "Paused",
+		"UpdatingVersion", "UpdatingConfig", "UpdatingPlatformMachineTemplate",
+	}
+	faults = []string{
+		"Degraded", "Failed", "Failing", "Failure", "Error", "Stalled", "Conflict", "Pressure", "Unavailable", "Unhealthy",
+		"Exceeded", "Problem", "Deadlock",
+	}
+	goals = []string{"Ready", "Healthy", "Available", "Running", "Provisioned"}
+)
+
+func (c Condition) endsIn(words []string) bool {
+	return slices.ContainsFunc(words, func(word string) bool { return strings.HasSuffix(c.Type, word) })
+}
+
+// Role is that of the condition's type.
+func (c Condition) Role() Role {
+	role, listed := types[c.Type]
+	switch {
+	case role == Setting && c.Reason == "ValidationFailed":
+		return Validity
+	case !listed && provider.HarmlessCondition(c.Type):
+		return Setting
+	}
+	return role
+}
+
+// Activity reports whether the type names something that runs.
+func (c Condition) Activity() bool { return c.Role() == Progress || c.endsIn(activities) }
+
+// Goal reports whether the type is named like Ready.
+func (c Condition) Goal() bool { return c.endsIn(goals) }
+
+// Open reports whether a condition differs from that of a healthy object at rest.
+func (c Condition) Open() bool {
+	role := c.Role()
+	switch {
+	case c.Type == "", role == Setting, c.archOnlyNoted():
+		return false
+	case c.endsIn(activities), c.endsIn(faults):
+		return c.True()
+	case role == Progress, role == Validity, role == ClusterValidity:
+		return c.False()
+	case role == Unlisted && c.Reason == "AsExpected":
+		return false
+	}
+	return !c.True()
+}
+
+// failureReasons are those with which Cluster API and HyperShift report that an action failed.
+var failureReasons = []string{
+	"InternalError", "DrainingFailed", "DataSecretGenerationFailed", "CertificatesGenerationFailed", "CertificatesCorrupted",
+	"BootstrapTemplateCloningFailed", "InfrastructureTemplateCloningFailed", "MachineCreationFailed", "MachineGenerationFailed",
+	"InPlaceUpdateFailed", "InplaceUpgradeFailed", "InvalidConfig",
+}
+
+// Fault reports whether an open condition says that something failed, not that it waits.
+func (c Condition) Fault() bool {
+	return c.Open() && (c.Severity() == "Error" || c.endsIn(faults) || slices.Contains(failureReasons, c.Reason))
+}
+
+// genericReasons are those with which Cluster API and HyperShift say that something is
+// missing, when they have no provider's words to repeat.
+var genericReasons = []string{
+	"", "AsExpected", "NotReady", "NotAvailable", "NotHealthy", "NotInitialized", "NotFound", "ReadyUnknown", "HealthUnknown",
+	"NoReasonReported", "NotYetReported", "InspectionFailed", "ScalingUp", "ScalingDown", "RollingUpdateInProgress", "Deleting",
+	"WaitingForInfrastructure", "WaitingForDataSecret", "WaitingForNodeRef", "WaitingForAvailableMachines", "WaitingForMachineSet",
+	"WaitingForControlPlane", "WaitingForControlPlaneProviderInitialized", "WaitingForKubeadmInit", "WaitingForReplicasReady",
+	"NodeProvisioning", "NodeDoesNotExist", "NodeNotHealthy", "NodeNotReady", "NodeConditionsFailed",
+}
+
+// Generic reports whether the reason says only that something is missing.
+func (c Condition) Generic() bool { return slices.Contains(genericReasons, c.Reason) }

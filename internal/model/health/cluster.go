@@ -1,0 +1,243 @@
+package health
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// clusterStep finds the step of the cluster without which no machine of the pool can start.
+// The problem has no object of the pool yet.
+func (a *assessor) clusterStep() (Problem, bool) {
+	if a.Cluster == nil || a.availability() == available || a.empty() || a.everInitialized() {
+		return Problem{}, false
+	}
+	if p, unmet := a.infrastructureStep(); unmet {
+		return p, true
+	}
+	c := a.condition(a.Cluster, "ControlPlaneInitialized")
+	if !c.Open() || a.isPlane() {
+		return Problem{}, false
+	}
+	p := a.awaitPlane(latest(c.Changed, a.clusterReady()))
+	if len(p.behind) == 0 {
+		p.behind = []Link{linkOf(a.Cluster, c)}
+	}
+	return p, true
+}
+
+func (a *assessor) infrastructureStep() (Problem, bool) {
+	c := a.condition(a.Cluster, "InfrastructureReady")
+	provisioned, _ := a.Cluster.Find("status", "initialization", "infrastructureProvisioned").Bool()
+	ready, _ := a.Cluster.Find("status", "infrastructureReady").Bool()
+	if !c.Open() || provisioned || ready {
+		return Problem{}, false
+	}
+	infra := a.follow(a.Cluster, a.Cluster.Find("spec", "infrastructureRef"))
+	k := startClock(created(a.Cluster))
+	a.observe(&k, a.Cluster, conditions.List{c})
+	a.observeAll(&k, infra)
+	if a.planeOwesInfrastructure(infra) && (!k.hasFault || infra == a.plane()) {
+		return Problem{}, false
+	}
+	p := Problem{Step: ClusterInfrastructure, behind: append(a.quoteOwing(infra, c, k.succeeded), linkOf(a.Cluster, c))}
+	p.since, p.late = a.stepIsLate(k, recovery, Startup)
+	return p, true
+}
+
+// planeOwesInfrastructure reports whether the infrastructure waits for the control plane: a
+// hosted one provides the endpoint, and may manage the whole object.
+func (a *assessor) planeOwesInfrastructure(infra *checks.Object) bool {
+	plane := a.plane()
+	if plane == nil || a.hosted() {
+		return false
+	}
+	external, _ := plane.Find("status", "externalManagedControlPlane").Bool()
+	if !external && provider.ControlPlane(plane.Group(), plane.Kind).HasMachines() {
+		return false
+	}
+	if infra == nil || infra == plane || len(a.open(plane)) > 0 {
+		return true
+	}
+	_, managed := infra.Annotation("cluster.x-k8s.io/managed-by")
+	return managed
+}
+
+// awaitPlane judges a wait for the control plane, whose cause is then the pool's.
+func (a *assessor) awaitPlane(began time.Time) Problem {
+	p := Problem{Step: InitializeControlPlane, since: began}
+	plane := a.plane()
+	if plane == nil {
+		p.late = a.late(p.since, recovery)
+		return p
+	}
+	p.since = latest(p.since, a.activity(plane))
+	limit := recovery
+	switch other := a.assessOther(plane); other.Health {
+	case Stuck, Degraded:
+		p.behind, p.Remedy = other.Chain, strings.Join(other.Advice, "; ")
+		p.since, p.late = latest(other.Since, began), a.late(began, grace)
+		return p
+	case Progressing:
+		limit = longRollout // it has its own clocks
+	default:
+	}
+	if p.late = a.late(p.since, limit); p.late {
+		p.behind = a.quote(plane, began)
+		if !conditions.HasStatus(plane) {
+			p.behind = []Link{a.silence(plane)}
+		}
+	}
+	return p
+}
+
+// poolAwaits gives a step of the cluster to a pool that has no Machine to show it.
+func (a *assessor) poolAwaits(gate Problem) {
+	a.underway = true
+	if !gate.late {
+		return
+	}
+	gate.Object, gate.kind = a.Pool, stalled
+	gate.Condition = Condition{Reason: "NoProgress", Message: "no machine can start", Value: a.Pool.Get("status")}
+	if a.Manager == NoMachines {
+		gate.Condition.Message = "it cannot start"
+	}
+	a.add(gate)
+}
+
+// assessOther assesses a pool that this one waits for, by its status and its Machines.
+func (a *assessor) assessOther(o *checks.Object) Assessment {
+	if a.nested || a.hosted() {
+		return Assessment{Health: Unknown}
+	}
+	status := o.Find("status")
+	in := Input{
+		Now: a.Now, Clock: a.Clock, Snapshot: a.Snapshot, Relations: a.Relations,
+		Pool: o, Workload: o, Cluster: a.Cluster, Manager: ControlPlane, Work: Scaling, Current: map[*checks.Object]bool{},
+		Counts: Counts{
+			Desired: o.Find("spec", "replicas").Count(), Total: cmp.Or(status.Find("replicas").Count(), new(0)),
+			Available: cmp.Or(status.Find("availableReplicas").Count(), status.Find("readyReplicas").Count(), new(0)),
+		},
+	}
+	a.want(checks.Reference{GroupKind: clusterAPI("Machine"), Namespace: o.Namespace})
+	in.Machines = a.ownedOfKind(o, "Machine")
+	for _, set := range a.ownedOfKind(o, "MachineSet") {
+		machines := a.ownedOfKind(set, "Machine")
+		in.Sets, in.Machines = append(in.Sets, Set{set, machines, len(machines)}), append(in.Machines, machines...)
+	}
+	for _, m := range in.Machines {
+		in.Current[m] = true
+	}
+	in.AllMachines = len(in.Machines) > 0 && len(in.Machines) >= *in.Counts.Total
+	external, _ := status.Find("externalManagedControlPlane").Bool()
+	switch {
+	case o.Kind == "MachineDeployment":
+		in.Manager = MachineSets
+	case len(in.Machines) == 0 && (external || in.Counts.Desired == nil):
+		in.Manager, in.Counts = NoMachines, Counts{}
+	}
+	if runs := status.Find("version").Text(); runs != "" && !strings.HasPrefix(runs, o.Find("spec", "version").Text()) && in.Manager == ControlPlane {
+		in.Work = Rollout
+	}
+	other := newAssessor(in)
+	other.nested = true
+	r := other.assess()
+	a.due = earliest(a.due, r.Assessment.Due)
+	for _, ref := range r.wanted {
+		a.want(ref)
+	}
+	return r.Assessment
+}
+
+// plane is the control plane of the pool's Cluster, nil when the input lacks it.
+func (a *assessor) plane() *checks.Object {
+	if a.Cluster == nil {
+		return nil
+	}
+	return a.follow(a.Cluster, a.Cluster.Find("spec", "controlPlaneRef"))
+}
+
+func (a *assessor) isPlane() bool {
+	return !a.hosted() && (a.Manager == ControlPlane || a.Manager == NoMachines)
+}
+
+// class is the ClusterClass of the pool's Cluster, nil when the input lacks it.
+func (a *assessor) class() *checks.Object {
+	topology := a.Cluster.Find("spec", "topology")
+	return a.get(checks.Reference{
+		GroupKind: clusterAPI("ClusterClass"),
+		Namespace: cmp.Or(topology.Find("classRef", "namespace").Text(), topology.Find("classNamespace").Text(), a.Cluster.Namespace),
+		Name:      cmp.Or(topology.Find("classRef", "name").Text(), topology.Find("class").Text()),
+	})
+}
+
+// everInitialized reports whether the cluster is known to have had an API server.
+func (a *assessor) everInitialized() bool {
+	started, _ := initialized(a.Pool)
+	return started || a.condition(a.Cluster, "ControlPlaneInitialized").True() || slices.ContainsFunc(a.Machines, hasNode)
+}
+
+// clusterReady is when the cluster last did a step that machines wait for.
+func (a *assessor) clusterReady() time.Time {
+	var at time.Time
+	for _, c := range a.of(a.Cluster) {
+		if c.True() && (c.Type == "InfrastructureReady" || c.Type == "ControlPlaneInitialized") {
+			at = latest(at, c.Changed)
+		}
+	}
+	return at
+}
+
+// whileClusterStarts reports whether something happened in the first half hour of the cluster.
+func (a *assessor) whileClusterStarts(t time.Time) bool {
+	if a.Parent == nil && a.Cluster == nil {
+		return false
+	}
+	began := latest(created(cmp.Or(a.Parent, a.Cluster)), a.condition(a.Cluster, "ControlPlaneInitialized").Changed)
+	return !t.IsZero() && t.Sub(began) < recovery
+}
+
+func (a *assessor) clusterPaused() bool {
+	return a.Cluster != nil && a.Cluster.Find("spec", "paused").Text() == "true"
+}
+
+// clusterFailures lists the lasting failures above the pool, the earliest step first. Each
+// chain begins with the deepest object.
+func (a *assessor) clusterFailures() [][]Link {
+	var out [][]Link
+	if a.hosted() && a.Parent != nil {
+		for _, c := range conditions.OfHostedCluster(a.of(a.Parent)) {
+			if a.lasts(c, Startup) {
+				out = append(out, []Link{linkOf(a.Parent, c)})
+			}
+		}
+	}
+	if a.Cluster == nil || !a.everInitialized() {
+		return out // until then, clusterStep says what is missing
+	}
+	infra := a.quote(a.follow(a.Cluster, a.Cluster.Find("spec", "infrastructureRef")), a.Now)
+	if c := a.condition(a.Cluster, "InfrastructureReady"); c.False() && a.lasts(c, Startup) {
+		out = append(out, append(infra, linkOf(a.Cluster, c)))
+	} else if len(infra) > 0 && infra[0].weight == failed && a.late(infra[0].since, Startup) {
+		out = append(out, infra)
+	}
+	if c := a.condition(a.Cluster, "ControlPlaneAvailable", "ControlPlaneReady"); c.False() && !a.isPlane() && a.lasts(c, Startup) {
+		// The older condition is also False while the control plane rolls.
+		if plane := a.plane(); plane != nil && !a.hosted() {
+			if other := a.assessOther(plane); other.Health == Stuck || other.Health == Degraded {
+				out = append(out, append(other.Chain, linkOf(a.Cluster, c)))
+			}
+		} else if c.Type == "ControlPlaneAvailable" || !c.Generic() {
+			out = append(out, []Link{linkOf(a.Cluster, c)})
+		}
+	}
+	if c := a.condition(a.Cluster, "RemoteConnectionProbe"); c.False() && a.lasts(c, Startup) {
+		out = append(out, []Link{linkOf(a.Cluster, c)})
+	}
+	return out
+}

@@ -1,0 +1,321 @@
+package health
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+const (
+	providerIDAdvice = "check its console and bootstrap logs; if the node has joined, compare its spec.providerID with the Machine's: " +
+		"the cloud controller manager or the kubelet sets it"
+	firstMachineAdvice = "the control plane has never answered: check the machine's console and bootstrap logs (cloud-init, kubeadm init), " +
+		"and that the control plane endpoint reaches it"
+)
+
+// machinesCome finds the first unmet step of each machine that stays.
+func (a *assessor) machinesCome() {
+	gate, gated := a.clusterStep()
+	for _, m := range a.Machines {
+		if deleting(m) || a.pausedPart(m) {
+			continue
+		}
+		a.machineIsReplaced(m)
+		if !a.terminalFailure(m) && !a.machineArrives(m, gate) {
+			a.machineConditions(m)
+		}
+	}
+	if gated && !slices.ContainsFunc(a.problems, func(p Problem) bool { return p.Step == gate.Step }) {
+		a.poolAwaits(gate)
+	}
+}
+
+// addOfMachine records a problem of a machine that stays. An outdated one is replaced anyway.
+func (a *assessor) addOfMachine(p Problem) {
+	if !a.Current[p.Object] {
+		p.kind, p.effect = unhealthy, besideWork
+	}
+	if p.late || p.kind == blocking {
+		a.add(p)
+	}
+}
+
+// terminalFailure finds a failure after which controllers do not try again.
+func (a *assessor) terminalFailure(o *checks.Object) bool {
+	c, failed := conditions.Failure(o)
+	if !failed {
+		return false
+	}
+	p := Problem{Step: CreateInstance, Object: o, Condition: c, late: true, terminal: true}
+	config, infra := a.partsOf(o)
+	if _, ofConfig := failureOf(config); ofConfig || strings.Contains(c.Message, "referenced resource bootstrap.") {
+		p.Step, infra = BootstrapData, config
+	}
+	p.behind = a.quote(infra, time.Time{})
+	if len(p.behind) > 0 && p.behind[0].weight < explained {
+		p.behind = nil
+	}
+	if isMachine(o) {
+		a.underway = a.underway || a.Current[o]
+		a.addOfMachine(p)
+	} else {
+		a.add(p)
+	}
+	return true
+}
+
+// machineArrives judges the first of bootstrap data, instance and Node that a machine lacks.
+// It returns false if it has all three.
+func (a *assessor) machineArrives(m *checks.Object, gate Problem) bool {
+	step, c := a.firstUnmet(m)
+	if step == NoStep {
+		return false
+	}
+	a.underway = a.underway || a.Current[m]
+	p := Problem{Step: step, Object: m, Condition: c}
+	if c.Type == "" {
+		phase := m.Get("status", "phase")
+		p.kind, p.Condition = stalled, Condition{Reason: "NoProgress", Message: "it is in phase " + phase.Text() + " and has no node", Value: phase}
+	}
+	if !joined(m) && (gate.Step == InitializeControlPlane || gate.Step == ClusterInfrastructure && step != JoinNode) {
+		p.reason = steps[step].reason
+		p.Step, p.Remedy, p.since, p.late, p.behind = gate.Step, gate.Remedy, gate.since, gate.late, gate.behind
+		if p.late {
+			a.addOfMachine(p)
+		}
+		return true
+	}
+	k := a.arrivalClock(m, step, c)
+	if p.kind == stalled && k.succeeded.IsZero() && !k.hasFault {
+		return true // silence without a date has no age
+	}
+	p.since, p.late = a.stepIsLate(k, a.arrivalLimit(m, step, c), grace)
+	if p.late || k.hasFault {
+		a.explainArrival(&p, k)
+		a.addOfMachine(p)
+	}
+	return true
+}
+
+// firstUnmet is the step that a machine is at, with the condition that says so. Without
+// conditions, the phase tells.
+func (a *assessor) firstUnmet(m *checks.Object) (Step, Condition) {
+	bootstrap := a.condition(m, "BootstrapConfigReady", "BootstrapReady")
+	instance := a.condition(m, "InfrastructureReady")
+	node := a.condition(m, "NodeHealthy")
+	phase := m.Find("status", "phase").Text()
+	switch {
+	case bootstrap.False(), bootstrap.Open() && !joined(m) && !instance.True():
+		return BootstrapData, bootstrap
+	case instance.False(), instance.Open() && !joined(m):
+		return CreateInstance, instance
+	case !joined(m) && phase == "Pending" && !bootstrap.True():
+		return BootstrapData, Condition{}
+	case !joined(m) && (phase == "Pending" || phase == "Provisioning") && !instance.True():
+		return CreateInstance, Condition{}
+	case node.Open():
+		return JoinNode, node
+	case !joined(m) && slices.Contains([]string{"Provisioning", "Provisioned", "Failed"}, phase):
+		return JoinNode, Condition{}
+	}
+	return NoStep, Condition{}
+}
+
+// arrivalClock starts when the step before was done. For a machine that has joined, it starts
+// when the condition changed.
+func (a *assessor) arrivalClock(m *checks.Object, step Step, c Condition) stepClock {
+	own := lists.Filter(a.of(m), func(other Condition) bool { return other.Type == c.Type })
+	if joined(m) {
+		k := startClock(latest(created(m), c.Changed))
+		k.hasFault = slices.ContainsFunc(own, Condition.Fault)
+		return k
+	}
+	k := startClock(latest(created(m), a.unpaused(m)))
+	k.advanced = a.clusterReady()
+	for _, before := range a.of(m) {
+		if before.True() && slices.Contains([]string{"BootstrapConfigReady", "BootstrapReady", "InfrastructureReady"}, before.Type) {
+			k.succeeded = latest(k.succeeded, before.Changed)
+		}
+	}
+	a.observe(&k, m, own)
+	if step != JoinNode {
+		a.observeAll(&k, a.owing(m, step))
+	}
+	return k
+}
+
+func (a *assessor) arrivalLimit(m *checks.Object, step Step, c Condition) time.Duration {
+	limit := a.machineLimit(m)
+	switch {
+	case c.Type == "", step == CreateInstance && !joined(m) && a.bareMetal():
+		limit = slowMachine
+	case step == JoinNode && (hasNode(m) || a.hosted()) && a.whileClusterStarts(c.Changed):
+		limit = recovery // nodes wait for the network plugin, and for a hosted control plane
+	}
+	if step == JoinNode && a.neverHealthy(m) {
+		limit = max(limit, a.nodeStartupTimeout(m))
+	}
+	return limit
+}
+
+// machineLimit leaves time for the drain and reboot of an in-place update.
+func (a *assessor) machineLimit(m *checks.Object) time.Duration {
+	if a.Strategy == InPlace && a.Work == Rollout || a.condition(m, "Updating").True() {
+		return recovery
+	}
+	return Startup
+}
+
+// owing is the object that owes a step of a Machine or MachinePool, nil when the input lacks it.
+func (a *assessor) owing(m *checks.Object, step Step) *checks.Object {
+	config, infra := a.partsOf(m)
+	if step == BootstrapData {
+		return config
+	}
+	return infra
+}
+
+// explainArrival adds what the objects behind a machine say.
+func (a *assessor) explainArrival(p *Problem, k stepClock) {
+	m := p.Object
+	owing := a.owing(m, p.Step)
+	if p.Step != JoinNode {
+		p.behind = a.quoteOwing(owing, p.Condition, k.succeeded)
+		if p.kind == stalled && len(p.behind) > 0 && p.behind[0].weight == failed {
+			p.kind = blocking
+		}
+		return
+	}
+	if p.behind = a.quote(a.nodeOf(m), k.succeeded); len(p.behind) == 0 {
+		// A provider can know why its instance does not join, as of a failed bootstrap script.
+		chain := a.quote(owing, k.succeeded)
+		older := len(chain) > 0 && !chain[0].since.IsZero() && chain[0].since.Before(k.succeeded.Add(-grace))
+		if len(chain) > 0 && chain[0].weight >= explained && !older {
+			p.behind = chain
+		}
+	}
+	switch {
+	case joined(m):
+	case a.Manager == ControlPlane && !a.everInitialized():
+		p.Remedy = firstMachineAdvice
+	default:
+		p.Remedy = providerIDAdvice
+	}
+	if p.Condition.Message == "" && p.Condition.Reason == "NodeProvisioning" {
+		p.Condition.Message = "its instance exists, but no Node has its provider ID"
+	}
+}
+
+// machineConditions judges the other conditions of a machine that has a healthy node, and
+// takes the one that says most.
+func (a *assessor) machineConditions(m *checks.Object) {
+	var found []Problem
+	for _, c := range a.open(m) {
+		p := Problem{Step: MachineConditions, Object: m, Condition: c, kind: unhealthy, since: latest(c.Changed, created(m))}
+		limit, judged := a.machineConditionLimit(m, c)
+		if !judged {
+			continue
+		}
+		switch {
+		case c.Role() == conditions.Preflight:
+			p.kind = blocking
+		case c.Role() == conditions.Unlisted && !a.condition(m, "Available", "Ready").Open():
+			p.effect = besideWork // the pool counts the machine all the same
+		}
+		a.underway = a.underway || p.effect != besideWork && (a.Current[m] || p.kind == blocking)
+		if p.late = a.late(p.since, limit); p.late {
+			found = append(found, p)
+		}
+	}
+	if len(found) == 0 {
+		return
+	}
+	first := slices.MaxFunc(found, func(x, y Problem) int { return compareConditions(x.Condition, y.Condition) })
+	if slices.ContainsFunc(found, func(p Problem) bool { return p.kind == blocking }) {
+		first.kind, first.effect = blocking, holdsWork // a control plane checks its outdated members too
+		a.add(first)
+		return
+	}
+	a.addOfMachine(first)
+}
+
+func (a *assessor) machineConditionLimit(m *checks.Object, c Condition) (limit time.Duration, judged bool) {
+	switch {
+	case c.Type == "OwnerRemediated", c.Type == "UpToDate":
+		return 0, false // an outdated machine waits for its turn, however long that takes
+	case !c.HasTime() && !c.Fault():
+		return 0, false
+	case c.Role() == conditions.Unlisted:
+		return unlistedLimit(c)
+	case c.Role() == conditions.Progress:
+		return idle, true
+	case c.Role() == conditions.Summary:
+		settling, _ := m.Find("spec", "minReadySeconds").Int()
+		return recovery + time.Duration(settling)*time.Second, true
+	}
+	return a.machineLimit(m), true
+}
+
+// unlistedLimit is the limit for a provider's own condition type.
+func unlistedLimit(c Condition) (limit time.Duration, judged bool) {
+	if c.Fault() {
+		return recovery, true
+	}
+	return slowMachine, c.Message != "" || c.Severity() != "" || c.Goal() && c.False()
+}
+
+// machineIsReplaced finds a remediation or an in-place update that does not proceed.
+func (a *assessor) machineIsReplaced(m *checks.Object) {
+	p := Problem{Object: m}
+	remediated, updating := a.condition(m, "OwnerRemediated"), a.condition(m, "Updating")
+	switch {
+	case remediated.False():
+		p.Step, p.Condition = Remediate, remediated
+	case updating.Reason == "InPlaceUpdateBlocked", updating.Reason == "InPlaceUpdateFailed" && updating.True():
+		p.Step, p.Condition, p.effect = UpdateMachines, updating, provesWork
+	default:
+		return
+	}
+	a.underway = true
+	p.since = p.Condition.Changed
+	p.late = a.late(p.since, grace)
+	if p.Step == Remediate && p.Condition.Reason == "RemediationDeferred" && a.othersUnderway(m) {
+		p.late = false // one machine is remediated after the other
+	}
+	a.add(p)
+}
+
+// othersUnderway reports whether another machine comes or goes.
+func (a *assessor) othersUnderway(m *checks.Object) bool {
+	return slices.ContainsFunc(a.Machines, func(other *checks.Object) bool { return other != m && (deleting(other) || !joined(other)) })
+}
+
+// bareMetal reports whether the pool's instances are physical hosts.
+func (a *assessor) bareMetal() bool {
+	refs := []checks.Value{
+		a.Pool.Find("spec", "template", "spec", "infrastructureRef"),
+		a.Pool.Find("spec", "machineTemplate", "infrastructureRef"),
+		a.Pool.Find("spec", "machineTemplate", "spec", "infrastructureRef"),
+	}
+	if len(a.Machines) > 0 {
+		refs = append(refs, a.Machines[0].Find("spec", "infrastructureRef"))
+	}
+	physical := func(ref checks.Value) bool { return provider.BareMetal(ref.Find("kind").Text()) }
+	return slices.ContainsFunc(refs, physical) || a.Pool.Find("spec", "platform", "type").Text() == "Agent"
+}
+
+// nodeStartupTimeout is the longest that a MachineHealthCheck gives a machine to get a node.
+func (a *assessor) nodeStartupTimeout(m *checks.Object) time.Duration {
+	var longest time.Duration
+	for _, check := range a.healthChecks(m) {
+		seconds, _ := check.Find("spec", "checks", "nodeStartupTimeoutSeconds").Int()
+		older, _ := time.ParseDuration(check.Find("spec", "nodeStartupTimeout").Text())
+		longest = max(longest, time.Duration(seconds)*time.Second, older)
+	}
+	return longest
+}

@@ -1,0 +1,144 @@
+package health_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+// dump is the input of an explain case.
+type dump struct {
+	name, text string
+	now        time.Time
+}
+
+func explainCases(t *testing.T) []dump {
+	t.Helper()
+	paths, err := filepath.Glob("../../../testdata/cases/*/*/case.json")
+	require.NoError(t, err)
+	var out []dump
+	for _, path := range paths {
+		var c struct{ Runs []struct{ Args []string } }
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		require.NoError(t, json.Unmarshal(text, &c))
+		args := c.Runs[0].Args
+		file, at := slices.Index(args, "-f"), slices.Index(args, "--now")
+		if !slices.Contains(args, "explain") || file < 0 || at < 0 {
+			continue
+		}
+		// Folders, archives and inputs that are broken on purpose have no names to change.
+		input, errFile := os.ReadFile(filepath.Join(filepath.Dir(path), args[file+1]))
+		_, errYAML := manifests.Read(string(input))
+		if when, errTime := time.Parse(time.RFC3339, args[at+1]); errFile == nil && errYAML == nil && errTime == nil {
+			out = append(out, dump{filepath.Base(filepath.Dir(path)), string(input), when})
+		}
+	}
+	require.Greater(t, len(out), 200)
+	return out
+}
+
+// answers gives the health, the step and the cause's object of each pool.
+func (d dump) answers(t *testing.T, text string) []string {
+	t.Helper()
+	s, err := manifests.Read(text)
+	require.NoError(t, err, d.name)
+	var out []string
+	add := func(pool *checks.Object, a health.Assessment, result checks.Result) {
+		answer := fmt.Sprint(pool.Name, " ", a.Health, " ", a.Step)
+		// The edits of a NodePool follow from hashes, which hold the name of its pull secret.
+		if cause, ok := a.Cause(); ok && cause.Reason != health.SpecChanged {
+			answer += " " + cause.Subject()
+		}
+		out = append(out, answer)
+		if rules, _ := warnings(t, result); a.Health == health.Stuck || a.Health == health.Degraded {
+			assert.NotEmpty(t, rules, "%s: %s has no finding", d.name, answer)
+		}
+	}
+	fleet := nodepool.NewFleet(s, nodepool.Parameters{Now: d.now})
+	for _, p := range fleet.Pools() {
+		hazards.Explain(p)
+		add(p.Object, p.Health().Assessment, p.Result)
+	}
+	for _, p := range pools.Find(pools.Input{Snapshot: s, Now: d.now, Claimed: fleet.Claims}) {
+		p.Explain()
+		add(p.Object, p.Health().Assessment, p.Result)
+	}
+	return out
+}
+
+// rename puts a word before the names of the clusters and pools, and so before those of their parts.
+func (d dump) rename(t *testing.T, word string) string {
+	t.Helper()
+	s, err := manifests.Read(d.text)
+	require.NoError(t, err)
+	var names []string
+	for _, o := range s.All() {
+		if o.Name != "" && (slices.Contains([]string{"Cluster", "HostedCluster", "NodePool", "MachineDeployment", "MachinePool"}, o.Kind) || strings.HasSuffix(o.Kind, "ControlPlane")) {
+			names = append(names, regexp.QuoteMeta(o.Name))
+		}
+	}
+	if len(names) == 0 {
+		return d.text
+	}
+	// A name that a colon and a line end follow is a key, such as the workers of a topology.
+	return regexp.MustCompile(`\b(`+strings.Join(names, "|")+`)\b("?: *[\n{])?`).ReplaceAllStringFunc(d.text, func(name string) string {
+		if strings.Contains(name, ":") {
+			return name
+		}
+		return word + "-" + name
+	})
+}
+
+// neutralize gives the reasons that only providers use new names, also where Cluster API repeats them.
+func (d dump) neutralize(t *testing.T) string {
+	t.Helper()
+	s, err := manifests.Read(d.text)
+	require.NoError(t, err)
+	text := d.text
+	for i, o := range s.All() {
+		if !strings.HasPrefix(o.Group(), "infrastructure.") && !strings.Contains(o.Group(), "kubevirt") && !strings.Contains(o.Group(), "metal3") {
+			continue
+		}
+		for j, c := range conditions.Of(o) {
+			if !c.Generic() {
+				text = regexp.MustCompile(`(reason"?: ["']?)`+regexp.QuoteMeta(c.Reason)+`\b`).ReplaceAllString(text, fmt.Sprintf("${1}Reason%dx%d", i, j))
+			}
+		}
+	}
+	return text
+}
+
+func TestWordsDoNotMatter(t *testing.T) {
+	neutralized := 0
+	for _, d := range explainCases(t) {
+		want := d.answers(t, d.text)
+		for _, word := range []string{"failover", "error-pages", "quota-lab"} {
+			plain := func(answer string) string { return strings.ReplaceAll(answer, word+"-", "") }
+			assert.ElementsMatch(t, lists.Map(want, plain), lists.Map(d.answers(t, d.rename(t, word)), plain), "%s as %s", d.name, word)
+		}
+		if text := d.neutralize(t); text != d.text {
+			neutralized++
+			assert.ElementsMatch(t, want, d.answers(t, text), "%s with neutral reasons", d.name)
+		}
+	}
+	assert.Greater(t, neutralized, 15)
+}

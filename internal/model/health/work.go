@@ -1,0 +1,180 @@
+package health
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+)
+
+// reported tells whether a controller has said anything about the pool.
+func (a *assessor) reported() bool {
+	return a.Deleting() || slices.ContainsFunc(a.owners(), conditions.HasStatus) || slices.ContainsFunc(a.Machines, conditions.HasStatus)
+}
+
+// moves reports whether machines are outdated, too few, too many or unavailable. The counters
+// can lag, so a machine that is blocked on its way counts too.
+func (a *assessor) moves() bool {
+	if a.Work != NoWork || slices.ContainsFunc(a.Machines, deleting) {
+		return true
+	}
+	return slices.ContainsFunc(a.problems, func(p Problem) bool {
+		arriving := isMachine(p.Object) && !hasNode(p.Object)
+		return p.kind == blocking && (p.effect == provesWork || p.terminal || arriving)
+	})
+}
+
+// pending reports whether machines have to be created, replaced or removed. A machine that
+// has joined and is down now is no such work.
+func (a *assessor) pending() bool {
+	c := a.Counts
+	_, unseen := a.unseenEdit()
+	switch {
+	case a.Deleting(), unseen, a.Work == Rollout:
+		return true
+	case c.Desired != nil && c.Total != nil && *c.Desired != *c.Total:
+		return true
+	case slices.ContainsFunc(a.Machines, deleting), len(a.running()) > 0:
+		return true
+	case slices.ContainsFunc(a.problems, func(p Problem) bool { return p.late && p.effect == provesWork }):
+		return true
+	}
+	return a.provisioning()
+}
+
+// running are the conditions with which the pool says that work is running.
+func (a *assessor) running() []Link {
+	var out []Link
+	for _, o := range present(a.Pool, a.Workload) {
+		for _, c := range a.open(o) {
+			// Resized is also False while a node is down.
+			if c.Role() == conditions.Progress && c.Type != "Resized" {
+				out = append(out, linkOf(o, c))
+			}
+		}
+	}
+	return out
+}
+
+// provisioning reports whether a machine that the pool lacks has never had a healthy node.
+func (a *assessor) provisioning() bool {
+	switch {
+	case a.availability() == available:
+		return false
+	case slices.ContainsFunc(a.Machines, a.neverHealthy):
+		return true
+	case a.AllMachines, a.availability() == notReported:
+		return false
+	}
+	lost := false
+	for _, o := range a.owners() {
+		for _, c := range a.open(o) {
+			if c.AwaitsNode() && !c.LostNode() {
+				return true
+			}
+			lost = lost || c.LostNode()
+		}
+	}
+	// Without a total, the machines that are not available may not exist yet.
+	mayNotExist := a.Counts.Total == nil && a.Manager != NoMachines
+	return !lost && (mayNotExist || a.neverAvailable())
+}
+
+// neverHealthy reports whether a machine has no node, or one that has been unhealthy from the start.
+func (a *assessor) neverHealthy(m *checks.Object) bool {
+	node := a.condition(m, "NodeHealthy")
+	return !joined(m) || node.Open() && startedWith(m, node)
+}
+
+// neverAvailable reports whether the pool has been unavailable since its creation.
+func (a *assessor) neverAvailable() bool {
+	if initialized, known := initialized(a.Pool); known && !initialized {
+		return true
+	}
+	if c := a.readiness(); c.Type != "" {
+		return c.Open() && startedWith(a.Pool, c)
+	}
+	return slices.ContainsFunc(a.open(a.Pool), func(c Condition) bool { return startedWith(a.Pool, c) })
+}
+
+// startedWith reports whether a condition has been as it is since its object was new.
+func startedWith(o *checks.Object, c Condition) bool {
+	return !c.Changed.IsZero() && c.Changed.Sub(created(o)) < Startup
+}
+
+// initialized reads the field of the control plane contract, in both API versions.
+func initialized(plane *checks.Object) (yes, known bool) {
+	if yes, known := plane.Find("status", "initialization", "controlPlaneInitialized").Bool(); known {
+		return yes, true
+	}
+	return plane.Find("status", "initialized").Bool()
+}
+
+// readiness is the condition that sums the pool up, zero when it has none.
+func (a *assessor) readiness() Condition {
+	for _, o := range present(a.Pool, a.Workload) {
+		if c := a.condition(o, "Available", "Ready"); c.Type != "" {
+			return c
+		}
+	}
+	return Condition{}
+}
+
+// availability says whether the wanted machines are available.
+type availability int
+
+const (
+	notReported availability = iota
+	available
+	unavailable
+)
+
+func (a *assessor) availability() availability {
+	c, ready := a.Counts, a.readiness()
+	flag, flagged := a.Pool.Find("status", "ready").Bool()
+	started, known := initialized(a.Pool)
+	missing, _ := a.Pool.Find("status", "unavailableReplicas").Int()
+	switch {
+	case c.Desired != nil && c.Available != nil:
+		return availableIf(*c.Available >= *c.Desired)
+	case a.empty():
+		return available
+	case ready.Type != "":
+		return availableIf(ready.True())
+	case flagged:
+		return availableIf(flag)
+	case a.Converged:
+		return available
+	case known && !started, missing > 0:
+		return unavailable
+	}
+	return notReported
+}
+
+func availableIf(ok bool) availability {
+	if ok {
+		return available
+	}
+	return unavailable
+}
+
+// unseenEdit finds an edit that a controller has not observed.
+func (a *assessor) unseenEdit() (Link, bool) {
+	objects := present(a.Pool, a.Workload)
+	if a.hosted() {
+		objects = present(a.Pool, a.Workload, a.Parent)
+	}
+	for _, o := range objects {
+		if generation, seen := conditions.Generations(o, a.of(o)); seen > 0 && seen < generation {
+			message := fmt.Sprintf("its controller has not seen the latest edit: the spec is at generation %d, the status at %d", generation, seen)
+			return Link{Object: o, Reason: "EditNotObserved", Message: message, since: latest(edited(o), a.watched(o))}, true
+		}
+	}
+	// A reconcile that changes nothing leaves no trace, so an older edit has been seen.
+	if seen := a.InputEdited.Add(grace); a.Now.Before(seen) {
+		a.due = earliest(a.due, seen)
+		return Link{Object: a.Pool, Reason: "EditNotObserved", Message: "its configuration was edited after the last recorded reconcile", since: a.InputEdited}, true
+	}
+	return Link{}, false
+}

@@ -1,0 +1,1 @@
+stuckAfter: soon

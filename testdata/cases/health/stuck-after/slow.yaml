@@ -1,0 +1,1 @@
+stuckAfter: 4h
