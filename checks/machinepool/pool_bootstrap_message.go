@@ -29,9 +29,9 @@ func poolBootstrapMIMEVersion() Rule {
 	return Rule{
 		Meta: checks.Meta{
 			ID: "pool/bootstrap-mime-version", Severity: checks.Warning,
-			Title: "A multipart message has no MIME-Version header",
-			Why: "cloud-init reads user data as a multipart message only if its first 4096 bytes have a MIME-Version header. Otherwise it " +
-				"ignores all of it, and the node never joins.",
+			Title: "A multipart message does not start with a MIME-Version header",
+			Why: "cloud-init reads user data as a multipart message only if its first 4096 bytes have a MIME-Version header, and no " +
+				"blank line or indentation comes before its headers. Otherwise it ignores all of it, and the node never joins.",
 			Fix:    "Start the message with `MIME-Version: 1.0`, or let the cloudinit_config data source build it.",
 			Source: "cloud-init, User-data formats",
 			Fails:  checks.Example{Args: lint, Files: awsPool(versionHeader, "")},
@@ -41,6 +41,10 @@ func poolBootstrapMIMEVersion() Rule {
 			for _, at := range result.WithoutVersion {
 				f := found(at, "MIME-Version", "this multipart message has no MIME-Version header, so cloud-init ignores all of it")
 				out.Report(cure(f, "start the message with this header: "+strings.TrimSpace(versionHeader), in.insertHeader(at, versionHeader)))
+			}
+			for _, at := range result.Displaced {
+				f := found(at, "Content-Type", "the headers of this multipart message are indented or follow a blank line, so cloud-init ignores all of it")
+				out.Report(cure(f, "start the text with its headers, and write an indented heredoc with <<-", nil))
 			}
 			if result.VersionUnknown {
 				out.Skip(checks.NotEvaluated{
@@ -56,8 +60,9 @@ func poolBootstrapContentType() Rule {
 	return Rule{
 		Meta: checks.Meta{
 			ID: "pool/bootstrap-content-type", Severity: checks.Warning,
-			Title: "The payload is declared as text/cloud-config",
-			Why: "The payload of kubeadm is a Jinja template, and cloud-init does not render a part of this type. A node name such as " +
+			Title: "The payload is passed so that its template is not rendered",
+			Why: "The payload of kubeadm is a Jinja template, and cloud-init does not render a part that is declared as " +
+				"text/cloud-config, or that has anything before the payload. A node name such as " +
 				"`{{ ds.meta_data.local_hostname }}` stays as it is, and the node never joins.",
 			Fix:    "Declare the payload as text/plain. cloud-init then goes by its first line, whether it is a template or not.",
 			Source: "cloud-init, User-data formats",
@@ -80,10 +85,14 @@ func poolBootstrapContentType() Rule {
 
 func (in *Input) unrendered(u cloudinit.Unrendered) checks.Finding {
 	const harm = "so cloud-init does not render its template, and a node whose name comes from it never joins"
-	if !u.Declared {
+	switch u.Cause {
+	case cloudinit.CloudConfigBefore:
 		return cure(found(u.At, "Content-Type", "#cloud-config stands before the payload, %s", harm), "remove this line", nil)
+	case cloudinit.SpaceBefore:
+		return cure(found(u.At, "Content-Type", "white space stands before the payload in this part, %s", harm), "start the content with the payload", nil)
+	case cloudinit.WrongType:
 	}
-	f := found(u.At, "Content-Type", "the payload is declared as %s, %s", cloudinit.CloudConfigType, harm)
+	f := found(u.At, "Content-Type", "the payload is declared as %s, %s", u.Type, harm)
 	return cure(f, "declare the payload as "+detectedType, in.retype(u))
 }
 
@@ -95,12 +104,12 @@ func (in *Input) retype(u cloudinit.Unrendered) []checks.Edit {
 	}
 	inPart := u.At.Filename == place.Filename && place.Start.Line <= u.At.Start.Line && u.At.Start.Line <= place.End.Line
 	line := in.sourceLine(u.At)
-	if u.Shared || !inPart || strings.Count(line, cloudinit.CloudConfigType) != 1 {
+	if u.Shared || !inPart || strings.Count(line, u.Type) != 1 {
 		return nil
 	}
-	before, _, _ := strings.Cut(line, cloudinit.CloudConfigType)
+	before, _, _ := strings.Cut(line, u.Type)
 	start := hcl.Pos{Line: u.At.Start.Line, Column: len([]rune(before)) + 1}
-	end := hcl.Pos{Line: start.Line, Column: start.Column + len(cloudinit.CloudConfigType)}
+	end := hcl.Pos{Line: start.Line, Column: start.Column + len(u.Type)}
 	return []checks.Edit{fix.Replace(hcl.Range{Filename: u.At.Filename, Start: start, End: end}, detectedType)}
 }
 

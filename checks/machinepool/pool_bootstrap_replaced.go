@@ -52,6 +52,8 @@ func (in *Input) mergeConflict(c cloudinit.Conflict) checks.Finding {
 		return cure(f, "put this part after the payload, with this key in its content: merge_how: "+cloudinit.Append, nil)
 	case cloudinit.AppendInPatch:
 		return cure(f, "append to the list, with the operation add and the path /"+c.Key+"/-", nil)
+	case cloudinit.MoveToOwnPart:
+		return cure(f, "move this key to a part of its own after the payload, with the merge type "+cloudinit.Append, nil)
 	case cloudinit.AddMergeType:
 	}
 	if header := c.Later.Header(); header.Filename != "" {

@@ -17,10 +17,12 @@ import (
 // Result is what the messages of a module amount to.
 type Result struct {
 	Conflicts []Conflict
-	// Unrendered are the parts that pass the payload as a plain cloud-config.
+	// Unrendered are the parts that pass the payload so that its template is not rendered.
 	Unrendered []Unrendered
 	// WithoutVersion has the Content-Type header of each message that lacks MIME-Version.
 	WithoutVersion []hcl.Range
+	// Displaced has the same of each message whose headers are indented or follow a blank line.
+	Displaced []hcl.Range
 
 	// These are true where a message may have more such faults.
 	MergeUnknown, TypeUnknown, VersionUnknown bool
@@ -34,7 +36,9 @@ func Analyze(m *module.Module) Result {
 	root := newRoot(m)
 	a := &analysis{evaluator: root.evaluator, chosenTypes: map[hcl.Range]bool{}, delivered: map[hcl.Range]bool{}}
 	root.walk(a.visit)
-	a.Unrendered = slices.DeleteFunc(a.Unrendered, func(u Unrendered) bool { return a.chosenTypes[u.Part.typeLine.start()] })
+	a.Unrendered = slices.DeleteFunc(a.Unrendered, func(u Unrendered) bool {
+		return u.Cause != SpaceBefore && a.chosenTypes[u.Part.typeLine.start()]
+	})
 	for _, at := range a.fragments {
 		a.VersionUnknown = a.VersionUnknown || !a.delivered[at]
 	}
@@ -156,16 +160,30 @@ func (a *analysis) text(v value, reached stage) {
 		return
 	default:
 		a.checkVersion(message, chars, reached)
+		if reached == final {
+			a.checkStart(message, chars)
+		}
 	}
 	parts := message.leaves(0)
 	if mayHoldPayload(chars) && !slices.ContainsFunc(parts, func(p Part) bool { return mayHoldPayload(joinLines(p.body)) }) {
 		a.MergeUnknown, a.TypeUnknown = true, true
 	}
 	for n, part := range parts {
-		if part.isPayload() || part.mayBePayload() {
+		switch {
+		case part.isPayload(), part.mayBePayload():
 			a.checkType(parts, n)
 			a.checkMerge(parts, n)
+		case firstLine(part.visible()) == payloadMark:
+			a.checkType(parts, n)
 		}
+	}
+}
+
+func (a *analysis) checkStart(message Part, chars string) {
+	at := message.typeLine.start()
+	displaced := strings.IndexAny(chars, "\r\n") == 0 || message.typeLine.indentation() > 0
+	if displaced && !slices.Contains(a.Displaced, at) {
+		a.Displaced = append(a.Displaced, at)
 	}
 }
 
@@ -185,41 +203,5 @@ func (a *analysis) checkVersion(message Part, chars string, reached stage) {
 		a.fragments = append(a.fragments, at)
 	case !slices.Contains(a.WithoutVersion, at):
 		a.WithoutVersion = append(a.WithoutVersion, at)
-	}
-}
-
-// Unrendered is a part that holds the payload, and whose template cloud-init does not render.
-type Unrendered struct {
-	Part Part
-	At   hcl.Range
-	// Declared is false if the module puts #cloud-config before the payload.
-	Declared bool
-	// Shared is true if other parts get their type from the same place.
-	Shared bool
-}
-
-func (a *analysis) checkType(parts []Part, payload int) {
-	p := parts[payload]
-	format := p.format()
-	switch {
-	case format == templateFormat:
-		if p.mediaType() == jinjaType || a.scenario.readsPayload && !p.compressed() {
-			a.chosenTypes[p.typeLine.start()] = true
-		}
-	case hasGap(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
-		a.TypeUnknown = true
-	case format == cloudConfigFormat:
-		u := Unrendered{Part: p, At: p.typeLine.find(CloudConfigType), Declared: p.mediaType() == CloudConfigType}
-		if !u.Declared {
-			u.At = p.body[slices.IndexFunc(p.body, func(l line) bool { return !l.blank() })].start()
-		}
-		for n, other := range parts {
-			u.Shared = u.Shared || n != payload && other.typeLine.find(CloudConfigType) == u.At
-		}
-		if n := slices.IndexFunc(a.Unrendered, func(old Unrendered) bool { return old.At == u.At }); n >= 0 {
-			a.Unrendered[n].Shared = a.Unrendered[n].Shared || u.Shared
-		} else {
-			a.Unrendered = append(a.Unrendered, u)
-		}
 	}
 }

@@ -32,12 +32,19 @@ const (
 	// MergeInContent is for a part that has no headers of its own, or loses them.
 	MergeInContent
 	AppendInPatch
+	// MoveToOwnPart is for a key that follows the payload in the same part.
+	MoveToOwnPart
 )
 
 // checkMerge merges each part with the payload.
 func (a *analysis) checkMerge(parts []Part, payload int) {
 	if lines := parts[payload].visible(); len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l line) bool { return startsUnknown(l.chars) }) {
 		a.MergeUnknown = true // more parts may be inserted here
+	}
+	if parts[payload].isPayload() {
+		// Of two equal keys in one document, the later counts.
+		appended := Part{body: parts[payload].visible()[1:]}
+		a.record(appended.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, true)
 	}
 	for n, own := range parts {
 		format := own.format()

@@ -20,9 +20,13 @@ func (i *instance) function(call *hclsyntax.FunctionCallExpr, names bindings) va
 	}
 	first, last := args[0], args[len(args)-1]
 	switch strings.TrimPrefix(call.Name, "core::") {
-	case "sensitive", "nonsensitive", "tostring", "tolist", "toset", "tomap", "distinct", "chomp", "trimspace":
+	case "sensitive", "nonsensitive", "tostring", "tolist", "toset", "tomap", "distinct", "chomp":
 		return first
-	case "trim", "trimprefix", "trimsuffix":
+	case "trimspace":
+		return trimStart(first)
+	case "trim", "trimprefix":
+		return trimStart(first).uncounted()
+	case "trimsuffix":
 		return first.uncounted()
 	case "base64encode", "textencodebase64":
 		return encodeBase64(first)
@@ -155,7 +159,22 @@ func replace(subject, search, replacement value) value {
 		return unknown(replacement)
 	}
 	// Regular expressions wrap lines or strip comments, which leaves the meaning as it is.
-	return subject.uncounted()
+	return trimStart(subject).uncounted()
+}
+
+// trimStart removes the white space before a text.
+func trimStart(v value) value {
+	for n, p := range v.text {
+		rest := strings.TrimLeft(p.chars, " \t\r\n")
+		if rest == "" {
+			continue
+		}
+		p.at = fromLine(p.at, strings.Count(p.chars, "\n")-strings.Count(rest, "\n"))
+		p.chars = rest
+		v.text = append(text{p}, v.text[n+1:]...)
+		break
+	}
+	return v
 }
 
 // substitute replaces each match, and keeps the positions of the rest.

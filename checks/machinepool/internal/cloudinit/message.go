@@ -12,6 +12,9 @@ import (
 // maxNesting bounds messages inside messages.
 const maxNesting = 4
 
+// headerLine matches what is or may be a header. Any other line starts the body, even without a blank line before it.
+var headerLine = regexp.MustCompile(`^([ \t]|[!-9;-~]*[:` + unknownMark + derivedMark + `])`)
+
 // parseMessage reads a text as a part with its headers. Package mime would lose the positions.
 func parseMessage(lines []line) Part {
 	var p Part
@@ -19,6 +22,10 @@ func parseMessage(lines []line) Part {
 	for n, l := range lines {
 		if l.blank() {
 			p.body = lines[n+1:]
+			break
+		}
+		if !headerLine.MatchString(l.chars) {
+			p.body = lines[n:]
 			break
 		}
 		if last := len(headers) - 1; last >= 0 && l.indentation() > lines[0].indentation() {
@@ -39,6 +46,8 @@ func (p *Part) setHeader(name, content string, l line) {
 	switch {
 	case strings.EqualFold(name, "Content-Type"):
 		p.contentType, p.typeLine = content, l
+	case strings.EqualFold(name, "Content-Transfer-Encoding"):
+		p.base64 = strings.EqualFold(content, "base64") || hasGap(content)
 	case name == "Merge-Type", name == "X-Merge-Type" && p.mergeType == "":
 		p.mergeType = content
 	case hasGap(name):
@@ -72,6 +81,11 @@ func (p Part) leaves(depth int) []Part {
 func splitParts(body []line, boundary string) []Part {
 	var parts []Part
 	start := -1
+	add := func(end int) {
+		part := parseMessage(body[start:end])
+		part.start = body[start-1].start()
+		parts = append(parts, part)
+	}
 	for n, l := range body {
 		chars := strings.TrimSpace(l.chars)
 		closes := chars == "--"+boundary+"--"
@@ -79,7 +93,7 @@ func splitParts(body []line, boundary string) []Part {
 			continue
 		}
 		if start >= 0 {
-			parts = append(parts, parseMessage(body[start:n]))
+			add(n)
 		}
 		if closes {
 			return parts
@@ -87,7 +101,7 @@ func splitParts(body []line, boundary string) []Part {
 		start = n + 1
 	}
 	if start >= 0 {
-		parts = append(parts, parseMessage(body[start:]))
+		add(len(body))
 	}
 	return parts
 }
@@ -107,7 +121,7 @@ func (p Part) archiveEntries() []Part {
 	}
 	var parts []Part
 	for _, entry := range root.Content {
-		part := Part{archived: true}
+		part := Part{archived: true, start: p.lineOf(entry).start()}
 		content := entry
 		for pair := range slices.Chunk(entry.Content, 2) {
 			switch name := pair[0].Value; {

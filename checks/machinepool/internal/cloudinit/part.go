@@ -21,7 +21,10 @@ type Part struct {
 	typeLine               line
 	unknownHeader          bool
 	archived               bool
+	base64                 bool
 	body                   []line
+	// start is the delimiter before the part, or its entry in an archive. It is zero for a part block.
+	start hcl.Range
 }
 
 // Block is the part block of a cloudinit_config. It is nil in a text, and for a dynamic block.
@@ -159,6 +162,14 @@ func (p Part) visible() []line {
 
 func (p Part) isPayload() bool {
 	return p.format() != otherFormat && firstLine(p.visible()) == payloadMark
+}
+
+// spaceBeforePayload reports a blank line or an indentation that keeps cloud-init from seeing a template.
+func (p Part) spaceBeforePayload() bool {
+	if p.base64 || p.compressed() || p.unknownHeader {
+		return false
+	}
+	return firstLine(p.body) == payloadMark && !strings.HasPrefix(p.body[0].chars, payloadMark)
 }
 
 // mayBePayload reports content that comes from the payload in a way that was not followed, or that fetches it.

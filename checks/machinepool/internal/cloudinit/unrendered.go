@@ -1,0 +1,74 @@
+package cloudinit
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+)
+
+// Unrendered is a part that holds the payload, and whose template cloud-init does not render.
+type Unrendered struct {
+	Part  Part
+	At    hcl.Range
+	Cause Cause
+	// Type is the part's media type.
+	Type string
+	// Shared is true if other parts get their type from the same place.
+	Shared bool
+}
+
+// Cause is why a payload is not rendered.
+type Cause int
+
+// The causes.
+const (
+	WrongType Cause = iota
+	CloudConfigBefore
+	SpaceBefore
+)
+
+func (a *analysis) checkType(parts []Part, payload int) {
+	p := parts[payload]
+	format := p.format()
+	switch {
+	case format == templateFormat && p.spaceBeforePayload():
+		a.unrendered(Unrendered{Part: p, At: p.typeLine.start(), Cause: SpaceBefore})
+	case format == templateFormat:
+		if p.mediaType() == jinjaType || a.scenario.readsPayload && !p.compressed() {
+			a.chosenTypes[p.typeLine.start()] = true
+		}
+	case hasGap(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
+		a.TypeUnknown = true
+	case format == cloudConfigFormat && p.mediaType() != CloudConfigType:
+		first := p.body[slices.IndexFunc(p.body, func(l line) bool { return !l.blank() })]
+		a.unrendered(Unrendered{Part: p, At: first.start(), Cause: CloudConfigBefore})
+	case format == cloudConfigFormat, format == otherFormat && p.mistyped():
+		u := Unrendered{Part: p, At: p.typeLine.find(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
+		for n, other := range parts {
+			u.Shared = u.Shared || n != payload && other.typeLine.find(u.Type) == u.At
+		}
+		a.unrendered(u)
+	case format == otherFormat:
+		a.TypeUnknown = true
+	}
+}
+
+// mistyped reports a payload under a type such as text/yaml. Other types may be meant for another program than cloud-init.
+func (p Part) mistyped() bool {
+	if p.archived || firstLine(p.body) != payloadMark {
+		return false
+	}
+	return strings.HasPrefix(p.mediaType(), "text/") || strings.HasSuffix(p.mediaType(), "yaml")
+}
+
+func (a *analysis) unrendered(u Unrendered) {
+	if u.At.Filename == "" {
+		u.At = u.Part.start
+	}
+	if n := slices.IndexFunc(a.Unrendered, func(old Unrendered) bool { return old.At == u.At }); n >= 0 {
+		a.Unrendered[n].Shared = a.Unrendered[n].Shared || u.Shared
+	} else {
+		a.Unrendered = append(a.Unrendered, u)
+	}
+}
