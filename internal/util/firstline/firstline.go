@@ -15,14 +15,16 @@ var (
 )
 
 // Of returns such lines, or "" if there are none. A document marker before them is part
-// of the result, because cloud-init does not look past it.
+// of the result, because cloud-init does not look past it. So is white space before
+// the line of a template, which is rendered only if that line is the very first.
 func Of(text []byte) string {
 	if bytes.IndexByte(text, '#') < 0 {
 		return ""
 	}
+	text = bytes.TrimPrefix(text, []byte("\xEF\xBB\xBF"))
 	marker := ""
 	var found []string
-	for line := range bytes.Lines(bytes.TrimPrefix(text, []byte("\xEF\xBB\xBF"))) {
+	for line := range bytes.Lines(text) {
 		line = bytes.TrimSpace(line)
 		if len(line) == 0 {
 			continue
@@ -32,6 +34,9 @@ func Of(text []byte) string {
 			continue
 		}
 		if match := template.Find(line); match != nil && len(found) == 0 {
+			if marker == "" && !template.Match(text) {
+				marker = "\n"
+			}
 			found = append(found, string(match))
 			continue
 		}

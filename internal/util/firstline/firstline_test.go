@@ -19,6 +19,8 @@ func TestOf(t *testing.T) {
 		"## template: jinja\n#cloud-config\n":   "## template: jinja\n#cloud-config",
 		"## template: jinja\na: b\n":            "## template: jinja",
 		"#cloud-config\n## template: jinja\n":   "#cloud-config",
+		"\n## template: jinja\n":                "\n## template: jinja",
+		"  ## template: jinja\n":                "\n## template: jinja",
 		"#!/bin/sh -e\n":                        "#!/bin/sh",
 		"#include https://user:hunter2@host\n":  "#include",
 	} {
