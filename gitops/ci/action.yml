@@ -8,7 +8,7 @@ inputs:
   base:
     description: Git revision whose merge base with HEAD is compared (default is the pull request's target branch, or the parent of a merge queue entry)
   args:
-    description: More flags for check, separated by white space, such as --no-rollout
+    description: More flags for check, separated by white space, such as --require-approval
   changed-only:
     description: Report only what the change can affect
     default: "true"

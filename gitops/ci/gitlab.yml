@@ -5,7 +5,7 @@
 #     extends: .rollout-pin
 #     variables:
 #       ROLLOUT_PIN_REPOSITORY: https://github.com/OWNER/kubectl-rollout-pin
-#       ROLLOUT_PIN_ARGS: --no-rollout --fetch
+#       ROLLOUT_PIN_ARGS: --require-approval --fetch
 .rollout-pin:
   # Any image with bash, git and curl will do. Go and make are used only if the version is a commit or branch.
   image: golang:1.26

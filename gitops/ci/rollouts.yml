@@ -22,7 +22,7 @@ jobs:
     - uses: OWNER/kubectl-rollout-pin/gitops/ci@VERSION
       with:
         path: ${{ env.MANIFESTS }}
-        # Use --require-approval to stop accepting the allow-rollout annotation.
-        args: --no-rollout
+        # To accept the allow-rollout annotation too, drop this and commit the setting noRollout.
+        args: --require-approval
         fetch: "true"
         comment: "true"

@@ -35,7 +35,7 @@ rollout-pin:
   extends: .rollout-pin
   variables:
     ROLLOUT_PIN_MANIFESTS: ` + strconv.Quote(strings.ReplaceAll(manifests, "$", "$$")) + `
-    ROLLOUT_PIN_ARGS: --no-rollout --fetch
+    ROLLOUT_PIN_ARGS: --require-approval --fetch
 
 .rollout-pin:
 ` + template

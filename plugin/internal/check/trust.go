@@ -21,6 +21,8 @@ import (
 type baseTrust struct {
 	ignores  []suppress.Ignore
 	baseline []suppress.BaselineEntry
+	// binding is true if the base's settings and suppressions count instead of the change's.
+	binding bool
 	// relaxed are findings about the settings that the change loosens.
 	relaxed []checks.Finding
 }
@@ -34,7 +36,7 @@ func (o *Options) FlagGiven(name string) bool {
 }
 
 // ApplyGateSettings reads the settings about approvals, and compares the others with the
-// base revision's. Under --require-approval the stricter of the two counts.
+// base revision's. Under --require-approval, or if the base has noRollout, the stricter of the two counts.
 func (o *Options) ApplyGateSettings(ctx context.Context) error {
 	current, err := o.InputOptions.Settings()
 	if err != nil {
@@ -64,18 +66,21 @@ func (o *Options) ApplyGateSettings(ctx context.Context) error {
 	if adds(before.Lookup, current.Lookup) {
 		o.Approvals.deferred = append(o.Approvals.deferred, deferredSetting{"lookup", "lookup"})
 	}
-	wasGated := cli.Enabled(before.NoRollout) && !o.FlagGiven("no-rollout") || before.MaxMachines != nil
+	switchedOff := o.FlagGiven("no-rollout") && !o.Limits.NoRollout
+	baseGates := cli.Enabled(before.NoRollout) && !switchedOff
+	wasGated := baseGates || before.MaxMachines != nil
 	if before == current || !o.Limits.Active() && !wasGated {
 		return nil
 	}
-	trust := &baseTrust{ignores: before.Ignore}
+	trust := &baseTrust{ignores: before.Ignore, binding: baseGates || o.Limits.RequireApproval}
+	o.Approvals.trust = trust
 	for _, r := range o.relaxations(before, current) {
 		if !r.relaxed || o.FlagGiven(r.flag) {
 			continue
 		}
 		at := cmp.Or(current.Positions[r.setting], checks.Position{File: cmp.Or(current.File, before.File), Line: 1})
 		trust.relaxed = append(trust.relaxed, o.weakened("the change relaxes the setting "+r.setting, r.setting, at))
-		if o.Limits.RequireApproval {
+		if trust.binding {
 			r.restore()
 		}
 	}
@@ -85,8 +90,13 @@ func (o *Options) ApplyGateSettings(ctx context.Context) error {
 			trust.baseline, _ = cli.ParseBaseline(data, name)
 		}
 	}
-	o.Approvals.trust = trust
 	return nil
+}
+
+// baseIsBinding reports whether a change that weakens the gate counts only after its merge.
+func (o *Options) baseIsBinding() bool {
+	trust := o.Approvals.trust
+	return o.Limits.RequireApproval || trust != nil && trust.binding
 }
 
 // relaxation is a setting that a change may loosen, unless a flag overrides it.
@@ -102,16 +112,17 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	strictness := func(s *config.Loaded) int {
 		return slices.Index([]string{"never", "error", "warning", "info"}, cmp.Or(s.FailOn, "error"))
 	}
+	ignoresPins := func(s *config.Loaded) bool { return s.Profile == string(topology.Released) }
 	newPaths := lists.Filter(current.IgnorePaths, func(glob string) bool { return !slices.Contains(before.IgnorePaths, glob) })
 	return []relaxation{
 		{"requireApproval", "require-approval", dropped(before.RequireApproval, current.RequireApproval), func() {}},
-		{"noRollout", "no-rollout", dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval, func() {}},
+		{"noRollout", "no-rollout", dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval, func() { o.Limits.NoRollout = true }},
 		{"requireComplete", "require-complete", dropped(before.RequireComplete, current.RequireComplete), func() { o.RequireComplete = true }},
 		{"maxMachines", "max-machines", raised(before.MaxMachines, current.MaxMachines), func() { o.Limits.MaxMachines = before.MaxMachines }},
 		{"maxMinorSkew", "max-minor-skew", raised(before.MaxMinorSkew, current.MaxMinorSkew), func() { o.Settings.MaxMinorSkew = before.MaxMinorSkew }},
 		{"failOn", "fail-on", strictness(current) < strictness(before), func() { o.FailOn = cmp.Or(before.FailOn, "error") }},
-		// That profile ignores pins, and with them the rollouts that they cause.
-		{"profile", "profile", current.Profile == string(topology.Released) && before.Profile != current.Profile, func() {
+		// Ignoring pins hides the rollouts that they cause, and honoring them those that they would prevent.
+		{"profile", "profile", ignoresPins(current) != ignoresPins(before), func() {
 			o.Profile = cmp.Or(before.Profile, string(topology.CAEP))
 			o.Settings.Profile = topology.Profile(o.Profile)
 		}},
@@ -126,8 +137,8 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 }
 
 func (o *Options) weakened(message, subject string, at checks.Position) checks.Finding {
-	if o.Limits.RequireApproval {
-		message += "; under --require-approval that counts only once the base has it"
+	if o.baseIsBinding() {
+		message += "; that counts only once the base has it"
 	}
 	f := gate.Weakened().Finding(message)
 	f.Subject, f.Position = subject, at
@@ -135,7 +146,7 @@ func (o *Options) weakened(message, subject string, at checks.Position) checks.F
 }
 
 // auditSuppressions reports the suppressions of failing findings that the base does not
-// have. Under --require-approval it also lifts them.
+// have. Where the base is binding, it also lifts them.
 func (o *Options) auditSuppressions(doc *report.Check) error {
 	var warnings []checks.Finding
 	if trust := o.Approvals.trust; trust != nil {
@@ -164,7 +175,7 @@ func (o *Options) auditSuppressions(doc *report.Check) error {
 			warning := o.weakened("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position)
 			warning.Object = f.Object
 			warnings = append(warnings, warning)
-			if o.Limits.RequireApproval {
+			if o.baseIsBinding() {
 				f.Suppressed = nil
 			}
 		}

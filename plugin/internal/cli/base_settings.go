@@ -28,6 +28,28 @@ func (sh *Shared) SettingsAt(ctx context.Context, ref string) (*config.Loaded, e
 	return settings, err
 }
 
+// InputSettingsAt is SettingsAt for the settings that are a part of a revision's input, such as
+// set. For those, the file of --config is read from the revision too. Settings that are in no
+// revision hold for all.
+func (sh *Shared) InputSettingsAt(ctx context.Context, ref string) (*config.Loaded, error) {
+	current, err := sh.Settings()
+	if err != nil || ref == "" {
+		return current, err
+	}
+	if sh.settingsFile != "" {
+		data, missing := source.ReadFile(ctx, ref, current.File)
+		if before, invalid := config.Parse(data, current.File); missing == nil && invalid == nil {
+			return before, nil
+		}
+		return current, nil
+	}
+	before, err := sh.SettingsAt(ctx, ref)
+	if err != nil || before.File != "" {
+		return before, err
+	}
+	return current, nil
+}
+
 // findSettings starts the search over: the change may have added, moved or deleted the file.
 func (sh *Shared) findSettings(ctx context.Context, ref, root string) (*config.Loaded, error) {
 	for dir := "."; ; dir = filepath.Join(dir, "..") {

@@ -21,15 +21,9 @@ func (o *InputOptions) ReadVariables() error {
 // VariablesAt are the values as a git revision has them: a new version may come from a
 // file of values alone. What is in no revision counts for both sides.
 func (o *InputOptions) VariablesAt(ctx context.Context, ref string) (*source.Variables, error) {
-	s, err := o.Settings()
+	s, err := o.InputSettingsAt(ctx, ref)
 	if err != nil {
 		return nil, err
-	}
-	if s.File != "" {
-		data, missing := source.ReadFile(ctx, ref, s.File)
-		if before, err := config.Parse(data, s.File); missing == nil && err == nil {
-			s = before
-		}
 	}
 	out := o.Variables.Other()
 	return out, o.fill(out, s, func(name string) ([]byte, error) {

@@ -119,8 +119,7 @@ func (o *setupOptions) Complete(cmd *cobra.Command) error {
 	if err := c.Complete(cmd); err != nil {
 		return err
 	}
-	o.setup.SettingsGate = c.Limits.NoRollout
-	c.Limits.NoRollout = true
+	c.Limits.RequireApproval = true
 	return c.OutputOptions.Validate()
 }
 

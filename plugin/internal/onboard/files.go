@@ -57,8 +57,6 @@ type Setup struct {
 	Root, Manifests string
 	CI              string
 	Plugin          Plugin
-	// SettingsGate is true if the settings of the work tree have noRollout.
-	SettingsGate bool
 	// These settings were given as flags, so the replay had them too.
 	Unrelated, IgnorePaths, FetchAllow []string
 	Proposals                          []Proposal
@@ -117,14 +115,8 @@ func (s Setup) settingsFile() string {
 	return config.FileName
 }
 
-// gateFlags make the job what was replayed. That takes a flag only if the settings are
-// kept, and do not switch the gate on.
-func (s Setup) gateFlags() []string {
-	if exists(s.Root, s.settingsFile()) && !s.SettingsGate {
-		return []string{"--no-rollout"}
-	}
-	return nil
-}
+// gateFlag is in the job, where a pull request cannot take it away by editing the settings.
+const gateFlag = "--require-approval"
 
 func create(root *os.Root, file File) error {
 	if err := root.MkdirAll(path.Dir(file.Path), 0o755); err != nil {

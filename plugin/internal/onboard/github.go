@@ -28,7 +28,7 @@ func (s Setup) githubFiles() ([]File, error) {
 	job := struct {
 		Plugin
 		Manifests, Action, Args string
-	}{s.Plugin, s.Manifests, "./" + copiedAction, strings.Join(s.gateFlags(), " ")}
+	}{s.Plugin, s.Manifests, "./" + copiedAction, gateFlag}
 	name, onGitHub := strings.CutPrefix(s.Plugin.Repository, "https://github.com/")
 	published := onGitHub && s.Plugin.Version != ""
 	if published {
