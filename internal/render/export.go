@@ -61,6 +61,7 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 	if n.candidate.Kind == discover.Chart {
 		u.Inputs = append(u.Inputs, lists.Map(g.Values, func(f File) string { return f.Name })...)
 	}
+	u.Bundles = lists.Map(n.Bundles, func(b Bundle) Bundle { return Bundle{Folder: g.Display(b.Folder), Name: b.Name} })
 	u.Excluded = g.excludes(u)
 	if n.def == nil && g.exportIdle(n, u) {
 		return u
@@ -125,6 +126,7 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 		// reads its files whatever --ignore says.
 		ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
 		gap.Excluded = u.Excluded || g.IsUnrelated(gap.Name) || ignored
+		g.exportOwned(u, &gap)
 		gap.File = g.position(gap.File)
 		if gap.File == "" {
 			gap.Position = u.Position()
@@ -133,19 +135,28 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 	}
 }
 
-// exportIdle handles files that a unit around them leaves out. Somebody who edits one may
-// believe that it is applied, and beside a kustomization without a controller it may be.
-func (g *Graph) exportIdle(n *node, u *Unit) bool {
+// isIdle reports whether a unit of the layout is left out by a unit around it.
+func (g *Graph) isIdle(n *node) bool {
 	file := n.candidate.File
-	around := g.claims.around(file)
 	switch {
 	case n.candidate.Kind != discover.Manifests && n.candidate.Kind != discover.Kustomize:
 		return false
-	case len(around) == 0 && !n.candidate.Unlisted:
+	case len(g.claims.around(file)) == 0 && !n.candidate.Unlisted:
 		return false
 	case file == "", slices.Contains(g.Paths, file), g.Kustomization != "": // the user gave it
 		return false
 	}
+	return true
+}
+
+// exportIdle handles files that a unit around them leaves out. Somebody who edits one may
+// believe that it is applied, and beside a kustomization without a controller it may be.
+func (g *Graph) exportIdle(n *node, u *Unit) bool {
+	if !g.isIdle(n) {
+		return false
+	}
+	file := n.candidate.File
+	around := g.claims.around(file)
 	gap := Gap{
 		Position: checks.Position{File: g.position(file)}, Digest: n.digest, Cause: Latent, Excluded: u.Excluded,
 		Reason: "not applied: the kustomization beside it does not list it", How: "list it under resources, delete it, or check it by itself with -f",
@@ -156,7 +167,8 @@ func (g *Graph) exportIdle(n *node, u *Unit) bool {
 		gap.How = "if it is applied in another way, check it by itself with -f"
 	}
 	u.Idle, u.Pending = true, false
-	if n.Content.Has(manifest.Clusters | manifest.Machines) {
+	// A plugin that names the file may apply it.
+	if n.Content.Has(manifest.Clusters|manifest.Machines) && !g.users().named[file] {
 		u.Gaps = []Gap{gap}
 	}
 	return true
@@ -180,6 +192,9 @@ func (g *Graph) home(n *node) string {
 // values in one.
 func (g *Graph) selects(n *node) bool {
 	if n.def != nil && g.selectsAny(n.inputs) {
+		return true
+	}
+	if g.selectsAny(n.owned.named) || g.selectsAny(n.owned.ofParts) {
 		return true
 	}
 	if n.def != nil && g.selectsAny(n.folders) {

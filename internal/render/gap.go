@@ -22,6 +22,12 @@ type Gap struct {
 	Name string
 	// Digest changes with everything that the missing part may depend on.
 	Digest string
+	// Owned covers the files that the part owns; see owned.go. Stored approvals do not hold it.
+	Owned string
+	// Named are the files of the revision that this part alone names.
+	Named []string
+	// Remote is true if the part is a download. OwnsFiles is true if it owns files although it is Latent.
+	Remote, OwnsFiles bool
 	// Excluded is true if --ignore or --unrelated names the part, whatever its cause and extent.
 	Excluded bool
 	// Holds is the list of OnlyListed: ConfigMaps, Secrets and Namespaces that a pool may refer
@@ -34,6 +40,9 @@ type Gap struct {
 	// Err is the underlying error, for errors.Is.
 	Err error
 }
+
+// Equal reports whether two gaps stand for the same output.
+func (g Gap) Equal(other Gap) bool { return g.Digest == other.Digest && g.Owned == other.Owned }
 
 // Cause says why a part is missing.
 type Cause int
@@ -111,7 +120,7 @@ func UnavailableGap(err error) Gap {
 	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
 		how = "allow the host with --fetch-allow"
 	}
-	return Gap{Reason: remote.Error(), Name: remote.Name, Err: remote.Err, How: how + ", or name it with --unrelated if it makes no machines"}
+	return Gap{Reason: remote.Error(), Name: remote.Name, Err: remote.Err, Remote: true, How: how + ", or name it with --unrelated if it makes no machines"}
 }
 
 // Malformed reports an object that no rule can look into, so that its content would pass unseen.

@@ -37,6 +37,8 @@ type Graph struct {
 	nodes map[nodeKey]*node
 	// exported are the units that Units returned since the graph last changed.
 	exported map[*node]*Unit
+	// fileUsers is nil until it is needed.
+	fileUsers *fileUsers
 	// looseValues are the files outside of charts that may hold values.
 	looseValues []string
 	given       string
@@ -173,7 +175,7 @@ func (n *node) exceededLimit() (Gap, bool) {
 }
 
 func (g *Graph) settle() error {
-	g.exported = nil
+	g.exported, g.fileUsers = nil, nil
 	for range maxRounds {
 		if err := g.expand(); err != nil {
 			return err

@@ -44,15 +44,26 @@ func (out *Output) templatedLinks() []kinds.Link {
 		case o.Origin.Template == "":
 		case manifest.ContentOf(gk) == manifest.Values:
 			links = append(links, o.Link())
+			if o.hasHiddenName() {
+				links = append(links, kinds.Link{Kind: o.Link().Kind, Name: ComputedName})
+			}
 		case MayBeInHouse(gk):
 			links = append(links, kinds.Link{Group: gk.Group, Kind: gk.Kind, Name: o.Name})
 		}
 	}
 	for _, unrendered := range out.Gaps {
-		links = append(links, lists.Filter(unrendered.Holds, func(l kinds.Link) bool { return l.Group != "" || l == AnyInHouseKind })...)
+		links = append(links, lists.Filter(unrendered.Holds, func(l kinds.Link) bool { return l.Group != "" || l.Name == ComputedName })...)
 	}
 	return links
 }
+
+// hasHiddenName reports whether a value that cannot be seen is a part of the name.
+func (o *Object) hasHiddenName() bool {
+	return slices.ContainsFunc(o.Opaque, func(field Opaque) bool { return field.Field == "metadata.name" && !field.Assumed })
+}
+
+// ComputedName is the name of no object. It stands for any name under which a unit takes values.
+const ComputedName = "?"
 
 // Link names a ConfigMap, Secret or Namespace as a pool would refer to it.
 func (o *Object) Link() kinds.Link {
@@ -63,7 +74,7 @@ func (o *Object) Link() kinds.Link {
 }
 
 // AnyInHouseKind matches every kind of the setting machineKinds, and no object: none has its name.
-var AnyInHouseKind = kinds.Link{Name: "?"}
+var AnyInHouseKind = kinds.Link{Name: ComputedName}
 
 // MayBeInHouse reports whether only the setting machineKinds can relate a kind to machines.
 func MayBeInHouse(gk checks.GroupKind) bool {

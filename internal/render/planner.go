@@ -40,6 +40,7 @@ func (g *Graph) plan(n *node) {
 	r.Record(InApproval, n.id.Key(), DestinationOf(n.def.Object))
 	r.Record(InCacheKey, n.def.Origin.File)
 	g.Planner.Kind(n.def.GroupKind()).Plan(r)
+	r.ownNamedFiles()
 	if tokens := n.def.Tokens(); tokens != "" {
 		r.Record(InDigest, tokens)
 		if !r.Unwrapped {

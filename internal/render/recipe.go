@@ -25,6 +25,8 @@ type Recipe struct {
 	Cyclic bool
 	// Unwrapped is true if the output is a part of the definition, and shows what that hides.
 	Unwrapped bool
+	// Bundles are those of Unit, as paths of the revision.
+	Bundles []Bundle
 	// Answer is set if the steps ask for inputs that planning cannot know. It returns the digest
 	// of this revision's answers, since revisions share an output only if those are equal.
 	Answer func(asked []partial.Call) string
@@ -37,6 +39,7 @@ type Recipe struct {
 	// inputs are the files read. Claims are those that are then no manifests of their
 	// own, and folders those that the definition names.
 	inputs, claims, folders []string
+	owned                   ownership
 	revisions               []Revision
 	lookups                 []lookup
 	ignored                 bool

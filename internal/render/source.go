@@ -177,6 +177,7 @@ func (g *Graph) otherHas(name string) bool { return g.Other != nil && g.Other.Ex
 func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	g, dir := r.Graph, s.Path(name)
 	r.Names = append(r.Names, dir)
+	r.BuildsFrom(s, dir)
 	if s.Own && g.Ignored(dir) {
 		r.ignored = true
 	}
@@ -190,7 +191,11 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	isBase := g.Prefix != "" && s.Label == ""
 	if !isBase || !g.otherHas(dir) {
 		r.Record(InApproval, dir)
-		r.AddGap(Gap{Reason: "its path " + name + " does not exist", How: "correct the path, or remove the unit"})
+		how := "correct the path, or remove the unit"
+		if s.Label != "" && !s.Exact() {
+			how = "check out the folder of --source, or correct the path"
+		}
+		r.AddGap(Gap{Reason: "its path " + name + " does not exist", How: how})
 	}
 	return dir, false
 }

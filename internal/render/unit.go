@@ -80,10 +80,19 @@ type Unit struct {
 	Unmodeled map[string]string
 	// OwnPolicy is true for an ApplicationSet whose controller is known to honor its applicationsSync.
 	OwnPolicy bool
+	// Bundles are those of Rancher Fleet that the unit declares.
+	Bundles []Bundle
 	// Idle is true for manifests that the unit around them does not deliver.
 	Idle bool
 
 	node *node
+}
+
+// Bundle is a folder that Rancher Fleet installs as one Helm release.
+type Bundle struct {
+	Folder string
+	// Name is the same on both sides of a comparison if the release is.
+	Name string
 }
 
 // Revision is a git source of a unit.

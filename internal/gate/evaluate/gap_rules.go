@@ -86,7 +86,7 @@ func (f *gapFinder) facts(g Gap) gapChange {
 		c.reach = undelivered
 	case u.Endangered != "":
 		c.reach = anything
-	case g.Extent == render.OnlyListed && !f.holdsInUse(g.Holds):
+	case g.Extent == render.OnlyListed && !f.holdsInUse(u, g.Holds):
 		c.reach = noMachineOutput
 	case f.brokenWithoutMachines(g):
 		c.reach = noMachineFiles
@@ -140,8 +140,11 @@ func (f *gapFinder) findHostKinds() []checks.GroupKind {
 	return kinds.NewInputs(objects).HostKinds()
 }
 
-func (f *gapFinder) holdsInUse(holds []kinds.Link) bool {
+func (f *gapFinder) holdsInUse(u *target.Unit, holds []kinds.Link) bool {
 	for _, link := range holds {
+		if slices.ContainsFunc(f.values(), func(v unitValues) bool { return v.mayComeFrom(u, link) }) {
+			return true
+		}
 		if link.Kind == manifest.Project.Kind && link.HasKind(manifest.Project) && link.Name != "" {
 			link = kinds.Link{Kind: manifest.Namespace.Kind, Name: link.Name}
 		}

@@ -48,6 +48,8 @@ type gapFinder struct {
 	machineKinds []kinds.Link
 	// inUse are the ConfigMaps, Secrets and Namespaces that pools depend on.
 	inUse func() []checks.Reference
+	// values are the ConfigMaps and Secrets from which units with machines take values.
+	values func() []unitValues
 	// hostKinds are those of the servers on which machines may run.
 	hostKinds func() []checks.GroupKind
 	// copies has the new files with the content of each removed one.
@@ -59,6 +61,7 @@ type gapFinder struct {
 func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error) {
 	f := &gapFinder{Change: change, classes: change.ClassEdits(), machineKinds: machineKinds}
 	f.inUse, f.copies = sync.OnceValue(f.findInUse), sync.OnceValue(change.Copies)
+	f.values = sync.OnceValue(f.findValues)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
 	for _, u := range change.Units.Head {
 		if !u.InScope() {
@@ -171,7 +174,7 @@ func (f *gapFinder) add(g Gap) {
 }
 
 func hasGap(u *target.Unit, gap render.Gap) bool {
-	return u != nil && slices.ContainsFunc(u.Gaps, func(other render.Gap) bool { return other.Digest == gap.Digest })
+	return u != nil && slices.ContainsFunc(u.Gaps, gap.Equal)
 }
 
 // approvalDigest is the unit's digest, with whatever a gap depends on that it does not cover.

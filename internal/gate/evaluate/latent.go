@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // A latent gap leaves nothing out of a render, but may hide the effect of a change: an
@@ -18,7 +19,9 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.Idle:
 		return f.ComparesRevisions()
-	case u.Peer == nil && f.holdsInUse(gap.Holds):
+	case u.Peer == nil && u.Kind == manifest.GitRepo.Kind:
+		return false // it only adds bundles, and against a cluster nothing says that it changes
+	case u.Peer == nil && f.holdsInUse(u, gap.Holds):
 		return true
 	case u.Peer == nil && f.editsNamesake(u, gap):
 		return true
@@ -57,7 +60,7 @@ func (f *gapFinder) editsNamesake(u *target.Unit, gap render.Gap) bool {
 func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	file := f.WithoutRevision(gap.File)
 	switch {
-	case f.holdsInUse(gap.Holds):
+	case f.holdsInUse(u, gap.Holds):
 		return true
 	case u.Definition != nil && u.Peer == nil: // its visible pools get verdicts
 		return gap.Extent == render.AnyObjects

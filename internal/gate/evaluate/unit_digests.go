@@ -48,6 +48,10 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	for _, name := range lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(now)), maps.Keys(before))) {
 		out = append(out, approval.Supplement{Name: name, Digest: now[name], Changed: d.change.ComparesRevisions() && now[name] != before[name]})
 	}
+	if u.Peer != nil && u.OwnedDigest()+u.Peer.OwnedDigest() != "" {
+		changed := d.change.ComparesRevisions() && u.OwnedDigest() != u.Peer.OwnedDigest()
+		out = append(out, approval.Supplement{Name: "the other files that it may read", Digest: u.OwnedDigest(), Changed: changed})
+	}
 	return slices.Concat(out, d.changedValuesFiles(u), successors)
 }
 

@@ -163,6 +163,9 @@ func (options Options) update(o *Outcome) {
 		if !options.Live && !was.Unit.Observed {
 			o.Doubt = cmp.Or(o.Doubt, released(was, now))
 		}
+		if why := leavesBundle(was, o.Head); why != "" && o.Action < MayDelete {
+			o.Action, o.Why = MayDelete, why
+		}
 		if action, why := options.handover(was, o.Head); action > o.Action {
 			o.Action, o.Why = action, why
 		}

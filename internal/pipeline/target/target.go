@@ -39,6 +39,8 @@ type Unit struct {
 	// Dormant is true for files that a unit delivers on the other side and none on this
 	// one. They are in the repository, but reach no cluster.
 	Dormant bool
+	// Bundle names the Rancher Fleet bundle that holds a unit of the layout.
+	Bundle string
 	// InputsChanged is true for a removed unit whose files may have changed too.
 	InputsChanged bool
 	// Endangered, if set, says why the objects of a unit that remains may be deleted.
@@ -95,6 +97,8 @@ type Comparison struct {
 // the base is the state of one cluster.
 func Compare(head, base []*render.Unit, single bool) *Comparison {
 	c := &Comparison{Head: wrap(head), Base: wrap(base)}
+	findBundles(c.Head)
+	findBundles(c.Base)
 	c.findDormant()
 	if !single {
 		c.assign()

@@ -199,6 +199,9 @@ func (l limits) bound(gap render.Gap, hides hiding) render.Gap {
 		return gap
 	}
 	gap.Extent, gap.Holds = render.OnlyListed, lists.Filter(l.holds, l.mayMatter)
+	if slices.Contains(l.holds, kinds.Link{Kind: manifest.Secret.Kind}) {
+		gap.Holds = append(gap.Holds, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
+	}
 	if l.computesType {
 		gap.Holds = append(gap.Holds, render.AnyInHouseKind)
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -33,12 +34,15 @@ type folderBuild struct {
 	settings []string
 	// suppliers has an entry for each omitted part, nil if that cannot be supplied.
 	suppliers []supplier
+	// named has the files that each omitted part names.
+	named [][]string
 }
 
 // Plan plans the build of a folder.
 func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	plan := kustomize.Load(s.Tree, r.Graph.Store(), dir, options.Root)
 	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, settings: r.Recorded(render.InApproval)}
+	r.BuildsFrom(s, dir)
 	r.Read(s, plan.Inputs...)
 	r.Content |= plan.Content
 	r.Cyclic = plan.Cyclic
@@ -47,6 +51,12 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 		if o.Wrapped != nil {
 			r.Record(render.InCacheKey, fmt.Sprint(*o.Wrapped))
 		}
+		var named []string
+		if s.Label == "" {
+			named = r.Graph.NamedIn(o.Plugin, path.Dir(o.File))
+		}
+		r.OwnForPart(named)
+		b.named = append(b.named, named)
 		b.suppliers = append(b.suppliers, supplierOf(r, s, o, options))
 	}
 	remotePatches(r, plan)
@@ -58,6 +68,7 @@ func (b *folderBuild) run(out *render.Output) {
 	part := new(render.Output)
 	for i, o := range b.plan.Omitted {
 		if gap, missing := b.supply(o, b.suppliers[i]); missing {
+			gap.Named = b.named[i]
 			part.Gaps = append(part.Gaps, gap)
 		}
 	}
@@ -77,7 +88,7 @@ func (b *folderBuild) run(out *render.Output) {
 
 // supply gives the plan an omitted part, or returns the gap in its place.
 func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
-	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, Name: o.Name}
+	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, Name: o.Name, Remote: o.Base != nil || o.URL != ""}
 	if o.Missing {
 		gap.How = "commit that file, remove the entry, or name it with --unrelated if it makes no machines"
 	}
@@ -121,6 +132,7 @@ func (b *folderBuild) failure(err *manifest.Error, omitted []render.Gap) render.
 	switch {
 	case b.plan.Err == nil && len(b.plan.Omitted) > 0, b.plan.Remote:
 		gap.Cause = render.Unavailable // it may build together with what was omitted
+		gap.Remote = !slices.ContainsFunc(omitted, func(part render.Gap) bool { return !part.Remote })
 	case b.recipe.Definition() == nil && b.recipe.Graph.Store().File(b.source.Tree, err.File).Template:
 		gap.Cause = render.Unavailable // it may build after a templating step
 	}

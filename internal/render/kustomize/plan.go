@@ -74,6 +74,8 @@ type Omission struct {
 	URL   string
 	// Component is true if Base is an entry of components. It cannot be built by itself: see Mount.
 	Component bool
+	// Plugin is the configuration of a plugin.
+	Plugin string
 	// Wrapped, if set, bounds the output of a plugin.
 	Wrapped *Wrapped
 

@@ -16,28 +16,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// fleetBundle plans a Rancher Fleet bundle. Without a chart, its manifests are units of their
-// own, and only its options are unknown.
-func fleetBundle(r *render.Recipe, file string) {
-	g, dir := r.Graph, path.Dir(file)
-	config := g.Store().File(g.Tree, file).Document()
-	if strings.Contains(manifest.Canonical(config), `"chart":`) || g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
-		unrenderedBundle(r, file)
-		return
-	}
-	r.Immediate = true // the gap names inputs that may change while the bundle does not
-	r.Read(g.WorkTree(), file)
-	hasMachines := func(name string) bool {
-		return render.Configures(name) && g.Store().File(g.Tree, name).Content.Has(manifest.Clusters|manifest.Machines)
-	}
-	if slices.ContainsFunc(g.Tree.Files(dir), hasMachines) {
-		r.AddGap(render.Gap{
-			Cause: render.Latent, Extent: render.OnlyFields, Reason: "the options of Rancher Fleet are not applied", How: render.ReviewIt,
-			Digest: manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")),
-		})
-	}
-}
-
 // unrenderedBundle plans a helmfile, or a Rancher Fleet bundle with a chart.
 func unrenderedBundle(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
@@ -50,7 +28,14 @@ func unrenderedBundle(r *render.Recipe, file string) {
 		}
 	})
 	r.Consult(g.WorkTree(), files...)
-	gap := render.Gap{Reason: "Rancher Fleet bundles with charts and helmfiles are not supported", How: render.RenderIt, Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config)}
+	r.Own(dir, lists.Filter(namedByBundle(g, file), func(name string) bool { return !slices.Contains(files, name) }), nil)
+	gap := render.Gap{
+		Reason: "Rancher Fleet bundles with charts and helmfiles are not supported", How: render.RenderIt,
+		Name: config.Find("helm", "chart").Text(), Uses: kinds.Links(config),
+	}
+	if isFleetFile(file) {
+		gap.Uses = append(gap.Uses, clusterInputs(configuringTexts(g, files))...)
+	}
 	local := localChart(r, file, files)
 	if local == nil {
 		r.AddGap(gap)
@@ -67,11 +52,29 @@ func unrenderedBundle(r *render.Recipe, file string) {
 	})
 }
 
+// namedByBundle lists the files that the configuration names, wherever they are. The text is
+// searched, since a helmfile may be a template.
+func namedByBundle(g *render.Graph, file string) []string {
+	dir, configs := path.Dir(file), []string{file}
+	var named []string
+	switch {
+	case isFleetFile(file):
+		named = ignoreFiles(g, dir)
+	case !strings.HasPrefix(path.Base(file), "helmfile."):
+		configs = lists.Filter(g.Tree.Files(dir), discover.IsMarker) // a folder of helmfiles
+	}
+	for _, config := range configs {
+		text, _ := g.Tree.ReadFile(config) // the tool could not read it either
+		named = append(named, g.NamedIn(string(text), dir)...)
+	}
+	return named
+}
+
 // localChart is the chart of a Fleet bundle, if all targets get the same one and the files of the
 // bundle hold all of it.
 func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
 	g := r.Graph
-	if !strings.HasPrefix(path.Base(file), "fleet.") {
+	if !isFleetFile(file) {
 		return nil
 	}
 	config := g.Store().File(g.Tree, file).Document()

@@ -12,13 +12,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// definitions are the kinds of objects that define a unit which can be rendered.
+// definitions are the kinds of objects that define a unit with a planner of its own.
 var definitions = map[checks.GroupKind]render.Kind{
 	manifest.Kustomization:  flux.Kustomization,
 	manifest.HelmRelease:    flux.HelmRelease,
 	manifest.FluxInstance:   flux.Instance,
 	manifest.Application:    argocd.Application,
 	manifest.ApplicationSet: argocd.ApplicationSet,
+	manifest.GitRepo:        {Plan: gitRepo},
 }
 
 // layout has the planners of what discovery finds, except for charts.

@@ -17,6 +17,7 @@ var (
 	Application       = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
 	ApplicationSet    = checks.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
 	FluxInstance      = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
+	GitRepo           = checks.GroupKind{Group: "fleet.cattle.io", Kind: "GitRepo"}
 	ArtifactGenerator = checks.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
 	ConfigMap         = checks.GroupKind{Kind: "ConfigMap"}
 	Secret            = checks.GroupKind{Kind: "Secret"}
@@ -41,7 +42,7 @@ const ApprovalLabel = "rollout-pin.dev/approval"
 
 // unitKinds deliver other objects. Only the first five can be rendered.
 var unitKinds = []checks.GroupKind{
-	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance,
+	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, GitRepo,
 	{Group: "application.giantswarm.io", Kind: "App"},
 	{Group: "fleet.cattle.io", Kind: "HelmOp"},
 	{Group: "fluxcd.controlplane.io", Kind: "ResourceSet"},

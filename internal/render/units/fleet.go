@@ -1,0 +1,186 @@
+package units
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// How Rancher Fleet delivers is not modeled. This file makes gaps of everything that decides it.
+
+func isFleetFile(name string) bool {
+	return path.Base(name) == "fleet.yaml" || path.Base(name) == "fleet.yml"
+}
+
+// fleetBundle plans a Rancher Fleet bundle. Without a chart, its manifests are units of their
+// own, and only its options and overlays are unknown.
+func fleetBundle(r *render.Recipe, file string) {
+	g, dir := r.Graph, path.Dir(file)
+	config := g.Store().File(g.Tree, file).Document()
+	name := cmp.Or(config.Find("helm", "releaseName").Text(), config.Find("name").Text(), bundleName(g, dir))
+	r.Bundles = []render.Bundle{{Folder: dir, Name: name}}
+	if hasChart(g, file) {
+		r.Identify(name)
+		unrenderedBundle(r, file)
+		return
+	}
+	r.Immediate = true // the gap names inputs that may change while the bundle does not
+	r.Read(g.WorkTree(), file)
+	named, unread := ignoreFiles(g, dir), []string{}
+	for _, name := range lists.Filter(g.Tree.Files(dir), render.Configures) {
+		switch {
+		case revision.Within(name, path.Join(dir, "overlays")):
+			named = append(named, name)
+		case discover.IsManifest(name) && g.Store().File(g.Tree, name).Stats.Documents == 0:
+			unread = append(unread, name)
+		}
+	}
+	r.Own(dir, named, unread)
+	gap := render.Gap{
+		Cause: render.Latent, Extent: render.OnlyFields, OwnsFiles: true, Reason: "the options and overlays of Rancher Fleet are not applied", How: render.ReviewIt,
+		Digest: manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")),
+	}
+	if held := contentOf(g, dir); held.machines {
+		gap.Uses = clusterInputs([]string{manifest.Canonical(config)})
+		r.AddGap(gap)
+	} else if len(held.links) > 0 {
+		gap.Extent, gap.Holds = render.OnlyListed, held.links
+		r.AddGap(gap)
+	}
+}
+
+func hasChart(g *render.Graph, file string) bool {
+	config := g.Store().File(g.Tree, file).Document()
+	return strings.Contains(manifest.Canonical(config), `"chart":`) || g.Tree.IsFile(path.Join(path.Dir(file), discover.ChartFile))
+}
+
+// bundleName is the path from which Fleet names a bundle. Two folders that are compared each
+// stand for the repository.
+func bundleName(g *render.Graph, dir string) string {
+	name := dir
+	for _, root := range g.Roots {
+		if rest, inside := strings.CutPrefix(dir+"/", root+"/"); inside && g.Other == nil && len(rest) <= len(name) {
+			name = path.Clean(rest)
+		}
+	}
+	return name
+}
+
+// ignoreFiles lists the files that take others out of a bundle.
+func ignoreFiles(g *render.Graph, dir string) []string {
+	return lists.Filter(g.Tree.Files(dir), func(name string) bool { return path.Base(name) == ".fleetignore" })
+}
+
+// bundleContent is what the files below a folder deliver.
+type bundleContent struct {
+	// machines is true if that may be machine-related.
+	machines bool
+	// links are the objects that a pool or a unit may refer to.
+	links []kinds.Link
+}
+
+func contentOf(g *render.Graph, dir string) bundleContent {
+	var held bundleContent
+	for _, name := range lists.Filter(g.Tree.Files(dir), render.Configures) {
+		file := g.Manifests(name)
+		if file == nil {
+			continue
+		}
+		if file.Content.Has(manifest.Clusters | manifest.Machines) {
+			held.machines = true
+		}
+		for _, o := range file.Objects {
+			if manifest.IsUnit(o) || kinds.MachineRelated(o) {
+				held.machines = true
+			}
+			object := render.Object{Object: o}
+			held.links = append(held.links, object.Link())
+		}
+	}
+	return held
+}
+
+// readsCluster matches what takes values from a Fleet Cluster, or selects one.
+var readsCluster = regexp.MustCompile(`\.Cluster(Values|Labels|Annotations)|fleet\.clusterLabels|cluster(Selector|Group)`)
+
+// clusterInputs are the objects of Fleet that decide the values and targets of a bundle.
+func clusterInputs(texts []string) []kinds.Link {
+	if !slices.ContainsFunc(texts, readsCluster.MatchString) {
+		return nil
+	}
+	return []kinds.Link{{Group: manifest.GitRepo.Group, Kind: "Cluster"}, {Group: manifest.GitRepo.Group, Kind: "ClusterGroup"}}
+}
+
+// harmlessInGitRepo say when and with which rights Fleet reads and applies, and not what.
+var harmlessInGitRepo = []string{
+	"pollingInterval", "disablePolling", "forceSyncGeneration", "webhookSecret", "clientSecretName", "helmSecretName", "helmSecretNameForPaths",
+	"helmRepoURLRegex", "caBundle", "insecureSkipTLSVerify", "serviceAccount", "imageScanInterval", "imageScanCommit", "ociRegistrySecret",
+}
+
+// gitRepo plans a GitRepo of Fleet. Each of its paths is a gap of its own, so that an add-on can
+// come and go beside a cluster.
+func gitRepo(r *render.Recipe) {
+	g, def := r.Graph, r.Definition()
+	spec := def.Find("spec")
+	r.Immediate = true
+	r.RecordField(spec, harmlessInGitRepo...)
+	settings := def.Public(spec, slices.Concat(harmlessInGitRepo, []string{"paths", "bundles"})...)
+	entries := slices.Concat(spec.Find("paths").Items(), spec.Find("bundles").Items())
+	if len(entries) == 0 {
+		entries = []checks.Value{{}}
+	}
+	for _, entry := range entries {
+		name := cmp.Or(entry.Find("base").Text(), entry.Text(), ".")
+		gap := render.Gap{
+			Cause: render.Latent, Reason: "it is not known what Rancher Fleet then does with the bundles in " + name, How: render.ReviewIt,
+			Name: name, Digest: manifest.Hash(settings, manifest.Canonical(entry)),
+		}
+		folders := g.FoldersOf(spec.Find("repo").Text(), name)
+		held := bundleContent{machines: len(folders) == 0} // another repository may hold anything
+		for _, dir := range folders {
+			r.Bundles = append(r.Bundles, render.Bundle{Folder: dir, Name: bundleName(g, dir)})
+			inside := contentOf(g, dir)
+			held.machines = held.machines || inside.machines || mayInstallMachines(g, dir)
+			held.links = append(held.links, inside.links...)
+			if options := entry.Find("options").Text(); options != "" {
+				gap.OwnsFiles, gap.Named = true, append(gap.Named, path.Join(dir, options))
+			}
+		}
+		if held.machines {
+			gap.Uses = clusterInputs([]string{settings})
+		} else {
+			gap.Extent, gap.Holds = render.OnlyListed, held.links
+		}
+		r.OwnForPart(gap.Named)
+		r.Record(render.InCacheKey, fmt.Sprint(gap.Extent, gap.Holds))
+		r.AddGap(gap)
+	}
+}
+
+// mayInstallMachines reports whether a bundle below a folder has a chart that is not known to be an add-on.
+func mayInstallMachines(g *render.Graph, dir string) bool {
+	for _, file := range lists.Filter(g.Tree.Files(dir), isFleetFile) {
+		if !hasChart(g, file) {
+			continue
+		}
+		trial := g.NewRecipe(discover.Candidate{Kind: discover.Fleet, File: file})
+		unrenderedBundle(trial, file)
+		for _, gap := range trial.RunSteps().Gaps {
+			if gap.Extent != render.OnlyListed && !g.IsUnrelated(gap.Name, path.Dir(file)) {
+				return true
+			}
+		}
+	}
+	return false
+}
