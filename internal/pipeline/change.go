@@ -43,6 +43,8 @@ type Change struct {
 	// ones that discovery skips.
 	Files map[string]ChangedFile
 	Stats checks.ReadStats
+	// DeletionsUnchecked is true against a cluster if the unit of the input is not known.
+	DeletionsUnchecked bool
 
 	head, base *Side
 	// revisions is true if both sides are revisions of the same paths.
@@ -106,11 +108,16 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 		options.Stored = base.Plain
 	}
 	now, before := head.Selected(), base.Selected()
-	if head.Plain != nil && len(before) == 0 && !mode.Prune && !mode.ChangedOnly && !needsUnit(head.Plain) {
+	if options.Stored != nil {
+		now = head.Against(options.Stored)
+	}
+	c.DeletionsUnchecked = c.missesDeletions(now)
+	isPlain := head.Plain != nil && len(now) == 0
+	if isPlain && len(before) == 0 && !mode.Prune && !mode.ChangedOnly && !needsUnit(head.Plain) {
 		c.Scopes, c.Stats = []*Scope{{Desired: head.Plain, Base: options.Stored}}, head.Stats()
 		return c, nil
 	}
-	if head.Plain != nil {
+	if isPlain {
 		now = []*render.Unit{render.Plain(head.Plain.Every())}
 	}
 	if mode.Prune {

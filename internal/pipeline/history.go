@@ -42,7 +42,7 @@ func (h *History) Revisions(ctx context.Context, head, base Input, commit, paren
 	}
 	h.renderer.ForgetBuilds()
 	out := &Revisions{Head: new(Side), Base: new(Side), Files: map[string]ChangedFile{}}
-	return out, out.add(ctx, h.renderer, h.location.input(head, now), h.location.input(base, before), parent)
+	return out, out.add(ctx, h.renderer, withExistingReleases(h.location.input(head, now)), withExistingReleases(h.location.input(base, before)), parent)
 }
 
 // WorkTree renders the folder as it is on disk.

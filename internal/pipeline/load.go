@@ -35,8 +35,8 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 	if err != nil {
 		return nil, err
 	}
-	plain := &Side{Plain: streamed.Objects}
-	needsRendering := streamed.Unrendered
+	plain := &Side{Plain: streamed.Objects, markedPipes: streamed.markedPipes(named.streams)}
+	needsRendering := streamed.Unrendered || namesRelease(named.paths, in.Releases)
 	if in.Variables != nil && definesUnits(streamed.Objects) {
 		needsRendering = true
 	}
@@ -64,7 +64,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		if len(side.Graphs) == 0 {
 			piped.Graphs[0].Stats = streamed.Objects.Stats()
 		}
-		side.Graphs = append(side.Graphs, piped.Graphs...)
+		side.Graphs, side.markedPipes = append(side.Graphs, piped.Graphs...), plain.markedPipes
 	}
 	return side, side.Render(isSelected)
 }

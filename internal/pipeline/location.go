@@ -146,7 +146,7 @@ func (l *location) describe(in Input, t *revision.Tree) render.Input {
 		return around, name, ok
 	}
 	out := in.render(t)
-	out.Paths, out.Roots = l.paths(), l.roots(t)
+	out.Paths, out.Roots, out.Releases = l.paths(), l.roots(t), l.releases(in.Releases)
 	out.Selected = func(name string) bool {
 		_, rest, ok := below(name)
 		return ok && (in.Recursive || !strings.Contains(rest, "/") && (rest == "." || !t.IsDir(name)))

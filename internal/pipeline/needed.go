@@ -42,46 +42,17 @@ func (c *Change) needed() []*render.Unit {
 	if postponed := pending(units, func(u *target.Unit) bool { return u.Postponed() }); len(postponed) > 0 && c.mayReachOtherRepositories(units) {
 		return postponed
 	}
-	if parents := pending(units, holding(manifest.Definitions)); len(parents) > 0 && c.changesInputWithoutReader(units) {
-		if parents := c.withoutAddOns(parents); len(parents) > 0 {
-			return parents
-		}
-	}
-	if slices.ContainsFunc(c.outcomes, changesController) {
-		return c.withoutAddOns(pending(units, holding(render.AnyContent)))
-	}
 	// Whether a pin holds depends on the controller's release, which any unit may install.
 	if slices.ContainsFunc(c.outcomes, changesPinnedCluster) {
 		if rest := c.withoutAddOns(pending(units, func(*target.Unit) bool { return true })); len(rest) > 0 {
 			return rest
 		}
 	}
-	changes := lists.Filter(c.outcomes, mayConcernOthers)
-	if len(changes) == 0 {
-		return nil
-	}
-	// An update of a Cluster needs its class and its pools, but no other Cluster.
-	if shared := c.context(pending(units, holding(manifest.Machines)), changes); len(shared) > 0 {
-		return shared
-	}
-	if c.isolated(changes, units) {
-		return nil
-	}
-	classChanged := len(c.ClassEdits()) > 0
-	return c.context(pending(units, func(u *target.Unit) bool {
-		if u.Content != 0 {
-			return true
-		}
-		return classChanged && u.InScope()
-	}), changes)
+	return c.neededContext(units)
 }
 
 func pending(units []*target.Unit, wanted func(*target.Unit) bool) []*render.Unit {
 	return lists.Pick(units, func(u *target.Unit) (*render.Unit, bool) { return u.Unit, u.Pending && wanted(u) })
-}
-
-func holding(content manifest.Content) func(*target.Unit) bool {
-	return func(u *target.Unit) bool { return u.Content.Has(content) }
 }
 
 // changedInScope is also true for a unit whose other side is rendered: its objects would look deleted or new.
@@ -90,38 +61,6 @@ func changedInScope(u *target.Unit) bool {
 		return true
 	}
 	return u.InScope() && touched(u)
-}
-
-// mayConcernOthers reports whether an object changes that those of unchanged units may depend on.
-func mayConcernOthers(o *apply.Outcome) bool {
-	switch {
-	case !o.Changes():
-		return false
-	case manifest.ContentOf(o.GroupKind)&^manifest.Definitions != 0, manifest.IsNamespace(o.GroupKind), o.GroupKind == manifest.CRD:
-		return true
-	case kinds.IsHost(o.GroupKind), kinds.InProductGroup(o.GroupKind):
-		return true
-	}
-	return isWrapper(o)
-}
-
-// isolated reports whether the changes are updates of Clusters and of values that no other Cluster bears on.
-func (c *Change) isolated(changes []*apply.Outcome, units []*target.Unit) bool {
-	for _, o := range changes {
-		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
-		if !updatesCluster && manifest.ContentOf(o.GroupKind) != manifest.Values {
-			return false
-		}
-		if isWrapper(o) {
-			return false
-		}
-	}
-	if slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool { return o.Group == manifest.HyperShift }) {
-		return false
-	}
-	// In several homes, other Clusters of the same name decide what the environments are.
-	homes := lists.Distinct(lists.Pick(units, func(u *target.Unit) (string, bool) { return u.Home + u.Destination, u.Content.Has(manifest.Clusters) }))
-	return len(homes) < 2
 }
 
 // isWrapper reports whether an object embeds manifests, whose users may be in any unit.

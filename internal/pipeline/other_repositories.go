@@ -4,14 +4,10 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -37,31 +33,6 @@ func (c *Change) mayReachOtherRepositories(units []*target.Unit) bool {
 		}
 	}
 	return false
-}
-
-// changesInputWithoutReader reports whether values, a chart or a Flux source change that no known
-// Flux or Argo CD object reads. A remote chart may define the one that does.
-func (c *Change) changesInputWithoutReader(units []*target.Unit) bool {
-	delivered, inChart, sources := map[string]bool{}, map[string]bool{}, map[checks.Reference]bool{}
-	for _, u := range units {
-		for _, name := range lists.Filter(u.Inputs, c.fileChanged) {
-			delivered[name] = delivered[name] || u.Definition != nil
-			inChart[name] = inChart[name] || u.Kind == string(discover.Chart)
-		}
-		for _, ref := range u.Reads {
-			sources[ref] = true
-		}
-	}
-	for name, file := range c.Files {
-		switch {
-		case delivered[name], !render.MayRead(file.name):
-		case inChart[name], discover.IsManifest(name) && !file.Parsed():
-			return true
-		}
-	}
-	return slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool {
-		return o.Group == manifest.FluxSource && o.Changes() && !sources[o.Reference]
-	})
 }
 
 // selfContained reports whether a file is documentation, or holds only workloads and units. No
@@ -100,8 +71,7 @@ func onlyWorkloadsAndUnits(f *manifest.File, text []byte) bool {
 	for _, match := range apiVersions {
 		// Another repository may define a custom kind, as a Composition does.
 		group := checks.GroupOf(string(match[1]))
-		builtIn := !strings.Contains(group, ".") || strings.HasSuffix(group, ".k8s.io")
-		if !builtIn && !slices.ContainsFunc(plainUnits, func(gk checks.GroupKind) bool { return gk.Group == group }) {
+		if !isBuiltIn(group) && !isUnitGroup(group) {
 			return false
 		}
 	}

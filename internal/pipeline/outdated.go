@@ -100,7 +100,7 @@ func (s *Side) renderWith(was *target.Unit) (*render.Unit, error) {
 	isIt := func(u *render.Unit) bool { return u.ID == was.ID }
 	for _, g := range s.Graphs {
 		in := g.Input
-		in.Paths, in.Kustomization = nil, ""
+		in.Paths, in.Kustomization, in.Releases = nil, "", nil
 		in.Other = cmp.Or(in.Other, in.Tree) // a missing file then breaks the build
 		in.Objects = append(objectsReadBy(was), was.Definition.Object)
 		trial, err := g.Renderer.Graph(s.ctx, in)

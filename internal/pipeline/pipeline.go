@@ -27,6 +27,8 @@ type Input struct {
 	Secret    func(name, value string) bool
 	// Values are the values files of charts that no unit names.
 	Values []render.File
+	// Releases are the entries of the setting, with paths from the working directory.
+	Releases []render.Release
 	// Lookup is that of render.Input.
 	Lookup []render.File
 	// NoteURL is that of render.Input.
@@ -62,6 +64,8 @@ type Side struct {
 	// Extra are units that the caller made, parents first.
 	Extra []*render.Unit
 
+	// markedPipes are the pipes whose manifests may name their unit.
+	markedPipes []string
 	// ctx is that of the graphs, which render on demand.
 	ctx context.Context
 }

@@ -81,6 +81,7 @@ func (l *location) trees(ctx context.Context, ref string) (now, before *revision
 func (r *Revisions) add(ctx context.Context, renderer *render.Renderer, head, base render.Input, ref string) error {
 	changed := revision.Diff(base.Tree, head.Tree)
 	head.Other, base.Other, base.Prefix = base.Tree, head.Tree, ref+":"
+	matchReleases(&head, &base)
 	// The base comes first: its URLs decide which hosts the head may contact.
 	if err := cmp.Or(r.Base.add(ctx, renderer, base), r.Head.add(ctx, renderer, head)); err != nil {
 		return err

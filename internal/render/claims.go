@@ -40,6 +40,9 @@ func (c claims) around(file string) []*node {
 // Application is often applied by hand from inside a delivered folder, so only reading
 // its file counts.
 func (c claims) of(seed *node) []*node {
+	if seed.def.GroupKind() == manifest.Release {
+		return nil
+	}
 	file := seed.root.candidate.File
 	if readers := c.readers[file]; len(readers) > 0 || seed.def.Group() == manifest.Application.Group {
 		return readers

@@ -46,6 +46,9 @@ func (g *Graph) findLayout() {
 			g.layout = append(g.layout, g.planLayout(c)...)
 		}
 	}
+	if len(g.Releases) > 0 && g.Kustomization == "" {
+		g.layout = append(g.layout, g.declaredReleases())
+	}
 	if len(g.Objects) > 0 {
 		g.layout = append(g.layout, g.givenObjects())
 	}

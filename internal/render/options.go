@@ -91,6 +91,8 @@ type Input struct {
 	Secret    func(name, value string) bool
 	// Values are the values files for charts that no unit names.
 	Values []File
+	// Releases are the entries of the setting.
+	Releases []Release
 	// Lookup are dumps of the objects that Helm's `lookup` finds.
 	Lookup []File
 	// NoteURL, if set, is given the URL of each source before it is read. It is called

@@ -93,7 +93,7 @@ func (l *Loaded) complete() error {
 			return err
 		}
 	}
-	return nil
+	return l.checkReleases()
 }
 
 func (l *Loaded) check(setting, path, word string) error {

@@ -50,6 +50,8 @@ type Settings struct {
 	MachineKinds []string `json:"machineKinds,omitempty"`
 	// Lookup are files with the objects that answer Helm's lookup, relative to the settings.
 	Lookup []string `json:"lookup,omitempty"`
+	// Releases are the Helm releases that are installed by hand or by a script.
+	Releases []Release `json:"releases,omitempty"`
 	// Unrelated are globs of units and charts that make no machines.
 	Unrelated []string `json:"unrelated,omitempty"`
 	// Set are the values of placeholders such as ${NAME}, by name; SetFrom are files

@@ -46,6 +46,8 @@ type Check struct {
 	RequireComplete bool
 	// VerdictShown leaves the verdict out of SummaryLine.
 	VerdictShown bool
+	// deletionsUnchecked is true against a cluster if the unit of the input is not known.
+	deletionsUnchecked bool
 	// decided is set once every Cluster was.
 	decided bool
 }
@@ -67,7 +69,7 @@ func NewCheck(profile string, clusters []CheckedCluster, found checks.Result) *C
 func CheckOf(profile string, r *evaluate.Result) *Check {
 	d := &Check{Base: Base{Name: "check"}, Profile: profile, Changes: r.Changes, Notes: r.Notes, decided: true}
 	d.setVerdicts(&r.Verdicts)
-	d.Summary.Objects = r.Objects
+	d.Summary.Objects, d.deletionsUnchecked = r.Objects, r.DeletionsUnchecked
 	if f := r.Files; f != nil {
 		d.Files = &ChangedFiles{Changed: f.Changed, Unread: f.Unread, Excluded: f.Excluded}
 	}

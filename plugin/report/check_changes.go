@@ -43,6 +43,9 @@ func (d *Check) caveats() []string {
 	if list := d.disposed(evaluate.Excluded); len(list) > 0 {
 		parts = append(parts, count(len(list), "change")+" excluded")
 	}
+	if d.deletionsUnchecked {
+		parts = append(parts, "deletions were not checked")
+	}
 	return parts
 }
 

@@ -238,7 +238,7 @@ func NodePoolResources() []Resource {
 
 // CheckResources is everything that `check --base live` reads.
 func CheckResources() []Resource {
-	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource}, controllerResources, deliveryResources, inputResources)
+	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource}, controllerResources, deliveryResources, inputResources, prunedResources)
 }
 
 // deliveryResources show what the units of the input have delivered, and so what they prune.

@@ -57,7 +57,9 @@ type Result struct {
 	Files *FileCounts
 	// OnlyInBase are the pools that the input lacks, and that are assumed to stay.
 	OnlyInBase []*checks.Object
-	Notes      []string
+	// DeletionsUnchecked is that of the change.
+	DeletionsUnchecked bool
+	Notes              []string
 	// Objects counts the objects that were judged.
 	Objects int
 	Gate    GateResult
@@ -69,7 +71,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	result := &Result{Gaps: gaps}
+	result := &Result{Gaps: gaps, DeletionsUnchecked: change.DeletionsUnchecked}
 	digests := &unitDigests{change: change}
 	kapp := newKapp(change)
 	var scopes []*scope

@@ -31,6 +31,8 @@ type fileChange struct {
 	// stray names a pool or unit that the file changes, although no unit reads it, or the
 	// chart that does has no such change in its output.
 	stray string
+	// unguarded is true for values that no unit reads, where no unit is known to deliver machines.
+	unguarded bool
 	// undelivered is true if the file holds pools, and the units around it leave it out.
 	undelivered bool
 	// parsed is true if the file holds Kubernetes objects.
@@ -48,6 +50,8 @@ func (c fileChange) disposition() (Disposition, string) {
 		return Excluded, "it matches --ignore"
 	case c.stray != "":
 		return Unaccounted, "it changes " + c.stray + ", but no unit reads it"
+	case c.unguarded:
+		return Unaccounted, "no unit reads these values, and none is known to deliver machines, so a script may install a cluster with them"
 	case c.undelivered:
 		return NoEffect, "no unit delivers it"
 	case c.parsed:
@@ -62,6 +66,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 	readers, idle := fileReaders(change, gaps)
 	var out []Change
 	counts := new(FileCounts)
+	guard := newGuard(change, options)
 	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
 		file := change.Files[name]
 		if !file.Selected() {
@@ -74,15 +79,20 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 			c.undelivered = file.Content().Has(manifest.Clusters | manifest.Machines)
 		case c.reader == nil:
 			c.stray = strayObject(change, file, options)
+			c.unguarded = guard.misses(file)
 		case c.reader.disposition == Evaluated && file.IsChartData():
 			c.stray = notInOutput(change, name, options)
 		}
 		entry := Change{Type: File, Name: name, OfUnit: c.reader != nil && c.stray == ""}
 		entry.Disposition, entry.Reason = c.disposition()
-		if c.stray != "" {
+		how := "name it with --filename, leave it out with --ignore, or " + reviewIt
+		if c.stray == "" && c.unguarded {
+			how = DeclareRelease(name)
+		}
+		if c.stray != "" || c.unguarded {
 			entry.subject = &subject{Unit: gate.Unit{
 				Kind: "File", Name: name, Position: checks.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
-				Message: name + ": " + entry.Reason, How: "name it with --filename, leave it out with --ignore, or " + reviewIt,
+				Message: name + ": " + entry.Reason, How: how,
 			}}
 		}
 		out = append(out, entry)

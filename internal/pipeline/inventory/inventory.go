@@ -206,6 +206,10 @@ func (f *finder) storedObjects(u *render.Unit) int {
 // unseen makes an object of a name in an inventory.
 func (f *finder) unseen(ref checks.Reference) *checks.Object {
 	f.Unseen[ref] = true
+	return onlyName(ref)
+}
+
+func onlyName(ref checks.Reference) *checks.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.Set(root, []string{"apiVersion"}, manifest.String(path.Join(ref.Group, "v1")))
 	manifest.Set(root, []string{"kind"}, manifest.String(ref.Kind))

@@ -42,7 +42,7 @@ func findOwners(input []*render.Unit, cluster *checks.Snapshot) (*owners, error)
 		byInstance: map[string][]*owner{}, listing: map[checks.Reference][]*owner{},
 	}
 	for _, u := range input {
-		if u.Definition != nil && slices.Contains(Kinds, u.Definition.GroupKind()) {
+		if IsOwner(u) {
 			o := all.define(u.Definition.Object)
 			o.rendered = append(o.rendered, u)
 		}
@@ -85,6 +85,10 @@ func (all *owners) define(definition *checks.Object) *owner {
 	if o.GroupKind == manifest.HelmRelease {
 		name, namespace := flux.ReleaseName(definition)
 		key := release{name, namespace}
+		all.byRelease[key] = append(all.byRelease[key], o)
+	}
+	if o.GroupKind == manifest.Release {
+		key := release{o.Name, o.Namespace}
 		all.byRelease[key] = append(all.byRelease[key], o)
 	}
 	return o

@@ -122,7 +122,9 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 			} else if url != "" && !t.IsDir(path.Join(path.Dir(name), "charts")) {
 				c.remote, c.content = true, render.AnyContent
 			}
-			g.NoteURL(url)
+			if t != g.Other { // a base does not vouch for a chart of the change
+				g.NoteURL(url)
+			}
 		}
 	}
 	c.Digest, c.exact = manifest.Hash(digest...), manifest.Hash(exact...)

@@ -33,7 +33,9 @@ func published(r *render.Recipe, url, name, version string) *Chart {
 	r.Record(render.InDigest, url)
 	r.Names = append(r.Names, cmp.Or(name, path.Base(url)))
 	r.Content, r.Remote = render.AnyContent, true
-	g.NoteURL(url)
+	if entry, ok := r.Release(); !ok || entry.State != render.Adopted { // a change must not bring its own host
+		g.NoteURL(url)
+	}
 	return fromArchive(g, manifest.Hash(url, name, version), func() ([]byte, error) {
 		return download(g, "its chart is remote", url, name, version)
 	})

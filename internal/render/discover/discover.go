@@ -33,6 +33,8 @@ const (
 	Template Kind = "Template"
 	// Values is a YAML mapping without a kind. It is no unit, but may configure a chart.
 	Values Kind = "Values"
+	// Settings are those of this program, which may declare releases. Discovery does not find them.
+	Settings Kind = "Settings"
 	// Link is a symbolic link that leads out of the input.
 	Link Kind = "Link"
 )

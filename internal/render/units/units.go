@@ -20,6 +20,7 @@ var definitions = map[checks.GroupKind]render.Kind{
 	manifest.Application:    argocd.Application,
 	manifest.ApplicationSet: argocd.ApplicationSet,
 	manifest.GitRepo:        {Plan: gitRepo},
+	manifest.Release:        {Plan: declaredRelease},
 }
 
 // layout has the planners of what discovery finds, except for charts.

@@ -30,6 +30,9 @@ var (
 	NodePool          = checks.GroupKind{Group: HyperShift, Kind: "NodePool"}
 )
 
+// Release is the kind that stands for an entry of the setting releases. No file holds one.
+var Release = checks.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"}
+
 // API groups.
 const (
 	ClusterAPI = kinds.ClusterAPI
@@ -53,7 +56,7 @@ var unitKinds = []checks.GroupKind{
 
 // DefinesUnit reports whether objects of the kind deliver other objects.
 func DefinesUnit(gk checks.GroupKind) bool {
-	return slices.Contains(unitKinds, gk) || IsWrapper(gk)
+	return slices.Contains(unitKinds, gk) || IsWrapper(gk) || gk == Release
 }
 
 // IsUnit reports whether an object is a unit. A wrapper is one only around objects of

@@ -136,7 +136,7 @@ func (o *Options) compare(ctx context.Context, files source.Options) (*pipeline.
 		return nil, err
 	}
 	if o.Approvals.Desired = now.Approvals(); mode.Live {
-		live, err := o.LoadLive(ctx, &o.InputOptions, now.Snapshot(), now.Selected())
+		live, err := o.LoadLive(ctx, &o.InputOptions, now.Snapshot(), now.Against)
 		if err != nil {
 			return nil, err
 		}
@@ -158,6 +158,9 @@ func (o *Options) Inputs(ctx context.Context, files source.Options) (head, base 
 	if head.Lookup, err = o.LookupAt(ctx, ""); err != nil {
 		return head, base, err
 	}
+	if head.Releases, err = o.ReleasesAt(ctx, ""); err != nil {
+		return head, base, err
+	}
 	if o.Kind() != cli.BaseRef {
 		files.Filenames, files.Kustomize = o.Bases, ""
 		// The units around such a base are those of the input, with the change in them.
@@ -168,6 +171,9 @@ func (o *Options) Inputs(ctx context.Context, files source.Options) (head, base 
 	_, base = files.Pipeline()
 	base.NoteURL = o.Repository.NoteBaseURL
 	if base.Lookup, err = o.LookupAt(ctx, o.Ref); err != nil {
+		return head, base, err
+	}
+	if base.Releases, err = o.baseReleases(ctx); err != nil {
 		return head, base, err
 	}
 	base.Values, err = o.Repository.valuesAt(ctx, o.Ref)

@@ -36,7 +36,7 @@ func (o *Options) reportUnits(doc *report.Check, change *pipeline.Change) {
 		if entry.Changed && !entry.Rendered && !slices.ContainsFunc(own, evaluate.Gap.Blocks) {
 			entry.Skipped = true // it cannot reach a machine
 		}
-		return entry, u.InScope() && u.Name != "" && (!u.Idle || len(own) > 0) && (!change.ChangedOnly || entry.Changed)
+		return entry, u.InScope() && u.Name != "" && u.Kind != string(discover.Settings) && (!u.Idle || len(own) > 0) && (!change.ChangedOnly || entry.Changed)
 	})
 	// The manifests of one folder are one unit.
 	doc.Units = lists.Map(lists.Groups(units, func(u report.Unit) report.Unit {

@@ -104,7 +104,7 @@ func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Op
 		}
 	case BaseLive:
 		var live LiveState
-		live, err = o.LoadLive(ctx, in, desired, nil)
+		live, err = o.LoadLive(ctx, in, desired, func(*checks.Snapshot) []*render.Unit { return nil })
 		b.Snapshot = live.Snapshot
 	}
 	return b, err
@@ -135,7 +135,7 @@ func (o *BaseOptions) FindRevision(ctx context.Context, in *InputOptions) (err e
 }
 
 // LoadLive reads the base from the cluster. If no flag asked for that, its error names the alternatives.
-func (o *BaseOptions) LoadLive(ctx context.Context, in *InputOptions, desired *checks.Snapshot, units []*render.Unit) (LiveState, error) {
+func (o *BaseOptions) LoadLive(ctx context.Context, in *InputOptions, desired *checks.Snapshot, units Units) (LiveState, error) {
 	s, err := in.liveState(ctx, desired, units)
 	if err == nil || len(o.Bases) > 0 {
 		return s, err

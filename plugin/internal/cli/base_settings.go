@@ -50,6 +50,19 @@ func (sh *Shared) InputSettingsAt(ctx context.Context, ref string) (*config.Load
 	return current, nil
 }
 
+// NamesSettings reports whether --config is given.
+func (sh *Shared) NamesSettings() bool { return sh.settingsFile != "" }
+
+// SettingsIn is the settings file in a folder, "" if it has none.
+func SettingsIn(dir string) string {
+	for _, base := range settingsNames {
+		if name := filepath.Join(dir, base); IsRegularFile(name) {
+			return name
+		}
+	}
+	return ""
+}
+
 // findSettings starts the search over: the change may have added, moved or deleted the file.
 func (sh *Shared) findSettings(ctx context.Context, ref, root string) (*config.Loaded, error) {
 	for dir := "."; ; dir = filepath.Join(dir, "..") {

@@ -21,12 +21,15 @@ type LiveState struct {
 	Missing []checks.Problem
 }
 
+// Units lists the units of an input, given what is read of the cluster so far, which may be nil.
+type Units func(cluster *checks.Snapshot) []*render.Unit
+
 // liveState is LiveBase with what the Flux and Argo CD units of the input have delivered and no
 // longer do, and with the definitions that show that.
-func (o *InputOptions) liveState(ctx context.Context, desired *checks.Snapshot, units []*render.Unit) (LiveState, error) {
+func (o *InputOptions) liveState(ctx context.Context, desired *checks.Snapshot, units Units) (LiveState, error) {
 	var delivered deliveries
 	var err error
-	if listings := inventoryListings(desired, units); len(listings) > 0 {
+	if listings := inventoryListings(desired, units(nil)); len(listings) > 0 {
 		if delivered, err = o.readDeliveries(ctx, listings, desired, units); err != nil {
 			return LiveState{}, err
 		}
@@ -50,7 +53,7 @@ type deliveries struct {
 	missing              []checks.Problem
 }
 
-func (o *InputOptions) readDeliveries(ctx context.Context, listings []source.Listing, desired *checks.Snapshot, units []*render.Unit) (deliveries, error) {
+func (o *InputOptions) readDeliveries(ctx context.Context, listings []source.Listing, desired *checks.Snapshot, units Units) (deliveries, error) {
 	c, err := OpenCluster(o.Config)
 	if err != nil {
 		return deliveries{}, err
@@ -60,7 +63,7 @@ func (o *InputOptions) readDeliveries(ctx context.Context, listings []source.Lis
 		return deliveries{}, err
 	}
 	listed := reading.Snapshot()
-	found, err := inventory.Find(units, listed, false)
+	found, err := inventory.Find(units(listed), listed, false)
 	if err != nil {
 		return deliveries{}, err
 	}
@@ -93,7 +96,7 @@ func inventoryListings(desired *checks.Snapshot, units []*render.Unit) []source.
 	var groups []string
 	namespaces := lists.Map(desired.All(), func(o *checks.Object) string { return o.Namespace })
 	for _, u := range units {
-		if u.Definition == nil || !slices.Contains(inventory.Kinds, u.Definition.GroupKind()) {
+		if !inventory.IsOwner(u) {
 			continue
 		}
 		groups = append(groups, u.Definition.Group())

@@ -14,6 +14,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/check"
@@ -167,6 +169,12 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	if o.setup.WithoutPins != "" {
 		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.WithoutPins+", which does not support worker version pins, so the profile released applies.")
 	}
+	o.setup.GuardsNothing = out.guardsNothing()
+	if o.setup.GuardsNothing && len(out.unreadValues) > 0 {
+		o.setup.ValuesFile = likelyValues(out.unreadValues)
+		out.Notes = append(out.Notes, "No unit reads "+lists.Few(out.unreadValues, fewPools)+", so an edit of such a file fails the gate. For "+
+			o.setup.ValuesFile+": "+evaluate.DeclareRelease(o.setup.ValuesFile)+".")
+	}
 	if note != "" {
 		out.Notes = append(out.Notes, note)
 	}
@@ -180,6 +188,11 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		return o.JSON(out)
 	}
 	return out.Print(o.Out, o.output == "wide")
+}
+
+// likelyValues picks the file to show in an entry of releases.
+func likelyValues(names []string) string {
+	return names[max(0, slices.IndexFunc(names, func(name string) bool { return strings.Contains(filepath.Base(name), "values") }))]
 }
 
 func (o *setupOptions) finish(ctx context.Context, out *Report) error {

@@ -62,6 +62,9 @@ type Setup struct {
 	Proposals                          []Proposal
 	// WithoutPins is the installed release of Cluster API, if it holds no pins.
 	WithoutPins string
+	// GuardsNothing is true if no pool was found. ValuesFile is then one that no unit reads, if there is any.
+	GuardsNothing bool
+	ValuesFile    string
 }
 
 // File is a file of the setup. Its path starts at the root of the repository.
@@ -162,7 +165,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	}
 	switch s.CI {
 	case GitHub:
-		steps = append(steps, "Commit the files, and make the job rollouts a required check of the default branch.")
+		steps = append(steps, s.lastStep("make the job rollouts a required check of the default branch"))
 	case GitLab:
 		if newJob {
 			steps = append(steps, pipeline.note())
@@ -170,9 +173,16 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 		if text, _ := root.ReadFile(gitlabPipeline); !strings.Contains(string(text), gitlabJob) {
 			steps = append(steps, "Add `- local: "+gitlabJob+"` to the list `include` in "+gitlabPipeline+".")
 		}
-		steps = append(steps, "Commit the files, and switch on \"Pipelines must succeed\" for merge requests.")
+		steps = append(steps, s.lastStep("switch on \"Pipelines must succeed\" for merge requests"))
 	}
 	return steps
+}
+
+func (s Setup) lastStep(enforce string) string {
+	if s.GuardsNothing {
+		return "The job guards no pool yet. Do not rely on it until init finds your pools."
+	}
+	return "Commit the files, and " + enforce + "."
 }
 
 func (s Setup) settings() string {
@@ -187,6 +197,18 @@ fetch: true
 `)
 	if s.WithoutPins != "" {
 		fmt.Fprintf(&b, "\n# Cluster API %s does not support worker version pins. Remove this when you install a release that does.\nprofile: released\n", s.WithoutPins)
+	}
+	if s.ValuesFile != "" {
+		fmt.Fprintf(&b, `
+# Helm releases that are installed by hand or by a script. Fill in an entry for each cluster.
+# releases:
+# - name: NAME
+#   namespace: NAMESPACE
+#   repository: URL
+#   chart: CHART
+#   version: VERSION
+#   values: [%q]
+`, s.ValuesFile)
 	}
 	writeList(&b, "fetchAllow", s.FetchAllow)
 	writeList(&b, "ignorePaths", s.IgnorePaths)

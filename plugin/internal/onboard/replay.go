@@ -166,6 +166,9 @@ func (r *replayer) input(ctx context.Context, ref string, hosts *sync.Map) (in p
 		c.Repository.NoteBaseURL(url)
 		hosts.Store(fetch.Host(url), true)
 	}
+	if in.Releases, err = c.ReleasesAt(ctx, ""); err != nil {
+		return in, err
+	}
 	in.Lookup, err = c.LookupAt(ctx, ref)
 	return in, err
 }

@@ -25,6 +25,9 @@ type Survey struct {
 	// the clusters of EKS Anywhere or Rancher.
 	OtherKinds []KindCount  `json:"otherKinds"`
 	Unreadable []Unreadable `json:"unreadable"`
+
+	// unreadValues are the values files that no unit reads.
+	unreadValues []string
 }
 
 // KindCount is the number of objects of a kind.
@@ -76,6 +79,7 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 	installed := map[string]*checks.Builder{}
 	units := target.Compare(side.Selected(), nil, false).Head
 	rendered := lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit })
+	s.unreadValues = lists.Map(side.UnreadValues(), mask)
 	s.OtherKinds = countOtherKinds(units, machineKinds, mask)
 	for _, u := range units {
 		for _, o := range u.Objects {
@@ -194,6 +198,9 @@ func (s Survey) Pools() int {
 	}
 	return n
 }
+
+// guardsNothing reports whether no unit is known to deliver anything that the gate guards.
+func (s Survey) guardsNothing() bool { return len(s.ManagementClusters)+len(s.OtherKinds) == 0 }
 
 // withoutPins names a release of Cluster API that holds no worker version pin, if every
 // management cluster with a topology installs such a one. It is "" otherwise.

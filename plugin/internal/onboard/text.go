@@ -71,6 +71,8 @@ func (p *printer) found(r *Report) {
 		p.otherKinds(r.OtherKinds)
 	case len(r.Unreadable) > 0:
 		p.line(noPools + " in what could be read. They may be in the units below.")
+	case len(r.unreadValues) > 0:
+		p.line(noPools + ", but values files that no unit reads.")
 	case slices.ContainsFunc(r.Commits, func(c Commit) bool { return c.Result != Passes }):
 		p.line(noPools + " in the work tree.")
 	default:

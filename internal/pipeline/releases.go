@@ -1,0 +1,69 @@
+package pipeline
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// releases lists the entries that have a values file in the location, with the paths of its tree.
+func (l *location) releases(entries []render.Release) []render.Release {
+	inside := func(name string) bool { return name != ".." && !strings.HasPrefix(name, "../") }
+	var out []render.Release
+	for _, entry := range entries {
+		entry = entry.WithPaths(func(name string) string {
+			abs, _ := realPath(name) // the working directory has been found before
+			return relative(l.top, abs)
+		})
+		if slices.ContainsFunc(entry.Values, inside) {
+			out = append(out, entry)
+		}
+	}
+	return out
+}
+
+// namesRelease reports whether a file of an entry is among the paths, or below one.
+func namesRelease(paths []string, entries []render.Release) bool {
+	for _, name := range paths {
+		dir, _ := realPath(name) // it was just read
+		for _, file := range lists.Concat(entries, render.Release.Files) {
+			if abs, err := realPath(file); err == nil && revision.Within(filepath.ToSlash(abs), filepath.ToSlash(dir)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// matchReleases gives each side the entries that only the other has, so that neither adding nor
+// removing an entry hides a change.
+func matchReleases(head, base *render.Input) {
+	now, before := head.Releases, base.Releases
+	declared := lists.Concat(before, func(entry render.Release) []string { return entry.Values })
+	for _, entry := range now {
+		// A new release may share files with the others.
+		existed := slices.ContainsFunc(entry.Values, func(name string) bool { return base.Tree.IsFile(name) && !slices.Contains(declared, name) })
+		if existed && !slices.ContainsFunc(before, entry.Is) {
+			entry.State = render.Adopted
+			entry.Values = lists.Filter(entry.Values, func(name string) bool { return base.Tree.IsFile(name) || !head.Tree.IsFile(name) })
+			base.Releases = append(slices.Clip(base.Releases), entry)
+		}
+	}
+	for _, entry := range before {
+		if !slices.ContainsFunc(now, entry.Is) {
+			entry.State = render.Removed
+			head.Releases = append(slices.Clip(head.Releases), entry)
+		}
+	}
+}
+
+// withExistingReleases is for a replay, whose entries are those of the work tree: a release
+// exists in the commits that have its values.
+func withExistingReleases(in render.Input) render.Input {
+	in.Releases = lists.Filter(in.Releases, func(entry render.Release) bool { return slices.ContainsFunc(entry.Values, in.Tree.IsFile) })
+	return in
+}

@@ -1,0 +1,100 @@
+package render
+
+import (
+	"fmt"
+	"path"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Release is an entry of the setting releases.
+type Release struct {
+	// Position is that of the entry in the settings.
+	checks.Position
+	Name, Namespace string
+	// Chart is a path if Repository is empty.
+	Chart, Repository, Version string
+	Values                     []string
+	State                      ReleaseState
+}
+
+// ReleaseState says which side's settings have an entry.
+type ReleaseState int
+
+// The states.
+const (
+	// Declared is an entry of the side's own settings.
+	Declared ReleaseState = iota
+	// Adopted is an entry that the change adds, in a base that has its values.
+	Adopted
+	// Removed is an entry that the change removes.
+	Removed
+)
+
+// Is reports whether two entries are for the same release.
+func (r Release) Is(other Release) bool {
+	return r.Name == other.Name && r.Namespace == other.Namespace
+}
+
+// Files lists the values files, and the chart if that is a path.
+func (r Release) Files() []string {
+	if r.Repository != "" {
+		return r.Values
+	}
+	return append([]string{r.Chart}, r.Values...)
+}
+
+// WithPaths returns the entry with other names for its files.
+func (r Release) WithPaths(rename func(string) string) Release {
+	r.File, r.Values = rename(r.File), lists.Map(r.Values, rename)
+	if r.Repository == "" {
+		r.Chart = rename(r.Chart)
+	}
+	return r
+}
+
+// Release returns the entry that the unit stands for. It is not ok for any other unit.
+func (r *Recipe) Release() (entry Release, ok bool) {
+	for _, entry := range r.Graph.Releases {
+		if entry.Name == r.node.id.Name && entry.Namespace == r.node.id.Namespace {
+			return entry, r.node.root.candidate.Kind == discover.Settings && r.node.seed == r.node
+		}
+	}
+	return Release{}, false
+}
+
+// declaredReleases makes a unit of the settings, whose objects define the releases.
+func (g *Graph) declaredReleases() *node {
+	r := g.NewRecipe(discover.Candidate{Kind: discover.Settings, File: g.Releases[0].File})
+	r.Immediate, r.Content = true, manifest.Definitions
+	r.Record(InCacheKey, fmt.Sprint(g.Releases))
+	for _, entry := range g.Releases {
+		definition := entry.definition()
+		r.Record(InDigest, manifest.Canonical(definition.Value))
+		r.AddStep(func(out *Output) { out.Add([]*checks.Object{definition}) })
+	}
+	r.Seal()
+	return r.node
+}
+
+func (r Release) definition() *checks.Object {
+	root := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
+	spec := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
+	manifest.Set(spec, []string{"chart"}, manifest.String(path.Base(r.Chart)))
+	manifest.Set(root, []string{"apiVersion"}, manifest.String(manifest.Release.Group+"/v1"))
+	manifest.Set(root, []string{"kind"}, manifest.String(manifest.Release.Kind))
+	manifest.Set(root, []string{"metadata", "name"}, manifest.String(r.Name))
+	manifest.Set(root, []string{"metadata", "namespace"}, manifest.String(r.Namespace))
+	manifest.Set(root, []string{"spec"}, spec)
+	return checks.NewObject(root, checks.Origin{File: r.File})
+}
+
+// IsDeclared reports whether the unit is an entry of the setting releases, or defined by one.
+func (u *Unit) IsDeclared() bool {
+	return u.node != nil && u.node.root.candidate.Kind == discover.Settings
+}
