@@ -249,8 +249,7 @@ func renderedUnits(change *pipeline.Change) []string {
 func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
 	const (
 		nothing   = ""
-		templates = "template"
-		related   = "template cluster values"
+		noCluster = "template values workload"
 		all       = "template cluster values workload"
 	)
 	delivered := func(name, objects string) string {
@@ -272,24 +271,25 @@ func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
 	}{
 		"a workload needs nothing":                   {web, addReplica, nothing},
 		"a comment needs nothing":                    {workers + "# our fleet", editReadme, nothing},
-		"a new controller needs nothing":             {web, [2]string{web, deployed}, nothing},
-		"an updated Cluster needs no other Cluster":  {classCluster, editVersion, templates},
-		"a ConfigMap needs no Cluster":               {configMap("banner"), editBanner, templates},
-		"a new Cluster needs the other Clusters":     {web, [2]string{web, classCluster}, related},
-		"so does a Cluster beside a NodePool":        {classCluster + of(manifest.HyperShift, "NodePool"), editVersion, related},
-		"so does a Cluster with several homes":       {classCluster + kustomized("staging", pipelinetest.Object(manifest.Cluster, "name: staging", "")), editVersion, related + " staging"},
-		"so does a pool":                             {workers, addReplica, related},
-		"so does a Namespace":                        {of("", "Namespace"), addReplica, related},
-		"so does a CRD":                              {of(manifest.CRD.Group, manifest.CRD.Kind), [2]string{"name: a}", "name: b}"}, related},
-		"so does a host":                             {of("metal3.io", "BareMetalHost"), addReplica, related},
-		"so does a kind in the group of a product":   {of("k0rdent.mirantis.com", "Credential"), addReplica, related},
-		"so does a ConfigMap that embeds a pool":     {strings.Replace(configMap("a"), "{text: hello}", embedded, 1), addReplica, related},
-		"so does a new object that embeds a pool":    {web, [2]string{web, wrapper}, related},
-		"so does the removal of such an object":      {wrapper, [2]string{wrapper, web}, related},
-		"so does an updated controller":              {deployed, editVersion, related},
+		"so does a new controller":                   {web, [2]string{web, deployed}, all},
+		"an updated Cluster needs no other Cluster":  {classCluster, editVersion, noCluster},
+		"a ConfigMap takes the full run":             {configMap("banner"), editBanner, all},
+		"a new Cluster needs the other Clusters":     {web, [2]string{web, classCluster}, all},
+		"so does a Cluster beside a NodePool":        {classCluster + of(manifest.HyperShift, "NodePool"), editVersion, all},
+		"so does a Cluster with several homes":       {classCluster + kustomized("staging", pipelinetest.Object(manifest.Cluster, "name: staging", "")), editVersion, all + " staging"},
+		"so does a pool":                             {workers, addReplica, all},
+		"so does a Namespace":                        {of("", "Namespace"), addReplica, all},
+		"so does a CRD":                              {of(manifest.CRD.Group, manifest.CRD.Kind), [2]string{"name: a}", "name: b}"}, all},
+		"so does a host":                             {of("metal3.io", "BareMetalHost"), addReplica, all},
+		"so does a kind in the group of a product":   {of("k0rdent.mirantis.com", "Credential"), addReplica, all},
+		"so does a ConfigMap that embeds a pool":     {strings.Replace(configMap("a"), "{text: hello}", embedded, 1), addReplica, all},
+		"so does a new object that embeds a pool":    {web, [2]string{web, wrapper}, all},
+		"so does the removal of such an object":      {wrapper, [2]string{wrapper, web}, all},
+		"so does an updated controller":              {deployed, editVersion, all},
 		"a ClusterClass needs every unit":            {class, [2]string{"name: small", "name: large"}, all},
 		"a pin needs any unit that has a controller": {strings.Replace(classCluster, "replicas: 1", "replicas: 1, version: v1.32.0", 1), addReplica, all},
-		"but not an unchanged pin":                   {configMap("banner") + strings.Replace(classCluster, "replicas: 1", "version: v1.32.0", 1), editBanner, templates},
+		"so does a custom kind":                      {of("example.com", "Widget"), addReplica, all},
+		"so does a ConfigMap beside a pin":           {configMap("banner") + strings.Replace(classCluster, "replicas: 1", "version: v1.32.0", 1), editBanner, all},
 	} {
 		t.Run(name, func(t *testing.T) {
 			before := delivered("edited", tc.objects)

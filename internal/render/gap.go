@@ -26,8 +26,10 @@ type Gap struct {
 	Owned string
 	// Named are the files of the revision that this part alone names.
 	Named []string
-	// Remote is true if the part is a download. OwnsFiles is true if it owns files although it is Latent.
-	Remote, OwnsFiles bool
+	// SelfContained is true for a part that reads only what it is given, such as a download.
+	SelfContained bool
+	// OwnsFiles is true for a part that owns files although it is Latent.
+	OwnsFiles bool
 	// Excluded is true if --ignore or --unrelated names the part, whatever its cause and extent.
 	Excluded bool
 	// Holds is the list of OnlyListed: ConfigMaps, Secrets and Namespaces that a pool may refer
@@ -120,7 +122,7 @@ func UnavailableGap(err error) Gap {
 	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
 		how = "allow the host with --fetch-allow"
 	}
-	return Gap{Reason: remote.Error(), Name: remote.Name, Err: remote.Err, Remote: true, How: how + ", or name it with --unrelated if it makes no machines"}
+	return Gap{Reason: remote.Error(), Name: remote.Name, Err: remote.Err, SelfContained: true, How: how + ", or name it with --unrelated if it makes no machines"}
 }
 
 // Malformed reports an object that no rule can look into, so that its content would pass unseen.

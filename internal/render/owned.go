@@ -213,8 +213,8 @@ func (g *Graph) users() *fileUsers {
 // ownedBy lists the files that a gap depends on, beside the inputs of its unit.
 func (g *Graph) ownedBy(n *node, gap Gap) []string {
 	files := slices.Concat(gap.Named, n.owned.named)
-	if gap.Remote {
-		return lists.Set(files) // a download reads no file that it is not given
+	if gap.SelfContained {
+		return lists.Set(files)
 	}
 	for _, name := range lists.Concat(n.owned.around, g.Tree.Files) {
 		used := g.users().read[name] || g.users().named[name]

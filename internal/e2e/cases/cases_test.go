@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,11 +78,26 @@ func runCase(t *testing.T, dir string, c testCase) error {
 		if err == nil {
 			err = r.judge(a)
 		}
+		if err == nil && c.Git {
+			err = agreesWithChangedOnly(request{fresh, r.Args, stdin}, a)
+		}
 		if err != nil {
 			return fmt.Errorf("run %d, %s: %w", i+1, strings.Join(r.Args, " "), err)
 		}
 	}
 	return nil
+}
+
+// agreesWithChangedOnly repeats a full comparison of revisions with the shortcut.
+func agreesWithChangedOnly(full request, want answer) error {
+	if full.Args[0] != "check" || !slices.Contains(full.Args, "--base-ref") || slices.Contains(full.Args, "--changed-only") {
+		return nil
+	}
+	got, err := pool.run(request{full.Dir, append(slices.Clone(full.Args), "--changed-only"), full.Stdin})
+	if err == nil && got.Code != want.Code {
+		return fmt.Errorf("exit code %d with --changed-only, and %d without: %.600s", got.Code, want.Code, got.Stdout)
+	}
+	return err
 }
 
 // readPending reads the cases whose feature is not there yet, with the reason:

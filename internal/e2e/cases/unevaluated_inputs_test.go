@@ -75,7 +75,7 @@ func TestUnevaluatedInputIsRemovedOrMoved(t *testing.T) {
 			assertGate(t, before, edited, false)
 			assertGate(t, before, before.without(file), false)
 			assertGate(t, before, edited.moved(folder, "other"), false)
-			assertGate(t, before, before.moved(folder, "other"), true)
+			assertGate(t, before, before.moved(folder, "other"), folder != "bundle") // its release is named after it
 		})
 	}
 }
