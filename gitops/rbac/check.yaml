@@ -180,3 +180,20 @@ rules:
   - externalsecrets
   verbs:
   - get
+- apiGroups:
+  - cluster.x-k8s.io
+  resources:
+  - clusters
+  - machinedeployments
+  - machinepools
+  - machinesets
+  - machines
+  verbs:
+  - get
+- apiGroups:
+  - hypershift.openshift.io
+  resources:
+  - nodepools
+  - hostedclusters
+  verbs:
+  - get

@@ -38,8 +38,9 @@ func (c *Change) neededContext(units []*target.Unit) []*render.Unit {
 	return c.context(pending(units, full), changes)
 }
 
-// readsEveryFile reports whether each changed file is documentation, or the input of a rendered
-// unit. Any other may belong to a unit that turns out not to render, or that a remote chart defines.
+// readsEveryFile reports whether each changed file is documentation, the input of a unit, or a
+// workload outside of all units. Any other may belong to a unit that turns out not to render,
+// or that a remote chart defines.
 func (c *Change) readsEveryFile(units []*target.Unit) bool {
 	read := map[string]bool{}
 	for _, u := range units {
@@ -51,8 +52,12 @@ func (c *Change) readsEveryFile(units []*target.Unit) bool {
 		}
 	}
 	for name, file := range c.Files {
-		isDocumentation := !render.MayRead(file.name) && !file.Parsed()
-		if !isDocumentation && (!read[name] || file.hasCustomKinds()) {
+		mayOwn := func(u *target.Unit) bool { return u.Pending && u.MayOwn(file.name) }
+		switch {
+		case !render.MayRead(file.name) && !file.Parsed():
+		case read[name] && !file.hasCustomKinds():
+		case !read[name] && file.selfContained() && !slices.ContainsFunc(units, mayOwn):
+		default:
 			return false
 		}
 	}

@@ -254,6 +254,15 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 	}
 }
 
+// MayOwn reports whether a file of the revision would belong to a gap of the unit.
+func (u *Unit) MayOwn(name string) bool {
+	if u.node == nil {
+		return false
+	}
+	owned := u.node.owned
+	return revision.WithinAny(name, slices.Concat(owned.around, owned.named, owned.ofParts))
+}
+
 // OwnedDigest covers the files that the gaps of a unit own. It is empty if there are none.
 func (u *Unit) OwnedDigest() string {
 	return strings.Join(lists.Set(lists.Map(u.Gaps, func(gap Gap) string { return gap.Owned })), "")

@@ -14,8 +14,9 @@ import (
 
 // The documented pipes of `flux build` and `argocd app manifests`, with the role that ships.
 func TestPipedBuildDeletesAPool(t *testing.T) {
-	p := start(t)
-	config := user(t, p, "check.yaml")
+	p := operator{plane: start(t), t: t}
+	p.define("", "Kustomization.kustomize.toolkit.fluxcd.io/v1", "Application.argoproj.io/v1alpha1")
+	config := user(t, p.plane, "check.yaml")
 	const application = "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: %[1]s, namespace: %[1]s}, spec: {syncPolicy: {automated: {prune: true}}}}"
 	const kustomization = "{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: %[1]s, namespace: %[1]s}, spec: {prune: true}}"
 	const fluxLabels = "labels: {kustomize.toolkit.fluxcd.io/name: UNIT, kustomize.toolkit.fluxcd.io/namespace: UNIT}"

@@ -166,6 +166,23 @@ rules:
   verbs:
   - get
 - apiGroups:
+  - cluster.x-k8s.io
+  resources:
+  - clusters
+  - machinedeployments
+  - machinepools
+  - machinesets
+  - machines
+  verbs:
+  - get
+- apiGroups:
+  - hypershift.openshift.io
+  resources:
+  - nodepools
+  - hostedclusters
+  verbs:
+  - get
+- apiGroups:
   - argoproj.io
   resources:
   - applications
