@@ -52,7 +52,7 @@ func TestInitAgreesWithCheck(t *testing.T) {
 	for _, c := range replayed.Commits {
 		results[c.Result] = true
 		run("checkout", "-q", c.ID)
-		alone := runPiped(t, "", "check -f . --no-rollout --changed-only -o json --base-ref "+c.Parent)
+		alone := runPiped(t, "", "check -f . --require-approval --changed-only -o json --base-ref "+c.Parent)
 		assert.Equal(t, alone.code == cli.ExitOK, c.Result == onboard.Passes, c.Subject)
 		assert.Equal(t, c.Result != onboard.Passes, c.File != "" && c.Next != "", c.Subject)
 		if alone.code == cli.ExitFailed {
