@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -23,7 +23,7 @@ import (
 
 const (
 	ownedLabel       = "topology.cluster.x-k8s.io/owned"
-	pausedAnnotation = health.PausedAnnotation
+	pausedAnnotation = conditions.PausedAnnotation
 )
 
 // mayAct reports whether a controller may act on a field. Of the metadata, those are the

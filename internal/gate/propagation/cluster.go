@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // workerList is a list of pools in a topology, with the label that names a pool's entry.
@@ -105,7 +105,7 @@ func (t *trace) ownEdit(p Pool) Delay {
 	return d
 }
 
-func topologyCondition(cluster *checks.Object) (health.Condition, bool) {
+func topologyCondition(cluster *checks.Object) (conditions.Condition, bool) {
 	return condition(cluster, "TopologyReconciled")
 }
 
@@ -126,7 +126,7 @@ func topologyDelay(cluster *checks.Object) Delay {
 	case c.False() && c.Reason == "ClusterClassNotReconciled":
 		return delay(Unseen, cluster, c.Reason, "%s", c.Summary())
 	case c.False() && strings.HasSuffix(c.Reason, "Failed"):
-		return delay(Failed, cluster, c.Reason, "%s", health.Quote(c))
+		return delay(Failed, cluster, c.Reason, "%s", conditions.Quote(c))
 	}
 	return Delay{}
 }

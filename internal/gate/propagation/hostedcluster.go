@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 var hostedPlaneKind = checks.GroupKind{Group: nodepool.NodePoolKind.Group, Kind: "HostedControlPlane"}
@@ -44,23 +44,23 @@ func refused(hc *checks.Object) Delay {
 	if generation(hc) <= 1 {
 		return Delay{}
 	}
-	for _, c := range health.Conditions(hc) {
+	for _, c := range conditions.Of(hc) {
 		outdated := c.ObservedGeneration > 0 && c.ObservedGeneration < generation(hc)
 		if c.False() && !outdated && refuses(hc, c) {
-			return delay(Failed, hc, c.Reason, "%s", health.Quote(c))
+			return delay(Failed, hc, c.Reason, "%s", conditions.Quote(c))
 		}
 	}
 	return Delay{}
 }
 
 // refuses reports whether a False condition keeps the latest edit from the pools.
-func refuses(hc *checks.Object, c health.Condition) bool {
+func refuses(hc *checks.Object, c conditions.Condition) bool {
 	switch c.Type {
 	case "Progressing":
 		return c.Reason == "Blocked" && releasePending(hc)
 	case "ReconciliationSucceeded":
 		// Any step of a pass can fail, so only a failure that came with the edit counts.
-		after := c.Changed.Sub(health.SpecEdited(hc))
+		after := c.Changed.Sub(conditions.SpecEdited(hc))
 		return after >= -time.Second && after < backlogTime
 	}
 	return slices.Contains(validations, c.Type)

@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // The instance group behind a MachinePool, such as an AWSMachinePool, is replaced by the cloud.
@@ -79,7 +79,7 @@ func reportsGeneration(o *checks.Object) bool {
 	if o.Get("status", "observedGeneration").Exists() {
 		return true
 	}
-	return slices.ContainsFunc(health.Conditions(o), func(c health.Condition) bool { return c.ObservedGeneration > 0 })
+	return slices.ContainsFunc(conditions.Of(o), func(c conditions.Condition) bool { return c.ObservedGeneration > 0 })
 }
 
 // groupEdited is when the spec was last written, except for the ids that the provider records there.

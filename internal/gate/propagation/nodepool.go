@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // operatorTime is how long HyperShift gets to react to an edit of a HostedCluster or
@@ -66,7 +66,7 @@ var updateTypes = []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion, no
 func updating(p Pool) Delay {
 	for _, name := range updateTypes {
 		if c, _ := condition(p.Object, name); c.True() {
-			return delay(Underway, p.Object, c.Reason, "%s", health.Quote(c))
+			return delay(Underway, p.Object, c.Reason, "%s", conditions.Quote(c))
 		}
 	}
 	return Delay{}

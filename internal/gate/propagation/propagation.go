@@ -19,7 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // Stage says how far an edit has come.
@@ -233,13 +233,13 @@ func generation(o *checks.Object) int {
 func deleting(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
 
 // condition finds a condition by its type.
-func condition(o *checks.Object, name string) (health.Condition, bool) {
-	for _, c := range health.Conditions(o) {
+func condition(o *checks.Object, name string) (conditions.Condition, bool) {
+	for _, c := range conditions.Of(o) {
 		if c.Type == name {
 			return c, true
 		}
 	}
-	return health.Condition{}, false
+	return conditions.Condition{}, false
 }
 
 // paused reports whether the controllers leave an object alone. It may be nil.
@@ -269,7 +269,7 @@ func unseen(o *checks.Object) Delay {
 		return Delay{}
 	}
 	seen, _ := o.Get("status", "observedGeneration").Int()
-	for _, c := range health.Conditions(o) {
+	for _, c := range conditions.Of(o) {
 		seen = max(seen, c.ObservedGeneration)
 	}
 	if seen == 0 || seen >= generation(o) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 const sourceGroup = "source.toolkit.fluxcd.io"
@@ -67,13 +67,13 @@ func fluxUnits(s *checks.Snapshot) []*unit {
 	return out
 }
 
-func condition(o *checks.Object, name string) health.Condition {
-	for _, c := range health.Conditions(o) {
+func condition(o *checks.Object, name string) conditions.Condition {
+	for _, c := range conditions.Of(o) {
 		if c.Type == name {
 			return c
 		}
 	}
-	return health.Condition{}
+	return conditions.Condition{}
 }
 
 // unobserved reports whether the controller has yet to finish with the latest spec.
@@ -148,7 +148,7 @@ func (s *source) read(o *checks.Object) {
 	}
 }
 
-func failure(c health.Condition) string {
+func failure(c conditions.Condition) string {
 	if !c.False() {
 		return ""
 	}
@@ -198,7 +198,7 @@ func chart(s *checks.Snapshot, o *checks.Object) *unit {
 }
 
 // healthCheck is the condition which shows that the last attempt got as far as its health checks.
-func healthCheck(o *checks.Object) (health.Condition, bool) {
+func healthCheck(o *checks.Object) (conditions.Condition, bool) {
 	if ready := condition(o, "Ready"); ready.Reason == "HealthCheckFailed" {
 		return ready, true
 	}

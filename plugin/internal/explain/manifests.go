@@ -2,7 +2,7 @@ package explain
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
@@ -18,7 +18,7 @@ func onlyManifests(s *checks.Snapshot) bool {
 			continue
 		}
 		for _, o := range s.List(gk, "") {
-			if ownership.Stored(o) || health.HasStatus(o) {
+			if ownership.Stored(o) || conditions.HasStatus(o) {
 				return false
 			}
 			found = true

@@ -8,7 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
@@ -25,7 +25,7 @@ func withTopologyPools(s *checks.Snapshot) *checks.Snapshot {
 	for _, cluster := range s.List(pools.ClusterKind, "") {
 		topology := cluster.Find("spec", "topology")
 		created := made[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
-		if !topology.IsMap() || created || ownership.Stored(cluster) || health.HasStatus(cluster) {
+		if !topology.IsMap() || created || ownership.Stored(cluster) || conditions.HasStatus(cluster) {
 			continue
 		}
 		outlines = append(outlines, outline(cluster, planeKind(s, cluster), topology.Find("controlPlane"), ""))
