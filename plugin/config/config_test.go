@@ -24,6 +24,8 @@ featureGates:
 maxMinorSkew: 2
 noRollout: true
 maxMachines: 20
+stuckAfter: 45m
+releases: [{name: prod, namespace: clusters, chart: charts/prod, values: [prod.yaml]}]
 failOn: warning
 requireComplete: true
 emit: none
@@ -84,7 +86,7 @@ func TestParse(t *testing.T) {
 		Rule:    "pin/*",
 		Object:  suppress.Selector{Kind: "Cluster", Namespace: "team-*", Name: "c1", Labels: map[string]string{"env": "dev"}},
 		Subject: "MachineDeployment/*", File: "*.yaml", Reason: "moves in spring", Until: "2027-03-01",
-		Position: checks.Position{File: "dir/.rollout-pin.yaml", Line: 20, Column: 3}, Path: "ignore[0]",
+		Position: checks.Position{File: "dir/.rollout-pin.yaml", Line: 22, Column: 3}, Path: "ignore[0]",
 	}}, l.Ignore)
 }
 
@@ -104,7 +106,7 @@ func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"failon: error":                          `f.yaml:1:1: unknown key "failon": did you mean "failOn"?`,
 		"ignore:\n- rule: a/b\n  raeson: x":      `f.yaml:3:3: unknown key "raeson" in ignore[0]: did you mean "reason"?`,
-		"zzzzzzzzzzzzzzzz: 1":                    `f.yaml:1:1: unknown key "zzzzzzzzzzzzzzzz": use approvalsDir, base, baseline, checks, emit, failOn, featureGates, fetch, fetchAllow, ignore, ignorePaths, lookup, machineKinds, maxMachines, maxMinorSkew, modules, noRollout, profile, prune, renderPin, requireApproval, requireComplete, set, setFrom, stamp, unrelated`,
+		"zzzzzzzzzzzzzzzz: 1":                    `f.yaml:1:1: unknown key "zzzzzzzzzzzzzzzz": use approvalsDir, base, baseline, checks, emit, failOn, featureGates, fetch, fetchAllow, ignore, ignorePaths, lookup, machineKinds, maxMachines, maxMinorSkew, modules, noRollout, profile, prune, releases, renderPin, requireApproval, requireComplete, set, setFrom, stamp, stuckAfter, unrelated`,
 		"failOn: eror":                           `f.yaml:1:9: failOn: use error, warning, info, never; did you mean "error"?`,
 		"checks: [topology, pins]":               `f.yaml:1:20: checks[1]: use topology, machinepool, nodepool, render`,
 		"checks: topology":                       "f.yaml:1:9: checks must be a list",

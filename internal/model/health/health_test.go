@@ -249,7 +249,7 @@ func TestNodePoolWithoutItsMachines(t *testing.T) {
 		"a node is being repaired":  {two, 1, []fields{cond(20, "AllNodesHealthy False NodeConditionsFailed")}, "", ""},
 		"a slow rollout":            {two, 2, []fields{cond(9*hour, "UpdatingConfig True"), cond(40, "AllMachinesReady False WaitingForInfrastructure")}, "", ""},
 		"a rollout that is unseen":  {two, 2, []fields{cond(9*hour, "UpdatingConfig True")}, "", ""},
-		"a rollout of days":         {two, 2, []fields{cond(2*day, "UpdatingConfig True")}, "rollout/unhealthy", "UpdatingConfig is True"},
+		"a rollout of days":         {two, 2, []fields{cond(2*day, "UpdatingConfig True")}, "rollout/stalled", "UpdatingConfig is True"},
 		"no machine changes":        {two, 2, []fields{cond(3*hour, "UpdatingConfig True"), cond(month, "AllMachinesReady True")}, "rollout/stalled", "for 3h"},
 		"a node is down":            {two, 1, []fields{cond(40, "AllNodesHealthy False NodeConditionsFailed Machine a")}, "rollout/unhealthy", "Machine a"},
 		"no capacity":               {scaled, 0, []fields{cond(35, "AllMachinesReady False InstanceProvisionFailed InsufficientInstanceCapacity")}, "rollout/unhealthy", "Capacity"},

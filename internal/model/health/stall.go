@@ -49,9 +49,6 @@ func (a *assessor) stall() {
 		return
 	}
 	p.Condition = Condition{Reason: "NoProgress", Message: "no progress is visible for " + a.ago(p.since), Value: a.Pool.Get("status")}
-	if limit == longRollout {
-		p.kind = unhealthy
-	}
 	if owed := a.Owed; owed != nil {
 		p.Step, p.Remedy = owed.Step, cmp.Or(owed.Remedy, readLogs+a.logsOf(a.Pool))
 		p.Condition.Message = "for " + a.age(p.since) + ", " + owed.Condition.Message
