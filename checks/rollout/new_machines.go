@@ -256,7 +256,7 @@ func (m *model) creates(p *pool) bool {
 	case p.topology == nil:
 		return p.old == nil && (m.Whole || m.holdsKind(p.new, p.Cluster))
 	case p.topology.old == nil:
-		return p.topology.base == nil && m.Whole
+		return p.topology.base == nil
 	}
 	_, existed := entries(p.topology.old)[p.key]
 	return p.Pool != "" && !existed

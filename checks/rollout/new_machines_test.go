@@ -106,6 +106,35 @@ func TestRemovedFlagsInPatchesAndSteps(t *testing.T) {
 	}
 }
 
+func TestATopologyIntroducesAConflict(t *testing.T) {
+	class := strings.Replace(classes, "  patches:\n", `  patches:
+  - name: pause image
+    definitions:
+    - selector:
+        apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+        kind: KubeadmConfigTemplate
+        matchResources: {machineDeploymentClass: {names: ["*"]}}
+      jsonPatches:
+      - {op: add, path: /spec/template/spec, value: `+kubeletFlag("joinConfiguration", "pod-infra-container-image")+`}
+`, 1)
+	following := cluster{version: "v1.35.0"}.yaml()
+	deferred := cluster{version: "v1.35.0", pool: "metadata: {annotations: {" + deferAnnotation + ": ''}}"}.yaml()
+	for name, test := range map[string]struct {
+		base *checks.Snapshot
+		want checks.Severity
+	}{
+		"a new Cluster":               {snapshot(t, documents(class)...), checks.Error},
+		"a deferred pool is released": {snapshot(t, documents(deferred, class)...), checks.Error},
+		"nothing changes":             {snapshot(t, documents(following, class)...), checks.Warning},
+		"no base":                     {nil, checks.Warning},
+	} {
+		found := ofRule(removedFlag, Input{New: snapshot(t, documents(following, class)...), Base: test.base})
+		found = lists.Filter(found, func(f checks.Finding) bool { return strings.Contains(f.Subject, "md-0") })
+		require.Len(t, found, 1, name)
+		assert.Equal(t, test.want, found[0].Severity, name)
+	}
+}
+
 func TestClustersThatShareAVerdictShareItsFindings(t *testing.T) {
 	one := cluster{version: "v1.33.4"}.yaml()
 	other := strings.Replace(one, "name: prod", "name: test", 1)

@@ -132,7 +132,7 @@ func (m *model) conflictFinding(p *pool, step int, c conflict) checks.Finding {
 	}
 	f := p.finding(p.versionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Instead))
 	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
-	f.Fix = &checks.Fix{Description: c.Instead}
+	f.Fix = &checks.Fix{Description: "make that edit together with the new version, or before it"}
 	if !m.introduces(p, c) {
 		f.Severity = checks.Warning
 	}
@@ -142,6 +142,9 @@ func (m *model) conflictFinding(p *pool, step int, c conflict) checks.Finding {
 	case o != nil:
 		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, o.Kind, o.Name, c.Instead)
 		f.Related = []checks.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "sets " + c.Name}}
+		if p.topology != nil {
+			f.Fix.Description += "; if older Clusters of the class need it, set it in a patch whose enabledIf compares the version"
+		}
 	}
 	return f
 }
@@ -153,6 +156,9 @@ func (m *model) introduces(p *pool, c conflict) bool {
 	case p.topology != nil && p.topology.after.blueprint.External:
 		return false
 	case m.creates(p):
+		return true
+	case p.topology != nil && p.topology.released[p.key]:
+		// The base does not show the version of a deferred pool. It cannot be one at which no machine starts.
 		return true
 	case c.list.readBy == firstMachine, before.version.IsZero(), !coveredByTables(before.version):
 		return false

@@ -24,6 +24,9 @@ var binaries = flag.String("binaries", "", "folders with one release of Kubernet
 // TestTablesAgainstBinaries checks the release that `make test` builds, or those of -binaries.
 // What one release lists and the next lacks must have a row.
 // Every run ends in --help or --version, so nothing is started.
+//
+// A run names only the first unknown flag or gate, so each removal costs one. Without -binaries,
+// removals before the release's own minor are therefore compared only with its --help.
 func TestTablesAgainstBinaries(t *testing.T) {
 	folders := filepath.SplitList(*binaries)
 	if len(folders) == 0 {
@@ -37,6 +40,9 @@ func TestTablesAgainstBinaries(t *testing.T) {
 				continue
 			}
 			b := open(t, folder, c)
+			if *binaries == "" {
+				previous[c] = binary{minor: b.minor - 1}
+			}
 			t.Run(fmt.Sprintf("v1.%d/%s", b.minor, c), func(t *testing.T) {
 				require.LessOrEqual(t, b.minor, Newest, "raise Newest")
 				if b.minor >= Oldest {
@@ -103,7 +109,10 @@ func (b binary) run(t *testing.T, arguments ...string) string {
 func (b binary) checkFlags(t *testing.T, previous binary) {
 	names := slices.Clone(previous.flags)
 	for k, r := range flags() {
-		if k.owner == b.Component && !reached(previous.minor, r.removed) {
+		if k.owner != b.Component {
+			continue
+		}
+		if slices.Contains(b.flags, k.name) || !reached(previous.minor, r.removed) {
 			names = append(names, k.name)
 		}
 	}

@@ -19,18 +19,29 @@ func OtherImageVersion(kind string, read func(path ...string) any, wanted versio
 	if strings.HasSuffix(kind, "Template") {
 		root = "spec.template.spec."
 	}
+	sameMinor, otherPatch := false, false
 	for _, f := range builtin().imageNames[kind] {
 		list, inItems, _ := strings.Cut(root+f, ".*")
 		for _, name := range texts(read(split(list)...), inItems) {
 			for _, v := range versionsIn(name, wanted.Minor()) {
-				if v.minor == wanted.Minor() && (v.patch == noPatch || v.patch == wanted.Patch()) {
+				switch {
+				case v.minor != wanted.Minor():
+					if named == "" {
+						field, named = list, v.String()
+					}
+				case v.patch == wanted.Patch():
 					return "", ""
-				}
-				if named == "" {
-					field, named = list, v.String()
+				case v.patch == noPatch:
+					sameMinor = true
+				default:
+					field, named, otherPatch = list, v.String(), true
 				}
 			}
 		}
+	}
+	// The folder in kube-v1.33/kube-v1.33.4.qcow2 says less than the file.
+	if sameMinor && !otherPatch {
+		return "", ""
 	}
 	return field, named
 }
@@ -68,9 +79,9 @@ func (v namedVersion) String() string {
 var (
 	// urlNoise is the host and the query of a URL, and a digest.
 	urlNoise = regexp.MustCompile(`^\w+://[^/]*|[?@].*`)
-	// number is 1.30, 1.30.2, 1-30-2 or 1dot30dot2, and what precedes it. The longest run of
-	// digits is taken each time, so that a date is no patch.
-	number = regexp.MustCompile(`(v?)1(\.|-|_|dot)(\d+)(?:(\.|-|_|dot)(\d+))?`)
+	// number is 1.30, 1.30.2, 1-30-2 or 1dot30dot2. It does not begin with the last digit of a
+	// date or of "rocky-9.1". The longest run of digits is taken each time, so that a date is no patch.
+	number = regexp.MustCompile(`(?:^|\D)(v?)1(\.|-|_|dot)(\d\d+)(?:(\.|-|_|dot)(\d+))?`)
 	// marker ends a text that announces a version of Kubernetes.
 	marker = regexp.MustCompile(`(?:kube|kubeadm|kubelet|kubernetes|k8s|kindest/node)[-_.:/]?$`)
 	// ownVersion matches operating systems whose versions look like those of Kubernetes.
@@ -88,7 +99,7 @@ func versionsIn(name string, poolMinor int) []namedVersion {
 	var marked, plain []namedVersion
 	for _, at := range number.FindAllStringSubmatchIndex(name, -1) {
 		group := func(n int) string { return name[max(0, at[2*n]):max(0, at[2*n+1])] }
-		before, prefixed, separator, minor, patch := name[:at[0]], group(1) != "", group(2), group(3), group(5)
+		before, prefixed, separator, minor, patch := name[:at[2]], group(1) != "", group(2), group(3), group(5)
 		if len(minor) != 2 || minor[0] == '0' {
 			continue
 		}

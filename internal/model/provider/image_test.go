@@ -24,6 +24,10 @@ func TestVersionsInImageNames(t *testing.T) {
 		"http://172.1.31.2/UBUNTU_22.04_K8S_v1.29.0.img?v=1.33.0": "[v1.29.0]",
 		"bottlerocket-vmware-k8s-1.33-x86_64-v1.32.0":             "[v1.33]",
 		"bottlerocket-v1.32.0":                                    "[]",
+		"v1.32.6":                                                 "[v1.32.6]",
+		"rocky-9.1-1.32.6":                                        "[v1.32.6]",
+		"ubuntu-24.04.1-1.32.6":                                   "[v1.32.6]",
+		"ubuntu-2025-01-21-1.32.6":                                "[v1.32.6]",
 		"talos-v1.11.2":                                           "[]",
 		"golden-image-1.12.0":                                     "[]",
 		"ubuntu-24.04.1-20250131":                                 "[]",
@@ -55,6 +59,8 @@ func TestOtherImageVersion(t *testing.T) {
 		{"OpenStackMachineTemplate", Object{"image": Object{"filter": Object{"name": "kube-v1.32.1"}}}, "v1.32.1"},
 		{"ProxmoxMachineTemplate", tags("capi", "v1.32.1"), "v1.32.1"},
 		{"ProxmoxMachineTemplate", tags("v1.32.1", "v1.33.4"), ""},
+		{"Metal3MachineTemplate", Object{"image": Object{"url": "https://example.com/kube-v1.33/kube-v1.33.1.qcow2"}}, "v1.33.1"},
+		{"Metal3MachineTemplate", Object{"image": Object{"url": "https://example.com/kube-v1.33/kube-v1.33.4.qcow2"}}, ""},
 		{"KubevirtMachineTemplate", volumes, "v1.32.1"},
 	} {
 		o := Object{"spec": Object{"template": Object{"spec": v.spec}}}
