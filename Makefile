@@ -70,14 +70,15 @@ oracle:
 	cd hack/oracle && go test -timeout 60m . -v -args -seed $(SEED) -changes $(CHANGES)
 
 # What rolls and why, against Cluster API's controllers at work on a real API server:
-#   make controllers SEED=4711 CHANGES=10 ROLLOUTS=10 WAITS=10
+#   make controllers SEED=4711 CHANGES=10 ROLLOUTS=10 WAITS=10 FAULTS=10
 controllers: CHANGES = 100
 ROLLOUTS ?= 50
 WAITS ?= 50
+FAULTS ?= 200
 controllers:
 	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && cd hack/controllers && \
 		go test -timeout 120m -parallel 10 . -v -args -share 1 -seed $(SEED) -changes $(CHANGES) -rollouts $(ROLLOUTS) \
-		-waits $(WAITS) -running 30
+		-waits $(WAITS) -running 30 -faults $(FAULTS) -slow 10
 
 # Which changed conditions of the rules does no test notice? Another SEED draws others.
 # A change can make a test eat all memory.
@@ -112,6 +113,7 @@ generate:
 	go run ./cmd/gen docs
 	go run ./cmd/gen rbac
 	go run ./cmd/gen preflight
+	go run ./cmd/gen alerts
 
 # Everything that a release consists of, below dist/.
 release-snapshot:

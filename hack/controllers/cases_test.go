@@ -27,6 +27,8 @@ var excluded = map[string]string{
 func TestControllers(t *testing.T) {
 	p := startPlane(t)
 	t.Run("moments", p.testMoments)
+	t.Run("faults", p.testFaults)
+	t.Run("slow", p.testSlowRollouts)
 	t.Run("cases", p.testCases)
 	t.Run("rollouts", p.testRollouts)
 	t.Run("changes", p.testChanges)

@@ -81,9 +81,8 @@ func (p *plane) testMoment(t *testing.T, m moment) {
 	got := w.explain(t, now)
 	w.checkHealth(t, m, got, now)
 	if !assert.Equal(t, m.want, got.unsettled()) {
-		keep, _ := os.CreateTemp("", strings.ReplaceAll(m.name, " ", "-")+"-*.json")
-		_, _ = keep.Write(w.dump(t))
-		t.Log(keep.Name(), w.troubles())
+		keepDump(t, w.dump(t))
+		t.Log(w.troubles())
 	}
 }
 

@@ -71,7 +71,12 @@ func startPlane(t *testing.T) *plane {
 		env.CRDs = append(env.CRDs, contractCRDs(t, filepath.Join(module, part, "config/crd/bases"))...)
 		addWebhooks(t, env, part, filepath.Join(module, part, "config/webhook/manifests.yaml"))
 	}
-	env.CRDs = append(env.CRDs, standIns("DockerCluster", "DockerClusterTemplate", "DockerMachine", "DockerMachineTemplate")...)
+	env.CRDs = append(env.CRDs, standIns("DockerCluster", "DockerClusterTemplate", "DockerMachine", "DockerMachineTemplate", "DockerMachinePool", "DockerHost")...)
+	for _, crd := range standIns("PlainConfig", "PlainConfigTemplate") {
+		crd.Spec.Group = bootstrapv1.GroupVersion.Group
+		crd.Name = crd.Spec.Names.Plural + "." + crd.Spec.Group
+		env.CRDs = append(env.CRDs, crd)
+	}
 	env.CRDs = append(env.CRDs, kustomizationCRD())
 	cfg, err := env.Start()
 	require.NoError(t, err)
@@ -116,7 +121,7 @@ func (p *plane) startManager(t *testing.T, cfg *rest.Config, hooks envtest.Webho
 	for _, hook := range []interface{ SetupWebhookWithManager(ctrl.Manager) error }{
 		&admission.Cluster{Client: p.client, ClusterCacheReader: p.workloads},
 		&admission.ClusterClass{Client: mgr.GetClient()}, // lists by an index
-		&admission.Machine{}, &admission.MachineSet{}, &admission.MachineDeployment{}, &admission.MachineHealthCheck{},
+		&admission.Machine{}, &admission.MachineSet{}, &admission.MachineDeployment{}, &admission.MachineHealthCheck{}, &admission.MachinePool{},
 		&controlplaneadmission.KubeadmControlPlane{}, &controlplaneadmission.KubeadmControlPlaneTemplate{},
 		&bootstrapadmission.KubeadmConfig{}, &bootstrapadmission.KubeadmConfigTemplate{},
 	} {

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/cluster-api/core/reconcilers/machine"
 	"sigs.k8s.io/cluster-api/core/reconcilers/machinedeployment"
 	"sigs.k8s.io/cluster-api/core/reconcilers/machinehealthcheck"
+	"sigs.k8s.io/cluster-api/core/reconcilers/machinepool"
 	"sigs.k8s.io/cluster-api/core/reconcilers/machineset"
 	topology "sigs.k8s.io/cluster-api/core/reconcilers/topology/cluster"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -58,6 +59,7 @@ func (p *plane) reconcilers(t *testing.T, ctx context.Context, mgr ctrl.Manager)
 		sets,
 		{&bootstrapv1.KubeadmConfigList{}, &kubeadmconfig.Reconciler{Client: c, SecretCachingClient: c, APIReader: c, ClusterCache: p.workloads, TokenTTL: time.Hour}},
 		{&clusterv1.MachineList{}, &machine.Reconciler{Client: c, APIReader: c, ClusterCache: p.workloads, RemoteConditionsGracePeriod: patience}},
+		{&clusterv1.MachinePoolList{}, &machinepool.Reconciler{Client: c, APIReader: c, ClusterCache: p.workloads}},
 	}
 	owners = []loop{
 		{&controlplanev1.KubeadmControlPlaneList{}, &kubeadmcontrolplane.Reconciler{
