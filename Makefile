@@ -97,9 +97,9 @@ fuzz:
 # minutes and some gigabytes of disk, and writes docs/performance.md. ROWS=REGEXP prints only some rows.
 bench:
 	go build -ldflags='-s -w' -o bin/bench/kubectl-rollout_pin ./cmd/kubectl-rollout_pin
-	conform=$$(hack/tool.sh bench) && kustomize=$$(hack/tool.sh kustomize) && helm=$$(hack/tool.sh helm) && \
+	conform=$$(hack/tool.sh bench) && kustomize=$$(hack/tool.sh kustomize) && helm=$$(hack/tool.sh helm) && kube=$$(hack/tool.sh kube) && \
 		cd hack/bench && go run . -out ../../docs/performance.md -rows '$(value ROWS)' -binary "$(CURDIR)/bin/bench/kubectl-rollout_pin" \
-		-kubeconform "$$conform/kubeconform" -kustomize "$$kustomize/kustomize" -helm "$$helm/helm"
+		-kubeconform "$$conform/kubeconform" -kustomize "$$kustomize/kustomize" -helm "$$helm/helm" -kube "$$kube"
 
 lint:
 	@hack/lint.sh

@@ -77,7 +77,6 @@ func startPlane(t *testing.T) *plane {
 		crd.Name = crd.Spec.Names.Plural + "." + crd.Spec.Group
 		env.CRDs = append(env.CRDs, crd)
 	}
-	env.CRDs = append(env.CRDs, kustomizationCRD())
 	cfg, err := env.Start()
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, env.Stop()) })

@@ -15,7 +15,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
@@ -37,13 +36,6 @@ func TestMain(m *testing.M) {
 		os.Exit(plugin.Main(context.Background(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 	}
 	m.Run()
-}
-
-func kustomizationCRD() *apiextensionsv1.CustomResourceDefinition {
-	crd := standIns("Kustomization")[0]
-	crd.Spec.Group, crd.Labels = "kustomize.toolkit.fluxcd.io", nil
-	crd.Name, crd.Spec.Versions[0].Name = "kustomizations."+crd.Spec.Group, "v1"
-	return crd
 }
 
 // fleet is a repository of Clusters. The test syncs it in place of a GitOps tool.
