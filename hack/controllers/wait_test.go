@@ -186,7 +186,7 @@ func (w *world) follow(t *testing.T, runs ...*waittest.Run) {
 	for _, run := range runs {
 		require.NotNil(t, atExit[run], "the controllers are at rest, and wait is not:\n%s", run.Output())
 		run.Exits(0)
-		require.NotContains(t, run.Output(), "warning:")
+		require.Empty(t, run.Warnings())
 		require.Equal(t, after, atExit[run], "wait succeeded early:\n%s", run.Output())
 	}
 	for name, ready := range after {

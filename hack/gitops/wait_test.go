@@ -60,7 +60,7 @@ func TestWaitForASync(t *testing.T) {
 		f.notify(t, commit)
 		byChange.Exits(0)
 		require.Equal(t, want, version(pool), "wait -f returned early")
-		require.NotContains(t, byChange.Output(), "warning:")
+		require.Empty(t, byChange.Warnings())
 		run.Exits(0)
 		previous = commit
 		return commit

@@ -14,6 +14,7 @@ import (
 	"net/url"
 	"os"
 	"path"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -122,6 +123,17 @@ func (r *Run) Output() string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.output.String()
+}
+
+// Warnings are those of the output, but for the one that the proxy causes.
+func (r *Run) Warnings() []string {
+	var out []string
+	for line := range strings.Lines(r.Output()) {
+		if strings.HasPrefix(line, "warning:") && !strings.Contains(line, "refuses to watch") {
+			out = append(out, line)
+		}
+	}
+	return out
 }
 
 // Ended reports whether the command has ended.
