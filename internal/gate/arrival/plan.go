@@ -123,8 +123,14 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result) (*Plan, error) {
 		switch {
 		case c.Disposition == evaluate.NotCovered:
 			p.Notes = append(p.Notes, c.Title()+" is not waited for: "+c.Reason)
-		case c.Disposition == evaluate.Unaccounted && c.Type != evaluate.Unit:
+		case c.Type == evaluate.Unit, c.OfUnit: // their gaps decide
+		case c.Disposition == evaluate.Unaccounted:
 			p.unaccounted[c.Title()], p.doubted[c.Title()] = c, true
+		}
+	}
+	for _, f := range result.Findings {
+		if f.Rule == "rollout/controller-changed" {
+			p.Notes = append(p.Notes, f.Message+"; only pools that are known to roll for that are waited for")
 		}
 	}
 	if err := p.readGaps(result.Gaps); err != nil {
