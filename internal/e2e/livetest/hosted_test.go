@@ -80,6 +80,8 @@ type hosted struct {
 	t         *testing.T
 	namespace string
 	account   *rest.Config
+	// watch lets commands watch, instead of forcing them to poll.
+	watch bool
 }
 
 const (
@@ -187,7 +189,7 @@ func (h *hosted) refuseRelease() {
 func (h *hosted) start(args ...string) *waittest.Run {
 	transport, err := rest.TransportFor(h.account)
 	require.NoError(h.t, err)
-	return waittest.Start(h.t, plugin.Main, &waittest.Cluster{URL: h.account.Host, Transport: transport}, append(args, "-n", h.namespace)...)
+	return waittest.Start(h.t, plugin.Main, &waittest.Cluster{URL: h.account.Host, Transport: transport, Watch: h.watch}, append(args, "-n", h.namespace)...)
 }
 
 func (h *hosted) wait(args ...string) *waittest.Run {

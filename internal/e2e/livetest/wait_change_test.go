@@ -11,6 +11,7 @@ import (
 var changeScenes = map[string]func(*testing.T, *hosted){
 	"change": testChange, "change-overtaken": testOvertakenChange, "change-new": testNewPool, "change-deletion": testDeletedPool,
 	"change-paused": testChangeOfAPausedPool, "change-secret": testChangeOfASecret, "change-refusals": testChangesThatCannotBeFollowed,
+	"change-watched": testChangeWhileWatching,
 }
 
 // runningPool is the Cluster plain with a Healthy pool.
@@ -43,6 +44,18 @@ func testChange(t *testing.T, h *hosted) {
 	run = h.wait(append(h.repository(cluster + old + other)[:2], "--timeout", "1ms")...)
 	run.Exits(3)
 	require.Contains(t, run.Output(), "timed out after 1ms\n  MachineDeployment change/other")
+}
+
+// testChangeWhileWatching has an interval that never passes.
+func testChangeWhileWatching(t *testing.T, h *hosted) {
+	h.watch = true
+	cluster, old := h.runningPool("web", "")
+	changed := h.deployment("web", "", 3, "v1.32.1")
+	run := h.wait(append(h.repository(cluster+old, cluster+changed), "--interval", "1h")...)
+	throughout(t, run, func() { h.deliver(changed) })
+	h.counts("web", 3, 3, 3)
+	run.Exits(0)
+	require.NotContains(t, run.Output(), "warning:")
 }
 
 func testOvertakenChange(t *testing.T, h *hosted) {

@@ -10,7 +10,7 @@ import (
 
 var editScenes = map[string]func(*testing.T, *hosted){
 	"instances": testInstanceGroupEdit, "refused": testRefusedHostedCluster, "begun": testHostedClusterJustBegun,
-	"no-pools": testClustersWithoutPools, "autoscaler": testBusyAutoscaler, "paused": testPausedPools,
+	"no-pools": testClustersWithoutPools, "autoscaler": testBusyAutoscaler, "paused": testPausedPools, "drain": testSlowDrain,
 }
 
 func testInstanceGroupEdit(t *testing.T, h *hosted) {
@@ -96,4 +96,26 @@ func testPausedPools(t *testing.T, h *hosted) {
 	h.edit("NodePool", "spec: {release: {image: %q}}", fmt.Sprintf(releaseImage, "4.18.9"))
 	h.observePool("UpdatingVersion")
 	h.wait("np/workers", "--timeout", "1ms").Exits(3)
+}
+
+// testSlowDrain finds a drain an hour old. Only the fewer pods show that it advances.
+func testSlowDrain(t *testing.T, h *hosted) {
+	h.runningPool("web", "")
+	h.counts("web", 3, 2, 3)
+	h.applyAs("holder", h.manifest("Machine", "web-2", "finalizers: [example.com/drain]", ""))
+	h.remove(h.manifest("Machine", "web-2", "", ""))
+	began := time.Now().Add(-time.Hour).UTC().Format(time.RFC3339)
+	drain := func(pods string) {
+		message := "Drain not completed yet (started at " + began + "):\n* Pods " + pods + ": cannot evict pod as it would violate the pod's disruption budget."
+		h.setStatus("Machine", "web-2", `phase: Deleting, deletion: {nodeDrainStartTime: %[1]q},
+conditions: [{type: Deleting, status: "True", reason: DrainingNode, message: %[2]q, lastTransitionTime: %[1]q}]`, began, message)
+	}
+	drain("shop/a, shop/b, shop/c")
+	run := h.wait("md/web", "--interval", "1s")
+	run.Prints("Stuck")
+	drain("shop/b, shop/c")
+	run.Prints("Progressing")
+	h.applyAs("holder", h.manifest("Machine", "web-2", "", ""))
+	h.counts("web", 2, 2, 2)
+	run.Exits(0)
 }
