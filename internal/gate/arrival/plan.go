@@ -141,8 +141,10 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result) (*Plan, error) {
 		sides = append(sides, s.Desired, s.Base)
 	}
 	for _, v := range verdict.Join(result.Rollouts, result.NodePools, sides...) {
-		if err := p.add(v.Rollout); err != nil {
-			return nil, err
+		for _, s := range p.scopesOf(v.Rollout) {
+			if err := p.add(v.Rollout, s); err != nil {
+				return nil, err
+			}
 		}
 	}
 	if len(p.unaccounted) > 0 {
@@ -182,13 +184,12 @@ func (p *planner) readGaps(gaps []evaluate.Gap) error {
 func isPool(o *render.Object) bool { return kinds.HasVerdict(o.GroupKind()) }
 
 // add selects the pool of a verdict if the change concerns it.
-func (p *planner) add(r *rollout.Rollout) error {
+func (p *planner) add(r *rollout.Rollout, s *pipeline.Scope) error {
 	pool := &Pool{Definition: definitionOf(r), Kind: r.Kind, Entry: r.Pool}
 	if kinds.RoleOf(pool.Definition.GroupKind) == kinds.Machine {
 		p.Notes = append(p.Notes, pool.String()+" is not waited for: it is no pool")
 		return nil
 	}
-	s := p.scopeOf(pool.Definition, r.Folder)
 	own := s.Outcome(pool.Definition)
 	name := r.Cluster
 	if own != nil && len(own.Old) > 0 {
@@ -235,20 +236,33 @@ func definitionOf(r *rollout.Rollout) checks.Reference {
 	return ref
 }
 
-// scopeOf finds the management cluster that a verdict is from. Among namesakes, that is the one
-// in which something changes.
-func (p *planner) scopeOf(ref checks.Reference, folder string) *pipeline.Scope {
-	found := p.change.Scopes[0]
+// scopesOf finds the management clusters that a verdict is about. Namesakes that do not roll share
+// one verdict, although the change may scale or create any of them.
+func (p *planner) scopesOf(r *rollout.Rollout) []*pipeline.Scope {
+	ref := definitionOf(r)
+	var out []*pipeline.Scope
 	for _, s := range p.change.Scopes {
-		o := s.Outcome(ref)
-		if o == nil || !s.Reports(slices.Concat(o.Desired, o.Old, []*checks.Object{{}})[0]) {
-			continue
-		}
-		if found = s; s.Folder == folder && folder != "" || folder == "" && s.Reached(ref) {
-			break
+		if o := s.Outcome(ref); o != nil && defines(s, o, r) {
+			out = append(out, s)
 		}
 	}
-	return found
+	switch len(out) {
+	case 0:
+		return p.change.Scopes[:1]
+	case 1:
+		return out
+	}
+	return lists.Filter(out, func(s *pipeline.Scope) bool { return s.Reached(ref) })
+}
+
+// defines reports whether a scope's own object has a pool, on either side.
+func defines(s *pipeline.Scope, o *apply.Outcome, r *rollout.Rollout) bool {
+	for _, object := range slices.Concat(o.Desired, o.Old) {
+		if s.Reports(object) && (r.Pool == "" || r.TopologyEntry(object).Exists()) {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *planner) fateOf(r *rollout.Rollout, own, cluster *apply.Outcome) Fate {

@@ -106,7 +106,8 @@ func (t *trace) ownEdit(p Pool) Delay {
 }
 
 func topologyCondition(cluster *checks.Object) (conditions.Condition, bool) {
-	return condition(cluster, "TopologyReconciled")
+	c := conditions.Of(cluster).Get("TopologyReconciled")
+	return c, c.Type != ""
 }
 
 // topologyDelay reads TopologyReconciled, which the topology controller writes after the

@@ -69,7 +69,7 @@ func refuses(hc *checks.Object, c conditions.Condition) bool {
 // unfinishedHostedPass finds a pass that has begun. The operator writes most conditions before
 // it updates the HostedControlPlane, and this one at the end.
 func unfinishedHostedPass(hc *checks.Object) Delay {
-	c, _ := condition(hc, "ReconciliationSucceeded")
+	c := conditions.Of(hc).Get("ReconciliationSucceeded")
 	if c.ObservedGeneration == 0 || c.ObservedGeneration >= generation(hc) {
 		return Delay{}
 	}
@@ -95,7 +95,7 @@ func releasePending(hc *checks.Object) bool {
 	case !strings.Contains(have, "@") || strings.Contains(want, "@"):
 		return true
 	}
-	c, _ := condition(hc, "Progressing")
+	c := conditions.Of(hc).Get("Progressing")
 	return c.True() || c.Reason == "Blocked"
 }
 
@@ -103,7 +103,7 @@ func releasePending(hc *checks.Object) bool {
 // release can change the nodes' configuration until it is rolled out.
 func upgrading(hc *checks.Object) Delay {
 	history := versionHistory(hc)
-	progressing, _ := condition(hc, "Progressing")
+	progressing := conditions.Of(hc).Get("Progressing")
 	switch {
 	case len(history) >= 2 && history[0].Get("state").Text() == "Partial":
 	case releasePending(hc):

@@ -65,7 +65,7 @@ var updateTypes = []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion, no
 // updating is the delay of an update that the operator has noted, and may not have begun.
 func updating(p Pool) Delay {
 	for _, name := range updateTypes {
-		if c, _ := condition(p.Object, name); c.True() {
+		if c := conditions.Of(p.Object).Get(name); c.True() {
 			return delay(Underway, p.Object, c.Reason, "%s", conditions.Quote(c))
 		}
 	}
@@ -76,7 +76,7 @@ func updating(p Pool) Delay {
 // edit. The operator sets these conditions late in a pass.
 func unfinishedPass(p Pool) Delay {
 	for _, name := range updateTypes {
-		if c, _ := condition(p.Object, name); c.ObservedGeneration > 0 && c.ObservedGeneration < generation(p.Object) {
+		if c := conditions.Of(p.Object).Get(name); c.ObservedGeneration > 0 && c.ObservedGeneration < generation(p.Object) {
 			return delay(Underway, p.Object, "NotReconciled", "the operator has not finished reconciling generation %d", generation(p.Object))
 		}
 	}

@@ -232,22 +232,12 @@ func generation(o *checks.Object) int {
 
 func deleting(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
 
-// condition finds a condition by its type.
-func condition(o *checks.Object, name string) (conditions.Condition, bool) {
-	for _, c := range conditions.Of(o) {
-		if c.Type == name {
-			return c, true
-		}
-	}
-	return conditions.Condition{}, false
-}
-
 // paused reports whether the controllers leave an object alone. It may be nil.
 func (t *trace) paused(o *checks.Object) bool {
 	if o == nil {
 		return false
 	}
-	if _, annotated := o.Annotation("cluster.x-k8s.io/paused"); annotated {
+	if _, annotated := o.Annotation(conditions.PausedAnnotation); annotated {
 		return true
 	}
 	until := o.Get("spec", "pausedUntil")

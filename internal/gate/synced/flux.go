@@ -67,15 +67,6 @@ func fluxUnits(s *checks.Snapshot) []*unit {
 	return out
 }
 
-func condition(o *checks.Object, name string) conditions.Condition {
-	for _, c := range conditions.Of(o) {
-		if c.Type == name {
-			return c
-		}
-	}
-	return conditions.Condition{}
-}
-
 // unobserved reports whether the controller has yet to finish with the latest spec.
 func unobserved(o *checks.Object) bool {
 	observed, _ := o.Get("status", "observedGeneration").Int()
@@ -85,7 +76,7 @@ func unobserved(o *checks.Object) bool {
 
 func fluxUnit(o *checks.Object) *unit {
 	u := &unit{Object: o}
-	ready := condition(o, "Ready")
+	ready := conditions.Of(o).Get("Ready")
 	u.suspended, _ = o.Get("spec", "suspend").Bool()
 	switch {
 	case u.suspended:
@@ -139,7 +130,7 @@ func (s *source) read(o *checks.Object) {
 	s.behind = s.latest != "" && (len(s.applied) == 0 || s.applied[0] != s.latest)
 
 	// source-controller also sets observedGeneration when it gives up, and then keeps the old artifact.
-	ready := condition(o, "Ready")
+	ready := conditions.Of(o).Get("Ready")
 	switch s.edited = o.Get("status").Exists() && unobserved(o); {
 	case s.edited:
 		s.busy = strings.TrimSuffix(title(s.object)+" has not fetched its latest spec: "+failure(ready), ": ")
@@ -191,7 +182,7 @@ func chart(s *checks.Snapshot, o *checks.Object) *unit {
 	u := fluxUnit(o)
 	u.addSource(s, o.Get("spec", "sourceRef"), o.Get("status", "observedSourceArtifactRevision").Text())
 	u.neverApplied = !o.Get("status", "artifact").Exists()
-	if ready := condition(o, "Ready"); u.busy == "" && ready.Type != "" && !ready.True() {
+	if ready := conditions.Of(o).Get("Ready"); u.busy == "" && ready.Type != "" && !ready.True() {
 		u.busy = "is not built: " + ready.Summary()
 	}
 	return u
@@ -199,17 +190,17 @@ func chart(s *checks.Snapshot, o *checks.Object) *unit {
 
 // healthCheck is the condition which shows that the last attempt got as far as its health checks.
 func healthCheck(o *checks.Object) (conditions.Condition, bool) {
-	if ready := condition(o, "Ready"); ready.Reason == "HealthCheckFailed" {
+	if ready := conditions.Of(o).Get("Ready"); ready.Reason == "HealthCheckFailed" {
 		return ready, true
 	}
-	progress := condition(o, "Reconciling")
+	progress := conditions.Of(o).Get("Reconciling")
 	return progress, strings.HasPrefix(progress.Message, "Running health checks for revision "+o.Get("status", "lastAttemptedRevision").Text())
 }
 
 // release has no revision of its own: its spec comes from a parent, its chart from a HelmChart
 // or an OCIRepository.
 func release(s *checks.Snapshot, o *checks.Object) *unit {
-	u, status, ready := fluxUnit(o), o.Get("status"), condition(o, "Ready")
+	u, status, ready := fluxUnit(o), o.Get("status"), conditions.Of(o).Get("Ready")
 	var outdated bool
 	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == artifactKind.Kind {
 		outdated = u.addArtifact(s, ref)

@@ -51,6 +51,10 @@ type Status struct {
 
 	// Summary gives the counts in a sentence.
 	Summary string `json:"-"`
+	// Pending, Rolling and Hold are those of the assessment.
+	Pending bool            `json:"-"`
+	Rolling bool            `json:"-"`
+	Hold    health.HoldKind `json:"-"`
 	// Due is when the answer can change although no object does, zero if no clock runs.
 	Due time.Time `json:"-"`
 	// Rollout is set only by commands that follow pools.
@@ -88,6 +92,7 @@ func New(o *checks.Object, cluster, state string, a health.Assessment) Status {
 	s := Status{
 		ID: IDOf(o), Cluster: cluster, State: state,
 		Health: cmp.Or(a.Health, health.Unknown), Since: a.Since, Due: a.Due, Summary: a.Summary,
+		Pending: a.Pending, Rolling: a.Rolling, Hold: a.Hold,
 		Desired: a.Counts.Desired, UpToDate: a.Counts.UpToDate, Available: a.Counts.Available,
 		WaitingFor: a.WaitingFor, Advice: a.Advice, Notes: a.Notes, Also: lists.Map(a.Also, newCause),
 	}

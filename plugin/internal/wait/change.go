@@ -114,7 +114,7 @@ type change struct {
 func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Observation) (*reading, error) {
 	in := arrival.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Rolling: map[checks.Reference]bool{}, Fetch: r.fetch}
 	for _, p := range seen.Pools {
-		in.Rolling[p.Object.Reference()] = rolling(p.Status)
+		in.Rolling[p.Object.Reference()] = p.Rolling
 	}
 	arrivals, err := r.change.Follow(ctx, in)
 	if errors.As(err, &arrival.MismatchError{}) {
@@ -148,6 +148,6 @@ func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Ob
 		out.pools = append(out.pools, s)
 	}
 	maps.Copy(arrivals.Absent, delays.Clusters)
-	out.addAbsent(arrivals.Absent, seen.Redact)
+	out.addAbsent(arrivals.Absent, seen)
 	return out, nil
 }

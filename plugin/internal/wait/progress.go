@@ -105,7 +105,7 @@ func (p *progress) track(s *status, now time.Time) {
 // outlasts reports whether a pool that is no longer Healthy has had no edit since the spell.
 func (last *spell) outlasts(s *status) bool {
 	editedAbove := s.delay.Stage != propagation.Arrived && s.delay.Object != s.Kind+"/"+s.Name
-	if last.spec != s.spec || editedAbove || rolling(s.Status) {
+	if last.spec != s.spec || editedAbove || s.Rolling {
 		return false
 	}
 	if s.Health == health.Deleting || s.Health == health.Suspended {

@@ -89,7 +89,7 @@ func (r *reader) readSelection(ctx context.Context, now time.Time, seen *explain
 	for _, p := range seen.Pools {
 		out.pools = append(out.pools, newStatus(p, delays.Pools[p.Object.Reference()], seen.Redact))
 	}
-	out.addAbsent(delays.Clusters, seen.Redact)
+	out.addAbsent(delays.Clusters, seen)
 	if r.revision == nil {
 		return out, nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 )
 
 // reading is where the pools stand at one time.
@@ -27,13 +28,13 @@ type reading struct {
 	warnings []string
 }
 
-func (r *reading) addAbsent(delays map[checks.Reference]propagation.Delay, redact func(string) string) {
+func (r *reading) addAbsent(delays map[checks.Reference]propagation.Delay, seen *explain.Observation) {
 	for _, ref := range slices.SortedFunc(maps.Keys(delays), compareReferences) {
-		s := status{Status: pool.Status{ID: pool.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}}}
+		s := status{Status: pool.Status{ID: pool.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Context: seen.Cluster.Context}}}
 		if ref.Kind == "Cluster" {
 			s.Cluster = ref.Name
 		}
-		r.absent = append(r.absent, s.delayed(delays[ref], redact))
+		r.absent = append(r.absent, s.delayed(delays[ref], seen.Redact))
 	}
 }
 

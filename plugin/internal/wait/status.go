@@ -44,32 +44,15 @@ func newStatus(p explain.Observed, d propagation.Delay, redact func(string) stri
 	switch s = s.delayed(d, redact); {
 	case s.Health == health.Healthy:
 		s.standing = healthy
-	case s.paused() && d.Stage == propagation.Arrived && s.complete():
+	case s.Health == health.Suspended && s.Hold == health.HoldPaused && d.Stage == propagation.Arrived && !s.Pending:
 		s.standing = idle
 	}
 	return s
 }
 
-func (s status) paused() bool { return s.Health == health.Suspended && s.Reason() == "Paused" }
-
 // waitsForPeople is true for a pool that goes no further by itself.
 func (s status) waitsForPeople() bool {
-	return s.Health == health.Suspended && slices.Contains([]string{"Paused", "OnDelete", "UpgradeDeferred"}, s.Reason())
-}
-
-// complete reports whether the counts show no work.
-func (s status) complete() bool {
-	for _, n := range []*int{s.UpToDate, s.Available} {
-		if n != nil && s.Desired != nil && *n != *s.Desired {
-			return false
-		}
-	}
-	return true
-}
-
-// rolling reports whether an available machine is outdated, which scaling never causes.
-func rolling(s pool.Status) bool {
-	return s.UpToDate != nil && s.Available != nil && *s.UpToDate < *s.Available
+	return s.Health == health.Suspended && slices.Contains([]health.HoldKind{health.HoldPaused, health.HoldOnDelete, health.HoldDeferred}, s.Hold)
 }
 
 // delayed applies a delay. An edit that no controller has seen can break a healthy pool or
@@ -82,7 +65,7 @@ func (s status) delayed(d propagation.Delay, redact func(string) string) status 
 		s.Health, s.WaitingFor = health.Stuck, ""
 		s.Cause = &pool.Cause{Object: d.Object, Reason: d.Reason, Text: redact(d.Message)}
 	case d.Stage == propagation.Paused && settled:
-		s.Health, s.WaitingFor = health.Suspended, "the pause to end"
+		s.Health, s.Hold, s.WaitingFor = health.Suspended, health.HoldPaused, "the pause to end"
 		s.Cause = &pool.Cause{Object: d.Object, Reason: "Paused", Text: redact(d.Message)}
 	case d.Stage == propagation.Unseen && d.Hold == 0 && (s.Health == health.Suspended || s.Health == health.Progressing):
 		s.WaitingFor = d.Object + ": " + redact(d.Message)
