@@ -82,8 +82,8 @@ func (h *hosted) get(kind, name string) *unstructured.Unstructured {
 	return o
 }
 
-// setStatus merges fields into a status, in which GENERATION stands for the object's.
-func (h *hosted) setStatus(kind, name, format string, args ...any) {
+// mergeStatus merges fields into a status, in which GENERATION stands for the object's.
+func (h *hosted) mergeStatus(kind, name, format string, args ...any) {
 	o := h.get(kind, name)
 	status := strings.ReplaceAll(fmt.Sprintf(format, args...), "GENERATION", fmt.Sprint(o.GetGeneration()))
 	require.NoError(h.t, h.client.Status().Patch(h.t.Context(), o, h.mergePatch("status: {"+status+"}")))
@@ -124,7 +124,7 @@ func (h *hosted) counts(name string, total, upToDate, available int) {
 			continue
 		}
 		h.applyAs("controller", h.workers("MachineSet", set.name, ownedBy(deployment), set.size, set.version))
-		h.setStatus("MachineSet", set.name, "observedGeneration: GENERATION, replicas: %d", set.size)
+		h.mergeStatus("MachineSet", set.name, "observedGeneration: GENERATION, replicas: %d", set.size)
 		owner := ownedBy(h.get("MachineSet", set.name))
 		for range set.size {
 			machine, ready := fmt.Sprint(name, "-", next), "True"
@@ -132,7 +132,7 @@ func (h *hosted) counts(name string, total, upToDate, available int) {
 				ready = "False"
 			}
 			h.applyAs("controller", h.manifest("Machine", machine, ofPlain+", "+owner, "clusterName: plain, version: "+set.version))
-			h.setStatus("Machine", machine, "phase: Running, nodeRef: {name: %s}, conditions: [%s, %s]", machine, condition("Ready", ready, "Ready", ""), condition("Available", ready, "Available", ""))
+			h.mergeStatus("Machine", machine, "phase: Running, nodeRef: {name: %s}, conditions: [%s, %s]", machine, condition("Ready", ready, "Ready", ""), condition("Available", ready, "Available", ""))
 		}
 	}
 	surplus := []string{h.manifest("Machine", fmt.Sprint(name, "-", total), "", "")}
@@ -142,7 +142,7 @@ func (h *hosted) counts(name string, total, upToDate, available int) {
 	for _, text := range surplus {
 		require.NoError(h.t, client.IgnoreNotFound(h.client.Delete(h.t.Context(), h.decode(text))))
 	}
-	h.setStatus("MachineDeployment", name, counters, total, upToDate, available)
+	h.mergeStatus("MachineDeployment", name, counters, total, upToDate, available)
 }
 
 func ownedBy(o *unstructured.Unstructured) string {

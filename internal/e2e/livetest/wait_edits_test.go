@@ -20,8 +20,8 @@ func testInstanceGroupEdit(t *testing.T, h *hosted) {
 	}
 	h.deliver(h.plainCluster(""), group("awsLaunchTemplate: {instanceType: small}"), h.manifest("MachinePool", "spot", ofPlain,
 		"clusterName: plain, replicas: 2, template: {spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachinePool, name: spot}}}"))
-	h.setStatus("AWSMachinePool", "spot", "ready: true, replicas: 2")
-	h.setStatus("MachinePool", "spot", "observedGeneration: GENERATION, replicas: 2, upToDateReplicas: 2, availableReplicas: 2, readyReplicas: 2")
+	h.mergeStatus("AWSMachinePool", "spot", "ready: true, replicas: 2")
+	h.mergeStatus("MachinePool", "spot", "observedGeneration: GENERATION, replicas: 2, upToDateReplicas: 2, availableReplicas: 2, readyReplicas: 2")
 	h.wait("mp/spot").Exits(0)
 
 	instances("a, b")()
@@ -107,7 +107,7 @@ func testSlowDrain(t *testing.T, h *hosted) {
 	began := time.Now().Add(-time.Hour).UTC().Format(time.RFC3339)
 	drain := func(pods string) {
 		message := "Drain not completed yet (started at " + began + "):\n* Pods " + pods + ": cannot evict pod as it would violate the pod's disruption budget."
-		h.setStatus("Machine", "web-2", `phase: Deleting, deletion: {nodeDrainStartTime: %[1]q},
+		h.mergeStatus("Machine", "web-2", `phase: Deleting, deletion: {nodeDrainStartTime: %[1]q},
 conditions: [{type: Deleting, status: "True", reason: DrainingNode, message: %[2]q, lastTransitionTime: %[1]q}]`, began, message)
 	}
 	drain("shop/a, shop/b, shop/c")

@@ -26,11 +26,11 @@ func (h *hosted) by(tool, name string) string {
 }
 
 func (h *hosted) fetched(kind, name, revision string) {
-	h.setStatus(kind, name, `observedGeneration: GENERATION, artifact: {revision: %q}, conditions: [{type: Ready, status: "True"}]`, revision)
+	h.mergeStatus(kind, name, `observedGeneration: GENERATION, artifact: {revision: %q}, conditions: [{type: Ready, status: "True"}]`, revision)
 }
 
 func (h *hosted) applied(name, revision string) {
-	h.setStatus("Kustomization", name, `observedGeneration: GENERATION, lastAppliedRevision: %q, conditions: [{type: Ready, status: "True"}]`, revision)
+	h.mergeStatus("Kustomization", name, `observedGeneration: GENERATION, lastAppliedRevision: %q, conditions: [{type: Ready, status: "True"}]`, revision)
 }
 
 func (h *hosted) kustomization(name, source string) string {
@@ -67,7 +67,7 @@ func testRaisedGitTag(t *testing.T, h *hosted) {
 }
 
 func (h *hosted) installed(status string) {
-	h.setStatus("HelmRelease", "pools", `observedGeneration: GENERATION, conditions: [{type: Ready, status: "True"}], %s`, status)
+	h.mergeStatus("HelmRelease", "pools", `observedGeneration: GENERATION, conditions: [{type: Ready, status: "True"}], %s`, status)
 }
 
 func testRaisedOCITag(t *testing.T, h *hosted) {
@@ -89,7 +89,7 @@ func testBrokenChartBuild(t *testing.T, h *hosted) {
 	h.root("helm")
 	h.deliver(h.manifest("HelmRelease", "pools", h.by("kustomize", "root"), ""), h.manifest("HelmChart", "pools", "", "sourceRef: {kind: GitRepository, name: fleet}"))
 	h.installed("lastAttemptedRevision: 1.0.0, helmChart: " + h.namespace + "/pools")
-	h.setStatus("HelmChart", "pools", `observedGeneration: GENERATION, observedSourceArtifactRevision: "main@sha1:%s", artifact: {revision: 1.0.0}, conditions: [%s]`,
+	h.mergeStatus("HelmChart", "pools", `observedGeneration: GENERATION, observedSourceArtifactRevision: "main@sha1:%s", artifact: {revision: 1.0.0}, conditions: [%s]`,
 		h.commit("new"), condition("Ready", "False", "DependencyBuildError", "dependency build error"))
 	run := h.waitForCommit("md/web", "--timeout", "1ms")
 	run.Exits(3)
@@ -103,7 +103,7 @@ func testNewKustomization(t *testing.T, h *hosted) {
 	run := h.waitForCommit("cluster/plain")
 	throughout(t, run,
 		func() {
-			h.setStatus("Kustomization", "gpu", "observedGeneration: GENERATION, conditions: [%s]", condition("Ready", "False", "ReconciliationFailed", "webhook timed out"))
+			h.mergeStatus("Kustomization", "gpu", "observedGeneration: GENERATION, conditions: [%s]", condition("Ready", "False", "ReconciliationFailed", "webhook timed out"))
 		},
 		func() {
 			h.deliver(h.deployment("gpu", h.by("kustomize", "gpu"), 2, "v1.32.1"))
