@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -22,7 +23,7 @@ import (
 const (
 	// resync is how often every pool is evaluated. It also renews the lease of what they read.
 	resync = 5 * time.Minute
-	// recheck is how often a pool is that is not Healthy.
+	// recheck is that period for a pool that is not Healthy.
 	recheck = 30 * time.Second
 )
 
@@ -136,7 +137,7 @@ func (t *tracker) round(ctx context.Context) error {
 		delete(t.behind, change.Reference)
 	}
 	t.pools = slices.DeleteFunc(t.pools, func(p tracked) bool { return !stale.spares(p.Object) })
-	_, err = t.evaluate(ctx, t.listed.snapshot.Without(stale.leavesOut))
+	_, _, err = t.evaluate(ctx, t.listed.snapshot.Without(stale.leavesOut))
 	return err
 }
 
@@ -154,53 +155,58 @@ func sameKinds(a, b *checks.Snapshot) bool {
 
 func (t *tracker) newView() *view { return &view{Options: t.Options, namespace: t.namespace} }
 
+// evaluateAll takes a large fleet in batches, because explanations are much larger than records.
 func (t *tracker) evaluateAll(ctx context.Context) error {
-	t.pools, t.behind, t.sparing = nil, map[checks.Reference]*checks.Object{}, false
-	findings, err := t.evaluate(ctx, t.listed.snapshot)
-	if err != nil {
-		return err
+	parts := batches(t.listed.snapshot)
+	large := len(parts) > 1
+	t.pools, t.behind, t.sparing, t.total = nil, map[checks.Reference]*checks.Object{}, large, 0
+	if large {
+		debug.SetGCPercent(20) // most of the heap is text that stays, and cheap to scan
+		defer debug.FreeOSMemory()
 	}
-	t.synced, t.findings = t.Clock, findings
+	var runs [][]checks.Finding
+	for _, s := range parts {
+		total, findings, err := t.evaluate(ctx, s)
+		if err != nil {
+			return err
+		}
+		t.total, runs = t.total+total, append(runs, findings)
+	}
+	// Clusters are in every batch, and so are the findings about them.
+	alike := lists.Groups(report.Agreed(runs), func(f checks.Finding) string { return f.Fingerprint() })
+	t.findings = findingClasses(lists.Map(alike, func(same []checks.Finding) checks.Finding { return same[0] }))
+	t.synced, t.listed.total = t.Clock, t.total
 	t.marks.forgetBefore(t.Clock)
-	if len(t.pools) > largeFleet {
-		// The explanations of a large fleet are garbage now, and the pause may be long.
-		debug.FreeOSMemory()
-	}
-	return nil
+	return t.listed.refusedError()
 }
 
-// evaluate adds the records of the selected pools of a snapshot. It returns the other findings.
-func (t *tracker) evaluate(ctx context.Context, s *checks.Snapshot) ([]metrics.Finding, error) {
-	whole := s == t.listed.snapshot
+// evaluate adds the records of the selected pools of a snapshot. It returns the number of
+// all its pools, and the findings that are about none of them.
+func (t *tracker) evaluate(ctx context.Context, s *checks.Snapshot) (total int, others []checks.Finding, err error) {
 	t.params.Clock.Advanced = t.marks.see(s.All(), t.Clock)
 	v := t.newView()
 	v.sparing = t.sparing
 	v.judge(s)
-	if whole {
-		t.total, t.listed.total = v.total, v.total
-		if err := v.refusedError(); err != nil {
-			return nil, err
-		}
-	}
 	if err := v.addDetails(ctx, t.cluster); err != nil {
-		return nil, err
+		return 0, nil, err
 	}
 	t.sparing = v.unread != ""
 	t.keepBehind(s, v.snapshot)
 	records, redact := v.records(), v.redactor()
-	var others []metrics.Finding
 	if t.reports {
 		doc, err := v.Settled()
 		if err != nil {
-			return nil, err
+			return 0, nil, err
 		}
-		others = findingClasses(doc.Result.Findings)
+		others = doc.Result.Findings
 	}
 	for _, r := range records {
 		t.pools = append(t.pools, t.track(r, redact))
 	}
 	slices.SortFunc(t.pools, inReportOrder)
-	return others, nil
+	// A pool without a cluster is in every batch.
+	t.pools = slices.CompactFunc(t.pools, func(a, b tracked) bool { return a.Object == b.Object })
+	return v.total, others, nil
 }
 
 // keepBehind keeps what an evaluation has added to the lists.

@@ -1,6 +1,9 @@
 package explain
 
 import (
+	"cmp"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -131,4 +134,31 @@ func (s *staleness) spares(o *checks.Object) bool {
 func (s *staleness) leavesOut(o *checks.Object) bool {
 	kind := o.GroupKind()
 	return kind != pools.ClusterKind && kind != nodepool.HostedClusterKind && s.spares(o)
+}
+
+// batchObjects is about how many objects are evaluated at once.
+const batchObjects = 12_000
+
+// batches divides a snapshot by clusters.
+func batches(whole *checks.Snapshot) []*checks.Snapshot {
+	return divide(whole, 1+whole.Objects()/batchObjects)
+}
+
+func divide(whole *checks.Snapshot, parts int) []*checks.Snapshot {
+	if parts == 1 {
+		return []*checks.Snapshot{whole}
+	}
+	s := newStaleness(whole)
+	keys := slices.SortedFunc(maps.Keys(s.known), func(a, b clusterKey) int {
+		return cmp.Or(cmp.Compare(a.namespace, b.namespace), cmp.Compare(a.name, b.name))
+	})
+	out := make([]*checks.Snapshot, parts)
+	for part := range out {
+		clear(s.keys)
+		for i := part; i < len(keys); i += parts {
+			s.keys[keys[i]] = true
+		}
+		out[part] = whole.Without(s.leavesOut)
+	}
+	return out
 }

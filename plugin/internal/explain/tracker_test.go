@@ -72,6 +72,13 @@ func TestEvaluatingTheChangedClusterIsLikeEvaluatingAll(t *testing.T) {
 	assert.Greater(t, partial, whole.Objects()/2, "most changes concern a part of the fleet")
 }
 
+func TestBatchesAreLikeTheWhole(t *testing.T) {
+	tr := demoTracker(t)
+	got := lists.Concat(divide(tr.listed.snapshot, 3), tr.judged)
+	slices.SortFunc(got, inReportOrder)
+	assert.Equal(t, tr.pools, got)
+}
+
 func TestWhatMakesAClusterStale(t *testing.T) {
 	tr := demoTracker(t)
 	for i := range tr.pools {
