@@ -119,7 +119,9 @@ func dashboardQueries(t *testing.T) []string {
 	require.NoError(t, err)
 	var dashboard struct {
 		Panels     []struct{ Targets []struct{ Expr string } }
-		Templating struct{ List []struct{ Type, Query string } }
+		Templating struct {
+			List []struct{ Type, Query string }
+		}
 	}
 	require.NoError(t, yaml.Unmarshal(text, &dashboard))
 	require.NotEmpty(t, dashboard.Panels)
