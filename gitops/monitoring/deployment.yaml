@@ -42,7 +42,7 @@ spec:
           httpGet: {path: /readyz, port: metrics}
           timeoutSeconds: 5
         resources:
-          requests: {cpu: 100m, memory: 128Mi}
+          requests: {cpu: 100m, memory: 256Mi}
           limits: {memory: 512Mi}
         securityContext:
           allowPrivilegeEscalation: false

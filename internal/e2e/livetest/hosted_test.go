@@ -147,8 +147,12 @@ func (h *hosted) report(kind, format string, args ...any) {
 }
 
 func condition(name, status, reason, message string) string {
+	return conditionSince(time.Now(), name, status, reason, message)
+}
+
+func conditionSince(since time.Time, name, status, reason, message string) string {
 	return fmt.Sprintf("{type: %s, status: %q, reason: %s, message: %q, observedGeneration: GENERATION, lastTransitionTime: %q}",
-		name, status, reason, message, time.Now().UTC().Format(time.RFC3339))
+		name, status, reason, message, since.UTC().Format(time.RFC3339))
 }
 
 func (h *hosted) observeCluster() {
@@ -182,8 +186,10 @@ func (h *hosted) complete(hash, version string) {
 	h.observePool("")
 }
 
-func (h *hosted) refuseRelease() {
-	h.observePool("", condition("ValidReleaseImage", "False", "ValidationFailed", "failed to pull the release image: manifest unknown"))
+func (h *hosted) refuseRelease() { h.refuseReleaseSince(time.Now().Add(-5 * time.Minute)) }
+
+func (h *hosted) refuseReleaseSince(since time.Time) {
+	h.observePool("", conditionSince(since, "ValidReleaseImage", "False", "ValidationFailed", "failed to pull the release image: manifest unknown"))
 }
 
 func (h *hosted) start(args ...string) *waittest.Run {

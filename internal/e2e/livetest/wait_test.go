@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -85,6 +86,8 @@ func testHostedClusterEdit(t *testing.T, h *hosted) {
 }
 
 func testStuckPool(t *testing.T, h *hosted) {
+	h.refuseReleaseSince(time.Now())
+	h.wait("--timeout", "1ms").Exits(3) // too fresh for a failure, but no success
 	h.refuseRelease()
 	run, patient := h.wait("--interval", "1s"), h.wait("--interval", "1s", "--keep-waiting")
 	run.Exits(1)

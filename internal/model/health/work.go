@@ -62,7 +62,7 @@ func (a *assessor) provisioning() bool {
 	switch {
 	case a.availability() == available:
 		return false
-	case slices.ContainsFunc(a.Machines, a.neverHealthy):
+	case slices.ContainsFunc(a.Machines, a.neverHealthy), a.neverCounted():
 		return true
 	case a.AllMachines, a.availability() == notReported:
 		return false
@@ -79,6 +79,13 @@ func (a *assessor) provisioning() bool {
 	// Without a total, the machines that are not available may not exist yet.
 	mayNotExist := a.Counts.Total == nil && a.Manager != NoMachines
 	return !lost && (mayNotExist || a.neverAvailable())
+}
+
+// neverCounted is true for a MachinePool before its first instances. Cluster API writes its
+// replicas only once the infrastructure is provisioned.
+func (a *assessor) neverCounted() bool {
+	provisioned, known := a.Pool.Find("status", "initialization", "infrastructureProvisioned").Bool()
+	return known && !provisioned && a.Counts.Total == nil
 }
 
 // neverHealthy reports whether a machine has no node, or one that has been unhealthy from the start.
