@@ -11,8 +11,9 @@ import (
 // argument is one word of a command line. Its quotes may be escaped or cut off.
 const argument = `(\\+"(?:[^"\\]|\\+[^"\\])*|"[^"\n]*|'[^'\n]*|[^\s"'\\;|&]+)`
 
-// inCommand is a character of a command. A separator of the shell ends it, unless it is inside a word.
-const inCommand = `(?:[^\n;|&]|[;|&][^\s;|&])`
+// inCommand is a character of a command. A separator of the shell ends it, unless it is inside a word,
+// is an escaped line end, or begins a parameter of a header such as "; charset=".
+const inCommand = `(?:\\\n|; [\w-]+=|[^\n;|&]|[;|&][^\s;|&])`
 
 // sameCommand is the text between a program and one of its options.
 const sameCommand = `(?:` + inCommand + `*?\s)?`

@@ -19,6 +19,8 @@ func TestMessageHidesTheCredentialsOfCommands(t *testing.T) {
 		`curl -sfu "deploy:%" https://example.com/a`,
 		`curl --user=deploy:% -U proxy:% https://example.com/a`,
 		`curl "https://example.com/a?b=1&c=2" -u deploy:%`,
+		`curl -H "Content-Type: text/xml; charset=utf-8" -u deploy:% https://example.com/a`,
+		"curl -sf \\\n  -u deploy:% https://example.com/a",
 		`curl -u %: https://example.com/a`,
 		`bash -c \"curl -u \"deploy:%\" https://example.com/a\"`,
 		`docker login -u robot -p % registry.example.com`,
