@@ -67,7 +67,7 @@ func (a *assessor) explainFailure(out *Assessment, problems []Problem, evidence 
 		if above[0].Object == a.Pool {
 			out.Advice = []string{fixCondition}
 		}
-		out.Chain = append(above, out.Chain[0])
+		out.Chain = slices.Concat(above, out.Chain[:1])
 	}
 	out.Also = a.also(first, out.Chain, evidence)
 }

@@ -27,7 +27,8 @@ func TestConflicts(t *testing.T) {
 		"a variable":                 {Kubelet, 33, []Argument{gate("SidecarContainers=${ON}")}, nil},
 		"a removed gate":             {APIServer, 32, []Argument{gate("kube:ValidatingAdmissionPolicy=true")}, []string{"kube-apiserver has no feature gate ValidatingAdmissionPolicy since v1.32"}},
 		"emulation lifts only locks": {
-			APIServer, 33, []Argument{gate("SidecarContainers=false,ValidatingAdmissionPolicy=true"), {"emulated-version", "1.32"}},
+			APIServer, 33,
+			[]Argument{gate("SidecarContainers=false,ValidatingAdmissionPolicy=true"), {"emulated-version", "1.32"}},
 			[]string{"kube-apiserver has no feature gate ValidatingAdmissionPolicy since v1.32"},
 		},
 		"kubeadm enforces no lock": {Kubeadm, 32, []Argument{{"EtcdLearnerMode", "false"}}, nil},
