@@ -58,7 +58,7 @@ func testFleet(t *testing.T, p *plane) {
 	whole := p.run(t, "", p.program, "explain", "-A", "-o", "json", "--fail-on", "never")
 	t.Logf("one process took %s", time.Since(begun).Round(time.Millisecond))
 	context := regexp.MustCompile(`"context": "[^"]*"`)
-	require.True(t, context.ReplaceAllString(whole, "") == context.ReplaceAllString(merged, ""), "the shards say something else than one process")
+	requireSameLines(t, context.ReplaceAllString(whole, ""), context.ReplaceAllString(merged, ""))
 
 	var all struct{ Summary struct{ Pools int } }
 	require.NoError(t, json.Unmarshal([]byte(whole), &all))
@@ -167,4 +167,14 @@ func populate(ctx context.Context, client dynamic.Interface, i int) error {
 		}
 	}
 	return nil
+}
+
+// requireSameLines shows only the first difference, because the reports are long.
+func requireSameLines(t *testing.T, whole, merged string) {
+	t.Helper()
+	want, got := strings.Split(whole, "\n"), strings.Split(merged, "\n")
+	for i := range min(len(want), len(got)) {
+		require.Equal(t, want[i], got[i], "the shards say something else than one process, after %q", want[max(0, i-8):i])
+	}
+	require.Equal(t, len(want), len(got))
 }

@@ -24,6 +24,8 @@ type Gap struct {
 	Digest string
 	// Owned covers the files that the part owns; see owned.go. Stored approvals do not hold it.
 	Owned string
+	// Unread covers those of them that are no inputs of the unit. Its approval covers the others.
+	Unread string
 	// Named are the files of the revision that this part alone names.
 	Named []string
 	// SelfContained is true for a part that reads only what it is given, such as a download.

@@ -231,9 +231,9 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 		return
 	}
 	n := u.node
-	var parts []string
+	var parts, unread []string
 	if n.owned.identity != "" {
-		parts = append(parts, n.owned.identity)
+		parts, unread = append(parts, n.owned.identity), append(unread, n.owned.identity)
 	}
 	for _, name := range g.ownedBy(n, *gap) {
 		if g.IsApproval(g.Tree, name) {
@@ -244,6 +244,9 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 			relative = strings.TrimPrefix(name, n.owned.folder+"/")
 		}
 		parts = append(parts, relative, g.Tree.ID(name))
+		if !slices.Contains(n.inputs, name) {
+			unread = append(unread, relative, g.Tree.ID(name))
+		}
 		u.Inputs = append(u.Inputs, g.Display(name))
 		if file := g.Manifests(name); file != nil && gap.Cause.Fails() {
 			u.Content |= file.Content
@@ -251,6 +254,9 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 	}
 	if len(parts) > 0 {
 		gap.Owned = manifest.Hash(parts...)
+	}
+	if len(unread) > 0 {
+		gap.Unread = manifest.Hash(unread...)
 	}
 }
 
@@ -263,7 +269,7 @@ func (u *Unit) MayOwn(name string) bool {
 	return revision.WithinAny(name, slices.Concat(owned.around, owned.named, owned.ofParts))
 }
 
-// OwnedDigest covers the files that the gaps of a unit own. It is empty if there are none.
+// OwnedDigest covers the files that the gaps of a unit own, beside its inputs. It is empty if there are none.
 func (u *Unit) OwnedDigest() string {
-	return strings.Join(lists.Set(lists.Map(u.Gaps, func(gap Gap) string { return gap.Owned })), "")
+	return strings.Join(lists.Set(lists.Map(u.Gaps, func(gap Gap) string { return gap.Unread })), "")
 }

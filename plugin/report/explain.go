@@ -110,7 +110,7 @@ func (d *Explain) Seal() {
 	for _, l := range d.inOrder() {
 		s.count(l.findings)
 		s.NotEvaluated += len(l.missing)
-		s.ByState[l.State]++
+		s.ByState[l.Status.State]++
 		s.ByHealth[l.Health]++
 	}
 	d.summary = s

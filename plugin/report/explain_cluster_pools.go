@@ -33,14 +33,14 @@ func (p clusterPool) MarshalJSON() ([]byte, error) {
 
 func clusterPoolLine(p *pools.Pool) *line {
 	candidates := NonNil(lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) }))
-	return &line{
-		Status:  pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment),
+	l := &line{
 		Payload: "-", Rollout: clusterRollout(p), Release: clusterVersion(p),
 		generation: "-", platform: "-", upgrade: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, own: p,
 		missing: p.NotEvaluated, ref: ObjectName(p.Object.Ref()),
 		story:  func(style Style) string { return clusterPoolPage(p).text(style) },
 		values: func() []string { return nil },
 	}
+	return l.withStatus(pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment))
 }
 
 // clusterRollout is the progress in a word.

@@ -18,7 +18,7 @@ func (d *Explain) describe(m *markdown) {
 	unwell := slices.DeleteFunc(d.lines(), func(l *line) bool { return l.Health == health.Healthy })
 	for _, l := range unwell[:min(len(unwell), manyPools)] {
 		why, next := l.tale()
-		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.Health), l.State + " (" + l.Rollout + ")"} {
+		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.Health), l.Status.State + " (" + l.Rollout + ")"} {
 			rows.WriteString("| " + escapeMarkdown(cell) + " ")
 		}
 		rows.WriteString("| " + markdownLines(why) + " | " + markdownLines(next) + " |\n")

@@ -77,7 +77,7 @@ func (t Table) order() func(a, b *line) int {
 	case "worst":
 		return compareWorst
 	case "state":
-		return func(a, b *line) int { return cmp.Compare(stateRank(a.State), stateRank(b.State)) }
+		return func(a, b *line) int { return cmp.Compare(stateRank(a.Status.State), stateRank(b.Status.State)) }
 	case "cluster":
 		return func(a, b *line) int {
 			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
@@ -114,7 +114,7 @@ func compareWorst(a, b *line) int {
 	return cmp.Or(
 		cmp.Compare(a.Health.Rank(), b.Health.Rank()),
 		cmp.Compare(be, ae), cmp.Compare(bw, aw),
-		cmp.Compare(stateRank(a.State), stateRank(b.State)), cmp.Compare(bi, ai),
+		cmp.Compare(stateRank(a.Status.State), stateRank(b.Status.State)), cmp.Compare(bi, ai),
 	)
 }
 

@@ -18,6 +18,11 @@ import (
 // line is what the table shows of a pool of any kind.
 type line struct {
 	pool.Status
+	// These repeat the record; see withStatus.
+	Kind, Namespace, Name, Cluster string
+	State                          nodepool.State
+	Overview                       overview
+
 	Payload, Rollout, Release     string
 	generation, platform, upgrade string
 	candidates                    []nodepool.State
@@ -40,8 +45,7 @@ type line struct {
 }
 
 func poolLine(p *nodepool.Pool) *line {
-	return &line{
-		Status:  pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment),
+	l := &line{
 		Payload: cmp.Or(p.EffectiveHash, "?"), Rollout: rolloutText(p), Release: releaseText(p),
 		generation: string(p.Operator.Value), platform: p.Platform, upgrade: p.UpgradeType,
 		candidates: p.Candidates, findings: p.Findings, missing: p.NotEvaluated, object: p.Object, pool: p, ref: "nodepool.hypershift.openshift.io/" + p.Name,
@@ -50,6 +54,7 @@ func poolLine(p *nodepool.Pool) *line {
 			return append([]string{p.ControlPlaneNamespace}, lists.Map(namedFacts(p), func(f namedFact) string { return Clean(f.fact.Value) })...)
 		},
 	}
+	return l.withStatus(pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment))
 }
 
 // page is false where only the row of the pool is known.
@@ -139,7 +144,7 @@ func (d *Explain) columns(lines []*line, style Style) []*column {
 		{"NAME", 0, true, func(l *line) cell { return cell{l.Name, style.Bold} }},
 		{"CLUSTER", 2, true, plainly(func(l *line) string { return l.Cluster })},
 		{"HEALTH", 0, !d.NoHeaders, healthCell},
-		{"STATE", 4, true, plainly(func(l *line) string { return l.State })},
+		{"STATE", 4, true, plainly(func(l *line) string { return l.Status.State })},
 		{"PAYLOAD", 8, nodePools, plainly(func(l *line) string { return l.Payload })},
 		{"VERSION", 6, !nodePools, plainly(func(l *line) string { return l.Release })},
 		{"ROLLOUT", 5, true, plainly(func(l *line) string { return l.Rollout })},

@@ -86,7 +86,7 @@ type fleetBuilder struct {
 func (b *fleetBuilder) add(l *line) {
 	errors, warnings, infos := checks.Count(l.findings)
 	row := fleetRow{
-		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.State,
+		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.Status.State,
 		Health: string(l.Health), Tone: healthTone(l.Health), Cause: withoutEnd(l.briefCause(), causeWidth),
 		Rollout: l.Rollout, Issues: issuesText(errors, warnings, infos), Ink: issueTone(errors, warnings), Worst: worstRule(l.findings),
 		Payload: l.Payload, Release: l.Release,

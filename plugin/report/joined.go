@@ -71,7 +71,7 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 		in.Rows[i].findings, in.Rows[i].missing = pools[i].Findings, pools[i].NotEvaluated
 		in.Rows[i].Health = health.Unknown // the shards of older releases have no overview
 		if len(in.Overview) == len(in.Rows) {
-			in.Rows[i].Status = in.Overview[i]
+			in.Rows[i].withStatus(in.Overview[i])
 		}
 	}
 	j.parts = append(j.parts, part{name, open, *in.Shard, in.Findings, in.Rows})

@@ -27,7 +27,7 @@ type lineJSON struct {
 // texts are the plain columns.
 func (l *line) texts() []*string {
 	return []*string{
-		&l.Context, &l.Kind, &l.Namespace, &l.Name, &l.Cluster, &l.State, &l.Payload, &l.Rollout, &l.Release,
+		&l.Context, &l.Status.Kind, &l.Status.Namespace, &l.Status.Name, &l.Status.Cluster, &l.Status.State, &l.Payload, &l.Rollout, &l.Release,
 		&l.generation, &l.platform, &l.upgrade, &l.ref,
 	}
 }
@@ -57,6 +57,7 @@ func (l *line) UnmarshalJSON(data []byte) error {
 	for i, text := range texts {
 		*text = in.Texts[i]
 	}
+	l.withStatus(l.Status)
 	l.candidates, l.why, l.next = in.Candidates, in.Why, in.Next
 	l.story, l.values = func(Style) string { return in.Story }, func() []string { return in.Values }
 	return nil

@@ -83,7 +83,7 @@ func (o *Options) follow(ctx context.Context) error {
 		defer w.exporter.server.Close() //nolint:errcheck // the command is ending
 		fmt.Fprintf(o.InputOptions.ErrOut, "serving metrics at http://%s/metrics\n", w.exporter.address)
 	}
-	if err := w.start(ctx); err != nil {
+	if err := w.start(ctx); err != nil && ctx.Err() == nil {
 		return err
 	}
 	for t.source.Wait(ctx) {
