@@ -57,7 +57,8 @@ func testFleet(t *testing.T, p *plane) {
 	begun = time.Now()
 	whole := p.run(t, "", p.program, "explain", "-A", "-o", "json", "--fail-on", "never")
 	t.Logf("one process took %s", time.Since(begun).Round(time.Millisecond))
-	context := regexp.MustCompile(`"context": "[^"]*"`)
+	// A pod has no kubeconfig context. Commas go too, because that field can be the last.
+	context := regexp.MustCompile(`(?m)^ *"context": "[^"]*",?\n|,$`)
 	requireSameLines(t, context.ReplaceAllString(whole, ""), context.ReplaceAllString(merged, ""))
 
 	var all struct{ Summary struct{ Pools int } }
