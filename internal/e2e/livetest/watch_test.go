@@ -255,6 +255,8 @@ func testObjectBehindAMachine(t *testing.T, h *hosted) {
 	h.addCluster("east")
 	const failed = "{conditions: [{type: %s, status: 'False', reason: %s, message: no instance, lastTransitionTime: '2020-01-01T00:00:00Z'}]}"
 	h.setStatus("cluster.x-k8s.io/v1beta2", "Machine", "east-0", fmt.Sprintf(failed, "InfrastructureReady", "NotReady"))
+	// The Machine is new, so only a terminal failure counts at once.
+	h.setStatus("cluster.x-k8s.io/v1beta2", "Machine", "east-0", "{failureReason: CreateError, failureMessage: no instance}")
 	version := h.install("infrastructure", "ShedMachine", "east-0")
 	fail := func(reason string) {
 		h.setStatus(version, "ShedMachine", "east-0", fmt.Sprintf(failed, "InstanceReady", reason))

@@ -90,7 +90,7 @@ func TestWhatABoundedGapHolds(t *testing.T) {
 		"each document by its name, once":    {"kind: Service" + metadata + "---\nkind: ConfigMap" + metadata + "---\nkind: Service" + metadata, []kinds.Link{{Kind: "ConfigMap", Name: "a"}, {Kind: "Service", Name: "a"}}},
 		"any name, if it has two":            {"kind: ConfigMap" + metadata + metadata, []kinds.Link{{Kind: "ConfigMap"}}},
 		"any name, if it has two kinds":      {"kind: Service\nkind: ConfigMap" + metadata, []kinds.Link{{Kind: "ConfigMap"}, {Kind: "Service"}}},
-		"a ConfigMap for a computed kind":    {"kind: {{ .Values.kind }}" + metadata, []kinds.Link{{Kind: "ConfigMap"}}},
+		"values for a computed kind":         {"kind: {{ .Values.kind }}" + metadata, []kinds.Link{{Kind: "ConfigMap"}, {Kind: "Secret", Name: render.ComputedName}}},
 		"in-house kinds for a computed type": {"apiVersion: {{ .Values.api }}\n", []kinds.Link{render.AnyInHouseKind}},
 	} {
 		t.Run(name, func(t *testing.T) {
