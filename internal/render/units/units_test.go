@@ -22,7 +22,7 @@ func TestUnitsOfTheLayout(t *testing.T) {
 		"a helmfile":                 {Files: "-- helmfile.yaml --\nreleases: [{name: a, chart: repo/a}]", Want: []string{"unavailable, any objects: ..."}},
 		"a Fleet bundle of pools": {
 			Files: "-- pools/fleet.yaml --\ndefaultNamespace: team\n-- pools/a.yaml --\n" + workers,
-			Want:  []string{"latent, only fields: the options of Rancher Fleet are not applied", rendered},
+			Want:  []string{"latent, only fields: the options and overlays of Rancher Fleet are not applied", rendered},
 		},
 		"a Fleet bundle without pools": {Files: "-- web/fleet.yaml --\ndefaultNamespace: team\n"},
 	})

@@ -72,6 +72,6 @@ func TestWorkflowFollowsTheBuild(t *testing.T) {
 		assert.Equal(t, s.Manifests, workflow.Jobs["rollouts"].Env["MANIFESTS"])
 		assert.Equal(t, c.action, workflow.Jobs["rollouts"].Steps[1].Uses)
 		assert.Equal(t, c.action == "./"+copiedAction, exists(s.Root, copiedAction))
-		assert.NotContains(t, string(text), "args:", "the limits are in the settings")
+		assert.Regexp(t, `args: --require-approval\n`, string(text), "a pull request can delete the settings, but the limits are there")
 	}
 }
