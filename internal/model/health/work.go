@@ -60,9 +60,11 @@ func (a *assessor) running() []Link {
 // provisioning reports whether a machine that the pool lacks has never had a healthy node.
 func (a *assessor) provisioning() bool {
 	switch {
+	case a.neverCounted():
+		return true
 	case a.availability() == available:
 		return false
-	case slices.ContainsFunc(a.Machines, a.neverHealthy), a.neverCounted():
+	case slices.ContainsFunc(a.Machines, a.neverHealthy):
 		return true
 	case a.AllMachines, a.availability() == notReported:
 		return false
@@ -85,7 +87,7 @@ func (a *assessor) provisioning() bool {
 // replicas only once the infrastructure is provisioned.
 func (a *assessor) neverCounted() bool {
 	provisioned, known := a.Pool.Find("status", "initialization", "infrastructureProvisioned").Bool()
-	return known && !provisioned && a.Counts.Total == nil
+	return known && !provisioned && !a.empty() && !a.Pool.Find("status", "replicas").Exists()
 }
 
 // neverHealthy reports whether a machine has no node, or one that has been unhealthy from the start.
