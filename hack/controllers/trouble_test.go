@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -109,4 +110,15 @@ func (w *world) annotate(t *testing.T, m *clusterv1.Machine, key string) {
 	}
 	m.Annotations[key] = "me"
 	require.NoError(t, w.plane.client.Patch(t.Context(), m, client.MergeFrom(old)))
+}
+
+// giveUp makes the failure of machines without a node terminal. Any other takes minutes to count.
+func (w *world) giveUp(t *testing.T) {
+	t.Helper()
+	for _, o := range w.list(t.Context(), &clusterv1.MachineList{}) {
+		if m := o.(*clusterv1.Machine); !m.Status.NodeRef.IsDefined() {
+			patch := `{"status": {"deprecated": {"v1beta1": {"failureReason": "CreateError", "failureMessage": "` + w.broken + `"}}}}`
+			require.NoError(t, w.plane.client.Status().Patch(t.Context(), m, client.RawPatch(types.MergePatchType, []byte(patch))))
+		}
+	}
 }

@@ -256,6 +256,7 @@ func (p *plane) testRepair(t *testing.T) {
 	w.broken = "failed to launch: no host has room for the machine"
 	apply(newImage...)
 	w.settle(t)
+	w.giveUp(t)
 	w.age(t)
 	stuck := w.wait(t, "--timeout", "1ms")
 	stuck.Exits(1)
