@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
@@ -78,26 +79,102 @@ func TestCompletionOfLivePools(t *testing.T) {
 	}
 }
 
+func TestCompletionOfFlagValues(t *testing.T) {
+	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "config"))
+	kubeconfig := "apiVersion: v1\nkind: Config\ncontexts: [{name: blue}, {name: green}]\nclusters: [{name: east}]\nusers: [{name: admin}]\n"
+	require.NoError(t, os.WriteFile(os.Getenv("KUBECONFIG"), []byte(kubeconfig), 0o600))
+	t.Chdir(t.TempDir())
+	for _, args := range []string{"init -q -b main", "-c user.name=t -c user.email=t@example.com commit -q --allow-empty -m first", "tag v1"} {
+		require.NoError(t, exec.Command("git", strings.Fields(args)...).Run())
+	}
+	// The number is cobra's directive: 4 is no files, 2 no space, and 16 folders.
+	for typed, want := range map[string]string{
+		"explain -o pro":                         "prometheus :4",
+		"check -o pro":                           ":4",
+		"wait -o j":                              "json :4",
+		"version -o custom":                      "custom-columns= custom-columns-file= :6",
+		"check --report sa":                      "sarif= :6",
+		"check --report sarif=":                  ":0",
+		"check --fail-on=w":                      "warning :4",
+		"explain --health D":                     "Degraded Deleting :4",
+		"explain --health Stuck,S":               "Stuck,Suspended :4",
+		"explain --sort-by w":                    "worst :4",
+		"explain --upgrade cluster-a":            "cluster-api= :6",
+		"explain --contexts blue,":               "blue,green :4",
+		"explain --demo --cluster s":             "shop :4",
+		"explain --demo --hosted-cluster prod-u": "prod-us :4",
+		"check --cluster e":                      "east :4",
+		"check --user a":                         "admin :4",
+		"check --base-ref m":                     "main :4",
+		"wait --base-ref v":                      "v1 :4",
+		"approve --profile d":                    "draft-impl :4",
+		"preflight flux --profile r":             "released :4",
+		"init --ci git":                          "github gitlab :4",
+		"fn --emit n":                            "none :4",
+		"lint --runtime o":                       "opentofu :4",
+		"lint --allow-warning pool/version-su":   "pool/version-suffix pool/version-suffix-lost :4",
+		"check -k o":                             ":16",
+		"check -f o":                             ":0",
+	} {
+		out := complete(t, completion.ProgramName, strings.Fields(typed)...)
+		assert.Equal(t, want, strings.Join(strings.Fields(out), " "), typed)
+	}
+}
+
+// pressTab loads a completion script into bash, and returns what that offers at the end of a line.
+func pressTab(t *testing.T, script, line string) []string {
+	t.Helper()
+	const library = "/usr/share/bash-completion/bash_completion"
+	if _, err := os.Stat(library); err != nil {
+		realtest.Skip(t, "bash-completion", err.Error())
+	}
+	const program = `source "$1"; source <($2)
+COMP_LINE=$3 COMP_POINT=${#3} COMP_WORDS=($3) COMP_TYPE=37
+COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+spec=$(complete -p "${COMP_WORDS[0]}") || exit 1
+spec=${spec##*-F }
+${spec%% *}
+printf '%s\n' "${COMPREPLY[@]}"`
+	out, err := exec.Command(realtest.Program(t, "bash"), "--norc", "-c", program, "bash", library, script, line).Output()
+	require.NoError(t, err)
+	return strings.Fields(string(out))
+}
+
+func TestCompletionInBash(t *testing.T) {
+	const script = "kubectl-rollout_pin completion bash"
+	require.Equal(t, []string{"render-version"}, pressTab(t, script, "kubectl-rollout_pin ren"))
+	require.Equal(t, []string{"Stuck", "Suspended"}, pressTab(t, script, "kubectl-rollout_pin explain --health S"))
+}
+
+func TestCompletionScriptsNameTheProgram(t *testing.T) {
+	for shell, want := range map[string]string{"bash": "-F __start_NAME NAME\n", "zsh": "#compdef NAME\n", "fish": "complete -c NAME ", "powershell": "-CommandName 'NAME'"} {
+		for _, name := range []string{"kubectl-rollout_pin", "rollout-pin"} {
+			assert.Contains(t, complete(t, "/bin/"+name, "completion", shell), strings.ReplaceAll(want, "NAME", name))
+		}
+		assert.Contains(t, complete(t, "x", "completion", shell, "--no-descriptions"), "__completeNoDesc")
+	}
+}
+
 func TestCompletionThroughKubectl(t *testing.T) {
 	kubectl := realtest.Kubectl(t)
+	program, err := exec.LookPath("kubectl-rollout_pin") // TestMain provides it
+	require.NoError(t, err)
 	dir := t.TempDir()
-	require.NoError(t, exec.Command("go", "build", "-o", filepath.Join(dir, "kubectl-rollout_pin"), "../cmd/kubectl-rollout_pin").Run())
+	require.NoError(t, os.Symlink(program, filepath.Join(dir, "kubectl-rollout_pin"))) // as Krew does
+	require.NoError(t, os.Symlink(kubectl, filepath.Join(dir, "kubectl")))
 	t.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 	t.Setenv("KUBECONFIG", filepath.Join(dir, "none"))
 
-	var out, errOut strings.Builder
-	install := []string{"kubectl-rollout_pin", "completion", "install"}
-	require.Zero(t, Main(context.Background(), install, nil, &out, &errOut), errOut.String())
-	require.Contains(t, out.String(), "wrote "+filepath.Join(dir, completion.ProgramName))
-	require.Zero(t, Main(context.Background(), install, nil, &out, &errOut))
-	require.Contains(t, out.String(), "is up to date")
-
-	got, err := exec.Command(kubectl, "__complete", "rollout-pin", "ren").CombinedOutput()
-	require.NoError(t, err, string(got))
-	require.Contains(t, string(got), "render-version\t")
-	got, err = exec.Command(kubectl, "__complete", "rollout-").CombinedOutput()
-	require.NoError(t, err, string(got))
-	require.Contains(t, string(got), "rollout-pin")
+	require.Contains(t, complete(t, "kubectl-rollout_pin", "completion", "install"), "wrote "+filepath.Join(dir, completion.ProgramName))
+	require.Contains(t, complete(t, "kubectl-rollout_pin", "completion", "install"), "is up to date")
+	for line, want := range map[string][]string{
+		"kubectl rollout-":                        {"rollout-pin"},
+		"kubectl rollout-pin ren":                 {"render-version"},
+		"kubectl rollout-pin check -o sa":         {"sarif"},
+		"kubectl rollout-pin explain --demo np/g": {"np/general", "np/gpu"},
+	} {
+		assert.Equal(t, want, pressTab(t, "kubectl completion bash", line), line)
+	}
 }
 
 func TestCompletionNeverTouchesAForeignFile(t *testing.T) {

@@ -31,14 +31,32 @@ var commandGroups = []helpGroup{
 	{"Other commands", []string{"rules", "report", "config", "options", "completion", "version"}},
 }
 
-// flagGroups are for the commands that compare a change. Other flags come last.
+// commonFlags are those that most users of a command need. Its help has them first, in this order.
+var commonFlags = map[string][]string{
+	"explain":               {"namespace", "all-namespaces", "filename", "health", "watch", "output", "demo"},
+	"wait":                  {"namespace", "all-namespaces", "filename", "base-ref", "timeout", "output"},
+	"init":                  {"fetch", "write", "ci"},
+	"check":                 {"filename", "base-ref", "base", "no-rollout", "require-approval", "fetch", "output"},
+	"approve":               {"filename", "base-ref", "reason", "until", "dry-run"},
+	"lint":                  {"recursive", "filename", "strict", "fix", "output"},
+	"snapshot":              {"filename", "name", "configmap-namespace"},
+	"admission test":        {"filename", "base", "base-ref", "output"},
+	"preflight flux":        {"kustomization", "require-approval", "report-only"},
+	"preflight argocd":      {"application", "argocd-server", "argocd-token-file", "require-approval", "report-only"},
+	"preflight init flux":   {"kustomization", "image", "report-only", "write"},
+	"preflight init argocd": {"application", "namespace", "image", "report-only", "write"},
+	"render-version init":   {"chart", "values", "version-from"},
+	"render-version diff":   {"base-version", "head-version", "output"},
+}
+
+// flagGroups sort the other flags of the commands that render a change, which have many.
 var flagGroups = []helpGroup{
-	{"Input", []string{"filename", "kustomize", "recursive", "ignore", "set", "set-from", "values"}},
-	{"Base", []string{"base", "base-ref", "prune", "changed-only"}},
-	{"Gate", []string{"no-rollout", "require-approval", "max-machines", "fail-on"}},
-	{"Charts and downloads", []string{"fetch", "fetch-allow", "fetch-strict", "source", "unrelated", "lookup", "kube-version", "api-versions"}},
-	{"Rules", []string{"profile", "feature-gates", "max-minor-skew", "crds", "server-dry-run", "now"}},
-	{"Selection", []string{"all-namespaces", "selector", "affected"}},
+	{"Input", []string{"kustomize", "recursive", "ignore", "set", "set-from", "values"}},
+	{"Base", []string{"base", "prune", "changed-only"}},
+	{"Gate", []string{"max-machines", "fail-on"}},
+	{"Chart and download", []string{"fetch", "fetch-allow", "fetch-strict", "source", "unrelated", "lookup", "kube-version", "api-versions"}},
+	{"Rule", []string{"profile", "feature-gates", "max-minor-skew", "crds", "server-dry-run", "now"}},
+	{"Selection", []string{"all-namespaces", "selector", "cluster", "hosted-cluster", "affected"}},
 }
 
 // writeHelp follows kubectl's order: description, examples, commands, options, usage.
@@ -48,13 +66,13 @@ func writeHelp(w io.Writer, cmd *cobra.Command) {
 			fmt.Fprintf(w, "\n%s:\n%s\n", title, text)
 		}
 	}
-	fmt.Fprintln(w, cmp.Or(cmd.Long, cmd.Short))
+	fmt.Fprint(w, descriptionText(cmp.Or(cmd.Long, cmd.Short)))
 	section("Aliases", indented(strings.Join(cmd.Aliases, ", ")))
-	section("Examples", cmd.Example)
+	section("Examples", examplesText(cmd.Example))
 	if cmd.HasParent() {
 		section("Available commands", commandList(cmd.Commands()))
 		for _, g := range groupFlags(cmd) {
-			section(g.title, g.flags.FlagUsages())
+			section(g.title, flagsText(g.flags))
 		}
 	} else {
 		for _, g := range commandGroups {
@@ -62,16 +80,14 @@ func writeHelp(w io.Writer, cmd *cobra.Command) {
 		}
 	}
 	if !cmd.HasAvailableSubCommands() {
-		section("Usage", indented(cmd.UseLine()))
+		section("Usage", usageText(cmd.UseLine()))
 		fmt.Fprintln(w)
 	} else {
-		section("Usage", indented(cmd.CommandPath()+" [command]"))
-		fmt.Fprintf(w, "\nUse \"%s [command] --help\" for more information about a command.\n", cmd.CommandPath())
+		section("Usage", usageText(cmd.CommandPath()+" [command]"))
+		fmt.Fprint(w, "\n", descriptionText(`Use "`+cmd.CommandPath()+` [command] --help" for details.`))
 	}
-	fmt.Fprintf(w, "Use \"%s options\" for shared flags: cluster access, settings, reports and logging.\n", cmd.Root().CommandPath())
+	fmt.Fprint(w, descriptionText(`Use "`+cmd.Root().CommandPath()+` options" for shared flags, such as --context.`))
 }
-
-func indented(line string) string { return "  " + line }
 
 func commandsNamed(parent *cobra.Command, name string) []*cobra.Command {
 	return lists.Filter(parent.Commands(), func(c *cobra.Command) bool { return c.Name() == name })
@@ -81,7 +97,7 @@ func commandList(commands []*cobra.Command) string {
 	var out strings.Builder
 	for _, c := range commands {
 		if c.IsAvailableCommand() {
-			fmt.Fprintf(&out, "  %-16s%s\n", c.Name(), c.Short)
+			out.WriteString(entryText(fmt.Sprintf("  %-16s", c.Name()), c.Short))
 		}
 	}
 	return out.String()
@@ -89,33 +105,48 @@ func commandList(commands []*cobra.Command) string {
 
 type flagGroup struct {
 	title string
-	flags *pflag.FlagSet
+	flags []*pflag.Flag
 }
 
-// groupFlags leaves out the flags that `options` lists.
+// subcommandPath is the path of a command without the name of the program.
+func subcommandPath(cmd *cobra.Command) string {
+	return strings.TrimPrefix(cmd.CommandPath(), cmd.Root().CommandPath()+" ")
+}
+
+// groupFlags puts each flag under the first heading that names it. It leaves out those that `options` lists.
 func groupFlags(cmd *cobra.Command) []flagGroup {
-	local, listed := cmd.LocalFlags(), append([]string{"help"}, reportFlags...)
-	var out []flagGroup
-	rest := flagGroup{"Options", pflag.NewFlagSet("", pflag.ContinueOnError)}
-	if local.Lookup("no-rollout") != nil {
-		rest.title = "Other options"
+	local := cmd.LocalFlags()
+	common, rest := commonFlags[subcommandPath(cmd)], "Options"
+	if len(common) > 0 {
+		rest = "Other options"
+	}
+	out := []flagGroup{{"Common options", lists.Map(common, cmd.Flag)}}
+	listed := slices.Concat([]string{"help"}, reportFlags, common)
+	if local.Lookup("changed-only") != nil {
 		for _, g := range flagGroups {
-			flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-			flags.SortFlags = false
+			group := flagGroup{title: g.title + " options"}
 			for _, name := range g.names {
-				if f := local.Lookup(name); f != nil {
-					flags.AddFlag(f)
+				if f := local.Lookup(name); f != nil && !slices.Contains(listed, name) {
+					group.flags = append(group.flags, f)
 				}
 			}
-			out, listed = append(out, flagGroup{g.title + " options", flags}), append(listed, g.names...)
+			out = append(out, group)
+			listed = append(listed, g.names...)
 		}
 	}
-	local.VisitAll(func(f *pflag.Flag) {
-		if !slices.Contains(listed, f.Name) {
-			rest.flags.AddFlag(f)
+	others := lists.Filter(flagsOf(local), func(f *pflag.Flag) bool { return !slices.Contains(listed, f.Name) })
+	return append(out, flagGroup{rest, others})
+}
+
+// flagsOf lists the flags that are not hidden, by name.
+func flagsOf(set *pflag.FlagSet) []*pflag.Flag {
+	var out []*pflag.Flag
+	set.VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden {
+			out = append(out, f)
 		}
 	})
-	return append(out, rest)
+	return out
 }
 
 // addHelp replaces cobra's help, and adds `options` for the flags that many commands have.
@@ -126,21 +157,10 @@ func addHelp(root *cobra.Command) {
 		Short: "List the flags that commands share",
 		Args:  cli.TakesNone(""),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			_, err := fmt.Fprintf(cmd.OutOrStdout(), "Every command:\n%s\nCommands that report:\n%s", cmd.InheritedFlags().FlagUsages(), commonFlags(root).FlagUsages())
+			everywhere := flagsText(flagsOf(cmd.InheritedFlags()))
+			reporting := flagsText(lists.Map(reportFlags, commandsNamed(root, "check")[0].Flag))
+			_, err := fmt.Fprintf(cmd.OutOrStdout(), "Every command:\n%s\nCommands that report:\n%s", everywhere, reporting)
 			return err
 		},
 	})
-}
-
-// commonFlags are the reportFlags, as check has them.
-func commonFlags(root *cobra.Command) *pflag.FlagSet {
-	out := pflag.NewFlagSet("report", pflag.ContinueOnError)
-	if check, _, err := root.Find([]string{"check"}); err == nil {
-		check.LocalFlags().VisitAll(func(f *pflag.Flag) {
-			if slices.Contains(reportFlags, f.Name) {
-				out.AddFlag(f)
-			}
-		})
-	}
-	return out
 }

@@ -1,24 +1,94 @@
 package plugin
 
 import (
-	"bytes"
+	"maps"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
-func TestHelpListsEveryCommandAndFlagOnce(t *testing.T) {
-	root := NewRootCommand("kubectl rollout-pin", genericiooptions.NewTestIOStreamsDiscard())
-	var overview, help bytes.Buffer
-	writeHelp(&overview, root)
-	for _, cmd := range root.Commands() {
-		if cmd.IsAvailableCommand() {
-			require.Equal(t, 1, strings.Count(overview.String(), "\n  "+cmd.Name()+"  "), cmd.Name())
+// everyCommand has the root and all commands below it.
+func everyCommand() []*cobra.Command {
+	out := []*cobra.Command{NewRootCommand("kubectl rollout-pin", genericiooptions.NewTestIOStreamsDiscard())}
+	for i := 0; i < len(out); i++ {
+		out = append(out, out[i].Commands()...)
+	}
+	return out
+}
+
+func helpOf(t *testing.T, cmd *cobra.Command) string {
+	t.Helper()
+	words := strings.Fields(cmd.CommandPath())[2:]
+	return complete(t, "kubectl-rollout_pin", append(words, "--help")...)
+}
+
+func TestHelpFitsEightyColumns(t *testing.T) {
+	texts := map[string]string{"options": complete(t, "kubectl-rollout_pin", "options")}
+	for _, cmd := range everyCommand() {
+		texts[cmd.CommandPath()] = helpOf(t, cmd)
+	}
+	cacheDir := everyCommand()[0].Flag("cache-dir").DefValue // a path of any length
+	for command, text := range texts {
+		for _, line := range strings.Split(strings.ReplaceAll(text, cacheDir, ""), "\n") {
+			assert.LessOrEqual(t, len(line), 80, "%s: %s", command, line)
 		}
 	}
-	writeHelp(&help, commandsNamed(root, "check")[0])
-	require.Regexp(t, `(?s)^Check a change .*\nExamples:\n.*\nGate options:\n +--no-rollout .*\nUsage:\n`, help.String())
-	require.Equal(t, 1, strings.Count(help.String(), "  --max-machines "))
+}
+
+func TestHelpLosesNoWord(t *testing.T) {
+	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	for _, cmd := range everyCommand() {
+		help := words(strings.ReplaceAll(helpOf(t, cmd), " \\\n", " "))
+		assert.Contains(t, help, words(cmd.Long), cmd.CommandPath())
+		for _, line := range strings.Split(cmd.Example, "\n") {
+			if !strings.HasPrefix(line, "  #") {
+				assert.Contains(t, help, words(line), cmd.CommandPath())
+			}
+		}
+		if !cmd.HasSubCommands() {
+			assert.Contains(t, help, words(cmd.UseLine()), cmd.CommandPath())
+		}
+	}
+}
+
+func TestHelpListsEveryCommandAndFlagOnce(t *testing.T) {
+	flagLine := regexp.MustCompile(`(?m)^(?:  -\w, |      )--([\w-]+)`)
+	listedIn := func(text string) []string {
+		return lists.Map(flagLine.FindAllStringSubmatch(text, -1), func(match []string) string { return match[1] })
+	}
+	shared := listedIn(complete(t, "kubectl-rollout_pin", "options"))
+	var withCommon []string
+	for _, cmd := range everyCommand() {
+		help := helpOf(t, cmd)
+		for _, sub := range cmd.Commands() {
+			assert.Equal(t, 1, strings.Count(help, "\n  "+sub.Name()+"  "), sub.CommandPath())
+		}
+		listed := listedIn(help)
+		assert.Equal(t, lists.Distinct(listed), listed, cmd.CommandPath())
+		assert.Subset(t, slices.Concat(listed, shared), lists.Map(flagsOf(cmd.LocalFlags()), func(f *pflag.Flag) string { return f.Name }), cmd.CommandPath())
+
+		common := commonFlags[subcommandPath(cmd)]
+		if len(common) == 0 {
+			assert.LessOrEqual(t, len(listed), 8, "name the common flags of %s", cmd.CommandPath())
+			continue
+		}
+		withCommon = append(withCommon, subcommandPath(cmd))
+		assert.Equal(t, common, listed[:len(common)], cmd.CommandPath())
+	}
+	require.ElementsMatch(t, slices.Collect(maps.Keys(commonFlags)), withCommon)
+}
+
+func TestHelpOfCheck(t *testing.T) {
+	help := complete(t, "kubectl-rollout_pin", "check", "--help")
+	require.Regexp(t, `(?s)^Check a change .*\nExamples:\n.*\nCommon options:\n.*\nGate options:\n +--max-machines .*\nUsage:\n`, help)
+	require.Contains(t, help, "  kubectl rollout-pin check -f clusters/ --base dump/ \\\n    --feature-gates ")
 }

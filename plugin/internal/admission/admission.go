@@ -38,6 +38,7 @@ type admissionOptions struct {
 
 func (o *admissionOptions) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.profile, "profile", string(topology.CAEP), "rules for worker version pins (the design proposal, its draft implementation, or released Cluster API, which has none): "+strings.Join(topology.Profiles(), ", "))
+	cli.Offer(fs, "profile", topology.Profiles()...)
 	fs.BoolVar(&o.warnHeadroom, "warn-headroom", false, "add the headroom policy, which only warns")
 	fs.StringVar(&o.ExemptGroup, "exempt-group", "", "group whose members bypass the policies, for emergencies (default: none)")
 	fs.StringVar(&o.Operator, "operator", "", "username of the HyperShift operator (default: "+policy.Operator+")")

@@ -53,7 +53,7 @@ func completePolicies(*cobra.Command, []string, string) ([]string, cobra.ShellCo
 func policyList() string {
 	var b strings.Builder
 	for _, p := range policy.Catalog(policy.Options{}) {
-		fmt.Fprintf(&b, "  %-16s %s\n", p.Name, p.Title)
+		fmt.Fprintf(&b, "  %-16s  %s\n", p.Name, p.Title)
 	}
 	return strings.TrimSuffix(b.String(), "\n")
 }

@@ -51,7 +51,7 @@ Exits with 1 if the API server would refuse the change.`,
 	o.check.InputOptions.AddVariableFlags(fs)
 	o.check.BaseOptions.AddFlags(fs)
 	o.admissionOptions.addFlags(fs)
-	fs.StringVarP(&o.output, "output", "o", "table", cli.OneOf("table", "json"))
+	cli.AddOutputFlag(fs, &o.output, "table", "table", "json")
 	return cmd
 }
 

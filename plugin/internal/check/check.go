@@ -105,6 +105,8 @@ func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	o.OutputOptions.AddFlags(fs)
 	fs.StringVar(&o.Profile, "profile", string(topology.CAEP), "rules for worker version pins (the design proposal, its draft implementation, or released Cluster API, which has none): "+strings.Join(topology.Profiles(), ", ")+"; a controller or CRD without pins overrides it")
 	fs.StringVar(&o.featureGates, "feature-gates", "", "feature gates of the Cluster API controllers, as Name=true|false[,...]")
+	cli.Offer(fs, "profile", topology.Profiles()...)
+	cli.Offer(fs, "feature-gates", cli.Keys([]string{topology.PinningGate, topology.TopologyGate, topology.PreflightGate})...)
 	fs.IntVar(&o.MaxMinorSkew, "max-minor-skew", 0, "maximum number of minor versions between a pin and the topology version (default: none)")
 	fs.BoolVar(&o.Limits.NoRollout, "no-rollout", false, "fail if the change may replace or delete machines, unless it is approved or annotated with "+gate.AllowAnnotation+": REASON")
 	fs.BoolVar(&o.Affected, "affected", true, "also report Clusters outside the input whose ClusterClass or templates change")

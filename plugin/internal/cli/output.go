@@ -66,14 +66,22 @@ func (o *OutputOptions) AddFlags(fs *pflag.FlagSet) {
 // AddReportFlags adds the flags of a command that only reports.
 func (o *OutputOptions) AddReportFlags(fs *pflag.FlagSet) {
 	o.Flags = fs
-	fs.StringVarP(&o.Format, "output", "o", "table", OneOf(FormatNames(o.Command)...))
+	AddOutputFlag(fs, &o.Format, "table", FormatNames(o.Command)...)
 	fs.StringArrayVar(&o.Reports, "report", nil, "write a report as FORMAT=FILE (- is standard output); repeatable")
 	fs.StringVar(&o.FailOn, "fail-on", "error", "exit 1 on findings of this severity or worse: error, warning, info, never")
 	fs.BoolVar(&o.RequireComplete, "require-complete", false, "exit 3 when something could not be evaluated")
 	fs.IntVar(&o.Limit, "limit", DefaultLimit, "maximum objects to list for a grouped finding or note; 0 for all")
 	fs.BoolVar(&o.compact, "compact", false, "in JSON and YAML, group findings and notes that differ only in their object")
 	fs.StringVar(&o.Color, "color", "auto", "colour of tables: auto, always, never")
+	Offer(fs, "report", Keys(FormatNames(o.Command))...)
+	Offer(fs, "fail-on", failOnLevels...)
+	Offer(fs, "color", colorModes...)
 }
+
+var (
+	failOnLevels = []string{"error", "warning", "info", "never"}
+	colorModes   = []string{"auto", "always", "never"}
+)
 
 // DefaultLimit is how many objects are named where one text is true of many.
 const DefaultLimit = 5
@@ -99,10 +107,10 @@ func (o *OutputOptions) Validate() error {
 	if !o.Flags.Changed("baseline") {
 		o.baseline = settings.Path(settings.Baseline)
 	}
-	if !slices.Contains([]string{"error", "warning", "info", "never"}, o.FailOn) {
+	if !slices.Contains(failOnLevels, o.FailOn) {
 		return fmt.Errorf("--fail-on %q: use error, warning, info or never", o.FailOn)
 	}
-	if !slices.Contains([]string{"auto", "always", "never"}, o.Color) {
+	if !slices.Contains(colorModes, o.Color) {
 		return fmt.Errorf("--color %q: use auto, always or never", o.Color)
 	}
 	if o.Limit < 0 {
@@ -159,9 +167,11 @@ func (o *OutputOptions) mainFormat() (report.Format, error) {
 	return report.Lookup(o.Format, o.Command)
 }
 
-// OneOf describes --output in the words of kubectl.
-func OneOf(formats ...string) string {
-	return "Output format. One of: (" + strings.Join(append(formats, report.TemplateFormats()...), ", ") + ")."
+// AddOutputFlag adds --output with some formats and those that take a template, in the words of kubectl.
+func AddOutputFlag(fs *pflag.FlagSet, format *string, byDefault string, formats ...string) {
+	templates := report.TemplateFormats()
+	fs.StringVarP(format, "output", "o", byDefault, "Output format. One of: ("+strings.Join(slices.Concat(formats, templates), ", ")+").")
+	Offer(fs, "output", slices.Concat(formats, Keys(templates))...)
 }
 
 // Finish marks what is suppressed, writes every report and turns the document

@@ -16,6 +16,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
+// pluginName is the program that every way to install puts into PATH.
+const pluginName = "kubectl-rollout_pin"
+
 // ProgramName is the program that kubectl asks for completions of the
 // plugin. Krew links one file a plugin, so somebody has to put it there.
 const ProgramName = "kubectl_complete-rollout_pin"
@@ -25,19 +28,23 @@ const shimMark = "# Written by `kubectl rollout-pin completion install`."
 
 const shim = "#!/bin/sh\n" + shimMark + "\n# kubectl runs it with the words typed so far and reads completions from it.\nexec kubectl-rollout_pin __complete \"$@\"\n"
 
-// Add extends cobra's completion command, which has the scripts of
-// the shells, by the way that kubectl itself completes plugins.
+// Add adds the command, and lets all commands complete the values of their flags.
 func Add(root *cobra.Command, sh *cli.Shared) {
-	root.InitDefaultCompletionCmd()
-	for _, cmd := range root.Commands() {
-		if cmd.Name() == "completion" {
-			cmd.AddCommand(newCompletionInstallCommand(sh))
-		}
+	cmd := cli.Group(&cobra.Command{
+		Use:   "completion",
+		Short: "Set up shell completion",
+		Long: `Set up shell completion. Use install to complete "kubectl rollout-pin". The scripts
+of the shells complete the program when you run it as ` + pluginName + `.`,
+	})
+	cmd.AddCommand(newCompletionInstallCommand(sh))
+	for _, s := range shells() {
+		cmd.AddCommand(s.command(installedName(root)))
 	}
-	c := completer{sh}
-	for flag, values := range map[string]cobra.CompletionFunc{"namespace": c.namespaces, "context": c.contexts} {
-		if err := root.RegisterFlagCompletionFunc(flag, values); err != nil {
-			panic(err) // the flag is not there: a mistake of this program
+	root.AddCommand(cmd)
+	// Cobra keeps completion functions for the life of the process, and with them all options.
+	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) {
+		if cmd.Name() == cobra.ShellCompRequestCmd {
+			completer{sh}.register(root)
 		}
 	}
 }
@@ -101,7 +108,7 @@ func (o *completionInstallOptions) folder() (string, error) {
 	if o.dir != "" {
 		return o.dir, nil
 	}
-	path, err := exec.LookPath("kubectl-rollout_pin")
+	path, err := exec.LookPath(pluginName)
 	if err != nil {
 		return "", errors.New("kubectl-rollout_pin is not in PATH: choose a folder in PATH with --dir")
 	}

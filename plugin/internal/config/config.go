@@ -33,7 +33,7 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 		Args:       cli.TakesNone(""),
 		RunE:       cli.Validated(o),
 	}
-	show.Flags().StringVarP(&o.output, "output", "o", "table", cli.OneOf("table", "json", "yaml"))
+	cli.AddOutputFlag(show.Flags(), &o.output, "table", "table", "json", "yaml")
 	cmd.AddCommand(show)
 	return cmd
 }

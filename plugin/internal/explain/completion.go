@@ -34,6 +34,7 @@ func completedKinds() []completedKind {
 		{pools.MachinePoolKind, "mp", capi},
 		{pools.KubeadmPlaneKind, "kcp", capi},
 		{pools.ClusterKind, "cluster", capi},
+		{nodepool.HostedClusterKind, "hc", []string{"v1beta1"}},
 	}
 }
 
@@ -54,7 +55,7 @@ func (o *Options) completePools(cmd *cobra.Command, args []string, typed string)
 		if ok {
 			return !slices.Contains(named, strings.ToLower(k.Kind))
 		}
-		return slash || k.GroupKind == pools.ClusterKind // a namespace, or names of pools
+		return slash || k.GroupKind == pools.ClusterKind || k.GroupKind == nodepool.HostedClusterKind // a namespace, or names of pools
 	})
 	var out []string
 	for _, name := range o.completedNames(cmd.Context(), kinds) {

@@ -130,8 +130,13 @@ nodes on any payload change, and others defer management-side changes until the 
 	fs.StringVar(&o.table.SortBy, "sort-by", "worst", "sort the table by "+strings.Join(report.SortKeys(), ", ")+", or a field such as .metadata.name")
 	fs.BoolVar(&o.table.NoHeaders, "no-headers", false, "print only the table rows")
 	fs.BoolVar(&o.table.ShowLabels, "show-labels", false, "add a column with each pool's labels")
+	cli.Offer(fs, "operator-generation", Generations()...)
+	cli.Offer(fs, "sort-by", report.SortKeys()...)
 	return cmd
 }
+
+// Generations are the values of --operator-generation.
+func Generations() []string { return []string{"auto", "A", "B", "C"} }
 
 // Complete resolves arguments and flags.
 func (o *Options) Complete(args []string) error {

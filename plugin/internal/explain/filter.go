@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -22,11 +23,16 @@ type answerFilter struct {
 	healths []string
 }
 
+var rollAnswers = []string{"yes", "no", "unknown"}
+
 func (f *answerFilter) addFlags(fs *pflag.FlagSet) {
 	fs.StringSliceVar(&f.states, "state", nil, "only pools in one of these states, separated by commas")
 	fs.StringSliceVar(&f.healths, "health", nil, "only pools with one of these healths, separated by commas: "+strings.Join(healthNames(), ", "))
 	fs.BoolVar(&f.issues, "issues", false, "only pools with unsuppressed errors or warnings")
 	fs.StringSliceVar(&f.rolls, "rolls", nil, "filter by whether machines are being or will be replaced: yes, no or unknown, separated by commas")
+	cli.Offer(fs, "state", report.States()...)
+	cli.Offer(fs, "health", healthNames()...)
+	cli.Offer(fs, "rolls", rollAnswers...)
 }
 
 func (f *answerFilter) validate() error {
@@ -36,7 +42,7 @@ func (f *answerFilter) validate() error {
 		}
 	}
 	for _, answer := range f.rolls {
-		if !slices.Contains([]string{"yes", "no", "unknown"}, answer) {
+		if !slices.Contains(rollAnswers, answer) {
 			return fmt.Errorf("--rolls %q: use yes, no or unknown", answer)
 		}
 	}

@@ -59,6 +59,8 @@ returns its items always fails, and a transformer is silently skipped without
 	cmd.Flags().StringVar(&o.now, "now", "", "time used for ages and expiry, RFC 3339 (default: the current time)")
 	cmd.Flags().StringArrayVar(&o.explain.Assume, "assume", nil, "for the explain group: supply a value that no object records, as [POOL:]KEY=VALUE; repeatable")
 	cmd.Flags().StringVar(&o.explain.Generation, "operator-generation", "auto", "for the explain group: HyperShift operator design: auto, A, B or C")
+	cli.Offer(cmd.Flags(), "emit", "items", "none")
+	cli.Offer(cmd.Flags(), "operator-generation", explain.Generations()...)
 	cmd.Flags().BoolVar(&o.explain.Payloads, "payloads", false, "for the explain group: compare the ignition payloads in NodePool Secrets; secret values are never shown")
 	return cmd
 }

@@ -104,6 +104,9 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.compatibleJSON, "json", false, "print JSON in the format of tfcapi-lint, for one module")
 	fs.BoolVar(&o.fix, "fix", false, "apply automatic fixes")
 	fs.BoolVar(&o.diff, "diff", false, "with --fix: show what would change, and write nothing")
+	cli.Offer(fs, "role", o.role)
+	cli.Offer(fs, "contract", o.contract)
+	cli.Offer(fs, "runtime", string(module.Terraform), string(module.OpenTofu))
 }
 
 // Complete resolves arguments and flags.

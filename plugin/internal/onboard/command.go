@@ -80,9 +80,10 @@ and nothing is downloaded without --fetch.`,
 	fs.IntVar(&o.history, "history", 30, "number of commits to replay")
 	fs.BoolVar(&o.write, "write", false, "create the settings file and the CI job")
 	fs.StringVar(&o.ci, "ci", "", "job to write: github, gitlab or none (default: what the repository uses)")
+	cli.Offer(fs, "ci", GitHub, GitLab, NoCI)
 	fs.StringVar(&o.setup.Plugin.Repository, "plugin-repository", "", "git URL from which the job installs the plugin (default: the origin of this binary)")
 	fs.StringVar(&o.setup.Plugin.Version, "plugin-version", "", "release tag that the job downloads, or commit that it builds (default: that of this binary)")
-	fs.StringVarP(&o.output, "output", "o", "table", cli.OneOf("table", "wide", "json", "yaml"))
+	cli.AddOutputFlag(fs, &o.output, "table", "table", "wide", "json", "yaml")
 	return cmd
 }
 

@@ -51,7 +51,7 @@ but something could not be checked.`,
 	flags.StringVar(&o.kustomization, "kustomization", "", "check only the preflight of this Kustomization, as [NAMESPACE/]NAME")
 	flags.StringVar(&o.application, "application", "", "check only the preflight of this Application, as [NAMESPACE/]NAME")
 	flags.StringArrayVarP(&o.filenames, "filename", "f", nil, "manifest of a Job that the cluster does not have yet; repeatable (default: rollout-pin/NAME/hook/job.yaml)")
-	flags.StringVarP(&o.output, "output", "o", "", cli.OneOf("json", "yaml"))
+	cli.AddOutputFlag(flags, &o.output, "", "json", "yaml")
 	return cmd
 }
 

@@ -33,7 +33,7 @@ func newRulesExplainCommand(sh *cli.Shared) *cobra.Command {
 			return o.Run()
 		},
 	}
-	cmd.Flags().StringVarP(&o.Format, "output", "o", "text", cli.OneOf("text", "json", "yaml", "markdown"))
+	cli.AddOutputFlag(cmd.Flags(), &o.Format, "text", "text", "json", "yaml", "markdown")
 	return cmd
 }
 

@@ -36,7 +36,7 @@ func newRulesListCommand(sh *cli.Shared) *cobra.Command {
 			return o.Run()
 		},
 	}
-	cmd.Flags().StringVarP(&o.output, "output", "o", "table", cli.OneOf("table", "json", "yaml", "markdown"))
+	cli.AddOutputFlag(cmd.Flags(), &o.output, "table", "table", "json", "yaml", "markdown")
 	return cmd
 }
 

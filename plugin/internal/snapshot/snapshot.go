@@ -71,7 +71,7 @@ that a script is unchanged. The preflight command has neither limit.`,
 	o.InputOptions.AddFlags(fs)
 	o.AddVariableFlags(fs)
 	check.Repository.AddRemoteFlags(fs)
-	fs.StringVarP(&o.output, "output", "o", "configmap", cli.OneOf("configmap", "json", "yaml"))
+	cli.AddOutputFlag(fs, &o.output, "configmap", "configmap", "json", "yaml")
 	fs.StringVar(&o.name, "name", "rollout-pin-desired", "name of the ConfigMap; further ones get -2, -3 and so on")
 	fs.StringToStringVar(&o.annotations, "annotation", nil, "annotation KEY=VALUE of the ConfigMap, for example argocd.argoproj.io/hook=PreSync; repeatable")
 	fs.StringVar(&o.into, "configmap-namespace", "", "namespace of the ConfigMap (default: none, the one that it is applied to)")

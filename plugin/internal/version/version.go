@@ -50,7 +50,7 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 		Args:  cli.TakesNone(""),
 		RunE:  cli.Validated(o),
 	}
-	cmd.Flags().StringVarP(&o.output, "output", "o", "", cli.OneOf("json", "yaml"))
+	cli.AddOutputFlag(cmd.Flags(), &o.output, "", "json", "yaml")
 	return cmd
 }
 

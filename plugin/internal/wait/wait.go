@@ -76,6 +76,7 @@ be followed, 3 the time ran out.`,
 	fs.BoolVar(&o.keepWaiting, "keep-waiting", false, "keep waiting when a pool is Stuck or Degraded")
 	fs.StringVar(&o.revision, "revision", "", "first wait until the Flux or Argo CD objects that deliver the pools have applied this commit")
 	fs.StringVarP(&o.format, "output", "o", "text", "Output format. One of: (text, json). json prints one object per line.")
+	cli.Offer(fs, "output", "text", "json")
 	o.input.addFlags(sh, fs)
 	return cmd
 }
