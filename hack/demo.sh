@@ -3,7 +3,7 @@
 set -euo pipefail
 binary=$(cd "$(dirname "${1:?usage: demo.sh BINARY}")" && pwd)/$(basename "$1")
 cd "$(dirname "$0")/.."
-demo=$PWD/testdata/demo
+unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
 
 heading() { printf '\n==== %s ====\n' "$1"; }
 
@@ -31,16 +31,7 @@ heading "The KRM function, given testdata/demo/function.yaml on standard input"
 run 1 fn <testdata/demo/function.yaml
 
 heading "A pull request against a Flux repository whose clusters come from a Helm chart"
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$work"
-export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
-unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE
-cp -R "$demo/before/." .
-git init -q -b main
-git add .
-git -c user.name=demo -c user.email=demo@example.com commit -qm base
-cp -R "$demo/after/." .
+hack/demo-repository.sh
 echo
-git --no-pager diff -U1 | grep -Ev '^(diff|index|---|@@)'
-run 1 check -f . --base-ref main --no-rollout
+git -C bin/demo --no-pager diff -U1 --no-color --no-ext-diff | grep -Ev '^(diff|index|---|@@)'
+run 1 check -f bin/demo --base-ref main --no-rollout

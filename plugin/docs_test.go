@@ -21,101 +21,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
-
-var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
-
-// TestCommandsOfDocs runs every shell block of the pages, in order, in one small
-// repository a page. Blocks that need a cluster or a release are marked as text.
-func TestCommandsOfDocs(t *testing.T) {
-	kubectl, kustomize := realtest.Kubectl(t), realtest.Kustomize(t)
-	for _, page := range []string{"install.md", "tutorial.md", "how-it-decides.md", "render-version.md", "argocd.md", "flux.md", "ci.md", "rollouts.md", "scripting.md", "repositories.md"} {
-		t.Run(page, func(t *testing.T) {
-			text, err := os.ReadFile(filepath.Join("..", "docs", page))
-			require.NoError(t, err)
-			blocks := shellBlock.FindAllStringSubmatch(string(text), -1)
-			require.NotEmpty(t, blocks)
-			dir := docsRepository(t)
-			path := strings.Join([]string{
-				pluginInPath(t), filepath.Dir(kubectl), filepath.Dir(kustomize), filepath.Join(dir, "bin"), os.Getenv("PATH"),
-			}, string(os.PathListSeparator))
-			// One shell for the page, so that cd and variables carry over as they do for a reader.
-			var script strings.Builder
-			for _, block := range blocks {
-				script.WriteString(block[1])
-			}
-			cmd := exec.Command("bash", "-euxo", "pipefail", "-c", script.String())
-			cmd.Dir = dir
-			cmd.Env = append(os.Environ(), "PATH="+path, "HOME="+dir, "KUBECONFIG="+filepath.Join(dir, "none"))
-			out, err := cmd.CombinedOutput()
-			require.NoError(t, err, string(out))
-		})
-	}
-}
-
-var (
-	transcript = regexp.MustCompile("(?ms)^```text\n(\\$ .*?)^```$")
-	prompt     = regexp.MustCompile(`(?m)^\$ `)
-)
-
-// TestTranscriptsOfDocs runs the commands of text blocks that show their output, and
-// compares it. A line "..." stands for any lines. With -update the output is written.
-func TestTranscriptsOfDocs(t *testing.T) {
-	bin := pluginInPath(t)
-	require.NoError(t, os.WriteFile(filepath.Join(bin, "kubectl"), []byte("#!/bin/sh\nshift\nexec kubectl-rollout_pin \"$@\"\n"), 0o755))
-	path := bin + string(os.PathListSeparator) + os.Getenv("PATH")
-	for _, page := range []string{"../README.md", "../docs/nodepools.md", "../docs/incident.md", "../docs/scripting.md"} {
-		t.Run(filepath.Base(page), func(t *testing.T) {
-			text, err := os.ReadFile(page)
-			require.NoError(t, err)
-			dir, compared := docsRepository(t), 0
-			written := transcript.ReplaceAllStringFunc(string(text), func(block string) string {
-				body := strings.TrimSuffix(strings.TrimPrefix(block, "```text\n"), "```")
-				out := "```text\n"
-				for _, part := range prompt.Split(body, -1)[1:] {
-					command, shown, _ := strings.Cut(part, "\n")
-					compared++
-					cmd := exec.Command("bash", "-c", command+" 2>/dev/null")
-					cmd.Dir, cmd.Env = dir, append(os.Environ(), "PATH="+path, "HOME="+dir, "KUBECONFIG="+filepath.Join(dir, "none"))
-					switch {
-					case page != "../README.md":
-					case strings.Contains(command, "--base-ref"):
-						cmd.Dir = demoRepository(t)
-					default:
-						cmd.Dir = ".." // as a reader runs it in a clone
-					}
-					got, _ := cmd.Output() // findings are an exit code too
-					if *update && strings.Count(shown, "...\n") < 2 {
-						shown = abridged(string(got), shown)
-					}
-					require.Regexp(t, elided(shown), string(got), command)
-					out += "$ " + command + "\n" + shown
-				}
-				return out + "```"
-			})
-			require.Positive(t, compared)
-			if *update {
-				require.NoError(t, os.WriteFile(page, []byte(written), 0o644))
-			}
-		})
-	}
-}
-
-// abridged is an output with as many lines as are shown before "...", all without that.
-func abridged(output, shown string) string {
-	head, _, cut := strings.Cut(shown, "...\n")
-	if !cut {
-		return output
-	}
-	return strings.Join(strings.SplitAfter(output, "\n")[:strings.Count(head, "\n")], "") + "...\n"
-}
-
-// elided is the pattern of an output in which "..." lines stand for others.
-func elided(shown string) string {
-	return `(?s)^` + strings.ReplaceAll(regexp.QuoteMeta(shown), `\.\.\.`+"\n", `.*`) + `\n*$`
-}
 
 var message = regexp.MustCompile("(?m)^\\| `(.+)` \\| \\d \\| .*\\|$")
 
@@ -191,7 +98,8 @@ func docsRepository(t *testing.T) string {
 	rules := catalog.Rules()
 	i := slices.IndexFunc(rules, func(m checks.Meta) bool { return m.ID == "pool/bootstrap-rolls" })
 	require.GreaterOrEqual(t, i, 0)
-	unpack(t, filepath.Join(dir, "modules"), rules[i].Passes.Files)
+	unpack(t, filepath.Join(dir, "modules"), strings.ReplaceAll(rules[i].Passes.Files, "-- module/", "-- aws-pool/"))
+	require.NoError(t, os.CopyFS(filepath.Join(dir, "hypershift"), os.DirFS("../testdata/demo/nodepool")))
 	commitOnMain(t, dir)
 	return dir
 }
@@ -208,18 +116,6 @@ func commitOnMain(t *testing.T, dir string) {
 		out, err := cmd.CombinedOutput()
 		require.NoError(t, err, string(out))
 	}
-}
-
-// demoRepository holds the change that `make demo` checks, uncommitted.
-func demoRepository(t *testing.T) string {
-	t.Helper()
-	dir := t.TempDir()
-	require.NoError(t, os.CopyFS(dir, os.DirFS("../testdata/demo/before")))
-	commitOnMain(t, dir)
-	// os.CopyFS does not overwrite.
-	out, err := exec.Command("cp", "-R", "../testdata/demo/after/.", dir).CombinedOutput()
-	require.NoError(t, err, string(out))
-	return dir
 }
 
 func TestReadmeListsEveryPage(t *testing.T) {

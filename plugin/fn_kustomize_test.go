@@ -119,6 +119,34 @@ func TestKustomizeMatrix(t *testing.T) {
 	}
 }
 
+// TestKustomizeComponentMissesPatches shows why docs/kustomize.md rules out a Component.
+func TestKustomizeComponentMissesPatches(t *testing.T) {
+	const patched = `-- validator/kustomization.yaml --
+resources: [../cluster]
+patches:
+- target: {kind: Cluster}
+  patch: '- {op: replace, path: /spec/topology/version, value: "` + badVersion + `"}'
+`
+	outermost := buildWith(t, "validator", goodVersion, func(dir string) {
+		unpack(t, dir, patched+"validators: [rollout-pin.yaml]\n")
+	}, withExec...)
+	require.True(t, outermost.failed, outermost.stderr)
+	require.Contains(t, outermost.stderr, "error topology/version-syntax")
+
+	component := buildWith(t, "validator", goodVersion, func(dir string) {
+		unpack(t, dir, patched+`components: [../component]
+-- component/kustomization.yaml --
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+validators: [rollout-pin.yaml]
+`)
+		require.NoError(t, os.Rename(filepath.Join(dir, "validator", "rollout-pin.yaml"), filepath.Join(dir, "component", "rollout-pin.yaml")))
+	}, withExec...)
+	require.False(t, component.failed, component.stderr)
+	require.Contains(t, component.stderr, "Verdict:", "the function ran")
+	require.Contains(t, component.stdout, `version: "`+badVersion+`"`)
+}
+
 // TestKustomizeHandsDaysOver accepts a finding until a day, which kustomize writes as a time.
 func TestKustomizeHandsDaysOver(t *testing.T) {
 	run := buildWith(t, "validator", badVersion, func(dir string) {
