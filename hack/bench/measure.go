@@ -44,8 +44,8 @@ type command struct {
 	warm bool
 	// prepare writes the inputs.
 	prepare func() error
-	// drive, if set, runs a command that does not end by itself.
-	drive func(*exec.Cmd) ([]figure, error)
+	// drive, if set, runs a command that does not end by itself, and gives its memory and figures.
+	drive func(*exec.Cmd) (sample, error)
 }
 
 // measure runs the command with an empty cache directory.
@@ -68,11 +68,12 @@ func (c command) run(cache string) (sample, error) {
 	cmd := exec.Command(c.args[0], c.args[1:]...)
 	cmd.Dir, cmd.Stderr = c.dir, &stderr
 	cmd.Env = append(cmd.Environ(), "XDG_CACHE_HOME="+cache, "ROLLOUT_PIN_CACHE="+cache)
+	cmd.Env = append(cmd.Env, "GOGC=", "GOMEMLIMIT=") // hack/env.sh sets GOGC for the compiler
 	start := time.Now()
-	var figures []figure
+	var s sample
 	var err error
 	if c.drive != nil {
-		if figures, err = c.drive(cmd); err != nil {
+		if s, err = c.drive(cmd); err != nil {
 			return sample{}, fmt.Errorf("%s: %w: %s", cmd, err, &stderr)
 		}
 	} else if err := cmd.Run(); cmd.ProcessState == nil {
@@ -82,8 +83,13 @@ func (c command) run(cache string) (sample, error) {
 	if !slices.Contains(c.exits, state.ExitCode()) {
 		return sample{}, fmt.Errorf("%s: unexpected %s: %s", cmd, state, &stderr)
 	}
-	usage, _ := state.SysUsage().(*syscall.Rusage)
-	return sample{cpu: (state.UserTime() + state.SystemTime()).Seconds(), wall: time.Since(start).Seconds(), resident: float64(usage.Maxrss) / 1024, figures: figures}, nil
+	s.cpu, s.wall = (state.UserTime() + state.SystemTime()).Seconds(), time.Since(start).Seconds()
+	// Linux starts a child's Maxrss at this program's own peak, which a driver's fleet has raised.
+	if c.drive == nil {
+		usage, _ := state.SysUsage().(*syscall.Rusage)
+		s.resident = float64(usage.Maxrss) / 1024
+	}
+	return s, nil
 }
 
 // compare runs a work and its peer in turn. The inputs were just written, so the first

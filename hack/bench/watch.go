@@ -20,14 +20,16 @@ const (
 	rounds, warmRounds = 40, 10
 	// passingPools have new names in every round, so that whatever is kept of them adds up.
 	passingPools = 10
+	// restTime includes one of the evaluations of all pools that the command makes without an event.
+	restTime = 5 * time.Minute
 )
 
 func (s suite) watchWorks() []work {
-	small, large := &watched{suite: s, pools: s.watched}, &watched{suite: s, pools: 5 * s.watched}
+	small, large := &watched{suite: s, pools: s.watched, rests: true}, &watched{suite: s, pools: 5 * s.watched}
 	name := fmt.Sprintf("`explain --watch --metrics-address`, %d pools with %d Machines; `kubectl get -w` of the same kinds", small.pools, small.pools*machinesPerPool)
 	return []work{
 		{id: "watch", name: name, ours: small.exporter(), peer: small.kubectl(), once: true, limits: map[string]float64{restCPU: 0.1, restLists: 0, slowest: 2, growth: 10}},
-		{id: "watch/large", name: fmt.Sprintf("the same with %d pools", large.pools), ours: large.exporter(), once: true, resident: 300, limits: map[string]float64{growth: 10}},
+		{id: "watch/large", name: fmt.Sprintf("the same with %d pools", large.pools), ours: large.exporter(), once: true, limits: map[string]float64{slowest: 2, growth: 10, inAll: 300}},
 	}
 }
 
@@ -37,12 +39,14 @@ const (
 	restLists = "%.0f lists at rest"
 	slowest   = "changes reported within %.1f s"
 	growth    = "growth %.0f %%"
+	inAll     = "%.0f MB in all"
 )
 
 // watched is a fleet on a real API server. Each command gets a server of its own.
 type watched struct {
 	suite
 	pools int
+	rests bool
 	api   *apiServer
 	// lines are those that the command prints.
 	lines chan string
@@ -66,8 +70,8 @@ func (w *watched) kubectl() command {
 	return c
 }
 
-func (w *watched) driveKubectl(cmd *exec.Cmd) ([]figure, error) {
-	return nil, w.while(cmd, func() error {
+func (w *watched) driveKubectl(cmd *exec.Cmd) (sample, error) {
+	return sample{}, w.while(cmd, func() error {
 		// Each pool has a NodePool, a MachineDeployment, a MachineSet and two Secrets.
 		if err := w.await("pool-", w.pools*(5+machinesPerPool)); err != nil {
 			return err
@@ -81,24 +85,30 @@ func (w *watched) driveKubectl(cmd *exec.Cmd) ([]figure, error) {
 	})
 }
 
-func (w *watched) driveExporter(cmd *exec.Cmd) (figures []figure, err error) {
+func (w *watched) driveExporter(cmd *exec.Cmd) (s sample, err error) {
 	address, err := freeAddress()
 	if err != nil {
-		return nil, err
+		return s, err
 	}
 	cmd.Args = append(cmd.Args, "--metrics-address", address)
 	err = w.while(cmd, func() error {
 		if err := w.await(`"health":"Healthy"`, w.pools); err != nil {
 			return err
 		}
-		if figures, err = w.rest(cmd.Process.Pid, address); err != nil {
-			return err
+		if w.rests {
+			if s.figures, err = w.rest(cmd.Process.Pid, address); err != nil {
+				return err
+			}
 		}
 		more, err := w.underChurn(cmd.Process.Pid, address)
-		figures = append(figures, more...)
+		if err != nil {
+			return err
+		}
+		s.resident, err = peakMemory(cmd.Process.Pid)
+		s.figures = append(append(s.figures, more...), figure{inAll, s.resident})
 		return err
 	})
-	return figures, err
+	return s, err
 }
 
 // while runs the command against a new server, and interrupts it after the work.
@@ -153,7 +163,7 @@ func (w *watched) await(text string, lines int) error {
 	return nil
 }
 
-// rest measures a minute without changes, with one scrape.
+// rest measures a time without changes, with one scrape.
 func (w *watched) rest(pid int, address string) ([]figure, error) {
 	time.Sleep(5 * time.Second) // the runtime returns memory
 	cpuBefore, cpuErr := cpuSeconds(pid)
@@ -161,10 +171,10 @@ func (w *watched) rest(pid int, address string) ([]figure, error) {
 	if err := errors.Join(cpuErr, listErr, w.scrape(address, w.pools)); err != nil {
 		return nil, err
 	}
-	time.Sleep(time.Minute)
+	time.Sleep(restTime)
 	cpu, cpuErr := cpuSeconds(pid)
 	lists, listErr := w.lists()
-	return []figure{{restCPU, cpu - cpuBefore}, {restLists, lists - listsBefore}}, errors.Join(cpuErr, listErr)
+	return []figure{{restCPU, (cpu - cpuBefore) / restTime.Minutes()}, {restLists, lists - listsBefore}}, errors.Join(cpuErr, listErr)
 }
 
 func (w *watched) underChurn(pid int, address string) ([]figure, error) {
@@ -261,7 +271,7 @@ func cpuSeconds(pid int) (float64, error) {
 	return (user + system) / ticksPerSecond, err
 }
 
-// peakMemory is in kilobytes.
+// peakMemory is in megabytes.
 func peakMemory(pid int) (float64, error) {
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
@@ -270,5 +280,5 @@ func peakMemory(pid int) (float64, error) {
 	_, rest, _ := strings.Cut(string(status), "VmHWM:")
 	var peak float64
 	_, err = fmt.Sscan(rest, &peak)
-	return peak, err
+	return peak / 1024, err
 }
