@@ -20,7 +20,7 @@
   - id: hypershift-haproxy-build
     summary: each build of the operator chooses the HAProxy image of the shared ingress
     when: haproxy == "operator" && !("IMAGE_SHARED_INGRESS_HAPROXY" in settings)
-    note: the same, unless the operator has `IMAGE_SHARED_INGRESS_HAPROXY`
+    note: the cluster uses the shared ingress, and neither `haproxy-image` nor `IMAGE_SHARED_INGRESS_HAPROXY` is set
     effect: unknown
     managementSide: true
     workaround: *pause
@@ -73,7 +73,7 @@
   - id: hypershift-leftover-baseline
     summary: a build with a new rollout hash keeps the baseline of an earlier one, and then replaces nodes for any change of their payload
     when: leftoverBaseline
-    note: the pool's `nodePoolCurrentRolloutConfig` is not shown to be current, and the new build is no reviewed release
+    note: the pool's `nodePoolCurrentRolloutConfig` may be outdated, and the advisories do not cover the new build
     effect: unknown
     managementSide: true
     workaround: *pause
