@@ -75,9 +75,12 @@ func (b *Base) count() {
 }
 
 // SummaryLine says in one line what was looked at and found.
-func (b *Base) SummaryLine() string {
+func (b *Base) SummaryLine() string { return summaryLine(b, b.said()) }
+
+// summaryLine counts each group of findings as one kind.
+func summaryLine(b *Base, groups [][]*checks.Finding) string {
 	s := b.Summary
-	kinds := b.kinds()
+	kinds := b.kinds(groups)
 	parts := []string{
 		count(s.Errors, "error") + kinds.of(checks.Error, s.Errors), count(s.Warnings, "warning") + kinds.of(checks.Warning, s.Warnings),
 		count(s.Infos, "info") + kinds.of(checks.Info, s.Infos),
@@ -102,9 +105,9 @@ func (b *Base) SummaryLine() string {
 // missing evidence have none.
 type kinds map[checks.Severity]int
 
-func (b *Base) kinds() kinds {
+func (b *Base) kinds(groups [][]*checks.Finding) kinds {
 	out := kinds{"": len(alike(b.Result.NotEvaluated, noteGist))}
-	for _, same := range b.said() {
+	for _, same := range groups {
 		if same[0].Suppressed == nil {
 			out[same[0].Severity]++
 		}

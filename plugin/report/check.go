@@ -114,8 +114,8 @@ func (d *Check) Decide() {
 
 // SummaryLine says what rolls, and on a line of its own what was looked at and found.
 func (d *Check) SummaryLine() string {
-	d.groups = lists.Map(d.ruleGroups(), func(g ruleGroup) []*checks.Finding { return g })
-	line := d.Base.SummaryLine()
+	groups := lists.Map(d.ruleGroups(), func(g ruleGroup) []*checks.Finding { return g })
+	line := summaryLine(&d.Base, groups)
 	if len(d.Rollouts) > 0 {
 		line += "; evaluated with Cluster API " + rollout.ClusterAPI
 	}

@@ -23,8 +23,8 @@ const (
 	longestMessage = 600
 )
 
-// markdown writes the body of a pull request comment.
-func (d *Check) markdown(m *markdown) {
+// check writes the body of a pull request comment.
+func (m *markdown) check(d *Check) {
 	if verdict := d.Verdict(); verdict != "" {
 		m.printf("**Verdict: %s**\n\n", escapeMarkdown(verdict))
 	}
@@ -92,7 +92,7 @@ func (d *Check) clusterRows() []string {
 		var parts []string
 		for _, o := range outcomes {
 			for _, list := range lists.Groups(s.which(o.answer), heading) {
-				parts = append(parts, clipped(heading(list[0])+": "+(&page{}).list(list)))
+				parts = append(parts, clipped(heading(list[0])+": "+poolList(list, false)))
 			}
 		}
 		if order := s.order(); len(order) > 1 && len(parts) > 0 {

@@ -47,11 +47,11 @@ func (g *planGraph) cluster(s outlook) {
 	}
 	for _, why := range s.reasons() {
 		if !s.planned(why) {
-			g.node("roll "+(&page{}).list(why.Rollouts)+": "+why.Text, nil, "")
+			g.node("roll "+poolList(why.Rollouts, false)+": "+why.Text, nil, "")
 		}
 	}
 	if unknown := s.which(rollout.Unknown); len(unknown) > 0 {
-		g.node("not known whether it rolls: "+(&page{}).list(unknown), nil, ":::held")
+		g.node("not known whether it rolls: "+poolList(unknown, false), nil, ":::held")
 	}
 	if g.nodes == nodes {
 		g.node("nothing rolls"+s.proviso, nil, "")

@@ -82,7 +82,7 @@ func (p *page) replaced(label string, list []rollout.Rollout) {
 	}
 	p.line("  " + p.Yellow(label+machines(list)) + extended(list))
 	for _, why := range reasons(list) {
-		p.because(p.list(why.Rollouts), why)
+		p.because(poolList(why.Rollouts, p.Wide), why)
 	}
 	for _, text := range allowed(list) {
 		p.line(p.Wrap(Clean(text), "  ", "    "))
@@ -124,15 +124,15 @@ func allowed(list []rollout.Rollout) []string {
 
 func (p *page) rest(label string, list []rollout.Rollout) {
 	if len(list) > 0 {
-		p.line(p.Wrap(label+": "+Clean(p.list(list)), "  ", "    "))
+		p.line(p.Wrap(label+": "+Clean(poolList(list, p.Wide)), "  ", "    "))
 	}
 }
 
-// list names verdicts with their sizes; only the wide page names all of many.
-func (p *page) list(verdicts []rollout.Rollout) string {
+// poolList names verdicts with their sizes; only the wide page names all of many.
+func poolList(verdicts []rollout.Rollout, wide bool) string {
 	var parts []string
 	for i, r := range verdicts {
-		if i == longLane && !p.Wide && len(verdicts) > longLane+1 {
+		if i == longLane && !wide && len(verdicts) > longLane+1 {
 			parts = append(parts, "and "+thousands(len(verdicts)-longLane)+" more")
 			break
 		}

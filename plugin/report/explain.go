@@ -243,3 +243,6 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		Rows     []*line `json:"rows,omitempty"`
 	}{APIVersion, "ExplainReport", d.Shard, NonNil(d.statuses()), items, own, d.Since, d.Result.Findings, NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
 }
+
+// summaryOf is what Seal has counted.
+func summaryOf(d *Explain) explainSummary { return d.summary }

@@ -155,7 +155,7 @@ func (g *decisionGraph) own(list []*pools.Pool) {
 		for _, p := range list {
 			counts[nodepool.State(p.State)]++
 		}
-		for _, s := range stateOrder {
+		for _, s := range g.states {
 			if counts[s] > 0 {
 				g.line("own_%s([%s]):::taken", s, label(string(s)+" ("+count(counts[s], "pool")+")"))
 			}

@@ -97,7 +97,7 @@ func (s *story) decision() {
 		s.line("  " + question + " " + s.Bold(s.answer(step.Answer)))
 		s.line(s.Wrap(plain(step.Because), "    ", "    "))
 	}
-	s.line("  " + s.Bold("=> "+s.verdict()))
+	s.line("  " + s.Bold("=> "+decisionOutcome(s.pool)))
 }
 
 func (s *story) answer(a nodepool.Answer) string {
@@ -107,9 +107,8 @@ func (s *story) answer(a nodepool.Answer) string {
 	return string(a)
 }
 
-// verdict is the outcome of the decision.
-func (s *story) verdict() string {
-	p := s.pool
+// decisionOutcome is where the decision ends.
+func decisionOutcome(p *nodepool.Pool) string {
 	text := strings.Join(stateNames(p.Candidates), " or ")
 	if p.EffectiveHash != "" {
 		return text + ", secrets of " + p.EffectiveHash

@@ -8,16 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// describe tells of every pool that is not Healthy: its cause, and what comes next.
-func (d *Explain) describe(m *markdown) {
+// explain tells of every pool that is not Healthy: its cause, and what comes next.
+func (m *markdown) explain(d *Explain) {
 	if d.Count() == 0 {
 		return
 	}
 	m.printf("**%s**\n\n", escapeMarkdown(d.healths()))
 	var rows strings.Builder
-	unwell := slices.DeleteFunc(d.lines(), func(l *line) bool { return l.Health == health.Healthy })
+	unwell := slices.DeleteFunc(views(d), func(l view) bool { return l.Health == health.Healthy })
 	for _, l := range unwell[:min(len(unwell), manyPools)] {
-		why, next := l.tale()
+		why, next := l.Tale()
 		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.Health), l.Status.State + " (" + l.Rollout + ")"} {
 			rows.WriteString("| " + escapeMarkdown(cell) + " ")
 		}

@@ -14,18 +14,18 @@ func (s *story) rollout() {
 	r := s.pool.Rollout
 	s.heading("Rollout")
 	s.line(s.Wrap(Clean(fmt.Sprintf("complete: %s (%s); machines are being replaced: %s", r.Complete, r.Because, r.Active)), "  ", "    "))
-	if counters := s.counters(); counters != "" {
+	if counters := counters(s.pool); counters != "" {
 		s.line("  " + counters)
 	}
-	s.line(s.Wrap(s.gates(), "  ", "    "))
+	s.line(s.Wrap(gates(s.pool), "  ", "    "))
 	for _, b := range r.BlockedBy {
 		s.line(s.Yellow("  blocked by: ") + strings.TrimPrefix(s.Wrap(Clean("blocked by: "+b), "  ", "    "), "  blocked by: "))
 	}
 }
 
 // gates says whether, and because of what, the next pass writes the workload.
-func (s *story) gates() string {
-	g := s.pool.Gates
+func gates(p *nodepool.Pool) string {
+	g := p.Gates
 	by := map[nodepool.Answer][]string{}
 	for _, c := range []struct {
 		cause  string
@@ -35,7 +35,7 @@ func (s *story) gates() string {
 	}
 	yes, unknown := strings.Join(by[nodepool.Yes], ", "), strings.Join(by[nodepool.Unknown], ", ")
 	pass := "the next reconcile"
-	if b, _ := s.pool.Blocked(); b.Holds() || s.pool.Paused() {
+	if b, _ := p.Blocked(); b.Holds() || p.Paused() {
 		pass = "the first reconcile that is not blocked"
 	}
 	switch {
@@ -49,8 +49,9 @@ func (s *story) gates() string {
 	return pass + " does not update the workload"
 }
 
-func (s *story) counters() string {
-	r := s.pool.Rollout
+// counters are the replicas that the workload reports.
+func counters(p *nodepool.Pool) string {
+	r := p.Rollout
 	var parts []string
 	for _, c := range []struct {
 		n    *int

@@ -149,7 +149,7 @@ func (d *Explain) columns(lines []*line, style Style) []*column {
 		{"VERSION", 6, !nodePools, plainly(func(l *line) string { return l.Release })},
 		{"ROLLOUT", 5, true, plainly(func(l *line) string { return l.Rollout })},
 		{"ON-UPGRADE", 0, slices.ContainsFunc(lines, func(l *line) bool { return upgradeText(l) != "-" }), plainly(upgradeText)},
-		{"ISSUES", 3, true, style.issues},
+		{"ISSUES", 3, true, func(l *line) cell { return style.issues(l) }},
 		{"WORST", 7, true, func(l *line) cell { return cell{worstRule(l.findings), style.Faint} }},
 		{"VERSION", 6, style.Wide && nodePools, plainly(func(l *line) string { return l.Release })},
 		{"OPERATOR", 9, style.Wide && nodePools, plainly(func(l *line) string { return operatorText(l.generation) })},

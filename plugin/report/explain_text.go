@@ -57,3 +57,6 @@ func underneath(findings []*checks.Finding, missing []checks.NotEvaluated, style
 	}
 	return "\n" + findingsText(findings, missing, style)
 }
+
+// Mermaid draws the decision about each pool.
+func (d *Explain) Mermaid() string { return mermaid(d.sorted(), d.ClusterPools, stateOrder) }

@@ -120,22 +120,22 @@ func firstNotes(list []note) []note {
 }
 
 func newHTMLPage(d *Explain, c Context) *htmlPage {
-	p := &htmlPage{Explain: d, Version: c.Version, Style: htmlStyle, Sums: d.summary, Charts: []drawing{draw(dualFlow), draw(singleFlow)}, Open: d.Count() <= openCards}
+	p := &htmlPage{Explain: d, Version: c.Version, Style: htmlStyle, Sums: summaryOf(d), Charts: drawings(), Open: d.Count() <= openCards}
 	drawn := map[string]drawing{}
 	for _, chart := range p.Charts {
 		drawn[chart.Name] = chart
 	}
 	healths := map[health.Health]int{}
-	for i, l := range d.lines() {
-		row := newHTMLRow(l, "pool-"+strconv.Itoa(i+1))
+	for i, l := range views(d) {
+		row := htmlRow{l, "pool-" + strconv.Itoa(i+1)}
 		p.Rows = append(p.Rows, row)
 		switch {
 		case row.Manifest() != nil:
 			p.Cards = append(p.Cards, manifestCard{row})
-		case l.pool != nil:
-			p.Cards = append(p.Cards, htmlCard{l.pool, row, marked(l.pool, drawn), newTimeLine(row.Anchor, l.pool), &story{pool: l.pool}})
+		case l.NodePool() != nil:
+			p.Cards = append(p.Cards, htmlCard{l.NodePool(), row, marked(l.NodePool(), drawn), newTimeLine(row.Anchor, l.NodePool())})
 		default:
-			p.Cards = append(p.Cards, ownCard{l.own, row, newPastLine(row.Anchor, l.own)})
+			p.Cards = append(p.Cards, ownCard{l.ClusterPool(), row, newPastLine(row.Anchor, l.ClusterPool())})
 		}
 		healths[l.Health]++
 	}

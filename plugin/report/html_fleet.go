@@ -65,7 +65,7 @@ func newFleetPage(d *Explain, c Context) *fleetPage {
 	p := &fleetPage{
 		Explain: d, Version: c.Version, Style: htmlStyle, Script: template.JS(script), Hash: base64.StdEncoding.EncodeToString(hash[:]),
 	}
-	lines, healths := d.lines(), map[health.Health]int{}
+	lines, healths := views(d), map[health.Health]int{}
 	b := &fleetBuilder{texts: map[string]int{}, blocks: map[string]int{}}
 	for _, l := range lines {
 		healths[l.Health]++
@@ -83,20 +83,20 @@ type fleetBuilder struct {
 	size          int
 }
 
-func (b *fleetBuilder) add(l *line) {
-	errors, warnings, infos := checks.Count(l.findings)
+func (b *fleetBuilder) add(l view) {
+	errors, warnings, _ := checks.Count(l.Findings())
 	row := fleetRow{
 		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.Status.State,
-		Health: string(l.Health), Tone: healthTone(l.Health), Cause: withoutEnd(l.briefCause(), causeWidth),
-		Rollout: l.Rollout, Issues: issuesText(errors, warnings, infos), Ink: issueTone(errors, warnings), Worst: worstRule(l.findings),
+		Health: string(l.Health), Tone: healthTone(l.Health), Cause: l.BriefCause(),
+		Rollout: l.Rollout, Issues: l.Issues(), Ink: issueTone(errors, warnings), Worst: l.Worst(),
 		Payload: l.Payload, Release: l.Release,
 	}
 	for _, text := range []*string{&row.Names[0], &row.Names[1], &row.Names[2], &row.Context, &row.Cause, &row.Rollout, &row.Worst, &row.Payload, &row.Release} {
 		*text = Clean(*text)
 	}
 	if b.size < detailBytes {
-		row.Names = append(row.Names, l.values()...)
-		b.tell(&row, l.story(Style{})+underneath(Pointers(l.findings), l.missing, Style{}))
+		row.Names = append(row.Names, l.Values()...)
+		b.tell(&row, l.Story())
 	}
 	b.Pools = append(b.Pools, row)
 }

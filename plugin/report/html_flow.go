@@ -175,3 +175,6 @@ func marked(p *nodepool.Pool, drawn map[string]drawing) []marks {
 	}
 	return out
 }
+
+// drawings are all charts.
+func drawings() []drawing { return []drawing{draw(dualFlow), draw(singleFlow)} }

@@ -11,44 +11,9 @@ import (
 
 // htmlRow is a pool of any kind in the table of the page.
 type htmlRow struct {
-	*line
+	view
 	// Anchor is the fragment that the table links to.
 	Anchor string
-	answer poolPage
-}
-
-func newHTMLRow(l *line, anchor string) htmlRow {
-	answer, _ := l.page()
-	return htmlRow{l, anchor, answer}
-}
-
-// BriefCause is the cause for the table.
-func (r htmlRow) BriefCause() string { return withoutEnd(r.briefCause(), causeWidth) }
-
-// Summary gives the counts in a sentence.
-func (r htmlRow) Summary() string { return r.answer.summary() }
-
-// htmlList is a titled list of a card.
-type htmlList struct {
-	Title string
-	Items []string
-}
-
-// Answer is the top of a card, as the text page has it.
-func (r htmlRow) Answer() []htmlList {
-	if manifest := r.Manifest(); manifest != nil {
-		return manifest
-	}
-	return []htmlList{{"Cause", r.answer.causeLines()}, {"What to do", lists.Map(r.answer.Advice, sentence)}, {"Notes", r.answer.Notes}}
-}
-
-// Manifest is what a manifest says about the pool, nil for a pool with a status.
-func (r htmlRow) Manifest() []htmlList {
-	m := r.answer.manifest
-	if m == nil {
-		return nil
-	}
-	return []htmlList{{"Spec", m.spec()}, {"A change of these rolls the pool", m.triggers}, {"Not in the input", m.lacking}}
 }
 
 // manifestCard is what the page shows of a pool that no cluster has seen.
@@ -59,20 +24,14 @@ func (c manifestCard) Layout() string { return "manifest" }
 
 // Findings are those about the manifest.
 func (c manifestCard) Findings() []checks.Finding {
-	return lists.Filter(c.Row.findings, func(f checks.Finding) bool { return f.Rule != hazards.UndeterminedRule })
+	return lists.Filter(c.Row.Findings(), func(f checks.Finding) bool { return f.Rule != hazards.UndeterminedRule })
 }
-
-// Issues counts the findings, worst severity first.
-func (r htmlRow) Issues() string { return issuesText(checks.Count(r.findings)) }
 
 // IssueTone is the colour family of the worst finding.
 func (r htmlRow) IssueTone() string {
-	errors, warnings, _ := checks.Count(r.findings)
+	errors, warnings, _ := checks.Count(r.Findings())
 	return issueTone(errors, warnings)
 }
-
-// Worst is the rule of the worst finding.
-func (r htmlRow) Worst() string { return worstRule(r.findings) }
 
 // ownCard is what the page shows of a pool of Cluster API.
 type ownCard struct {

@@ -18,7 +18,6 @@ type htmlCard struct {
 	Row    htmlRow
 	Charts []marks
 	Line   *timeLine
-	story  *story
 }
 
 // Layout names the template of the card.
@@ -61,7 +60,7 @@ func (c htmlCard) Steps() []cardStep {
 }
 
 // Outcome is where the decision ends.
-func (c htmlCard) Outcome() string { return c.story.verdict() }
+func (c htmlCard) Outcome() string { return decisionOutcome(c.Pool) }
 
 // Described is the decision in one paragraph, for those who do not see the chart.
 func (c htmlCard) Described() string {
@@ -78,10 +77,10 @@ func (c htmlCard) Moving() bool {
 }
 
 // Counters, Writes and Progress say how far the workload is.
-func (c htmlCard) Counters() string { return c.story.counters() }
+func (c htmlCard) Counters() string { return counters(c.Pool) }
 
 // Writes says whether the next pass writes the workload.
-func (c htmlCard) Writes() string { return c.story.gates() }
+func (c htmlCard) Writes() string { return gates(c.Pool) }
 
 // Progress is the share of updated machines in percent, -1 when not reported.
 func (c htmlCard) Progress() int {

@@ -68,11 +68,12 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 		return fmt.Errorf("%s: not the whole report of a shard: write it with -o json", name)
 	}
 	for i := range in.Rows {
-		in.Rows[i].findings, in.Rows[i].missing = pools[i].Findings, pools[i].NotEvaluated
-		in.Rows[i].Health = health.Unknown // the shards of older releases have no overview
+		status := in.Rows[i].Status
+		status.Health = health.Unknown // the shards of older releases have no overview
 		if len(in.Overview) == len(in.Rows) {
-			in.Rows[i].withStatus(in.Overview[i])
+			status = in.Overview[i]
 		}
+		restore(&in.Rows[i], status, pools[i].Findings, pools[i].NotEvaluated)
 	}
 	j.parts = append(j.parts, part{name, open, *in.Shard, in.Findings, in.Rows})
 	j.Contexts = j.Contexts || in.Contexts

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -100,4 +102,10 @@ func (s Shard) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 func (s *Shard) UnmarshalText(text []byte) (err error) {
 	*s, err = ParseShard(string(text))
 	return err
+}
+
+// restore gives a shard's row what the report has beside it.
+func restore(l *line, status pool.Status, findings []checks.Finding, missing []checks.NotEvaluated) {
+	l.withStatus(status)
+	l.findings, l.missing = findings, missing
 }

@@ -16,12 +16,15 @@ func writeMarkdown(w io.Writer, doc Document, c Context) error {
 	m := &markdown{Context: c}
 	m.printf("### rollout-pin %s\n\n", escapeMarkdown(doc.Command()))
 	if d, ok := doc.(*Check); ok {
-		d.markdown(m)
+		m.check(d)
 		_, err := io.WriteString(w, m.String())
 		return err
 	}
-	if d, ok := doc.(interface{ describe(*markdown) }); ok {
-		d.describe(m)
+	switch d := doc.(type) {
+	case *Explain:
+		m.explain(d)
+	case *Joined:
+		m.explain(&d.Explain)
 	}
 	m.count(open)
 	m.table(open)

@@ -6,30 +6,31 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 )
 
 // manySubgraphs is the number of pools up to which each has a part of its own:
 // common tools refuse diagrams of 500 arrows or 50,000 characters.
 const manySubgraphs = 40
 
-// Mermaid draws the decision. One pool: the whole chart, with the way taken (or
+// mermaid draws the decision. One pool: the whole chart, with the way taken (or
 // every way that the evidence admits) marked. Several: the ways alone, one
 // subgraph a pool. Many: one chart that counts the pools on each way.
-func (d *Explain) Mermaid() string {
-	g := &decisionGraph{}
+func mermaid(nodePools []*nodepool.Pool, clusterPools []*pools.Pool, states []nodepool.State) string {
+	g := &decisionGraph{states: states}
 	g.WriteString("flowchart TD\n")
 	switch {
-	case len(d.Pools) == 0:
-	case len(d.Pools) == 1:
-		g.whole(d.Pools[0])
-	case len(d.Pools) <= manySubgraphs:
-		for i, p := range d.sorted() {
+	case len(nodePools) == 0:
+	case len(nodePools) == 1:
+		g.whole(nodePools[0])
+	case len(nodePools) <= manySubgraphs:
+		for i, p := range nodePools {
 			g.part(i, p)
 		}
 	default:
-		g.counts(d.Pools)
+		g.counts(nodePools)
 	}
-	g.own(d.ClusterPools)
+	g.own(clusterPools)
 	g.finish()
 	return g.String()
 }
@@ -37,6 +38,8 @@ func (d *Explain) Mermaid() string {
 // decisionGraph writes nodes and counts arrows, which mermaid styles by number.
 type decisionGraph struct {
 	strings.Builder
+	// states are in the order in which they are drawn.
+	states []nodepool.State
 	indent string
 	edges  int
 	// marked are the numbers of the arrows on the way.
@@ -111,7 +114,7 @@ func (g *decisionGraph) counts(pools []*nodepool.Pool) {
 		}, func(w way) (string, bool) { return yesNo(w.yes) + " (" + strconv.Itoa(t.ways[w]) + ")", t.ways[w] > 0 },
 			func(string) bool { return true })
 	}
-	for _, s := range stateOrder {
+	for _, s := range g.states {
 		if others[s] > 0 {
 			g.line("other_%s([%s]):::taken", s, label(string(s)+" ("+count(others[s], "pool")+")"))
 		}

@@ -32,7 +32,7 @@ const policyLimit = 1000
 // has none; a run without results writes an empty cluster-wide one. An error is a fail,
 // warnings and infos are warn, what is suppressed is skip, and missing evidence is error:
 // the policy could not be evaluated.
-func (api policyAPI) write(w io.Writer, doc Document, _ Context) error {
+func (api policyAPI) write(w io.Writer, doc Document) error {
 	findings, missing := map[string][]*checks.Finding{}, map[string][]checks.NotEvaluated{}
 	spaces := map[string]bool{}
 	if d, ok := doc.(interface{ Namespaces() []string }); ok {
@@ -175,3 +175,9 @@ func policyProperties(f *checks.Finding) fields {
 	}
 	return p.known()
 }
+
+// writePolicyReport writes the reports of the Kubernetes policy working group.
+func writePolicyReport(w io.Writer, doc Document, _ Context) error { return policyReports.write(w, doc) }
+
+// writeOpenReports writes those of its successor, OpenReports.
+func writeOpenReports(w io.Writer, doc Document, _ Context) error { return openReports.write(w, doc) }

@@ -103,8 +103,8 @@ func Formats() []Format {
 		{Name: "junit", Report: filtered(writeJUnit, Sanitize)},
 		{Name: "github", Report: writeGitHub},
 		{Name: "markdown", Report: filtered(writeMarkdown, Sanitize)},
-		{Name: "policyreport", Report: policyReports.write},
-		{Name: "openreports", Report: openReports.write},
+		{Name: "policyreport", Report: writePolicyReport},
+		{Name: "openreports", Report: writeOpenReports},
 		{Name: "configmap", Report: writeConfigMap},
 		{Name: "mermaid", Report: filtered(writeMermaid, Sanitize), Only: []string{"check", "explain"}},
 		{Name: "html", Report: filtered(writeHTML, Sanitize), Only: []string{"check", "explain", "report merge"}},
@@ -161,6 +161,9 @@ func writeRawJSON(w io.Writer, doc Document, c Context) error {
 	if d, ok := doc.(*Joined); ok && !c.Compact {
 		return d.WriteJSON(w)
 	}
+	if d, ok := doc.(*Check); ok && !c.Compact {
+		return encodeEscapedJSON(w, d.jsonView(), "  ") // as its MarshalJSON does
+	}
 	if !c.Compact {
 		return encodeJSON(w, doc, "  ")
 	}
@@ -174,10 +177,15 @@ func writeRawJSON(w io.Writer, doc Document, c Context) error {
 func encodeJSON(w io.Writer, v any, indent string) error {
 	enc := json.NewEncoder(jsonIndenter{w, indent})
 	enc.SetEscapeHTML(false)
-	if d, ok := v.(*Check); ok {
-		v = d.jsonView()
-		enc.SetEscapeHTML(true) // as its MarshalJSON does
-	}
+	return encode(enc, v)
+}
+
+// encodeEscapedJSON is EncodeJSON with the escapes of json.Marshal for HTML.
+func encodeEscapedJSON(w io.Writer, v any, indent string) error {
+	return encode(json.NewEncoder(jsonIndenter{w, indent}), v)
+}
+
+func encode(enc *json.Encoder, v any) error {
 	if err := enc.Encode(v); err != nil {
 		return fmt.Errorf("encode report: %w", err)
 	}

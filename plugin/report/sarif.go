@@ -19,7 +19,7 @@ func RuleURL(id string) string { return project.Homepage() + "/blob/main/docs/ru
 // notifications of the invocation, so that it is never taken for a pass.
 func writeSARIF(w io.Writer, doc Document, c Context) error {
 	findings, rules := doc.Findings(), ruleIDs(doc)
-	descriptors := lists.Map(rules, c.descriptor)
+	descriptors := lists.Map(rules, func(id string) fields { return c.descriptor(id) })
 	if len(findings) > sarifLimit {
 		findings = worstFirst(findings)
 		last := findings[sarifLimit-1:]

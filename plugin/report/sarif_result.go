@@ -37,7 +37,7 @@ func (c Context) result(f *checks.Finding) fields {
 	r := fields{
 		"ruleId": f.Rule, "kind": "fail", "level": sarifLevel(f.Severity), "message": message(text),
 		"partialFingerprints": fields{"rolloutPin/v1": f.Fingerprint()},
-		"relatedLocations":    lists.Filter(lists.Map(f.Related[min(len(f.Path), len(f.Related)):], c.related), func(l fields) bool { return len(l) > 0 }),
+		"relatedLocations":    lists.Filter(lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r checks.Related) fields { return c.related(r) }), func(l fields) bool { return len(l) > 0 }),
 		"codeFlows":           c.codeFlows(f),
 		"properties":          fields{"field": Clean(f.Field), "assumed": f.Assumed}.known(),
 	}.known()
