@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // Reporter writes a document in one format.
@@ -25,6 +26,6 @@ func (f Func) Report(w io.Writer, doc Document, c Context) error { return f(w, d
 //
 // Deprecated: Use the Text method of a [Document].
 func WriteFindings(w io.Writer, findings []*checks.Finding, missing []checks.NotEvaluated, style Style) error {
-	_, err := io.WriteString(w, findingsText(findings, missing, style))
+	_, err := io.WriteString(w, document.FindingsText(findings, missing, style))
 	return err
 }

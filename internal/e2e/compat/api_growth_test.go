@@ -14,7 +14,8 @@ func TestGoAPIGrowsOnPurpose(t *testing.T) {
 	const list = "testdata/api-additions.txt"
 	var added []string
 	for _, change := range apiChanges(t, latestRelease) {
-		if change.Compatible {
+		// An internal type that programs can reach may grow; TestGoAPI keeps it from shrinking.
+		if change.Compatible && !strings.HasPrefix(change.Message, "./internal/") {
 			name, _, _ := strings.Cut(change.Message, ": ")
 			added = append(added, name)
 		}

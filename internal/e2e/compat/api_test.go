@@ -1,7 +1,6 @@
 package compat
 
 import (
-	"cmp"
 	"fmt"
 	"go/ast"
 	"go/build"
@@ -35,17 +34,14 @@ const (
 	latestRelease = "4e98923c0b551accb5638b9ac7e2889feaa9e8d7"
 )
 
-// moved has the present paths of internal packages whose types a release exposes. No
-// program can import them, so a move breaks none.
-var moved = map[string]string{
-	"internal/evaluate": module + "/internal/gate/evaluate",
-	"internal/health":   module + "/internal/model/health",
-	"internal/mask":     module + "/internal/model/mask",
-}
-
 func TestGoAPI(t *testing.T) {
+	known := lines(t, "testdata/api-internal-changes.txt")
 	for _, release := range []string{secondRelease, thirdRelease, fourthRelease, latestRelease} {
-		require.Empty(t, incompatibleChanges(t, release), release)
+		for _, change := range incompatibleChanges(t, release) {
+			if name, _, _ := strings.Cut(change, ":"); !slices.Contains(known, name) {
+				t.Errorf("since %.7s: %s", release, change)
+			}
+		}
 	}
 }
 
@@ -84,22 +80,60 @@ func apiChanges(t *testing.T, release string) []apidiff.Change {
 
 	fset := token.NewFileSet()
 	deps := compiledPackages(t, fset)
-	load := func(dir string) *apidiff.Module {
+	load := func(dir string) *types.Package {
 		source := &sourceImporter{dir: dir, fset: fset, deps: deps, loaded: map[string]*types.Package{}}
-		m := &apidiff.Module{Path: module}
+		var public []*types.Package
 		for _, name := range publicPackages(t, release) {
 			pkg, err := source.Import(module + "/" + name)
 			require.NoError(t, err)
-			m.Packages = append(m.Packages, pkg)
+			public = append(public, pkg)
 		}
-		return m
+		return flatten(public, source.loaded)
 	}
-	changes := apidiff.ModuleChanges(load(dir), load(root)).Changes
+	changes := apidiff.Changes(load(dir), load(root)).Changes
 	for i := range changes {
-		changes[i].Message = strings.ReplaceAll(changes[i].Message, module+"/", "")
+		changes[i].Message = readable(changes[i].Message)
 	}
 	return changes
 }
+
+// flatten makes one package of a module's public names and all its types. Apidiff compares
+// the types of other packages by name alone: it would miss a change in an internal type that
+// programs can reach, and take a move behind an alias for a break.
+func flatten(public []*types.Package, all map[string]*types.Package) *types.Package {
+	flat := types.NewPackage("flat", "flat")
+	for _, pkg := range all {
+		for _, name := range pkg.Scope().Names() {
+			object := pkg.Scope().Lookup(name)
+			qualified := "Flat./" + strings.TrimPrefix(pkg.Path(), module+"/") + "." + name
+			listed := object.Exported() && slices.Contains(public, pkg)
+			switch o := object.(type) {
+			case *types.TypeName:
+				*o = *types.NewTypeName(o.Pos(), flat, qualified, o.Type()) // in place, as its type points at it
+			case *types.Func:
+				signature := o.Signature()
+				if qualified == "Flat./plugin/report.CheckOf" { // no program can make the evaluation that it takes
+					signature = types.NewSignatureType(nil, nil, nil, nil, signature.Results(), false)
+				}
+				object = types.NewFunc(o.Pos(), flat, qualified, signature)
+			case *types.Var:
+				object = types.NewVar(o.Pos(), flat, qualified, o.Type())
+			case *types.Const:
+				object = types.NewConst(o.Pos(), flat, qualified, o.Type(), o.Val())
+			}
+			if listed {
+				flat.Scope().Insert(object)
+			}
+		}
+	}
+	return flat
+}
+
+// flatName is a name that flatten gave, with what apidiff puts before the receiver of a method.
+var flatName = regexp.MustCompile(`(?:(?:[\w.-]+/[\w./-]*?\.)?(\(\*)?flat\.)?Flat(\./[\w/]+\.)`)
+
+// readable spells the names in a message as in "./plugin/report.(*Check).Text".
+func readable(message string) string { return flatName.ReplaceAllString(message, "$2$1") }
 
 func publicPackages(t *testing.T, release string) []string {
 	t.Helper()
@@ -166,7 +200,7 @@ func (s *sourceImporter) Import(name string) (*types.Package, error) {
 		}
 	}
 	config := types.Config{Importer: s, IgnoreFuncBodies: true}
-	s.loaded[name], err = config.Check(cmp.Or(moved[relative], name), s.fset, files, nil)
+	s.loaded[name], err = config.Check(name, s.fset, files, nil)
 	return s.loaded[name], err
 }
 

@@ -1,0 +1,141 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// RuleGroup is the findings of one rule. A fleet repeats them with other names and sizes,
+// so a report shows an example of each cause.
+type RuleGroup []*checks.Finding
+
+func RuleGroups(d *Check) []RuleGroup {
+	type key struct {
+		rule       string
+		severity   checks.Severity
+		suppressed bool
+	}
+	groups := lists.Groups(RuleGroup(d.Findings()), func(f *checks.Finding) key { return key{f.Rule, f.Severity, f.Suppressed != nil} })
+	slices.SortStableFunc(groups, func(a, b RuleGroup) int { return a[0].Severity.Rank() - b[0].Severity.Rank() })
+	return groups
+}
+
+// restates reports whether the findings only restate rollouts that the report lists.
+func (g RuleGroup) restates() bool {
+	return gate.Approvable(g[0].Rule) || g[0].Rule == "rollout/stale-approval" || g[0].Severity == checks.Info
+}
+
+// Examples picks up to limit findings, those with different causes first; 0 picks all.
+func (g RuleGroup) Examples(limit int) []*checks.Finding {
+	if limit == 0 || len(g) == 1 {
+		return g
+	}
+	byField := lists.Groups(g, func(f *checks.Finding) string { return cmp.Or(f.Field, f.About) })
+	causes := lists.Groups(byField, func(same RuleGroup) string {
+		path, _, _ := strings.Cut(cmp.Or(same[0].Field, same[0].About), " ")
+		return strings.Map(withoutDigits, path)
+	})
+	out := lists.Map(causes[:min(len(causes), limit)], func(same []RuleGroup) *checks.Finding { return same[0][0] })
+	for _, f := range g {
+		if len(out) >= limit || g.restates() && f.Object != nil {
+			break
+		}
+		if !slices.Contains(out, f) {
+			out = append(out, f)
+		}
+	}
+	return out
+}
+
+func withoutDigits(r rune) rune {
+	if r >= '0' && r <= '9' {
+		return -1
+	}
+	return r
+}
+
+// fixes are the different remedies of some findings.
+func fixes(list []*checks.Finding) []string {
+	with := lists.Filter(list, func(f *checks.Finding) bool { return f.Fix != nil && f.Fix.Description != "" })
+	return lists.Distinct(lists.Map(with, func(f *checks.Finding) string { return f.Fix.Description }))
+}
+
+// writeRuleGroup writes many findings as one paragraph.
+func writeRuleGroup(p *display.Page, g RuleGroup) {
+	p.Gap()
+	p.Line(p.Severity(g[0].Severity) + "  " + p.Bold(display.Clean(g[0].Rule)) + "  " + display.Count(len(g), "finding"))
+	shown := g.Examples(p.Limit)
+	for _, f := range shown {
+		p.Line(p.Wrap(document.WithSubject(f)+document.Placed(f.Position), "  - ", "    "))
+	}
+	if more := len(g) - len(shown); more > 0 {
+		p.Line("  - and " + display.Thousands(more) + " more (--limit 0 names all)")
+	}
+	for _, fix := range display.FirstFew(fixes(shown), min(p.Limit, 1)) {
+		p.Labelled("fix", fix)
+	}
+}
+
+// writeBriefFindings writes the findings by rule. A few that each need their own fix stay whole.
+func writeBriefFindings(p *display.Page, d *Check) {
+	suppressed := 0
+	for _, g := range RuleGroups(d) {
+		switch {
+		case g[0].Suppressed != nil:
+			suppressed += len(g)
+		case len(g) == 1 || len(g) <= shownExamples && !g.restates():
+			for _, f := range g {
+				document.WriteFinding(p, document.Entry{Finding: *f})
+			}
+		default:
+			writeRuleGroup(p, g)
+		}
+	}
+	if suppressed > 0 {
+		p.Gap()
+		p.Line(p.Faint(display.Count(suppressed, "finding") + " suppressed; -o wide shows them"))
+	}
+	document.WriteNotes(p, BriefNotes(d, p.Style))
+}
+
+// unreported is the missing evidence that no finding of the gate states already.
+func (d *Check) unreported(style display.Style) []checks.NotEvaluated {
+	stated := map[string]bool{}
+	for _, f := range d.Findings() {
+		if gate.Approvable(f.Rule) && f.Suppressed == nil && !style.Wide && !style.Complete {
+			stated[f.Message], stated[document.Place(f.Position)+": "+f.Message] = true, true
+		}
+	}
+	if len(stated) == 0 {
+		return d.Result.NotEvaluated
+	}
+	return lists.Filter(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool {
+		return !stated[n.Because] && !stated[document.About(n.Object, "")+": "+n.Because]
+	})
+}
+
+// BriefNotes keeps one example where the same evidence is missing in many ways.
+func BriefNotes(d *Check, style display.Style) []document.Note {
+	all := document.Notes(d.unreported(style), style)
+	if style.Complete || style.Limit == 0 {
+		return all
+	}
+	return lists.Concat(lists.Groups(all, func(n document.Note) string { return n.ID }), func(same []document.Note) []document.Note {
+		if len(same) <= 2 {
+			return same
+		}
+		more := 0
+		for _, n := range same[1:] {
+			more += max(1, len(n.Places))
+		}
+		same[0].Because += " (and " + display.Thousands(more) + " more; --limit 0 names all)"
+		return same[:1]
+	})
+}

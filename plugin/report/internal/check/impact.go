@@ -1,0 +1,258 @@
+package check
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// Impact holds the affected pools, NodePools included, by what happens to them.
+type Impact map[rollout.Answer][]rollout.Rollout
+
+// Outcomes are in the order in which a reviewer needs them.
+var Outcomes = []struct {
+	Answer  rollout.Answer
+	heading string
+}{
+	{Deleted, "Deleted"}, {rollout.Yes, "Replaced"}, {Later, "Replaced later"}, {rollout.Unknown, "Unknown"}, {rollout.Refused, "Refused"},
+}
+
+// Heading names what happens to an affected pool.
+func Heading(r rollout.Rollout) string {
+	switch {
+	case r.Rolls == rollout.Yes && r.How == rollout.InPlace:
+		return "Updated in place"
+	case mayBeDeleted(r):
+		return "May be deleted"
+	}
+	return Outcomes[Rank(r)].heading
+}
+
+func ImpactOf(d *Check) Impact {
+	found := map[rollout.Answer][]*rollout.Rollout{}
+	for _, p := range verdict.Join(d.Rollouts, d.NodePools) {
+		if answer := AnswerOf(*p.Rollout); answer != rollout.No {
+			found[answer] = append(found[answer], p.Rollout)
+		}
+	}
+	out := Impact{}
+	for answer, pools := range found { // verdicts are large, so each is copied only once
+		out[answer] = lists.Map(pools, func(r *rollout.Rollout) rollout.Rollout { return *r })
+	}
+	return out
+}
+
+// OwnerName is the Cluster of a pool. A NodePool stands for itself.
+func OwnerName(r rollout.Rollout) string {
+	return display.Joined(" in ", r.Namespace+"/"+cmp.Or(r.Cluster, r.Name), r.Folder)
+}
+
+// extent is "8,315 machines in 528 pools of 100 Clusters".
+func extent(list []rollout.Rollout) string {
+	counts, clusters := map[string]int{}, map[string]bool{}
+	for _, r := range list {
+		noun := "pool"
+		switch {
+		case r.Kind == document.NodePoolKind:
+			noun = document.NodePoolKind
+		case r.Kind == "Cluster":
+			noun = "whole Cluster"
+		case r.Label() == "control plane":
+			noun = "control plane"
+		}
+		counts[noun]++
+		clusters[OwnerName(r)] = true
+	}
+	parts := lists.Pick([]string{"whole Cluster", "control plane", "pool", document.NodePoolKind}, func(noun string) (string, bool) {
+		return display.Count(counts[noun], noun), counts[noun] > 0
+	})
+	text := Machines(list) + " in " + strings.Join(parts, " and ")
+	if len(clusters) > 1 && counts[document.NodePoolKind]+counts["whole Cluster"] == 0 {
+		text += " of " + display.Count(len(clusters), "Cluster")
+	}
+	return text
+}
+
+// Section is the pools to which one cause does the same.
+type Section struct {
+	heading string
+	Pools   []rollout.Rollout
+}
+
+// sections groups the pools by outcome and cause, the largest cause first.
+func (m Impact) sections() []Section {
+	var out []Section
+	for _, o := range Outcomes {
+		groups := lists.Concat(groupPools(m[o.Answer], Heading), byCause)
+		slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return len(b) - len(a) })
+		for _, pools := range groups {
+			out = append(out, Section{Heading(pools[0]), pools})
+		}
+	}
+	return out
+}
+
+// groupPools is lists.Groups, except that a group whose pools stand together shares the memory
+// of the list. That is the usual case, and a fleet's verdicts are large.
+func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]rollout.Rollout {
+	indexes := make([]int, len(list))
+	for i := range indexes {
+		indexes[i] = i
+	}
+	var out [][]rollout.Rollout
+	for _, group := range lists.Groups(indexes, func(i int) string { return key(list[i]) }) {
+		from, to := group[0], group[len(group)-1]+1
+		if to-from == len(group) {
+			out = append(out, list[from:to:to])
+		} else {
+			out = append(out, lists.Map(group, func(i int) rollout.Rollout { return list[i] }))
+		}
+	}
+	return out
+}
+
+var (
+	listIndex = regexp.MustCompile(`\[\d+\]`)
+	fieldPath = regexp.MustCompile(`\b(spec|metadata)\.[\w.]+`)
+)
+
+// byCause groups pools by the line that reaches several Clusters, or else by the field
+// that each Cluster edits for itself.
+func byCause(list []rollout.Rollout) [][]rollout.Rollout {
+	first, shared := map[checks.Position]string{}, map[checks.Position]bool{}
+	for _, r := range list {
+		if len(r.Because) > 0 && r.Because[0].File != "" {
+			at := r.Because[0].Position
+			first[at] = cmp.Or(first[at], OwnerName(r))
+			shared[at] = shared[at] || first[at] != OwnerName(r)
+		}
+	}
+	return groupPools(list, func(r rollout.Rollout) string {
+		if len(r.Because) == 0 {
+			return fieldPath.FindString(r.Why)
+		}
+		c := r.Because[0]
+		if isRemoval(r, c) { // each has a reason with its own name in it
+			return c.Path
+		}
+		if shared[c.Position] {
+			return fmt.Sprint(c.Position)
+		}
+		return listIndex.ReplaceAllString(c.Path, "") + strings.Join(c.Via, "\n")
+	})
+}
+
+// isRemoval reports whether a cause is the deletion of a whole object. Via is the reason then.
+func isRemoval(r rollout.Rollout, c rollout.Cause) bool {
+	return r.How == rollout.Deleted && c.Path == "metadata.name" && len(c.Via) > 0
+}
+
+// DescribeCause says what changed, and what carries that to the machines.
+func DescribeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
+	if via = strings.Join(c.Via, ", "); isRemoval(r, c) {
+		return via, ""
+	}
+	return c.Describe(), via
+}
+
+// furtherInside are the differences in renamed templates that are not among the edits.
+func furtherInside(r rollout.Rollout) []rollout.Cause {
+	edits := r.Edits()
+	return lists.Filter(r.Inside(), func(c rollout.Cause) bool {
+		return !slices.ContainsFunc(edits, func(e rollout.Cause) bool { return e.Path == c.Path && slices.Equal(e.Via, c.Via) })
+	})
+}
+
+func (s Section) reasons() []reason { return Reasons(s.Pools) }
+
+func (s Section) Title() string { return s.heading + ": " + extent(s.Pools) + Extended(s.Pools) }
+
+// Fact is a labelled line of a section.
+type Fact struct{ Label, Text string }
+
+// shownExamples is how many different values of a fact are shown.
+const shownExamples = 3
+
+// Facts are the edited lines, their effect on the machine templates, and the pools.
+func (s Section) Facts(c document.Context) []Fact {
+	var edits, vias []string
+	var effects []effect
+	for _, r := range s.Pools {
+		if len(r.Because) == 0 && r.Why != "" {
+			edits = append(edits, r.Why)
+		}
+		for _, cause := range append(r.Edits(), furtherInside(r)...) {
+			cause.File = document.Relative(c, cause.File)
+			text, via := DescribeCause(r, cause)
+			text += document.Placed(cause.Position)
+			if cause.Inside {
+				effects = append(effects, effect{cause.Path, via + " " + text})
+			} else if edits = append(edits, text); via != "" {
+				vias = append(vias, via)
+			}
+		}
+		effects = append(effects, TemplateEffects(r)...)
+	}
+	var out []Fact
+	add := func(label string, texts []string) {
+		for _, text := range display.FirstFew(lists.Distinct(texts), min(c.Style.Limit, shownExamples)) {
+			out = append(out, Fact{label, text})
+		}
+	}
+	add("cause", edits)
+	add("through", vias)
+	add("template", EffectTexts(effects))
+	add("allowed", s.Permissions())
+	return append(out, Fact{"where", s.where(c.Style.Limit)})
+}
+
+// effect is a changed field of a machine template.
+type effect struct{ field, text string }
+
+func TemplateEffects(r rollout.Rollout) []effect {
+	return lists.Map(r.TemplateChanges, func(c rollout.TemplateChange) effect { return effect{c.Kind + c.Path, c.String()} })
+}
+
+// EffectTexts has one example for each field.
+func EffectTexts(effects []effect) []string {
+	return lists.Map(lists.Groups(lists.Distinct(effects), func(e effect) string { return e.field }), func(same []effect) string {
+		if len(same) == 1 {
+			return same[0].text
+		}
+		return same[0].text + " (one of " + display.Count(len(same), "variant") + ")"
+	})
+}
+
+// Permissions are the reasons given, with their share where they do not cover all pools.
+func (s Section) Permissions() []string {
+	return lists.Pick(groupPools(s.Pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
+		text := same[0].Allowed
+		if len(same) < len(s.Pools) {
+			text += " (" + display.Thousands(len(same)) + " of " + display.Count(len(s.Pools), "pool") + ")"
+		}
+		return text, same[0].Allowed != ""
+	})
+}
+
+// where names the pools while they are few, else their Clusters.
+func (s Section) where(limit int) string {
+	return strings.Join(display.FirstFew(lists.Map(groupPools(s.Pools, OwnerName), func(pools []rollout.Rollout) string {
+		switch r := pools[0]; {
+		case len(pools) == 1 && (r.Cluster == "" || r.Kind == "Cluster"):
+			return r.Kind + " " + display.Joined(" in ", r.Namespace+"/"+sized(r), r.Folder)
+		case len(s.Pools) > longLane && limit > 0:
+			return OwnerName(r) + " (" + Machines(pools) + ")"
+		default:
+			return strings.Join(lists.Map(pools, sized), ", ") + " of " + OwnerName(r)
+		}
+	}), limit), "; ")
+}

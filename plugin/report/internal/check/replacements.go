@@ -1,0 +1,76 @@
+package check
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// replacements is ", with 60 replacements" if a chained upgrade replaces machines more than once.
+func (d *Check) replacements(rolling []rollout.Rollout) string {
+	upgrades := d.chainedUpgrades()
+	total, repeated, atLeast := 0, false, ""
+	for _, r := range rolling {
+		if r.Machines == nil {
+			atLeast = "at least "
+			continue
+		}
+		key := topologyPart{namespace: r.Namespace, cluster: r.Cluster, folder: r.Folder}
+		if r.Pool != "" {
+			key.kind, key.pool = r.Kind, r.Pool
+		}
+		times := 1
+		if r.Group == "" && r.Kind != document.NodePoolKind && !r.ByImage {
+			times = max(1, upgrades[key])
+		}
+		total += times * *r.Machines
+		repeated = repeated || times > 1 && *r.Machines > 0
+	}
+	if !repeated {
+		return ""
+	}
+	return ", with " + atLeast + display.Count(total, "replacement")
+}
+
+// topologyPart is a pool of a Cluster, or without kind and pool its control plane.
+type topologyPart struct{ namespace, cluster, folder, kind, pool string }
+
+// chainedUpgrades counts the versions that each part of a chained upgrade goes to.
+func (d *Check) chainedUpgrades() map[topologyPart]int {
+	out := map[topologyPart]int{}
+	for _, c := range d.Clusters {
+		steps := lists.Filter(c.Steps(), func(s plan.Step) bool { return !s.Create && s.Target != plan.Delete })
+		if !slices.ContainsFunc(steps, func(s plan.Step) bool { return s.To != steps[0].To }) {
+			continue
+		}
+		add := func(kind string, pools ...string) {
+			for _, pool := range pools {
+				out[topologyPart{c.New.Namespace, c.New.Name, c.Folder, kind, pool}]++
+			}
+		}
+		for _, s := range steps {
+			if s.Target == plan.ControlPlane {
+				add("", "")
+			}
+			add(plan.MachineDeployment.String(), slices.Concat(s.MachineDeployments...)...)
+			add(plan.MachinePool.String(), slices.Concat(s.MachinePools...)...)
+		}
+	}
+	return out
+}
+
+// startFailure warns in the verdict that a rollout would not get past its first machine.
+func (d *Check) startFailure() string {
+	for _, f := range d.Result.Findings {
+		if f.Rule == kubeflags.Rule && f.Severity == checks.Error && f.Suppressed == nil {
+			return "new machines would not start"
+		}
+	}
+	return ""
+}

@@ -1,0 +1,84 @@
+package check
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// Unit is something that delivers manifests: a Flux Kustomization, a HelmRelease, an
+// Argo CD Application, a kustomization, a chart or a folder.
+type Unit struct {
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace,omitempty"`
+	Name      string `json:"name"`
+	// Target is the management cluster that receives the manifests.
+	Target   string `json:"target"`
+	Changed  bool   `json:"changed"`
+	Rendered bool   `json:"rendered"`
+	// Reason says why the unit was not rendered.
+	Reason string `json:"reason,omitempty"`
+	// Skipped is true when the unit was left out on purpose, by --unrelated or
+	// --changed-only. Such a unit does not make the verdict unknown.
+	Skipped bool `json:"skipped,omitempty"`
+}
+
+func (u Unit) title() string { return u.Kind + " " + display.Joined("/", u.Namespace, u.Name) }
+
+// namesakes names the units that several targets have under one name.
+func namesakes(units []Unit) string {
+	if len(units) == 1 {
+		return units[0].title()
+	}
+	return units[0].title() + " (" + display.Count(len(units), "time") + ")"
+}
+
+// ChangedFiles accounts for the files that differ from the base revision.
+type ChangedFiles struct {
+	Changed int `json:"changed"`
+	// Unread counts the changed files that no unit reads.
+	Unread int `json:"unread"`
+	// Excluded counts the changed files that --ignore or --unrelated left out.
+	Excluded int `json:"excluded"`
+}
+
+// unrendered lists the changed, or the unchanged, units that failed to render.
+func (d *Check) unrendered(changed bool) []Unit {
+	return lists.Filter(d.Units, func(u Unit) bool { return !u.Rendered && !u.Skipped && u.Changed == changed })
+}
+
+// CoverageOf says, one sentence each, which parts of the repository the check left out.
+func CoverageOf(d *Check, style display.Style) []string {
+	var out []string
+	if units := d.unrendered(false); len(units) > 0 {
+		noun := "unchanged unit"
+		if d.Files == nil { // only a git base tells
+			noun = "unit"
+		}
+		out = append(out, display.Count(len(units), noun)+" could not be rendered: "+display.SomeOf(lists.Groups(units, Unit.title), 3, namesakes)+".")
+	}
+	if f := d.Files; f != nil && f.Unread+f.Excluded > 0 {
+		var parts []string
+		if f.Unread > 0 {
+			parts = append(parts, display.Thousands(f.Unread)+" not read by any unit")
+		}
+		if f.Excluded > 0 {
+			parts = append(parts, display.Thousands(f.Excluded)+" excluded by --ignore or --unrelated")
+		}
+		out = append(out, display.Count(f.Changed, "changed file")+": "+strings.Join(parts, ", ")+".")
+	}
+	for _, same := range lists.Groups(d.Notes, wording) {
+		if more := len(same) - style.Limit; more > 1 && style.Limit > 0 && !style.Wide {
+			same = append(same[:style.Limit:style.Limit], "And "+display.Thousands(more)+" more like these (--limit 0 names all).")
+		}
+		out = append(out, same...)
+	}
+	return out
+}
+
+var nameOrVersion = regexp.MustCompile(`\S*[/\d]\S*`)
+
+// wording is what the notes about different objects have in common.
+func wording(note string) string { return nameOrVersion.ReplaceAllString(note, "") }

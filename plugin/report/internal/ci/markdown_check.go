@@ -1,0 +1,155 @@
+package ci
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// GitHub refuses a comment of more than 65,536 characters. Each part has a budget in
+// bytes, so that no part can push another one out; together they leave room for headings
+// and for what a workflow adds.
+const (
+	causesBudget   = 18000
+	errorsBudget   = 12000
+	unknownBudget  = 6000
+	notesBudget    = 2000
+	commandBudget  = 4000
+	foldedBudget   = 5000 // three times
+	longestMessage = 600
+)
+
+// check writes the body of a pull request comment.
+func (m *markdown) check(d *check.Check) {
+	if verdict := d.Verdict(); verdict != "" {
+		m.printf("**Verdict: %s**\n\n", escapeMarkdown(verdict))
+	}
+	sections, rest := check.ImpactOf(d).Limited(m.Style.Limit)
+	m.within(causesBudget, append(lists.Map(sections, m.section), paragraphs(append(rest, check.Created(d)))...))
+
+	var errors, others, suppressed []string
+	for _, g := range check.RuleGroups(d) {
+		switch rows := m.findingRows(g); {
+		case g[0].Suppressed != nil:
+			suppressed = append(suppressed, rows...)
+		case g[0].Severity == checks.Info:
+			others = append(others, rows...)
+		default:
+			errors = append(errors, rows...)
+		}
+	}
+	const findingsHead = "| Severity | Rule | Where | Finding |\n|---|---|---|---|\n"
+	m.count(lists.Filter(d.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil }))
+	m.boundedTable(findingsHead, errorsBudget, errors)
+	m.boundedTable("#### Not evaluated\n\n| Evidence | Where | Why | How to get it |\n|---|---|---|---|\n", unknownBudget, lists.Map(check.BriefNotes(d, m.Style), func(n document.Note) string {
+		return tableRow(escapeMarkdown(n.ID), m.all(n.Places, n.Object, "", checks.Position{}), clipped(n.Because), clipped(n.How))
+	}))
+	m.printf("\n")
+	m.within(notesBudget, paragraphs(check.CoverageOf(d, m.Style)))
+	var commands []string
+	for i, command := range d.Approve {
+		// The command is one line that begins with a word, so it cannot close the fence.
+		commands = append(commands, check.ApproveIntro(i)+"\n\n```sh\n"+display.Clean(command)+"\n```\n\n")
+	}
+	m.within(commandBudget, commands)
+
+	m.folded("Pools by Cluster", "| Where | Machines |\n|---|---|\n", clusterRows(d))
+	m.folded(display.Count(d.Summary.Infos, "info"), findingsHead, others)
+	m.folded(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, suppressed)
+}
+
+func (m *markdown) section(s check.Section) string {
+	lines := lists.Map(s.Facts(m.Context), func(f check.Fact) string { return "- " + f.Label + ": " + clipped(f.Text) + "\n" })
+	return "#### " + s.Title() + "\n\n" + strings.Join(display.FirstFew(lines, check.ScreenLines), "") + "\n"
+}
+
+func (m *markdown) findingRows(g check.RuleGroup) []string {
+	shown := g.Examples(m.Style.Limit)
+	rows := make([]string, len(shown))
+	for i, f := range shown {
+		where, what := m.where(f.Object, f.Subject, f.Position), clipped(f.Message)
+		if more := len(g) - len(shown); more > 0 && i == len(shown)-1 {
+			where += "<br>**and " + display.Thousands(more) + " more**"
+		}
+		if f.Suppressed != nil {
+			what += "<br>**Suppressed** " + clipped(document.SuppressedText(f.Suppressed))
+		} else if f.Fix != nil {
+			what += "<br>**Fix:** " + clipped(f.Fix.Description)
+		}
+		rows[i] = tableRow(markdownSeverity(f.Severity), m.link(f.Rule), where, what)
+	}
+	return rows
+}
+
+// clusterRows say what happens in each affected Cluster, and in which order.
+func clusterRows(d *check.Check) []string {
+	var rows []string
+	for _, s := range check.Outlooks(d) {
+		var parts []string
+		for _, o := range check.Outcomes {
+			for _, list := range lists.Groups(s.Which(o.Answer), check.Heading) {
+				parts = append(parts, clipped(check.Heading(list[0])+": "+check.PoolList(list, false)))
+			}
+		}
+		if order := s.Order(); len(order) > 1 && len(parts) > 0 {
+			parts = append(parts, clipped("In this order: "+strings.Join(order, "; ")))
+		}
+		if len(parts) > 0 {
+			rows = append(rows, tableRow(clipped(s.Title()), strings.Join(parts, "<br>")))
+		}
+	}
+	for _, n := range d.NodePools {
+		if check.AnswerOf(*verdict.OfNodePool(n).Rollout) != rollout.No {
+			rows = append(rows, tableRow(clipped("NodePool "+n.Namespace+"/"+n.Name), clipped(check.NodePoolFate(n, "")+": "+strings.Join(n.Reasons, "; "))))
+		}
+	}
+	return rows
+}
+
+func tableRow(cells ...string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
+
+func paragraphs(texts []string) []string {
+	return lists.Pick(texts, func(text string) (string, bool) { return clipped(text) + "\n\n", text != "" })
+}
+
+// clipped escapes a text of the input, which may have any length. It cuts between words,
+// since half of a secret would not be masked.
+func clipped(text string) string {
+	if text = mask.Text(text); len(text) > longestMessage {
+		text = text[:strings.LastIndexByte(text[:longestMessage], ' ')+1] + "…"
+	}
+	return escapeMarkdown(text)
+}
+
+// within writes the parts that fit the budget, and counts the others.
+func (m *markdown) within(budget int, parts []string) {
+	for i, part := range parts {
+		if budget -= len(part); budget < 0 {
+			m.printf("\n%s more did not fit; `-o json` has everything.\n\n", display.Thousands(len(parts)-i))
+			return
+		}
+		m.WriteString(part)
+	}
+}
+
+func (m *markdown) boundedTable(head string, budget int, rows []string) {
+	if len(rows) > 0 {
+		m.printf("\n%s", head)
+		m.within(budget, rows)
+	}
+}
+
+func (m *markdown) folded(summary, head string, rows []string) {
+	if len(rows) > 0 {
+		m.printf("<details><summary>%s</summary>\n", summary)
+		m.boundedTable(head, foldedBudget, rows)
+		m.printf("\n</details>\n")
+	}
+}

@@ -1,0 +1,189 @@
+package ci
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// policyAPI is one of the APIs that take such reports; their results are the same.
+type policyAPI struct{ version, kind, clusterKind string }
+
+var (
+	policyReports = policyAPI{"wgpolicyk8s.io/v1alpha2", "PolicyReport", "ClusterPolicyReport"}
+	openReports   = policyAPI{"openreports.io/v1alpha1", "Report", "ClusterReport"}
+)
+
+// policyLimit is how many results one report has at most: the API server takes objects
+// of little more than a megabyte.
+const policyLimit = 1000
+
+// write writes a stream of one report for each namespace and a cluster-wide one for what
+// has none; a run without results writes an empty cluster-wide one. An error is a fail,
+// warnings and infos are warn, what is suppressed is skip, and missing evidence is error:
+// the policy could not be evaluated.
+func (api policyAPI) write(w io.Writer, doc document.Document) error {
+	findings, missing := map[string][]*checks.Finding{}, map[string][]checks.NotEvaluated{}
+	spaces := map[string]bool{}
+	if d, ok := doc.(interface{ Namespaces() []string }); ok {
+		for _, ns := range d.Namespaces() {
+			spaces[reportNamespace(&checks.ObjectRef{Namespace: ns})] = true
+		}
+	}
+	for _, f := range doc.Findings() {
+		ns := reportNamespace(f.Object)
+		findings[ns], spaces[ns] = append(findings[ns], f), true
+	}
+	for _, n := range doc.NotEvaluated() {
+		ns := reportNamespace(n.Object)
+		missing[ns], spaces[ns] = append(missing[ns], n), true
+	}
+	if len(spaces) == 0 {
+		spaces[""] = true
+	}
+	var b bytes.Buffer
+	for _, ns := range slices.Sorted(maps.Keys(spaces)) {
+		data, err := yaml.Marshal(api.report(doc, ns, policyResults(findings[ns], missing[ns])))
+		if err == nil {
+			data, err = display.SanitizeYAML(data)
+		}
+		if err != nil {
+			return fmt.Errorf("encode report: %w", err)
+		}
+		b.WriteString("---\n")
+		b.Write(data)
+	}
+	_, err := w.Write(b.Bytes())
+	return err
+}
+
+// policyResults has every finding, the worst of very many, and once what is missing for
+// the same reason.
+func policyResults(findings []*checks.Finding, missing []checks.NotEvaluated) []fields {
+	notes := document.Notes(missing, display.Style{Complete: true})
+	if room := max(policyLimit-len(notes), 1); len(findings) > room {
+		findings = worstFirst(findings)
+		findings = append(findings[:room-1:room-1], leftOut(findings[room-1:], "a report holds "+display.Thousands(policyLimit)+" results"))
+	}
+	return slices.Concat(lists.Map(findings, policyFinding), lists.Map(notes, policyMissing))
+}
+
+func (api policyAPI) report(doc document.Document, namespace string, results []fields) fields {
+	kind := api.kind
+	if namespace == "" {
+		kind = api.clusterKind
+	}
+	summary := map[string]int{"pass": 0, "fail": 0, "warn": 0, "error": 0, "skip": 0}
+	for _, r := range results {
+		summary[r["result"].(string)]++
+	}
+	return fields{
+		"apiVersion": api.version, "kind": kind, "summary": summary, "results": document.NonNil(results),
+		"metadata": fields{"name": policyName(doc.Command()) + shardSuffix(doc), "namespace": namespace, "labels": managed(doc.Command())}.known(),
+	}
+}
+
+// managed are the labels of objects that hold a report.
+func managed(command string) map[string]string {
+	return map[string]string{"app.kubernetes.io/managed-by": "rollout-pin", ReportLabel: strings.ReplaceAll(command, " ", "-")}
+}
+
+// policyName is one name for each command, so that applying a report again
+// replaces the last one.
+func policyName(command string) string {
+	return "rollout-pin-" + strings.ReplaceAll(command, " ", "-")
+}
+
+// reportNamespace is the namespace of the report for an object: "" also for
+// names that no API server would take.
+func reportNamespace(o *checks.ObjectRef) string {
+	if o == nil || len(validation.IsDNS1123Label(o.Namespace)) > 0 {
+		return ""
+	}
+	return o.Namespace
+}
+
+func policyFinding(f *checks.Finding) fields {
+	result := "warn"
+	switch {
+	case f.Suppressed != nil:
+		result = "skip"
+	case f.Severity == checks.Error:
+		result = "fail"
+	}
+	group, _, _ := strings.Cut(f.Rule, "/")
+	out := fields{
+		"rule": display.Clean(f.Rule), "severity": policySeverity(f.Severity), "resources": resources(f.Object), "properties": policyProperties(f),
+	}.known()
+	return out.with(fields{"source": "rollout-pin", "policy": display.Clean(group), "result": result, "scored": result == "fail", "message": display.Clean(f.Message)})
+}
+
+func policyMissing(n document.Note) fields {
+	all := resources(n.Object)
+	for _, p := range n.Places {
+		all = append(all, resources(p.Object)...)
+	}
+	out := fields{
+		"rule": display.Clean(n.ID), "resources": all,
+		"properties": fields{"evidence": display.Clean(n.ID), "rules": display.Clean(strings.Join(n.Rules, " ")), "how": display.Clean(n.How)}.known(),
+	}.known()
+	return out.with(fields{"source": "rollout-pin", "policy": "not-evaluated", "result": "error", "scored": false, "message": display.Clean(n.Because)})
+}
+
+// policySeverity uses the words that every release of the API takes; the first ones of
+// v1alpha2 know no "info".
+func policySeverity(s checks.Severity) string {
+	switch s {
+	case checks.Error:
+		return "high"
+	case checks.Warning:
+		return "medium"
+	}
+	return "low"
+}
+
+func resources(o *checks.ObjectRef) []checks.ObjectRef {
+	if o == nil {
+		return nil
+	}
+	return []checks.ObjectRef{{
+		APIVersion: display.Clean(o.APIVersion), Kind: display.Clean(o.Kind), Namespace: display.Clean(o.Namespace), Name: display.Clean(o.Name),
+	}}
+}
+
+// policyProperties holds what the API has no field for.
+func policyProperties(f *checks.Finding) fields {
+	p := fields{"fingerprint": f.Fingerprint(), "subject": display.Clean(f.Subject), "field": display.Clean(f.Field), "file": display.Clean(f.File)}
+	if f.Line > 0 {
+		p["line"] = strconv.Itoa(f.Line)
+	}
+	if f.Fix != nil {
+		p["fix"] = display.Clean(f.Fix.Description)
+	}
+	if f.Suppressed != nil {
+		p["suppressed"] = display.Clean(document.SuppressedText(f.Suppressed))
+	}
+	return p.known()
+}
+
+// PolicyReport writes the reports of the Kubernetes policy working group.
+func PolicyReport(w io.Writer, doc document.Document, _ document.Context) error {
+	return policyReports.write(w, doc)
+}
+
+// OpenReports writes those of its successor, OpenReports.
+func OpenReports(w io.Writer, doc document.Document, _ document.Context) error {
+	return openReports.write(w, doc)
+}

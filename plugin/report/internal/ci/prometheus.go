@@ -1,0 +1,33 @@
+package ci
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
+)
+
+// Prometheus writes the metrics of explained pools.
+func Prometheus(w io.Writer, doc document.Document, _ document.Context) error {
+	d, ok := doc.(*explain.Explain)
+	if !ok {
+		return fmt.Errorf("%s has no metrics", doc.Command())
+	}
+	r := metrics.Reading{At: d.At, Pools: explain.Statuses(d), Unreadable: d.Unreadable, Findings: map[metrics.Finding]int{}}
+	r.Failed = slices.ContainsFunc(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == document.UnreachableContext })
+	for i := range r.Pools {
+		p := &r.Pools[i]
+		p.Context, p.Namespace, p.Name, p.Cluster = display.Clean(p.Context), display.Clean(p.Namespace), display.Clean(p.Name), display.Clean(p.Cluster)
+	}
+	for _, f := range d.Findings() {
+		if f.Suppressed == nil {
+			r.Findings[metrics.Finding{Rule: f.Rule, Severity: string(f.Severity)}]++
+		}
+	}
+	return metrics.Write(w, r)
+}

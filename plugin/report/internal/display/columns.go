@@ -1,0 +1,104 @@
+package display
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+)
+
+// Cell is text with the way to paint it.
+type Cell struct {
+	Text  string
+	Paint func(string) string
+}
+
+// Column is a column of a table. Columns of a higher rank leave first when the
+// terminal is too narrow; rank 0 stays.
+type Column struct {
+	title string
+	rank  int
+	Cells []Cell
+}
+
+// ColumnOf has a cell for each element of a list.
+func ColumnOf[T any](title string, rank int, list []T, text func(T) Cell) *Column {
+	return &Column{title, rank, lists.Map(list, func(x T) Cell {
+		c := text(x)
+		return Cell{Clean(c.Text), c.Paint}
+	})}
+}
+
+// Plainly makes cells without paint.
+func Plainly[T any](text func(T) string) func(T) Cell {
+	return func(x T) Cell { return Cell{text(x), nil} }
+}
+
+// Width is that of the widest cell or the title.
+func (c *Column) Width() int {
+	w := utf8.RuneCountInString(c.title)
+	for _, x := range c.Cells {
+		w = max(w, utf8.RuneCountInString(x.Text))
+	}
+	return w
+}
+
+// ColumnGap is the space between two columns.
+const ColumnGap = 3
+
+// Fit drops columns, those of the highest rank first, until the rest fits.
+func Fit(columns []*Column, width int) []*Column {
+	for width > 0 && TableWidth(columns) > width {
+		worst := -1
+		for i, c := range columns {
+			if c.rank > 0 && (worst < 0 || c.rank >= columns[worst].rank) {
+				worst = i
+			}
+		}
+		if worst < 0 {
+			return columns
+		}
+		columns = append(columns[:worst:worst], columns[worst+1:]...)
+	}
+	return columns
+}
+
+// TableWidth is the width of columns with their gaps.
+func TableWidth(columns []*Column) int {
+	total := -ColumnGap
+	for _, c := range columns {
+		total += c.Width() + ColumnGap
+	}
+	return total
+}
+
+// Aligned is a table. Colours are added after padding, so that they do not disturb the
+// alignment.
+func Aligned(columns []*Column, style Style, headers bool) string {
+	columns = Fit(columns, style.Width)
+	widths := lists.Map(columns, (*Column).Width)
+	var b strings.Builder
+	row := func(get func(*Column) Cell) {
+		var line strings.Builder
+		for i, c := range columns {
+			x := get(c)
+			pad := strings.Repeat(" ", widths[i]-utf8.RuneCountInString(x.Text)+ColumnGap)
+			if i == len(columns)-1 {
+				pad = ""
+			}
+			text := x.Text
+			if x.Paint != nil {
+				text = x.Paint(text)
+			}
+			line.WriteString(text + pad)
+		}
+		b.WriteString(strings.TrimRight(line.String(), " ") + "\n")
+	}
+	if headers {
+		row(func(c *Column) Cell { return Cell{c.title, style.Bold} })
+	}
+	for i := range columns[0].Cells {
+		row(func(c *Column) Cell { return c.Cells[i] })
+	}
+	return b.String()
+}

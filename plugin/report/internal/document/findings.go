@@ -1,0 +1,218 @@
+package document
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// FindingsText tells findings and missing evidence to people; the Text methods of
+// commands end with it. Both lists are taken in their order. Suppressed findings are only
+// counted, unless the style is wide. It is empty when there is nothing to say.
+func FindingsText(findings []*checks.Finding, missing []checks.NotEvaluated, style display.Style) string {
+	return GroupsText(Alike(findings, Apart(style, FindingGist)), missing, style)
+}
+
+// GroupsText is FindingsText for findings that are grouped already.
+func GroupsText(groups [][]*checks.Finding, missing []checks.NotEvaluated, style display.Style) string {
+	p := &display.Page{Style: style}
+	suppressed := 0
+	for _, same := range groups {
+		if same[0].Suppressed != nil && !style.Wide {
+			suppressed += len(same)
+			continue
+		}
+		WriteFinding(p, joinedEntry(same))
+	}
+	if suppressed > 0 {
+		p.Gap()
+		p.Line(style.Faint(fmt.Sprintf("%s suppressed; -o wide shows them", display.Count(suppressed, "finding"))))
+	}
+	writeMissing(p, missing)
+	return p.String()
+}
+
+// WriteFinding writes the paragraph of a finding.
+func WriteFinding(p *display.Page, e Entry) {
+	f := &e.Finding
+	p.Gap()
+	head := p.Severity(f.Severity) + "  " + p.Bold(display.Clean(f.Rule))
+	if len(e.Places) > 0 {
+		head += "  " + e.Places.String()
+	}
+	if at := Place(f.Position); at != "" {
+		head += "  " + at
+	}
+	p.Line(head)
+	if about := unnamedSubject(f); about != "" {
+		p.Line(p.Wrap(about, "  ", "  "))
+	}
+	p.Line(p.Wrap(display.Clean(f.Message), "  ", "  "))
+	if p.Wide {
+		p.Labelled("field", f.Field)
+	}
+	for i, step := range f.Path {
+		writeStep(p, i, step+stepPlace(f, i))
+	}
+	for _, r := range f.Related[min(len(f.Path), len(f.Related)):] {
+		p.Labelled("see", RelatedText(r))
+	}
+	if f.Fix != nil {
+		p.Labelled("fix", f.Fix.Description)
+	}
+	if f.Suppressed != nil {
+		p.Labelled("suppressed", SuppressedText(f.Suppressed))
+	}
+	for _, text := range e.Places.Named(p.Limit) {
+		p.Line(p.Wrap(text, "  - ", "    "))
+	}
+}
+
+// writeStep writes one step of the data flow that proves a finding.
+func writeStep(p *display.Page, i int, text string) {
+	if i == 0 {
+		p.Labelled("flow", text)
+		return
+	}
+	p.Line(p.Wrap(display.Clean(text), "     -> ", "        "))
+}
+
+// stepPlace says where a step of the flow stands, as far as the finding's own
+// place does not say it.
+func stepPlace(f *checks.Finding, i int) string {
+	if i >= len(f.Related) || f.Related[i].File == "" || f.Related[i].Position == f.Position {
+		return ""
+	}
+	at := f.Related[i].Position
+	at.Column = 0
+	if at.File == f.File && at.Line > 0 {
+		return fmt.Sprintf(" (line %d)", at.Line)
+	}
+	return " (" + Place(at) + ")"
+}
+
+func writeMissing(p *display.Page, list []checks.NotEvaluated) { WriteNotes(p, Notes(list, p.Style)) }
+
+// WriteNotes writes the missing evidence.
+func WriteNotes(p *display.Page, list []Note) {
+	if len(list) == 0 {
+		return
+	}
+	p.Gap()
+	p.Line(p.Yellow("not evaluated"))
+	for _, n := range list {
+		head := "  " + p.Bold(display.Clean(n.ID))
+		if about := About(n.Object, "") + n.Places.String(); about != "" {
+			head += "  " + about
+		}
+		p.Line(head)
+		p.Line(p.Wrap(display.Clean(n.Because), "    ", "    "))
+		if n.How != "" {
+			p.Line(p.Wrap(display.Clean(n.How), "    -> ", "       "))
+		}
+		if p.Wide && len(n.Rules) > 0 {
+			p.Line(p.Wrap(display.Clean("rules: "+strings.Join(n.Rules, ", ")), "    ", "      "))
+		}
+		if len(n.Places) > 0 {
+			p.Line(p.Wrap(strings.Join(n.Places.Named(p.Limit), "; "), "    ", "    "))
+		}
+	}
+}
+
+// Place is "file:line:column", cleaned, without the parts that are unknown, and with
+// the template that the text came from.
+func Place(at checks.Position) string {
+	if at.File == "" {
+		return ""
+	}
+	out := display.Clean(at.File)
+	for _, n := range []int{at.Line, at.Column} {
+		if n <= 0 {
+			break
+		}
+		out += ":" + strconv.Itoa(n)
+	}
+	if !strings.HasSuffix(at.File, at.Template) {
+		out += " (" + display.Clean(at.Template) + ")"
+	}
+	return out
+}
+
+// About names an object and a part of it, cleaned: "Cluster default/c1,
+// MachineDeployment/md-0".
+func About(o *checks.ObjectRef, subject string) string {
+	if o == nil {
+		return display.Clean(subject)
+	}
+	return display.Joined(", ", display.Clean(o.Kind+" "+Qualified(o)), display.Clean(subject))
+}
+
+// unnamedSubject is what a finding is about, or "" if its message begins with that.
+func unnamedSubject(f *checks.Finding) string {
+	about, message := About(f.Object, f.Subject), display.Clean(f.Message)
+	spellings := []string{about}
+	if f.Object == nil { // the subject is KIND/NAME
+		spellings = append(spellings, strings.Replace(about, "/", " ", 1), strings.TrimPrefix(about, "File/"))
+	}
+	for _, name := range spellings {
+		if strings.HasPrefix(message, name+" ") || strings.HasPrefix(message, name+": ") {
+			return ""
+		}
+	}
+	return about
+}
+
+// ObjectName is the name of an object as -o name prints it: kind in lower case,
+// group and name.
+func ObjectName(o *checks.ObjectRef) string {
+	kind := strings.ToLower(o.Kind)
+	if group, _, ok := strings.Cut(o.APIVersion, "/"); ok {
+		kind += "." + group
+	}
+	return kind + "/" + o.Name
+}
+
+// Qualified is "namespace/name".
+func Qualified(o *checks.ObjectRef) string {
+	if o.Namespace == "" {
+		return o.Name
+	}
+	return o.Namespace + "/" + o.Name
+}
+
+// RelatedText is "place: subject (rule): message" with what is known of it.
+func RelatedText(r checks.Related) string {
+	who := r.Subject
+	if r.Rule != "" {
+		who = strings.TrimSpace(who + " (" + r.Rule + ")")
+	}
+	return display.Joined(": ", Place(r.Position), who, r.Message)
+}
+
+// SuppressedText says who accepted a finding, until when and why.
+func SuppressedText(s *checks.Suppression) string {
+	out := "by " + s.By
+	if s.Until != "" {
+		out += " until " + s.Until
+	}
+	if s.Reason != "" {
+		out += ": " + s.Reason
+	}
+	return out
+}
+
+// WithSubject puts what a finding is about before its message, unless that begins with it.
+func WithSubject(f *checks.Finding) string {
+	return display.Joined(": ", unnamedSubject(f), display.Clean(f.Message))
+}
+
+// Placed is the place of something in brackets.
+func Placed(at checks.Position) string {
+	if text := Place(at); text != "" {
+		return " (" + text + ")"
+	}
+	return ""
+}

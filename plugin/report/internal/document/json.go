@@ -1,0 +1,120 @@
+package document
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+
+	"k8s.io/client-go/util/jsonpath"
+)
+
+// jsonIndenter indents what a json.Encoder writes, one whole document for each Write. It
+// gives the bytes of json.Indent, which validates the document again and holds all of
+// the result in memory.
+type jsonIndenter struct {
+	out    io.Writer
+	indent string
+}
+
+// Write implements io.Writer.
+func (w jsonIndenter) Write(document []byte) (int, error) {
+	const chunk = 32 << 10
+	data := escapeHighControls(document)
+	if w.indent == "" {
+		_, err := w.out.Write(data)
+		return len(document), err
+	}
+	var buf []byte
+	newline := []byte{'\n'}
+	for i := 0; i < len(data); i++ {
+		switch c := data[i]; c {
+		case '"':
+			end := closingQuote(data, i)
+			buf, i = append(buf, data[i:end+1]...), end
+		case '{', '[':
+			if next := data[i+1]; next == '}' || next == ']' {
+				buf, i = append(buf, c, next), i+1
+				break
+			}
+			newline = append(newline, w.indent...)
+			buf = append(append(buf, c), newline...)
+		case '}', ']':
+			newline = newline[:len(newline)-len(w.indent)]
+			buf = append(append(buf, newline...), c)
+		case ',':
+			buf = append(append(buf, c), newline...)
+		case ':':
+			buf = append(buf, c, ' ')
+		default:
+			buf = append(buf, c)
+		}
+		if len(buf) >= chunk || i == len(data)-1 {
+			if _, err := w.out.Write(buf); err != nil {
+				return 0, err
+			}
+			buf = buf[:0]
+		}
+	}
+	return len(document), nil
+}
+
+// closingQuote finds the end of the string that opens at start.
+func closingQuote(data []byte, start int) int {
+	for end := start; ; {
+		end += 1 + bytes.IndexByte(data[end+1:], '"')
+		escaped := false
+		for i := end - 1; data[i] == '\\'; i-- {
+			escaped = !escaped
+		}
+		if !escaped {
+			return end
+		}
+	}
+}
+
+// NewPath reads a JSONPath as the options of kubectl take it: with or without its
+// braces and the first dot.
+func NewPath(text string) (*jsonpath.JSONPath, error) {
+	p := jsonpath.New(text).AllowMissingKeys(true)
+	inner := strings.TrimPrefix(strings.TrimSuffix(strings.TrimPrefix(text, "{"), "}"), ".")
+	if err := p.Parse("{." + inner + "}"); err != nil {
+		return nil, fmt.Errorf("%s: %w", text, err)
+	}
+	return p, nil
+}
+
+// escapeHighControls escapes U+007F to U+009F, the control characters that encoding/json
+// leaves as they are.
+func escapeHighControls(data []byte) []byte {
+	const del, latin1Lead = 0x7f, 0xc2
+	if bytes.IndexByte(data, del) < 0 && bytes.IndexByte(data, latin1Lead) < 0 {
+		return data
+	}
+	for r := rune(del); r <= 0x9f; r++ {
+		if bytes.ContainsRune(data, r) {
+			data = bytes.ReplaceAll(data, []byte(string(r)), fmt.Appendf(nil, `\u%04x`, r))
+		}
+	}
+	return data
+}
+
+// EncodeJSON writes a value, on one line if indent is empty.
+func EncodeJSON(w io.Writer, v any, indent string) error {
+	enc := json.NewEncoder(jsonIndenter{w, indent})
+	enc.SetEscapeHTML(false)
+	return encode(enc, v)
+}
+
+// EncodeEscapedJSON is EncodeJSON with the escapes of json.Marshal for HTML.
+func EncodeEscapedJSON(w io.Writer, v any, indent string) error {
+	return encode(json.NewEncoder(jsonIndenter{w, indent}), v)
+}
+
+func encode(enc *json.Encoder, v any) error {
+	if err := enc.Encode(v); err != nil {
+		return fmt.Errorf("encode report: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,138 @@
+package document
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// general puts placeholders where a text names the object itself, so that texts about
+// different objects compare.
+func (p place) general(text string) string {
+	type name struct{ name, stand string }
+	var object checks.ObjectRef
+	if p.Object != nil {
+		object = *p.Object
+	}
+	_, part, _ := strings.Cut(p.Subject, "/")
+	if p.hosted() {
+		text = replaceHosted(text, p.Object.Namespace)
+	}
+	if object.Name == object.Namespace && object.Name != "" { // only its place tells which is meant
+		text = replaceName(text, Qualified(&object), "NAMESPACE/NAME")
+	}
+	names := slices.DeleteFunc([]name{{cmp.Or(part, p.Subject), "PART"}, {object.Name, "NAME"}, {object.Namespace, "NAMESPACE"}}, func(n name) bool {
+		return !strings.Contains(text, n.name)
+	})
+	if len(names) > 1 { // a longer name may hold a shorter one
+		slices.SortStableFunc(names, func(a, b name) int { return cmp.Compare(len(b.name), len(a.name)) })
+	}
+	for _, n := range names {
+		text = replaceName(text, n.name, n.stand)
+	}
+	return text
+}
+
+// hosted reports whether the control plane has a namespace of its own, called after
+// that of the object and the cluster.
+func (p place) hosted() bool { return p.Object != nil && p.Object.Kind == "NodePool" }
+
+// replaceHosted replaces the namespace of a hosted control plane.
+func replaceHosted(text, namespace string) string {
+	before, after, found := strings.Cut(text, " "+namespace+"-")
+	if !found || namespace == "" {
+		return text
+	}
+	end := strings.IndexFunc(after, func(r rune) bool { return r != '-' && !(r < 0x80 && inWord(byte(r))) })
+	if end < 0 {
+		end = len(after)
+	}
+	return before + " NAMESPACE-CLUSTER" + replaceHosted(after[end:], namespace)
+}
+
+// different is the first place without the names that all places share.
+func (p Places) different() place {
+	share := func(name func(place) string) bool {
+		return !slices.ContainsFunc(p, func(q place) bool { return name(q) != name(p[0]) })
+	}
+	at, object := p[0], *p[0].Object
+	if share(func(q place) string { return q.Subject }) {
+		at.Subject = ""
+	}
+	if share(func(q place) string { return q.Object.Name }) {
+		object.Name = ""
+	}
+	if !at.hosted() && share(func(q place) string { return q.Object.Namespace }) {
+		object.Namespace = ""
+	}
+	at.Object = &object
+	return at
+}
+
+// replaceName replaces a name where it stands as a word of its own.
+func replaceName(text, name, with string) string {
+	if name == "" || !strings.Contains(text, name) {
+		return text
+	}
+	var b strings.Builder
+	done := 0
+	for at := 0; ; {
+		i := strings.Index(text[at:], name)
+		if i < 0 {
+			return b.String() + text[done:]
+		}
+		start, end := at+i, at+i+len(name)
+		if (start == 0 || !inWord(text[start-1])) && (end == len(text) || !inWord(text[end])) {
+			b.WriteString(text[done:start] + with)
+			done = end
+		}
+		at = end
+	}
+}
+
+func inWord(c byte) bool {
+	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c >= 0x80
+}
+
+// String is "1,000 Clusters", or what the places have in common.
+func (p Places) String() string {
+	if len(p) == 0 {
+		return ""
+	}
+	kind := p[0].kind()
+	if slices.ContainsFunc(p, func(q place) bool { return q.kind() != kind }) {
+		kind = "object"
+	}
+	if strings.HasSuffix(kind, "s") {
+		return display.Thousands(len(p)) + " " + kind + "es"
+	}
+	return display.Count(len(p), display.Clean(kind))
+}
+
+// kind is that of the part, where the text is about one.
+func (p place) kind() string {
+	if kind, _, ok := strings.Cut(p.Subject, "/"); ok {
+		return kind
+	}
+	if p.Subject == "" && p.Object != nil {
+		return p.Object.Kind
+	}
+	return "object"
+}
+
+// Named are the first places in words, then how many others there are; limit 0 names all.
+func (p Places) Named(limit int) []string {
+	shown := p
+	if limit > 0 {
+		shown = p[:min(limit, len(p))]
+	}
+	out := lists.Map(shown, func(q place) string { return About(q.Object, q.Subject) + Placed(q.Position) })
+	if more := len(p) - len(out); more > 0 {
+		out = append(out, "and "+display.Thousands(more)+" more (--limit 0 names all)")
+	}
+	return out
+}

@@ -1,0 +1,140 @@
+package explain
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// clusterPool is the JSON form of a pool of Cluster API; past is nil when not asked
+// for.
+type clusterPool struct {
+	*pools.Pool
+	past *pools.Past
+}
+
+// MarshalJSON writes the explanation with its findings.
+func (p clusterPool) MarshalJSON() ([]byte, error) {
+	return json.Marshal(struct {
+		pools.Explanation
+		Past         *pools.Past           `json:"past,omitempty"`
+		Findings     []checks.Finding      `json:"findings"`
+		NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
+	}{p.Explanation, p.past, document.NonNil(p.Findings), document.NonNil(p.NotEvaluated)})
+}
+
+func clusterPoolLine(p *pools.Pool) *Line {
+	candidates := document.NonNil(lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) }))
+	l := &Line{
+		Payload: "-", Rollout: clusterRollout(p), Release: ClusterVersion(p),
+		generation: "-", platform: "-", upgrade: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, own: p,
+		missing: p.NotEvaluated, ref: document.ObjectName(p.Object.Ref()),
+		story:  func(style display.Style) string { return clusterPoolPage(p).text(style) },
+		values: func() []string { return nil },
+	}
+	return l.withStatus(pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment))
+}
+
+// clusterRollout is the progress in a word.
+func clusterRollout(p *pools.Pool) string {
+	if isManifest(p.Health()) {
+		return "-"
+	}
+	r, progress := p.Rollout, ""
+	if r.UpToDate != nil && r.Desired != nil {
+		progress = fmt.Sprintf(" %d/%d", *r.UpToDate, *r.Desired)
+	}
+	switch p.State {
+	case pools.Settled:
+		return "complete"
+	case pools.Scaling:
+		return "scaling" + progress
+	case pools.RollingOut:
+		return "rolling" + progress
+	case pools.WillRoll:
+		return "next reconcile"
+	case pools.Paused:
+		return "paused" + progress
+	case pools.Blocked:
+		return "blocked" + progress
+	case pools.Waiting:
+		return "waits for " + strings.Join(p.WaitingFor, ", ")
+	case pools.Deleting:
+		return "-"
+	}
+	return "?"
+}
+
+// ClusterVersion is what machines run and what they get.
+func ClusterVersion(p *pools.Pool) string {
+	var have []string
+	for _, v := range p.Versions.Running {
+		if v.Version != p.Versions.Wanted {
+			have = append(have, v.Version)
+		}
+	}
+	if len(have) == 0 {
+		return cmp.Or(p.Versions.Wanted, "?")
+	}
+	return strings.Join(have, ", ") + " to " + p.Versions.Wanted
+}
+
+// clusterPoolDetails is what -o wide adds to the page of a Cluster API pool.
+func clusterPoolDetails(p *pools.Pool, style display.Style) string {
+	s := &display.Page{Style: style}
+	s.Heading("Details")
+	s.Line(s.Wrap(display.Clean(clusterAbout(p))+".", "  ", "    "))
+	s.Line(s.Wrap(display.Clean("State "+string(p.State)+". "+p.Headline()), "  ", "    "))
+	bulleted(s, "Blocked by", p.BlockedBy, blockText)
+	if p.State == pools.Undetermined {
+		bulleted(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
+	}
+	bulleted(s, "Machines", p.Versions.Running, func(r pools.Running) string {
+		return display.Count(r.Machines, "machine") + " with " + cmp.Or(r.Version, "no version")
+	})
+	bulleted(s, "History", p.History, func(r pools.Revision) string {
+		return strings.Join(slices.DeleteFunc([]string{r.At, r.Object, r.Version, display.Count(r.Replicas, "machine")}, func(t string) bool { return t == "" }), "  ")
+	})
+	return s.String()
+}
+
+func blockText(b pools.Block) string { return b.Object + " (" + b.Reason + "): " + b.Message }
+
+func clusterAbout(p *pools.Pool) string {
+	parts := []string{"Cluster " + cmp.Or(p.Cluster, "unknown")}
+	if p.Entry != "" {
+		parts = append(parts, "pool "+p.Entry+" of its topology")
+	}
+	return strings.Join(append(parts, "strategy "+p.Rollout.How, "evaluated with "+p.Engine), ", ") + clusterControllers(p.Controllers)
+}
+
+// clusterControllers says what an upgrade to the code that judges would do, where
+// another release runs.
+func clusterControllers(c *pools.Controllers) string {
+	if c == nil || c.Age == pools.Same {
+		return ""
+	}
+	upgrade := map[nodepool.Answer]string{
+		nodepool.Yes: "upgrading them would replace machines without any spec change", nodepool.No: "upgrading them would replace no machines here",
+		nodepool.Unknown: "the effect of upgrading them is unknown",
+	}[c.UpgradeRolls]
+	if c.Age == pools.Newer {
+		upgrade = "machines that they report as up to date are accepted as such"
+	}
+	return "; the running controllers are " + cmp.Or(c.Version, c.Age) + ": " + upgrade
+}
+
+// bulleted lists what has a text each.
+func bulleted[T any](p *display.Page, title string, list []T, text func(T) string) {
+	p.Bullets(title, lists.Map(list, text))
+}

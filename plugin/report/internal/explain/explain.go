@@ -1,0 +1,252 @@
+// Package explain has the document of `explain`, with its table and the page of a pool.
+package explain
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// Explain is the document of kind ExplainReport: explained pools.
+type Explain struct {
+	// Pools are NodePools, sorted by namespace and name.
+	Pools []*nodepool.Pool
+	// ClusterPools are those of Cluster API that belong to no NodePool.
+	ClusterPools []*pools.Pool
+	// Result is about the run as a whole, for example files that could not be
+	// read.
+	Result checks.Result
+	// At is the time that the pools are judged at.
+	At time.Time
+	// Read says how much was read.
+	Read *checks.ReadStats
+	Table
+	// Contexts tells that the pools are of several clusters.
+	Contexts bool
+	// Past tells to report the rollouts of the pools.
+	Past bool
+	// Since is what changed since an earlier input, nil when there is none.
+	Since *since.Comparison
+	// Shard is the part of a fleet that the report is about, nil for the whole.
+	Shard *Shard
+	// Unreadable are the kinds of pools, and of their Clusters, that could not be listed.
+	Unreadable []string
+
+	// Rows are pools of which only what a table or a page shows is known.
+	Rows    Rows
+	summary Summary
+}
+
+// Summary counts the pools and their findings.
+type Summary struct {
+	Pools        int                   `json:"pools"`
+	ByHealth     map[health.Health]int `json:"byHealth"`
+	ByState      map[string]int        `json:"byState"`
+	Errors       int                   `json:"errors"`
+	Warnings     int                   `json:"warnings"`
+	Infos        int                   `json:"infos"`
+	Suppressed   int                   `json:"suppressed,omitempty"`
+	NotEvaluated int                   `json:"notEvaluated"`
+	Read         *checks.ReadStats     `json:"read,omitempty"`
+}
+
+// Command is "explain".
+func (d *Explain) Command() string { return "explain" }
+
+// Findings points at the findings of the run and of every pool.
+func (d *Explain) Findings() []*checks.Finding {
+	return append(document.Pointers(d.Result.Findings), lists.Concat(d.inOrder(), func(l *Line) []*checks.Finding { return document.Pointers(l.findings) })...)
+}
+
+// Add appends a finding about the run as a whole.
+func (d *Explain) Add(f checks.Finding) { d.Result.Findings = append(d.Result.Findings, f) }
+
+// NotEvaluated lists the missing evidence of the run and of every pool.
+func (d *Explain) NotEvaluated() []checks.NotEvaluated {
+	return slices.Concat(d.lacks()...)
+}
+
+// lacks is NotEvaluated without a copy, which is large for many pools.
+func (d *Explain) lacks() [][]checks.NotEvaluated {
+	ofPools := lists.Map(d.inOrder(), func(l *Line) []checks.NotEvaluated { return l.missing })
+	return slices.Concat([][]checks.NotEvaluated{d.Result.NotEvaluated}, ofPools)
+}
+
+// OnlyIssues leaves out the pools without errors or warnings that count.
+func (d *Explain) OnlyIssues() {
+	quiet := func(findings []checks.Finding) bool {
+		errors, warnings, _ := checks.Count(findings)
+		return errors+warnings == 0
+	}
+	d.Pools = slices.DeleteFunc(slices.Clone(d.Pools), func(p *nodepool.Pool) bool { return quiet(p.Findings) })
+	d.ClusterPools = slices.DeleteFunc(slices.Clone(d.ClusterPools), func(p *pools.Pool) bool { return quiet(p.Findings) })
+	d.Rows = slices.DeleteFunc(slices.Clone(d.Rows), func(l *Line) bool { return quiet(l.findings) })
+}
+
+// Count is the number of pools of all kinds.
+func (d *Explain) Count() int { return len(d.Pools) + len(d.ClusterPools) + len(d.Rows) }
+
+// kinds tells whether there are NodePools, and pools of Cluster API.
+func (d *Explain) kinds() (nodePools, clusterPools bool) {
+	hosted := func(l *Line) bool { return l.Kind == document.NodePoolKind }
+	return len(d.Pools) > 0 || slices.ContainsFunc(d.Rows, hosted),
+		len(d.ClusterPools) > 0 || slices.ContainsFunc(d.Rows, func(l *Line) bool { return !hosted(l) })
+}
+
+// Seal counts.
+func (d *Explain) Seal() {
+	d.Result.Sort()
+	s := Summary{Pools: d.Count(), ByHealth: map[health.Health]int{}, ByState: map[string]int{}, Read: d.Read, NotEvaluated: len(d.Result.NotEvaluated)}
+	s.count(d.Result.Findings)
+	for _, l := range d.inOrder() {
+		s.count(l.findings)
+		s.NotEvaluated += len(l.missing)
+		s.ByState[l.Status.State]++
+		s.ByHealth[l.Health]++
+	}
+	d.summary = s
+}
+
+func (s *Summary) count(findings []checks.Finding) {
+	errors, warnings, infos := checks.Count(findings)
+	s.Errors += errors
+	s.Warnings += warnings
+	s.Infos += infos
+	s.Suppressed += len(findings) - errors - warnings - infos
+}
+
+// SummaryLine says in one line what was explained.
+func (d *Explain) SummaryLine() string {
+	s := d.summary
+	parts := []string{display.Count(s.Errors, "error"), display.Count(s.Warnings, "warning"), display.Count(s.Infos, "info")}
+	if s.Suppressed > 0 {
+		parts = append(parts, fmt.Sprintf("%d suppressed", s.Suppressed))
+	}
+	if s.NotEvaluated > 0 {
+		parts = append(parts, fmt.Sprintf("%d not evaluated", s.NotEvaluated))
+	}
+	noun := "NodePool"
+	if _, own := d.kinds(); own {
+		noun = "pool"
+	}
+	return display.Count(s.Pools, noun) + ": " + strings.Join(parts, ", ")
+}
+
+// Statuses are the records of the pools.
+func Statuses(d *Explain) []pool.Status {
+	return lists.Map(d.inOrder(), func(l *Line) pool.Status { return l.Status })
+}
+
+// Names lists the pools as `kubectl -o name` does.
+func (d *Explain) Names() []string {
+	return lists.Map(d.inOrder(), func(l *Line) string { return l.ref })
+}
+
+// Namespaces are those of the pools: a policy report without results tells that nothing
+// is wrong in one.
+func (d *Explain) Namespaces() []string {
+	return lists.Map(d.inOrder(), func(l *Line) string { return l.Namespace })
+}
+
+type poolName struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+}
+
+// explainItem is the JSON form of a pool.
+type explainItem struct {
+	NodePool              poolName              `json:"nodePool"`
+	Context               string                `json:"context,omitempty"`
+	HostedCluster         string                `json:"hostedCluster"`
+	ControlPlaneNamespace string                `json:"controlPlaneNamespace"`
+	Platform              string                `json:"platform"`
+	UpgradeType           string                `json:"upgradeType"`
+	OperatorGeneration    nodepool.Operator     `json:"operatorGeneration"`
+	State                 nodepool.State        `json:"state"`
+	Candidates            []nodepool.State      `json:"candidates"`
+	EffectiveHash         string                `json:"effectiveHash"`
+	Outdated              nodepool.Answer       `json:"outdated"`
+	Hashes                nodepool.Hashes       `json:"hashes"`
+	Versions              nodepool.Versions     `json:"versions"`
+	Why                   []pools.Cause         `json:"why"`
+	Decision              []nodepool.Step       `json:"decision"`
+	Gates                 nodepool.Gates        `json:"gates"`
+	Secrets               []nodepool.Verdict    `json:"secrets"`
+	Rollout               nodepool.Rollout      `json:"rollout"`
+	Payload               nodepool.Payload      `json:"payload"`
+	LastPass              nodepool.Pass         `json:"lastPass"`
+	Next                  []string              `json:"next"`
+	Past                  *pools.Past           `json:"past,omitempty"`
+	Findings              []checks.Finding      `json:"findings"`
+	NotEvaluated          []checks.NotEvaluated `json:"notEvaluated"`
+}
+
+func newExplainItem(p *nodepool.Pool) explainItem {
+	payload := p.Payload
+	payload.Verified = cmp.Or(payload.Verified, nodepool.Unknown)
+	payload.Difference = document.NonNil(payload.Difference)
+	return explainItem{
+		NodePool: poolName{p.Namespace, p.Name}, Context: p.Object.Origin.Context,
+		HostedCluster: p.ClusterName, ControlPlaneNamespace: p.ControlPlaneNamespace,
+		Platform: p.Platform, UpgradeType: p.UpgradeType, OperatorGeneration: p.Operator,
+		State: p.State, Candidates: document.NonNil(p.Candidates), EffectiveHash: p.EffectiveHash, Outdated: p.Outdated,
+		Hashes: p.Hashes, Versions: p.Versions, Why: pools.WhyOfNodePool(p), Decision: document.NonNil(p.Decision), Gates: p.Gates,
+		Secrets: document.NonNil(p.Verdicts), Rollout: p.Rollout, Payload: payload, LastPass: p.Pass, Next: document.NonNil(p.Next),
+		Findings: document.NonNil(p.Findings), NotEvaluated: document.NonNil(p.NotEvaluated),
+	}
+}
+
+// MarshalJSON writes the report; items are sorted by namespace and name.
+func (d *Explain) MarshalJSON() ([]byte, error) {
+	items := make([]explainItem, len(d.Pools))
+	for i, p := range d.Pools {
+		items[i] = newExplainItem(p)
+		if d.Past {
+			past := pools.PastOfNodePool(p)
+			items[i].Past = &past
+		}
+	}
+	own := make([]clusterPool, len(d.ClusterPools))
+	for i, p := range d.ClusterPools {
+		own[i] = clusterPool{Pool: p}
+		if d.Past {
+			past := p.Past()
+			own[i].past = &past
+		}
+	}
+	var rows []*Line
+	if d.Shard != nil {
+		rows = document.NonNil(d.inOrder())
+	}
+	return json.Marshal(struct {
+		APIVersion   string                `json:"apiVersion"`
+		Kind         string                `json:"kind"`
+		Shard        *Shard                `json:"shard,omitempty"`
+		Overview     []pool.Status         `json:"overview"`
+		Items        []explainItem         `json:"items"`
+		Pools        []clusterPool         `json:"pools"`
+		Since        *since.Comparison     `json:"since,omitempty"`
+		Findings     []checks.Finding      `json:"findings,omitempty"`
+		NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
+		Summary      Summary               `json:"summary"`
+		// What shards tell those who merge them.
+		Contexts bool    `json:"contexts,omitempty"`
+		Rows     []*Line `json:"rows,omitempty"`
+	}{document.APIVersion, "ExplainReport", d.Shard, document.NonNil(Statuses(d)), items, own, d.Since, d.Result.Findings, document.NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
+}
+
+// SummaryOf is what Seal has counted.
+func SummaryOf(d *Explain) Summary { return d.summary }

@@ -1,0 +1,235 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// manifestFacts are what a manifest says about a pool.
+type manifestFacts struct {
+	size, version, strategy string
+	// triggers are the fields and objects whose change rolls the pool.
+	triggers []string
+	// lacking are the objects that the pool refers to, and the input does not have.
+	lacking []string
+	// secrets is the line about the Secrets of a NodePool.
+	secrets string
+
+	input *checks.Snapshot
+}
+
+func isManifest(r *health.Report) bool {
+	cause, _ := r.Assessment.Cause()
+	return cause.Reason == health.Manifest
+}
+
+func (m *manifestFacts) spec() []string {
+	return []string{"Size: " + m.size, "Version: " + cmp.Or(m.version, "not set"), "Strategy: " + m.strategy}
+}
+
+func (m *manifestFacts) sections(s display.Style) []pageSection {
+	out := []pageSection{
+		{title: s.Cyan("Spec"), entries: plainParagraphs(2, m.spec()...), keep: keepCause},
+		{title: s.Cyan("A change of these rolls the pool"), entries: plainParagraphs(2, m.triggers...), keep: keepAdvice},
+		{title: s.Cyan("Not in the input"), entries: plainParagraphs(1, m.lacking...), keep: keepEdits},
+	}
+	if m.secrets != "" {
+		out = append(out, pageSection{title: s.Cyan("Secrets") + "  " + string(nodepool.Undetermined), entries: plainParagraphs(2, m.secrets)})
+	}
+	return out
+}
+
+// refers notes a reference, and returns the object if the input has it.
+func (m *manifestFacts) refers(gk checks.GroupKind, namespace, name string) *checks.Object {
+	o, found := m.input.Get(gk, namespace, name)
+	if text := gk.Kind + " " + name; !found && name != "" && !slices.Contains(m.lacking, text) {
+		m.lacking = append(m.lacking, text)
+	}
+	return o
+}
+
+func sizeText(replicas, least, most string) string {
+	switch {
+	case least != "" || most != "":
+		return "autoscaled from " + cmp.Or(least, "?") + " to " + cmp.Or(most, "?") + " machines"
+	case replicas == "":
+		return "not set"
+	case replicas == "1":
+		return "1 machine"
+	}
+	return replicas + " machines"
+}
+
+// strategyText adds the limits of a rolling update to its name.
+func strategyText(name string, limits checks.Value) string {
+	parts := []string{name}
+	for _, field := range []string{"maxSurge", "maxUnavailable"} {
+		if v := limits.Find(field); v.Exists() {
+			parts = append(parts, field+" "+v.Text())
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
+	spec := p.Object.Find("spec")
+	m := &manifestFacts{
+		input:   p.Snapshot,
+		size:    sizeText(spec.Find("replicas").Text(), spec.Find("autoScaling", "min").Text(), spec.Find("autoScaling", "max").Text()),
+		version: cmp.Or(p.Versions.Requested.Value, p.ReleaseImage()),
+		secrets: "The operator creates a token and a user-data Secret for each payload, in namespace " + p.ControlPlaneNamespace + ".",
+	}
+	replace := spec.Find("management", "replace")
+	m.strategy = strategyText("Replace, "+cmp.Or(replace.Find("strategy").Text(), "RollingUpdate"), replace.Find("rollingUpdate"))
+	fields := "spec.release.image, spec.config, spec.tuningConfig, spec.osImageStream"
+	if p.UpgradeType == "InPlace" {
+		m.strategy = strategyText("InPlace", spec.Find("management", "inPlace"))
+	} else {
+		fields += ", the machine fields of spec.platform"
+	}
+	m.triggers = []string{fields}
+	for _, ref := range spec.Find("config").Items() {
+		m.refers(nodepool.ConfigMapKind, p.Namespace, ref.Find("name").Text())
+		m.triggers = append(m.triggers, "the content of ConfigMap "+ref.Find("name").Text())
+	}
+	for _, ref := range spec.Find("tuningConfig").Items() {
+		m.refers(nodepool.ConfigMapKind, p.Namespace, ref.Find("name").Text())
+		m.triggers = append(m.triggers, "kernel arguments and PerformanceProfiles in ConfigMap "+ref.Find("name").Text())
+	}
+	m.triggers = append(m.triggers, "HostedCluster "+p.ClusterName+": spec.pullSecret.name, spec.additionalTrustBundle.name, spec.imageContentSources, spec.configuration.proxy, spec.configuration.image")
+	if hc := m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName); hc != nil {
+		m.byName(nodepool.SecretKind, p.Namespace, hc.Find("spec", "pullSecret", "name").Text())
+		m.byName(nodepool.ConfigMapKind, p.Namespace, hc.Find("spec", "additionalTrustBundle", "name").Text())
+	}
+	if !p.Automated {
+		m.triggers = []string{"nothing: platform " + p.Platform + " has no machines to replace"}
+	}
+	return m
+}
+
+// byName notes an object whose name is compared, but not its content.
+func (m *manifestFacts) byName(gk checks.GroupKind, namespace, name string) *checks.Object {
+	if name == "" {
+		return nil
+	}
+	m.triggers = append(m.triggers, "the name of "+gk.Kind+" "+name+", not its content")
+	return m.refers(gk, namespace, name)
+}
+
+const autoscalerAnnotation = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-"
+
+func clusterPoolManifest(p *pools.Pool) *manifestFacts {
+	o, spec := p.Object, p.Object.Find("spec")
+	least, _ := o.Annotation(autoscalerAnnotation + "min-size")
+	most, _ := o.Annotation(autoscalerAnnotation + "max-size")
+	m := &manifestFacts{input: p.Health().Snapshot, size: sizeText(spec.Find("replicas").Text(), least, most), version: p.Versions.Wanted}
+	m.strategy = "RollingUpdate"
+	for _, strategy := range []checks.Value{spec.Find("rollout", "strategy"), spec.Find("strategy"), spec.Find("rolloutStrategy")} {
+		if strategy.Exists() {
+			m.strategy = strategyText(cmp.Or(strategy.Find("type").Text(), "RollingUpdate"), strategy.Find("rollingUpdate"))
+		}
+	}
+	if p.Kind == "MachinePool" {
+		m.strategy = "the provider's"
+	}
+	cluster := m.refers(pools.ClusterKind, p.Namespace, p.Cluster)
+	_, inTopology := o.Label("topology.cluster.x-k8s.io/owned")
+	switch {
+	case inTopology && cluster != nil:
+		m.topologyTriggers(p, cluster)
+	case p.Kind == "MachineDeployment", p.Kind == "MachinePool":
+		m.workerTriggers(o)
+	default:
+		m.planeTriggers(o)
+	}
+	return m
+}
+
+func rolloutAfter(o *checks.Object) string {
+	if o.Version() == "v1beta2" {
+		return "spec.rollout.after"
+	}
+	return "spec.rolloutAfter"
+}
+
+func (m *manifestFacts) workerTriggers(o *checks.Object) {
+	template := o.Find("spec", "template", "spec")
+	infra := template.Find("infrastructureRef")
+	if o.Kind == "MachinePool" {
+		m.triggers = []string{"spec.template.spec.version, spec.template.spec.bootstrap, spec.template.spec.infrastructureRef"}
+		gk := checks.RefKind(infra)
+		if fields := rollingFields(provider.MachinePool(gk.Group, gk.Kind)); len(fields) > 0 {
+			m.triggers = append(m.triggers, gk.Kind+" "+infra.Find("name").Text()+": "+strings.Join(fields, ", "))
+		}
+		m.refers(gk, o.Namespace, infra.Find("name").Text())
+	} else {
+		m.triggers = []string{"spec.template.spec.version, spec.template.spec.failureDomain, " + rolloutAfter(o)}
+		m.byName(checks.RefKind(infra), o.Namespace, infra.Find("name").Text())
+	}
+	m.byName(nodepool.SecretKind, o.Namespace, template.Find("bootstrap", "dataSecretName").Text())
+	ref := template.Find("bootstrap", "configRef")
+	if config := m.byName(checks.RefKind(ref), o.Namespace, ref.Find("name").Text()); config != nil {
+		m.fileSecrets(o.Namespace, config.Find("spec", "template", "spec", "files"))
+	}
+}
+
+func (m *manifestFacts) planeTriggers(o *checks.Object) {
+	kind := provider.ControlPlane(o.Group(), o.Kind)
+	switch {
+	case o.GroupKind() == pools.KubeadmPlaneKind:
+		m.triggers = []string{"spec.version, spec.kubeadmConfigSpec, " + rolloutAfter(o)}
+		m.fileSecrets(o.Namespace, o.Find("spec", "kubeadmConfigSpec", "files"))
+	case kind.HasMachines():
+		m.triggers = []string{strings.Join(lists.Distinct(append([]string{"spec.version"}, rollingFields(kind)...)), ", ")}
+	default:
+		m.size, m.strategy = "no machines", "the provider's"
+		m.triggers = []string{"nothing: the provider runs this control plane without machines"}
+	}
+	for _, path := range provider.TemplateRefs() {
+		ref := o.Find(path...)
+		m.byName(checks.RefKind(ref), o.Namespace, ref.Find("name").Text())
+	}
+}
+
+// fileSecrets notes the Secrets from which files are filled. Their content rolls nothing.
+func (m *manifestFacts) fileSecrets(namespace string, files checks.Value) {
+	for _, file := range files.Items() {
+		m.refers(nodepool.SecretKind, namespace, file.Find("contentFrom", "secret", "name").Text())
+	}
+}
+
+// rollingFields are the fields of a provider's own kind that replace or update machines.
+func rollingFields(kind *provider.Kind) []string {
+	var out []string
+	for _, rule := range kind.Effects {
+		if rule.Effect != provider.Replace && rule.Effect != provider.InPlace {
+			continue
+		}
+		for _, field := range rule.Fields {
+			own := !strings.HasPrefix(field, "MachinePool") && !strings.HasPrefix(field, "BootstrapConfig") && !strings.HasPrefix(field, "Cluster.")
+			if own && !strings.HasSuffix(field, "infrastructureRef") {
+				out = append(out, "spec."+field)
+			}
+		}
+	}
+	return lists.Distinct(out)
+}
+
+func (m *manifestFacts) topologyTriggers(p *pools.Pool, cluster *checks.Object) {
+	class := checks.ClassOf(cluster)
+	m.triggers = []string{"Cluster " + cluster.Name + ": spec.topology.version, and the variables that patch this pool's templates"}
+	if p.Entry != "" {
+		m.triggers = append(m.triggers, "its entry "+p.Entry+" in spec.topology.workers: class, failure domain and variable overrides")
+	}
+	m.triggers = append(m.triggers, "ClusterClass "+class.Name+": this pool's templates, their content, and the patches of them")
+	m.refers(class.GroupKind, class.Namespace, class.Name)
+}

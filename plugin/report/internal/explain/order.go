@@ -1,0 +1,125 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/client-go/util/jsonpath"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// Table says how pools are listed, as `kubectl get` does.
+type Table struct {
+	// SortBy is one of SortKeys, or the path of a field such as .metadata.name.
+	SortBy string
+	// NoHeaders leaves only the rows, ShowLabels adds a column; both give a table
+	// for one pool, too.
+	NoHeaders, ShowLabels bool
+}
+
+// SortKeys are the orders that have a name.
+func SortKeys() []string { return []string{"worst", "name", "state", "cluster"} }
+
+// Validate checks the order.
+func (t Table) Validate() error {
+	if slices.Contains(SortKeys(), t.SortBy) {
+		return nil
+	}
+	if !strings.ContainsAny(t.SortBy, ".{") {
+		return fmt.Errorf("%q: use one of %s, or the path of a field such as .metadata.name", t.SortBy, strings.Join(SortKeys(), ", "))
+	}
+	_, err := document.NewPath(t.SortBy)
+	return err
+}
+
+// sort puts lines into the order of SortBy; what is equal stays in the order of the
+// report.
+func (t Table) sort(lines []*Line) {
+	if path, err := document.NewPath(t.SortBy); err == nil && strings.ContainsAny(t.SortBy, ".{") {
+		for i, l := range lines {
+			lines[i].key = fieldOf(l.object, path)
+		}
+	}
+	slices.SortStableFunc(lines, t.order())
+}
+
+// fieldOf is the first value at a path of an object, nil when there is none.
+func fieldOf(o *checks.Object, path *jsonpath.JSONPath) any {
+	data, err := o.Plain()
+	if err != nil {
+		return nil
+	}
+	found, err := path.FindResults(data)
+	if err != nil || len(found) == 0 || len(found[0]) == 0 {
+		return nil
+	}
+	return found[0][0].Interface()
+}
+
+func (t Table) order() func(a, b *Line) int {
+	switch cmp.Or(t.SortBy, "worst") {
+	case "worst":
+		return compareWorst
+	case "state":
+		return func(a, b *Line) int { return cmp.Compare(stateRank(a.Status.State), stateRank(b.Status.State)) }
+	case "cluster":
+		return func(a, b *Line) int {
+			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
+		}
+	case "name":
+		return func(a, b *Line) int {
+			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+		}
+	}
+	return func(a, b *Line) int { return compareFields(a.key, b.key) }
+}
+
+// compareFields puts what lacks the field first; numbers compare as such.
+func compareFields(a, b any) int {
+	if x, ok := a.(int64); ok {
+		if y, ok := b.(int64); ok {
+			return cmp.Compare(x, y)
+		}
+	}
+	text := func(v any) string {
+		if v == nil {
+			return ""
+		}
+		return fmt.Sprint(v)
+	}
+	return cmp.Compare(text(a), text(b))
+}
+
+// compareWorst puts the pool with the worst health first, then the one with the worst
+// findings, then the one whose state asks for attention.
+func compareWorst(a, b *Line) int {
+	ae, aw, ai := checks.Count(a.findings)
+	be, bw, bi := checks.Count(b.findings)
+	return cmp.Or(
+		cmp.Compare(a.Health.Rank(), b.Health.Rank()),
+		cmp.Compare(be, ae), cmp.Compare(bw, aw),
+		cmp.Compare(stateRank(a.Status.State), stateRank(b.Status.State)), cmp.Compare(bi, ai),
+	)
+}
+
+// sorted returns the NodePools in the order of the table.
+func (d *Explain) sorted() []*nodepool.Pool {
+	hosted := lists.Filter(d.lines(), func(l *Line) bool { return l.pool != nil })
+	return lists.Map(hosted, func(l *Line) *nodepool.Pool { return l.pool })
+}
+
+// labelsText lists labels as kubectl does.
+func labelsText(o *checks.Object) string {
+	var out []string
+	for key, v := range o.Get("metadata", "labels").Fields() {
+		out = append(out, key+"="+v.Text())
+	}
+	slices.Sort(out)
+	return cmp.Or(strings.Join(out, ","), "<none>")
+}

@@ -1,0 +1,335 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	utilduration "k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// pageLines is the length of a pool's page, of which the findings may take findingLines.
+const (
+	pageLines    = 40
+	findingLines = 8
+)
+
+// How much the sections of a page matter.
+const (
+	keepPayload = iota
+	keepNext
+	keepEdits
+	keepSecrets
+	keepAdvice
+	keepCause
+	keepHead
+)
+
+// poolPage is what the page of a pool of any kind is made of.
+type poolPage struct {
+	object *checks.Object
+	now    time.Time
+	health.Assessment
+	// edits are the changes for which the pool rolls, and next is what the controllers do next.
+	edits, next []string
+	// manifest replaces the answer for a pool that no cluster has seen, else it is nil.
+	manifest *manifestFacts
+	// own are the sections that only this kind of pool has.
+	own func(display.Style) []pageSection
+}
+
+func nodePoolPage(p *nodepool.Pool) poolPage {
+	page := poolPage{
+		object: p.Object, now: p.Now(), Assessment: p.Health().Assessment, edits: CauseTexts(pools.WhyOfNodePool(p)),
+		own: func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
+	}
+	if isManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
+		page.manifest = nodePoolManifest(p)
+	}
+	if p.State != nodepool.Undetermined && page.Health != health.Healthy && !page.needsAction() {
+		page.next = p.Next
+	}
+	return page
+}
+
+func clusterPoolPage(p *pools.Pool) poolPage {
+	page := poolPage{
+		object: p.Object, now: p.Now(), Assessment: p.Health().Assessment, edits: CauseTexts(p.Why),
+		own: func(display.Style) []pageSection { return nil },
+	}
+	if isManifest(p.Health()) {
+		page.manifest = clusterPoolManifest(p)
+	}
+	if p.Applied != nil && len(page.edits) > 0 {
+		page.edits = append(page.edits, "applied "+p.Applied.String())
+	}
+	if !page.needsAction() {
+		page.next = p.Next
+	}
+	return page
+}
+
+func (p poolPage) needsAction() bool { return len(p.Advice) > 0 }
+
+// text is the page without the findings.
+func (p poolPage) text(s display.Style) string {
+	if p.manifest != nil {
+		return sheet(s, append([]pageSection{p.head(s)}, p.manifest.sections(s)...), pageLines-findingLines)
+	}
+	sections := []pageSection{
+		p.head(s),
+		{title: s.Cyan("Cause"), entries: p.cause(), keep: keepCause},
+		{title: s.Cyan("What to do"), entries: plainParagraphs(3, lists.Map(p.Advice, display.Sentence)...), keep: keepAdvice},
+		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.otherEdits()...), keep: keepEdits},
+		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), keep: keepNext},
+		{title: s.Cyan("Notes"), entries: plainParagraphs(2, p.Notes...), keep: keepAdvice},
+	}
+	return sheet(s, append(sections, p.own(s)...), pageLines-findingLines)
+}
+
+func (p poolPage) head(s display.Style) pageSection {
+	name := display.Clean(p.object.Kind + " " + p.object.Namespace + "/" + p.object.Name)
+	title := s.Bold(name) + "  " + paintHealth(s, p.Health)(string(p.Health))
+	if !p.Since.IsZero() && !p.Since.After(p.now) {
+		title += " for " + utilduration.HumanDuration(p.now.Sub(p.Since))
+	}
+	return pageSection{entries: []paragraph{{label: title, lines: 1}, {text: p.summary(), lines: 2}}, keep: keepHead}
+}
+
+func (p poolPage) summary() string {
+	if p.manifest != nil {
+		return "The input is a manifest, which does not show the pool's health."
+	}
+	return p.Summary
+}
+
+// editsAreCause is true for a rollout that runs as it should.
+func (p poolPage) editsAreCause() bool {
+	cause, _ := p.Cause()
+	return cause.Reason == health.SpecChanged
+}
+
+// cause is the chain and the failures beside it. The cause itself fits the first screen.
+func (p poolPage) cause() []paragraph {
+	if p.editsAreCause() {
+		return plainParagraphs(2, p.edits...)
+	}
+	var out []paragraph
+	for i, l := range p.Chain {
+		switch {
+		case i == 0:
+			out = append(out, paragraph{text: p.linkText(l), lines: 4})
+		case l.Reason != health.SpecChanged:
+			out = append(out, paragraph{text: "so " + p.linkText(l), lines: 2})
+		}
+	}
+	for _, l := range p.Also {
+		out = append(out, paragraph{text: "also " + p.linkText(l), lines: 2})
+	}
+	return out
+}
+
+func (p poolPage) linkText(l health.Link) string {
+	if l.Object == p.object {
+		return "the " + p.object.Kind + ": " + l.Text()
+	}
+	return l.String()
+}
+
+func (p poolPage) otherEdits() []string {
+	if p.editsAreCause() {
+		return nil
+	}
+	return p.edits
+}
+
+func (p poolPage) whatNext() []string {
+	if len(p.next) == 0 && !p.needsAction() && p.WaitingFor != "" {
+		return []string{"It waits for " + p.WaitingFor + "."}
+	}
+	return lists.Map(p.next, display.Sentence)
+}
+
+// paintHealth: green is well, red needs somebody, and yellow is neither.
+func paintHealth(s display.Style, h health.Health) func(string) string {
+	switch h {
+	case health.Healthy:
+		return s.Green
+	case health.Stuck, health.Degraded:
+		return s.Red
+	}
+	return s.Yellow
+}
+
+// toldByCause are the rules whose message the cause of a Stuck or Degraded pool gives already.
+var toldByCause = []string{
+	"rollout/blocked", "rollout/deletion-blocked", "rollout/stalled", "rollout/remediation-loop", "rollout/unhealthy", "rollout/will-block",
+	"nodepool/blocked", "nodepool/deletion-blocked", "nodepool/deleting", "nodepool/drain-blocked", "nodepool/machines-stuck",
+	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
+}
+
+// briefFindings ends a page: a line or two for each finding, and what -o wide adds.
+func (l *Line) briefFindings(s display.Style) string {
+	list := pageSection{title: s.Cyan("Findings")}
+	failing := l.Failing()
+	suppressed := 0
+	for _, f := range l.findings {
+		switch {
+		case f.Suppressed != nil:
+			suppressed++
+		case f.Rule == hazards.UndeterminedRule: // the Secrets section says it
+		case failing && slices.Contains(toldByCause, f.Rule):
+			list.entries = append(list.entries, findingParagraph(f, "", s))
+		case strings.HasPrefix(f.Rule, "config/"):
+			list.entries = append(list.entries, findingParagraph(f, display.Joined(": ", document.Place(f.Position), f.Message), s))
+		default:
+			list.entries = append(list.entries, findingParagraph(f, f.Message, s))
+		}
+	}
+	more := "-o wide shows the evidence"
+	if suppressed > 0 {
+		more += ", " + display.Count(suppressed, "suppressed finding")
+	}
+	if len(l.missing) > 0 {
+		more += ", and what was not evaluated"
+	}
+	footer := pageSection{entries: []paragraph{{label: s.Faint(more + "."), lines: 1}}}
+	return "\n" + sheet(s, []pageSection{list, footer}, findingLines-1)
+}
+
+func findingParagraph(f checks.Finding, text string, s display.Style) paragraph {
+	rule := display.Clean(f.Rule)
+	return paragraph{
+		label: s.Severity(f.Severity) + "  " + s.Bold(rule) + "  ", labelWidth: len(f.Severity) + len(rule) + 4,
+		text: text, lines: 3,
+	}
+}
+
+// secretStates say what a NodePool's state means for its Secrets.
+var secretStates = map[nodepool.State]string{
+	nodepool.Steady: "the payload is current", nodepool.Settled: "the payload is current",
+	nodepool.ManagementDrift: "management-side changes are deferred", nodepool.CompletedDrift: "only the completed payload is kept fresh",
+	nodepool.NewRollout: "nodes get the current payload", nodepool.Rolling: "nodes get the current payload",
+	nodepool.WillRoll: "the next reconcile starts a rollout", nodepool.AdoptedRollout: "an older operator's rollout continues",
+	nodepool.ContinuedRollout: "a rollout keeps its payload", nodepool.SupersededRollout: "a newer payload takes over",
+	nodepool.Deleting: "they go with the pool", nodepool.Unsupported: "the operator is not supported",
+}
+
+var fateColor = map[nodepool.Fate]func(display.Style, string) string{
+	nodepool.Kept: display.Style.Green, nodepool.Created: display.Style.Green, nodepool.Missing: display.Style.Red,
+	nodepool.Expiring: display.Style.Yellow, nodepool.ExpiredFate: display.Style.Yellow, nodepool.Deleted: display.Style.Yellow,
+	nodepool.UnknownFate: display.Style.Yellow, nodepool.Leftover: display.Style.Faint,
+}
+
+// secretsSection has the secret state, and what happens to each Secret.
+func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
+	out := pageSection{title: s.Cyan("Secrets") + "  " + string(p.State), keep: keepSecrets}
+	if p.State == nodepool.Undetermined {
+		out.entries = plainParagraphs(3, undeterminedText(p))
+	} else {
+		out.title += s.Faint(" (secret state: " + secretStates[p.State] + ")")
+	}
+	verdicts := SortedVerdicts(p)
+	width := 0
+	for _, v := range verdicts {
+		width = max(width, len(display.Clean(v.Name)))
+	}
+	for i, v := range verdicts {
+		fate := display.Joined(" at ", string(v.Fate), v.At)
+		name := display.Clean(v.Name)
+		label := name + strings.Repeat(" ", width-len(name)+2) + fateColor[v.Fate](s, fate)
+		if !v.Observed {
+			label += s.Faint("  (not observed)")
+		}
+		out.entries = append(out.entries, paragraph{label: label, lines: 1})
+		saidBelow := i+1 < len(verdicts) && slices.Equal(v.Because, verdicts[i+1].Because)
+		if s.Wide && !saidBelow {
+			for _, because := range v.Because {
+				out.entries = append(out.entries, paragraph{label: "  ", labelWidth: 2, text: Plain(because)})
+			}
+		}
+	}
+	if len(out.entries) == 0 {
+		out.entries = plainParagraphs(1, "The input has no Secrets of this pool.")
+	}
+	return out
+}
+
+// undeterminedText names the possible states, and the one input that would settle it.
+func undeterminedText(p *nodepool.Pool) string {
+	const named = 4
+	text := "The secret state is one of " + nodepool.JoinStates(p.Candidates)
+	if len(p.Candidates) > named {
+		text = display.Count(len(p.Candidates), "secret state") + " are possible"
+	}
+	d := p.Decider
+	switch {
+	case d == nil:
+		return text + "."
+	case d.Left > 1:
+		return text + "; " + d.Fact + " would narrow it down: " + d.How
+	}
+	return text + "; " + d.Fact + " would settle it: " + d.How
+}
+
+// SortedVerdicts has the Secrets of the effective hash first, then those of the deployed and the completed one.
+func SortedVerdicts(p *nodepool.Pool) []nodepool.Verdict {
+	order := []string{p.EffectiveHash, p.Hashes.Deployed.Value, p.Hashes.Completed.Value}
+	rank := func(v nodepool.Verdict) int {
+		if i := slices.Index(order, v.Hash); i >= 0 {
+			return i
+		}
+		return len(order)
+	}
+	out := slices.Clone(p.Verdicts)
+	slices.SortStableFunc(out, func(a, b nodepool.Verdict) int {
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Hash, b.Hash), cmp.Compare(a.Name, b.Name))
+	})
+	return out
+}
+
+// payloadSection says what a rollout changes on the nodes. Without -o wide it is there only for --payloads.
+func payloadSection(s display.Style, pool *nodepool.Pool) pageSection {
+	p := pool.Payload
+	var texts []string
+	if len(p.Difference) > 0 {
+		texts = append(texts, "what changes on the nodes, from "+p.From+" to "+p.To+":")
+	}
+	for _, d := range p.Difference {
+		texts = append(texts, "- "+d.Change+" "+d.Document+" ("+string(d.Class)+")")
+	}
+	if s.Wide || pool.Params.Payloads {
+		if p.Verified == nodepool.Yes || p.Verified == nodepool.No {
+			texts = append(texts, "the recomputed hash equals the one in the secret's name: "+string(p.Verified)+" ("+p.Basis+")")
+		}
+		texts = append(texts, p.Notes...)
+	}
+	return pageSection{title: s.Cyan("Payload"), entries: plainParagraphs(2, texts...), keep: keepPayload}
+}
+
+// tale is why a pool has its health, and what comes next.
+func (l *Line) tale() (why, next []string) {
+	p, known := l.page()
+	switch {
+	case !known:
+		return l.why, l.next
+	case p.manifest != nil:
+		return append([]string{p.summary()}, p.manifest.spec()...), nil
+	}
+	why = slices.Concat([]string{p.summary()}, p.causeLines(), p.otherEdits(), p.Notes)
+	return why, append(lists.Map(p.Advice, display.Sentence), p.whatNext()...)
+}
+
+func (p poolPage) causeLines() []string {
+	return lists.Map(p.cause(), func(e paragraph) string { return e.text })
+}

@@ -1,0 +1,99 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// ManyPools is the number of pools from which the table is summed up by cluster and
+// release, too.
+const ManyPools = 40
+
+// Healths counts the pools by health, the worst first.
+func Healths(d *Explain) string {
+	var parts []string
+	for _, s := range health.All() {
+		if n := d.summary.ByHealth[s]; n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, s))
+		}
+	}
+	return display.Count(d.Count(), "pool") + ": " + strings.Join(parts, ", ")
+}
+
+// footer sums the table up: healths, then clusters and releases of many pools, and what
+// was not decided.
+func (d *Explain) footer(lines []*Line, style display.Style) []string {
+	out := []string{Healths(d) + ". Specify a pool name for details."}
+	if len(lines) > ManyPools {
+		out = append(out,
+			"Clusters with issues: "+cmp.Or(troubled(lines, style.Limit), "none"),
+			"Releases: "+releases(lines, style.Limit))
+	}
+	if style.Wide && slices.ContainsFunc(lines, func(l *Line) bool { return l.Kind == nodepool.NodePoolKind.Kind }) {
+		out = append(out, "OPERATOR: whether it rolls nodes on a management-side change to the ignition payload, or defers it.")
+	}
+	if notes := lists.Distinct(lists.Concat(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
+		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")
+	}
+	if text := undecided(d.lacks()); text != "" && !style.Wide {
+		out = append(out, "Not evaluated: "+text+". Use -o wide to see why, and what to add.")
+	}
+	return out
+}
+
+// troubled are the clusters whose pools have errors or warnings, the worst first.
+func troubled(lines []*Line, limit int) string {
+	type trouble struct {
+		name             string
+		errors, warnings int
+	}
+	byName := map[string]trouble{}
+	for _, l := range lines {
+		errors, warnings, _ := checks.Count(l.findings)
+		if errors+warnings > 0 {
+			t := byName[l.Context+l.Namespace+"/"+l.Cluster]
+			byName[l.Context+l.Namespace+"/"+l.Cluster] = trouble{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}
+		}
+	}
+	list := slices.SortedFunc(maps.Values(byName), func(a, b trouble) int {
+		return cmp.Or(cmp.Compare(b.errors, a.errors), cmp.Compare(b.warnings, a.warnings), cmp.Compare(a.name, b.name))
+	})
+	return display.SomeOf(list, limit, func(t trouble) string {
+		return t.name + " (" + display.Count(t.errors, "error") + ", " + display.Count(t.warnings, "warning") + ")"
+	})
+}
+
+// releases counts the pools of each, the most frequent first.
+func releases(lines []*Line, limit int) string {
+	counts := map[string]int{}
+	for _, l := range lines {
+		counts[l.Release]++
+	}
+	return display.SomeOf(frequent(counts), limit, func(v string) string { return v + " (" + display.Count(counts[v], "pool") + ")" })
+}
+
+// undecided counts missing evidence by its id.
+func undecided(missing [][]checks.NotEvaluated) string {
+	counts := map[string]int{}
+	for _, list := range missing {
+		for _, n := range list {
+			counts[n.ID]++
+		}
+	}
+	return display.SomeOf(frequent(counts), 0, func(id string) string { return id + " (" + display.Thousands(counts[id]) + ")" })
+}
+
+func frequent(counts map[string]int) []string {
+	return slices.SortedFunc(maps.Keys(counts), func(a, b string) int {
+		return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b))
+	})
+}

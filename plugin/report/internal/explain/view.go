@@ -1,0 +1,79 @@
+package explain
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// View is a pool for the formats of other packages. Exported methods of a line would be
+// public API, since programs reach it through Rows.
+type View struct{ *Line }
+
+// Views are the pools in the order of the table.
+func Views(d *Explain) []View {
+	return lists.Map(d.lines(), func(l *Line) View { return View{l} })
+}
+
+// NodePool is nil for other kinds, and where only the row is known.
+func (v View) NodePool() *nodepool.Pool { return v.pool }
+
+// ClusterPool is nil for a NodePool, and where only the row is known.
+func (v View) ClusterPool() *pools.Pool { return v.own }
+
+// Findings are those about the pool.
+func (v View) Findings() []checks.Finding { return v.findings }
+
+// Issues counts the findings of the worst severity.
+func (v View) Issues() string { return issuesText(checks.Count(v.findings)) }
+
+// Worst is the rule of the worst finding.
+func (v View) Worst() string { return worstRule(v.findings) }
+
+// BriefCause is the cause for a table.
+func (v View) BriefCause() string { return display.WithoutEnd(v.briefCause(), causeWidth) }
+
+// Tale is why the pool has its health, and what comes next.
+func (v View) Tale() (why, next []string) { return v.tale() }
+
+// Story is the page of the pool with its findings, unwrapped.
+func (v View) Story() string {
+	return v.story(display.Style{}) + underneath(document.Pointers(v.findings), v.missing, display.Style{})
+}
+
+// Values are the names and hashes that Story repeats.
+func (v View) Values() []string { return v.values() }
+
+// Summary gives the counts in a sentence.
+func (v View) Summary() string {
+	p, _ := v.page()
+	return p.summary()
+}
+
+// List is a titled part of a pool's page.
+type List struct {
+	Title string
+	Items []string
+}
+
+// Answer is the top of the pool's page.
+func (v View) Answer() []List {
+	if manifest := v.Manifest(); manifest != nil {
+		return manifest
+	}
+	p, _ := v.page()
+	return []List{{"Cause", p.causeLines()}, {"What to do", lists.Map(p.Advice, display.Sentence)}, {"Notes", p.Notes}}
+}
+
+// Manifest is what a manifest says about the pool, nil for a pool with a status.
+func (v View) Manifest() []List {
+	p, _ := v.page()
+	m := p.manifest
+	if m == nil {
+		return nil
+	}
+	return []List{{"Spec", m.spec()}, {"A change of these rolls the pool", m.triggers}, {"Not in the input", m.lacking}}
+}

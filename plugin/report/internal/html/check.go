@@ -1,0 +1,177 @@
+package html
+
+import (
+	"cmp"
+	"crypto/sha256"
+	_ "embed"
+	"encoding/base64"
+	"fmt"
+	"html/template"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// checkPage is what the page shows of a check.
+type checkPage struct {
+	*check.Check
+	// proviso is that of the check, found once.
+	proviso string
+	Version string
+	Style   template.CSS
+	// Rolled is the summary line.
+	Rolled string
+	// Cards are the Clusters, at most drawnCards; More counts the others.
+	Cards []checkCard
+	More  int
+	Open  bool
+	// Causes and Affected cover every Cluster; Remarks say what was left out.
+	Causes   []checkCause
+	Affected []affectedRow
+	Remarks  []string
+	Examples []document.Entry
+	Missing  []document.Note
+	// Script sorts the table. The page lets no other script than the one with Hash run.
+	Script template.JS
+	Hash   string
+}
+
+// checkCause is a section of the report.
+type checkCause struct {
+	Title string
+	Facts []check.Fact
+}
+
+var (
+	//go:embed assets/check.js
+	checkScript string
+	//go:embed assets/check.css
+	checkStyle template.CSS
+)
+
+// checkCard is one Cluster.
+type checkCard struct {
+	Anchor, Title, About, Answer, Tone string
+	Rows                               []checkRow
+	Steps, Notes, Edits                []string
+}
+
+// checkRow is one verdict.
+type checkRow struct {
+	Name, Kind, Machines, Answer, Tone string
+	Causes                             []string
+}
+
+func newCheckPage(d *check.Check, c document.Context) *checkPage {
+	m := check.ImpactOf(d)
+	sections, rest := m.Limited(c.Style.Limit)
+	p := &checkPage{
+		proviso: check.Proviso(d),
+		Check:   d, Version: c.Version, Style: htmlStyle + checkStyle, Rolled: cmp.Or(d.Verdict(), "the input has no pools"),
+		Causes:   lists.Map(sections, func(s check.Section) checkCause { return checkCause{s.Title(), s.Facts(c)} }),
+		Affected: affectedRows(m), Remarks: append(rest, check.CoverageOf(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
+	}
+	if len(p.Affected) > 1 {
+		script := strings.TrimSpace(checkScript)
+		hash := sha256.Sum256([]byte(script))
+		p.Script, p.Hash = template.JS(script), base64.StdEncoding.EncodeToString(hash[:])
+	}
+	for _, g := range check.RuleGroups(d) {
+		if same := document.Entries(g, c.Style); len(same) == 1 && len(g) > 1 {
+			p.Examples = append(p.Examples, same...)
+			continue
+		}
+		shown := g.Examples(c.Style.Limit)
+		for _, f := range shown {
+			e := document.Entry{Finding: *f}
+			e.Subject = document.About(f.Object, f.Subject)
+			p.Examples = append(p.Examples, e)
+		}
+		if more := len(g) - len(shown); more > 0 {
+			p.Examples[len(p.Examples)-1].Subject += ", and " + display.Thousands(more) + " more"
+		}
+	}
+	all := check.Outlooks(d)
+	slices.SortStableFunc(all, func(a, b check.Outlook) int { return check.Rank(a.Rollouts...) - check.Rank(b.Rollouts...) })
+	p.Open = len(all) <= openCards
+	p.More = max(0, len(all)-drawnCards)
+	for i, s := range all[:len(all)-p.More] {
+		p.Cards = append(p.Cards, newCheckCard(i+1, s))
+	}
+	return p
+}
+
+// Fate says what happens to a NodePool.
+func (p *checkPage) Fate(n nodepools.Change) string { return check.NodePoolFate(n, p.proviso) }
+
+// tones are the colours of the answers, worst first.
+var tones = []struct {
+	answer     rollout.Answer
+	tone, text string
+}{
+	{check.Deleted, "alert", "deleted"}, {rollout.Refused, "alert", "refused"}, {rollout.Yes, "move", "rolls"}, {check.Later, "move", "rolls later"}, {rollout.Unknown, "alert", "not known"}, {rollout.No, "rest", "stays"},
+}
+
+func newCheckCard(i int, s check.Outlook) checkCard {
+	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.Title(), About: s.About(), Answer: "nothing rolls" + s.Proviso, Tone: "rest"}
+	for _, t := range tones {
+		list := s.Which(t.answer)
+		for _, r := range list {
+			c.Rows = append(c.Rows, newCheckRow(r, t.tone, t.text))
+		}
+		if len(list) > 0 && c.Tone == "rest" {
+			c.Tone = t.tone
+			if t.answer != rollout.No {
+				c.Answer = t.text + ": " + check.Machines(list)
+			}
+		}
+	}
+	if s.Change == nil {
+		return c
+	}
+	if fate := s.Fate(); fate != "" {
+		c.Answer = fate
+	}
+	at := s.Change.Present()
+	for _, step := range s.Change.Steps() {
+		c.Steps = append(c.Steps, check.StepText(step, &at))
+	}
+	c.Notes = check.StaysOf(*s.Change)
+	if stalled := check.StalledBy(*s.Change); stalled != "" {
+		c.Notes = append(c.Notes, "then it stops: "+stalled)
+	}
+	c.Edits = check.NextEditsOf(*s.Change)
+	return c
+}
+
+func newCheckRow(r rollout.Rollout, tone, answer string) checkRow {
+	row := checkRow{Name: r.Label(), Kind: r.Kind, Machines: "?", Answer: answer, Tone: tone}
+	if r.Machines != nil {
+		row.Machines = display.Thousands(*r.Machines)
+	}
+	if !r.Due.IsZero() {
+		row.Answer += ", at " + r.Due.Format(time.RFC3339)
+	}
+	if r.Stuck {
+		row.Answer += ", and gets stuck"
+	}
+	if r.How == rollout.OnDelete {
+		row.Answer += " when they are deleted"
+	}
+	row.Answer += check.Extended([]rollout.Rollout{r})
+	for _, c := range r.Because {
+		text, via := check.DescribeCause(r, c)
+		text = display.Joined(", through ", text, via)
+		row.Causes = append(row.Causes, text+document.Placed(c.Position))
+	}
+	row.Causes = append(row.Causes, check.EffectTexts(check.TemplateEffects(r))...)
+	row.Causes = append(row.Causes, check.Allowed([]rollout.Rollout{r})...)
+	return row
+}

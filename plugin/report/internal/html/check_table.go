@@ -1,0 +1,64 @@
+package html
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// affectedRow is a Cluster or a NodePool in the sortable table.
+type affectedRow struct {
+	Name, Outcome, Tone, Cause, Allowed string
+	// Counts are the pools, and the deleted, replaced and unknown machines.
+	Counts []tableCount
+}
+
+// tableCount is a number with the value that it sorts by.
+type tableCount struct {
+	Text  string
+	Value int
+}
+
+func affectedRows(m check.Impact) []affectedRow {
+	var pools []rollout.Rollout
+	for _, o := range check.Outcomes {
+		pools = append(pools, m[o.Answer]...)
+	}
+	return lists.Map(lists.Groups(pools, check.OwnerName), func(pools []rollout.Rollout) affectedRow {
+		first := check.Outcomes[check.Rank(pools...)]
+		row := affectedRow{
+			Name: check.OwnerName(pools[0]), Outcome: check.Heading(pools[0]), Tone: "alert", Cause: check.Reasons(pools[:1])[0].Text,
+			Allowed: strings.Join(check.Section{Pools: pools}.Permissions(), "; "),
+			Counts: []tableCount{
+				{display.Thousands(len(pools)), len(pools)}, machineCount(pools, check.Deleted), machineCount(pools, rollout.Yes, check.Later), machineCount(pools, rollout.Unknown),
+			},
+		}
+		if pools[0].Kind == "Cluster" {
+			row.Counts[0] = tableCount{"all", math.MaxInt32}
+		}
+		if first.Answer == rollout.Yes || first.Answer == check.Later {
+			row.Tone = "move"
+		}
+		return row
+	})
+}
+
+// machineCount is "6", or "6+" where the size of a pool is not known.
+func machineCount(pools []rollout.Rollout, answers ...rollout.Answer) tableCount {
+	n, open := 0, ""
+	for _, r := range pools {
+		switch {
+		case !slices.Contains(answers, check.AnswerOf(r)):
+		case r.Machines == nil:
+			open = "+"
+		default:
+			n += *r.Machines
+		}
+	}
+	return tableCount{display.Thousands(n) + open, n}
+}

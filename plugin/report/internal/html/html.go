@@ -1,0 +1,224 @@
+// Package html writes the reports of `check` and `explain` as one page without other files.
+package html
+
+import (
+	"bytes"
+	"embed"
+	"fmt"
+	"html/template"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/merge"
+)
+
+var (
+	//go:embed assets/*.html
+	htmlFiles embed.FS
+	//go:embed assets/style.css
+	htmlStyle template.CSS
+	//go:embed assets/fleet.js
+	htmlScript string
+)
+
+// openCards is the number of pools up to which the page shows every card open.
+const openCards = 12
+
+// drawnCards is the number of pools up to which the page has a card with a chart and a
+// time line for each. In more of them people search, and browsers do not cope with
+// thousands of charts.
+const drawnCards = 40
+
+// shownNotes is how many notes that are all different a page has.
+const shownNotes = 200
+
+// htmlPage is what the page shows of a fleet.
+type htmlPage struct {
+	*explain.Explain
+	Version string
+	Style   template.CSS
+	// Filters hides everything but the health that is chosen; it needs no script.
+	Filters template.CSS
+	Sums    explain.Summary
+	Charts  []flowchart.Drawing
+	// Rows and Cards are in the order of the table. Cards are htmlCards, ownCards and manifestCards.
+	Rows    []htmlRow
+	Cards   []any
+	Healths []healthCount
+	Bar     []barPart
+	Open    bool
+}
+
+// healthCount is a health with the number of its pools.
+type healthCount struct {
+	Health  health.Health
+	Count   int
+	Meaning string
+}
+
+// barPart is a share of the bar that shows the fleet at a glance.
+type barPart struct {
+	X, Width, Count int
+	Tone            string
+}
+
+// Write writes the page of a document.
+func Write(w io.Writer, doc document.Document, c document.Context) error {
+	var page any
+	name := "fleet.html"
+	switch d := doc.(type) {
+	case *merge.Joined:
+		page = newFleetPage(&d.Explain, c)
+	case *explain.Explain:
+		if d.Count() > drawnCards {
+			page = newFleetPage(d, c)
+		} else {
+			name, page = "page.html", newHTMLPage(d, c)
+		}
+	case *check.Check:
+		name, page = "check.html", newCheckPage(d, c)
+	default:
+		return fmt.Errorf("%s has no page", doc.Command())
+	}
+	t, err := template.New(name).Funcs(htmlFuncs(c.Style)).ParseFS(htmlFiles, "assets/*.html")
+	if err != nil {
+		return fmt.Errorf("read the template of the page: %w", err)
+	}
+	var b bytes.Buffer
+	if err := t.Execute(&b, page); err != nil {
+		return fmt.Errorf("fill in the page: %w", err)
+	}
+	_, err = w.Write(b.Bytes())
+	return err
+}
+
+func htmlFuncs(style display.Style) template.FuncMap {
+	return template.FuncMap{
+		"ownVersion": explain.ClusterVersion, "causes": explain.CauseTexts,
+		"entries": func(list []checks.Finding) []document.Entry { return document.Entries(document.Pointers(list), style) },
+		"notes":   func(list []checks.NotEvaluated) []document.Note { return document.Notes(list, style) },
+		"first":   firstNotes,
+		"named":   func(p document.Places) string { return p.String() + ": " + strings.Join(p.Named(style.Limit), "; ") },
+		"clean":   display.Clean, "plain": explain.Plain, "tone": healthTone, "fateTone": fateTone, "count": display.Count, "thousands": display.Thousands,
+		"place": document.Place, "about": document.About, "related": document.RelatedText, "release": explain.ReleaseText,
+		"sentence": display.Sentence,
+		"severityTone": func(s checks.Severity) string {
+			return map[checks.Severity]string{checks.Error: "alert", checks.Warning: "move"}[s]
+		},
+	}
+}
+
+// firstNotes bounds a page whose notes are all different.
+func firstNotes(list []document.Note) []document.Note {
+	if more := len(list) - shownNotes; more > 0 {
+		text := display.Thousands(more) + " more notes, listed with each pool"
+		return append(list[:shownNotes:shownNotes], document.Note{NotEvaluated: checks.NotEvaluated{ID: "more", Because: text, How: "-o json has them all"}})
+	}
+	return list
+}
+
+func newHTMLPage(d *explain.Explain, c document.Context) *htmlPage {
+	p := &htmlPage{Explain: d, Version: c.Version, Style: htmlStyle, Sums: explain.SummaryOf(d), Charts: flowchart.Drawings(), Open: d.Count() <= openCards}
+	drawn := map[string]flowchart.Drawing{}
+	for _, chart := range p.Charts {
+		drawn[chart.Name] = chart
+	}
+	healths := map[health.Health]int{}
+	for i, l := range explain.Views(d) {
+		row := htmlRow{l, "pool-" + strconv.Itoa(i+1)}
+		p.Rows = append(p.Rows, row)
+		switch {
+		case row.Manifest() != nil:
+			p.Cards = append(p.Cards, manifestCard{row})
+		case l.NodePool() != nil:
+			p.Cards = append(p.Cards, htmlCard{l.NodePool(), row, flowchart.Marked(l.NodePool(), drawn), newTimeLine(row.Anchor, l.NodePool())})
+		default:
+			p.Cards = append(p.Cards, ownCard{l.ClusterPool(), row, newPastLine(row.Anchor, l.ClusterPool())})
+		}
+		healths[l.Health]++
+	}
+	p.Healths, p.Bar = shares(healths)
+	var filters strings.Builder
+	for _, s := range p.Healths {
+		fmt.Fprintf(&filters, "body:has(#only-%[1]s:checked) [data-health]:not([data-health=%[1]s]){display:none}", s.Health)
+	}
+	p.Filters = template.CSS(filters.String())
+	return p
+}
+
+// shares are the tiles and the bar of a fleet.
+func shares(healths map[health.Health]int) ([]healthCount, []barPart) {
+	var tiles []healthCount
+	tones, total := map[string]int{}, 0
+	for _, s := range health.All() {
+		if n := healths[s]; n > 0 {
+			tiles = append(tiles, healthCount{s, n, healthMeaning[s]})
+			tones[healthTone(s)] += n
+			total += n
+		}
+	}
+	var bar []barPart
+	x := 0
+	for _, tone := range []string{"alert", "move", "gone", "rest"} {
+		if n := tones[tone]; n > 0 {
+			width := n * barWidth / total
+			bar = append(bar, barPart{x, max(width, 2), n, tone})
+			x += width
+		}
+	}
+	return tiles, bar
+}
+
+// barWidth is the width of the bar in units of its view box.
+const barWidth = 1000
+
+// Now is the time that the pools were judged at.
+func (p *htmlPage) Now() string {
+	switch {
+	case len(p.Pools) > 0:
+		return p.Pools[0].Now().UTC().Format(time.RFC3339)
+	case len(p.ClusterPools) > 0:
+		return p.ClusterPools[0].Now().UTC().Format(time.RFC3339)
+	}
+	return ""
+}
+
+// Clusters counts those that the pools belong to.
+func (p *htmlPage) Clusters() int {
+	ids := lists.Map(p.Rows, func(r htmlRow) string { return r.Namespace + "/" + r.Cluster })
+	return len(lists.Set(ids))
+}
+
+// Meaning words what the tone of a part of the bar says.
+func (b barPart) Meaning() string {
+	return map[string]string{"alert": "stuck or degraded", "move": "changing or waiting", "gone": "unknown or being deleted", "rest": "healthy"}[b.Tone]
+}
+
+// healthTone is the colour family of a health.
+func healthTone(h health.Health) string {
+	switch h {
+	case health.Healthy:
+		return "rest"
+	case health.Stuck, health.Degraded:
+		return "alert"
+	case health.Deleting, health.Unknown:
+		return "gone"
+	}
+	return "move"
+}
+
+var healthMeaning = map[health.Health]string{
+	health.Stuck: "work is pending and does not advance", health.Degraded: "machines or conditions have failed",
+	health.Unknown: "the input has too little status", health.Suspended: "waits by design", health.Deleting: "being deleted",
+	health.Progressing: "machines are changing", health.Healthy: "up to date and available",
+}

@@ -1,0 +1,161 @@
+// Package lint has the document of `lint` and its text.
+package lint
+
+import (
+	"encoding/json"
+	"fmt"
+	"path"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// Lint is the report of the command lint: modules, and manifests beside them.
+type Lint struct {
+	document.Base
+	Modules []LintModule
+	// Planned is what plans say, nil without them.
+	Planned *planned.Answer
+	// Contract and Role are what the modules were checked against.
+	Contract, Role string
+	// ShowUnknown lists in the table what could not be decided.
+	ShowUnknown bool
+}
+
+// LintModule counts what was found in one module.
+type LintModule struct {
+	Dir      string `json:"dir"`
+	Runtime  string `json:"runtime"`
+	Errors   int    `json:"errors"`
+	Warnings int    `json:"warnings"`
+	Infos    int    `json:"infos"`
+	// Unknown counts the rules that could not be decided.
+	Unknown int `json:"unknown"`
+}
+
+// Seal sorts the findings and counts them for each module.
+func (d *Lint) Seal() {
+	d.Base.Seal()
+	modules := map[string]*LintModule{}
+	for i := range d.Modules {
+		m := &d.Modules[i]
+		m.Errors, m.Warnings, m.Infos = 0, 0, 0
+		if modules[m.Dir] == nil {
+			modules[m.Dir] = m
+		}
+	}
+	for i := range d.Result.Findings {
+		f := &d.Result.Findings[i]
+		m := moduleOf(f, modules)
+		switch {
+		case m == nil || f.Suppressed != nil:
+		case f.Severity == checks.Error:
+			m.Errors++
+		case f.Severity == checks.Warning:
+			m.Warnings++
+		default:
+			m.Infos++
+		}
+	}
+}
+
+// moduleOf finds the module that a finding lies in, by directory: the nearest one,
+// as one module can lie below another.
+func moduleOf(f *checks.Finding, modules map[string]*LintModule) *LintModule {
+	if f.Object != nil {
+		return nil
+	}
+	for dir := path.Dir(f.File); ; dir = path.Dir(dir) {
+		if m := modules[dir]; m != nil || dir == "." || dir == ".." || dir == "/" {
+			return m
+		}
+	}
+}
+
+// MarshalJSON writes the report of kind Report.
+func (d *Lint) MarshalJSON() ([]byte, error) {
+	return json.Marshal(struct {
+		document.Head
+		Modules []LintModule    `json:"modules"`
+		Planned *planned.Answer `json:"planned,omitempty"`
+		document.Tail
+	}{document.HeadOf(&d.Base), document.NonNil(d.Modules), d.Planned, document.TailOf(&d.Base)})
+}
+
+// Text tells of the modules, where there are several, and of the findings.
+func (d *Lint) Text(style display.Style) string {
+	text := ""
+	if len(d.Modules) > 1 {
+		text = d.modulesText(style)
+	}
+	if d.Planned != nil {
+		text += d.plannedText(style)
+	}
+	if d.ShowUnknown || style.Wide {
+		return text + document.BaseText(&d.Base, style)
+	}
+	return text + document.FindingsText(d.Findings(), nil, style) + d.undecidedText(style)
+}
+
+// undecidedText says in one line each what was not decided, or was assumed.
+func (d *Lint) undecidedText(style display.Style) string {
+	if len(d.Result.NotEvaluated) == 0 {
+		return ""
+	}
+	p := &display.Page{Style: style}
+	if len(d.Result.Findings) > 0 {
+		p.Line("")
+	}
+	for _, n := range d.Result.NotEvaluated {
+		p.Line(style.Yellow("not evaluated") + "  " + display.Clean(n.Because))
+	}
+	p.Line(style.Faint("--show-unknown lists the affected rules and how to resolve them"))
+	return p.String()
+}
+
+func (d *Lint) modulesText(style display.Style) string {
+	width := len("MODULE")
+	for _, m := range d.Modules {
+		width = max(width, len(display.Clean(m.Dir)))
+	}
+	lines := []string{fmt.Sprintf("%-*s  %-9s  %6s  %8s  %5s  %7s", width, "MODULE", "RUNTIME", "ERRORS", "WARNINGS", "INFOS", "UNKNOWN")}
+	for _, m := range d.Modules {
+		line := fmt.Sprintf("%-*s  %-9s  %6d  %8d  %5d  %7d", width, display.Clean(m.Dir), m.Runtime, m.Errors, m.Warnings, m.Infos, m.Unknown)
+		switch {
+		case m.Errors > 0:
+			line = style.Red(line)
+		case m.Warnings > 0:
+			line = style.Yellow(line)
+		}
+		lines = append(lines, line)
+	}
+	end := "\n"
+	if len(d.Result.Findings) > 0 {
+		end = "\n\n"
+	}
+	return strings.Join(lines, "\n") + end
+}
+
+// SummaryLine says in one line what was looked at and found.
+func (d *Lint) SummaryLine() string {
+	if len(d.Modules) == 0 && d.Summary.Read == nil && d.Planned == nil {
+		return "no pool module was found, so nothing was checked"
+	}
+	line := d.Base.SummaryLine()
+	if len(d.Modules) > 0 {
+		line += " in " + display.Count(len(d.Modules), "module")
+	}
+	if len(d.Modules) == 1 {
+		line += " (read as " + d.Modules[0].Runtime + ")"
+	}
+	return line
+}
+
+// Names lists the modules.
+func (d *Lint) Names() []string {
+	return lists.Map(d.Modules, func(m LintModule) string { return "module/" + m.Dir })
+}

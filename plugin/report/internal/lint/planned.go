@@ -1,0 +1,46 @@
+package lint
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// plannedText is what plans say: each resource that changes, and whether the pool rolls.
+func (d *Lint) plannedText(style display.Style) string {
+	p := &display.Page{Style: style}
+	for _, r := range d.Planned.Resources {
+		line := fmt.Sprintf("%-7s  %s", r.Verdict, display.Clean(r.Address))
+		if about := aboutPlanned(r); about != "" {
+			line += "  " + style.Faint(display.Clean(about))
+		}
+		p.Line(line)
+	}
+	question := "the plan rolls the pool: "
+	if len(d.Planned.Plans) == 2 {
+		question = "a new token rolls the pool: "
+	}
+	p.Line(question + style.Bold(d.Planned.Rolls))
+	if len(d.Result.Findings) > 0 {
+		p.Line("")
+	}
+	return p.String()
+}
+
+// aboutPlanned names the arguments behind a verdict, or why there is none.
+func aboutPlanned(r planned.Resource) string {
+	if r.Because != "" {
+		return r.Because
+	}
+	list := r.ReplacePaths
+	if len(list) == 0 {
+		list = r.Changes
+	}
+	text := strings.Join(list, ", ")
+	if r.Rolls != "" {
+		text += " -> " + r.Rolls
+	}
+	return strings.TrimSpace(text)
+}

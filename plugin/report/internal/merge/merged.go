@@ -1,0 +1,140 @@
+// Package merge makes one report of several.
+package merge
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// Merged is several reports as one.
+type Merged struct {
+	document.Base
+	// Sources are the reports, in the order given.
+	Sources []Source
+}
+
+// Source is a report that was merged.
+type Source struct {
+	File    string `json:"file"`
+	Kind    string `json:"kind"`
+	Command string `json:"command,omitempty"`
+}
+
+// input is what Merge reads of a report; other fields belong to its command.
+type input struct {
+	APIVersion   string           `json:"apiVersion"`
+	Kind         string           `json:"kind"`
+	Command      string           `json:"command"`
+	Findings     []document.Entry `json:"findings"`
+	NotEvaluated []document.Note  `json:"notEvaluated"`
+	Items        []struct {
+		NodePool     checks.ObjectRef      `json:"nodePool"`
+		Findings     []checks.Finding      `json:"findings"`
+		NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
+	} `json:"items"`
+	Pools   []partPool `json:"pools"`
+	Summary struct {
+		Objects int               `json:"objects"`
+		Pools   int               `json:"pools"`
+		Read    *checks.ReadStats `json:"read"`
+	} `json:"summary"`
+}
+
+// Merge adds a report that was written with -o json or -o yaml. The name is
+// that of its file.
+func (m *Merged) Merge(data []byte, name string) error {
+	var in input
+	if err := yaml.Unmarshal(data, &in); err != nil {
+		return fmt.Errorf("%s: not a report in JSON or YAML", name)
+	}
+	if in.APIVersion != document.APIVersion || (in.Kind != "Report" && in.Kind != "ExplainReport") {
+		return fmt.Errorf("%s: kind %q, apiVersion %q: expected a Report or an ExplainReport of %s", name, in.Kind, in.APIVersion, document.APIVersion)
+	}
+	m.Sources = append(m.Sources, Source{name, in.Kind, in.Command})
+	m.Result.Findings = append(m.Result.Findings, lists.Concat(in.Findings, document.Entry.Each)...)
+	m.Result.NotEvaluated = append(m.Result.NotEvaluated, lists.Concat(in.NotEvaluated, document.Note.Each)...)
+	for _, item := range in.Items {
+		m.Result.Findings = append(m.Result.Findings, item.Findings...)
+		m.Result.NotEvaluated = append(m.Result.NotEvaluated, aboutPool(item.NodePool, item.NotEvaluated)...)
+	}
+	for _, pool := range in.Pools {
+		m.Result.Findings = append(m.Result.Findings, pool.Findings...)
+		m.Result.NotEvaluated = append(m.Result.NotEvaluated, pool.NotEvaluated...)
+	}
+	m.Summary.Objects += in.Summary.Objects + in.Summary.Pools
+	m.addRead(in.Summary.Read)
+	return nil
+}
+
+// aboutPool names the pool that evidence of an item concerns.
+func aboutPool(pool checks.ObjectRef, list []checks.NotEvaluated) []checks.NotEvaluated {
+	for i := range list {
+		if list[i].Object == nil {
+			list[i].Object = &checks.ObjectRef{APIVersion: "hypershift.openshift.io/v1beta1", Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}
+		}
+	}
+	return list
+}
+
+func (m *Merged) addRead(read *checks.ReadStats) {
+	if read == nil {
+		return
+	}
+	if m.Summary.Read == nil {
+		m.Summary.Read = &checks.ReadStats{}
+	}
+	m.Summary.Read.Add(*read)
+}
+
+// Seal orders findings by severity and object. Unlike within one report, equal
+// rules and objects stay: the reports may come from different clusters. Only
+// what is equal in every field is one finding.
+func (m *Merged) Seal() {
+	findings := m.Result.Findings
+	slices.SortStableFunc(findings, func(a, b checks.Finding) int {
+		return cmp.Or(cmp.Compare(a.Severity.Rank(), b.Severity.Rank()), cmp.Compare(document.About(a.Object, ""), document.About(b.Object, "")))
+	})
+	seen := map[string]bool{}
+	out := slices.DeleteFunc(findings, func(f checks.Finding) bool {
+		key, err := json.Marshal(f)
+		twice := err == nil && seen[string(key)]
+		seen[string(key)] = true
+		return twice
+	})
+	m.Result = checks.Result{Findings: out, NotEvaluated: checks.JoinNotEvaluated(m.Result.NotEvaluated)}
+	document.Recount(&m.Base)
+}
+
+// Text is the page for people.
+func (m *Merged) Text(style display.Style) string {
+	return document.BaseText(&m.Base, style)
+}
+
+// Names lists the objects with findings.
+func (m *Merged) Names() []string {
+	open := lists.Filter(m.Findings(), func(f *checks.Finding) bool { return f.Object != nil && f.Suppressed == nil })
+	return lists.Set(lists.Map(open, func(f *checks.Finding) string { return document.ObjectName(f.Object) }))
+}
+
+// MarshalJSON writes the report.
+func (m *Merged) MarshalJSON() ([]byte, error) {
+	var b bytes.Buffer
+	enc := json.NewEncoder(&b)
+	enc.SetEscapeHTML(false)
+	err := enc.Encode(struct {
+		document.Head
+		Sources []Source `json:"sources"`
+		document.Tail
+	}{document.HeadOf(&m.Base), document.NonNil(m.Sources), document.TailOf(&m.Base)})
+	return b.Bytes(), err
+}

@@ -1,0 +1,226 @@
+package printer
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	k8sjson "k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"k8s.io/cli-runtime/pkg/printers"
+	"k8s.io/client-go/util/jsonpath"
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+const (
+	customColumns     = "custom-columns"
+	customColumnsFile = "custom-columns-file"
+)
+
+// TemplateFormats lists the formats that kubectl takes a template with, as in
+// jsonpath=TEMPLATE, in its words.
+func TemplateFormats() []string {
+	return append(genericclioptions.NewKubeTemplatePrintFlags().AllowedFormats(), customColumns, customColumnsFile)
+}
+
+// Template prints what a value has in JSON as the user wants it.
+type Template struct {
+	print func(io.Writer, map[string]any) error
+}
+
+// NewTemplate reads a format with its template; nil when the format is none of
+// TemplateFormats.
+func NewTemplate(format string) (*Template, error) {
+	name, text, _ := strings.Cut(format, "=")
+	switch {
+	case !slices.Contains(TemplateFormats(), name):
+		return nil, nil
+	case text == "":
+		return nil, fmt.Errorf("-o %s needs a template: -o %s=TEMPLATE", name, name)
+	case name == customColumnsFile:
+		data, err := os.ReadFile(text)
+		if err != nil {
+			return nil, fmt.Errorf("-o %s: %w", name, err)
+		}
+		return columnsFile(string(data))
+	case name == customColumns:
+		return newColumns(text)
+	}
+	p, err := genericclioptions.NewKubeTemplatePrintFlags().ToPrinter(format)
+	if err != nil {
+		return nil, fmt.Errorf("-o %s: %w", name, err)
+	}
+	return &Template{func(w io.Writer, data map[string]any) error {
+		return p.PrintObj(&unstructured.Unstructured{Object: data}, w)
+	}}, nil
+}
+
+// YAML prints the value whole.
+func YAML() *Template {
+	return &Template{func(w io.Writer, data map[string]any) error {
+		text, err := yaml.Marshal(data)
+		if err != nil {
+			return fmt.Errorf("encode report: %w", err)
+		}
+		if text, err = display.SanitizeYAML(text); err != nil {
+			return err
+		}
+		_, err = w.Write(text)
+		return err
+	}}
+}
+
+// Print writes a value, which must be a map in JSON. The text is one line more or
+// less, as the template has it.
+func (t *Template) Print(w io.Writer, v any) error {
+	data, err := treeOf(v)
+	if err != nil {
+		return err
+	}
+	familiar(data)
+	var out bytes.Buffer
+	if err := t.print(&out, data); err != nil {
+		return err
+	}
+	_, err = io.WriteString(w, display.CleanTerminal(out.String(), false))
+	return err
+}
+
+// treeOf is what a value has in JSON.
+func treeOf(v any) (map[string]any, error) {
+	var b bytes.Buffer
+	if err := document.EncodeJSON(&b, v, ""); err != nil {
+		return nil, err
+	}
+	out := map[string]any{}
+	if err := k8sjson.Unmarshal(b.Bytes(), &out); err != nil {
+		return nil, fmt.Errorf("encode report: %w", err)
+	}
+	return out, nil
+}
+
+// familiar gives pools the fields that every object has in kubectl: templates for
+// those are what people try first.
+func familiar(data map[string]any) {
+	if data["kind"] != "ExplainReport" {
+		return
+	}
+	for _, row := range rows(data) {
+		pool, ok := row.(map[string]any)
+		if !ok {
+			continue
+		}
+		if id, ok := pool["nodePool"]; ok {
+			pool["kind"], pool["metadata"] = document.NodePoolKind, id
+		} else {
+			pool["metadata"] = map[string]any{"namespace": pool["namespace"], "name": pool["name"]}
+		}
+	}
+}
+
+// rows are what a table has lines for: items, and pools of Cluster API.
+func rows(data map[string]any) []any {
+	items, _ := data["items"].([]any)
+	pools, _ := data["pools"].([]any)
+	return slices.Concat(items, pools)
+}
+
+// Report prints a document.
+func (t *Template) Report(w io.Writer, doc document.Document, _ document.Context) error {
+	return t.Print(w, doc)
+}
+
+// templateColumns are headers with paths.
+type templateColumns struct {
+	headers []string
+	paths   []*jsonpath.JSONPath
+}
+
+// newColumns reads HEADER:PATH,HEADER:PATH.
+func newColumns(text string) (*Template, error) {
+	var c templateColumns
+	for _, column := range strings.Split(text, ",") {
+		header, path, ok := strings.Cut(column, ":")
+		if !ok || header == "" || path == "" {
+			return nil, fmt.Errorf("-o custom-columns: %q is not HEADER:PATH", column)
+		}
+		if err := c.add(header, path); err != nil {
+			return nil, err
+		}
+	}
+	return &Template{c.print}, nil
+}
+
+// columnsFile reads a line of headers and one of paths.
+func columnsFile(text string) (*Template, error) {
+	lines := strings.SplitN(strings.TrimSpace(text), "\n", 2)
+	if len(lines) < 2 {
+		return nil, errors.New("-o custom-columns-file: the file needs a line of headers and one of paths")
+	}
+	headers, paths := strings.Fields(lines[0]), strings.Fields(lines[1])
+	if len(headers) != len(paths) {
+		return nil, fmt.Errorf("-o custom-columns-file: %d headers and %d paths", len(headers), len(paths))
+	}
+	var c templateColumns
+	for i := range headers {
+		if err := c.add(headers[i], paths[i]); err != nil {
+			return nil, err
+		}
+	}
+	return &Template{c.print}, nil
+}
+
+func (c *templateColumns) add(header, path string) error {
+	p, err := document.NewPath(path)
+	if err != nil {
+		return fmt.Errorf("-o custom-columns: %w", err)
+	}
+	c.headers, c.paths = append(c.headers, header), append(c.paths, p)
+	return nil
+}
+
+// print writes a row for each of the items, or one for all where there are none.
+func (c templateColumns) print(out io.Writer, data map[string]any) error {
+	w := printers.GetNewTabWriter(out)
+	fmt.Fprintln(w, strings.Join(c.headers, "\t"))
+	lines := rows(data)
+	if _, list := data["items"]; !list {
+		lines = []any{data}
+	}
+	for _, row := range lines {
+		cells := make([]string, len(c.paths))
+		for i, p := range c.paths {
+			var err error
+			if cells[i], err = columnText(p, row); err != nil {
+				return err
+			}
+		}
+		fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	return w.Flush()
+}
+
+func columnText(p *jsonpath.JSONPath, row any) (string, error) {
+	found, err := p.FindResults(row)
+	if err != nil {
+		return "", fmt.Errorf("-o custom-columns: %w", err)
+	}
+	var values []string
+	for _, list := range found {
+		for _, v := range list {
+			values = append(values, display.Clean(fmt.Sprint(v.Interface())))
+		}
+	}
+	if len(values) == 0 {
+		return "<none>", nil
+	}
+	return strings.Join(values, ","), nil
+}

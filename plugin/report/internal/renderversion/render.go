@@ -1,0 +1,251 @@
+// Package renderversion has the document of `render-version` and its text.
+package renderversion
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// maxShown bounds how many changes of one document a page shows; JSON has all.
+const maxShown = 20
+
+// Render is the report of `render-version check`, `diff` and `pin`.
+type Render struct {
+	document.Base
+	Verdict rendering.Verdict
+	// BaseVersion and HeadVersion are nil when unreadable or semantic, or when each object
+	// has a version of its own.
+	BaseVersion, HeadVersion         *int64
+	BaseFingerprint, HeadFingerprint string
+	Changes                          []rendering.Change
+	// Objects are the verdicts of the GitOps form, one an object.
+	Objects []RenderObject
+	// Pinned names the file that `pin` wrote, "" if none.
+	Pinned          string
+	SemanticVersion SemanticVersionPair
+	// Chart is true if the output is that of a Helm chart.
+	Chart bool
+}
+
+// RenderObject is the verdict for one object.
+type RenderObject struct {
+	Object          *checks.ObjectRef   `json:"object"`
+	Verdict         rendering.Verdict   `json:"verdict"`
+	Version         VersionPair         `json:"version"`
+	SemanticVersion SemanticVersionPair `json:"semanticVersion,omitzero"`
+}
+
+// SemanticVersionPair holds the versions that are not integers.
+type SemanticVersionPair struct {
+	Base string `json:"base,omitempty"`
+	Head string `json:"head,omitempty"`
+}
+
+// VersionPair holds the versions of both sides; nil stands for one that is unknown.
+type VersionPair struct {
+	Base *int64 `json:"base,omitempty"`
+	Head *int64 `json:"head,omitempty"`
+}
+
+type fingerprintPair struct {
+	Base string `json:"base,omitempty"`
+	Head string `json:"head,omitempty"`
+}
+
+// MarshalJSON writes the contract of the interface: kind Report.
+func (r *Render) MarshalJSON() ([]byte, error) {
+	return json.Marshal(struct {
+		document.Head
+		Verdict     rendering.Verdict   `json:"verdict"`
+		Version     VersionPair         `json:"version"`
+		Semantic    SemanticVersionPair `json:"semanticVersion,omitzero"`
+		Fingerprint fingerprintPair     `json:"fingerprint"`
+		Objects     []RenderObject      `json:"objects,omitempty"`
+		Changes     []rendering.Change  `json:"changes"`
+		Machines    string              `json:"machines"`
+		document.Tail
+	}{
+		document.HeadOf(&r.Base), r.Verdict,
+		VersionPair{r.BaseVersion, r.HeadVersion},
+		r.SemanticVersion,
+		fingerprintPair{r.BaseFingerprint, r.HeadFingerprint},
+		r.Objects, document.NonNil(r.Changes),
+		r.machines(), document.TailOf(&r.Base),
+	})
+}
+
+// Names lists the documents that changed.
+func (r *Render) Names() []string {
+	return lists.Map(lists.Distinct(lists.Map(r.Changes, caseDocument)), display.Clean)
+}
+
+// Text tells the verdict, what changed, what machines will see, and findings.
+func (r *Render) Text(style display.Style) string {
+	p := &display.Page{Style: style}
+	p.Line(p.Bold("verdict: ") + r.verdict(p.Style))
+	if base, head := r.versions(); head != "" {
+		p.Line("version: " + r.transitionText(base, head))
+	}
+	if r.HeadFingerprint != "" {
+		p.Line("fingerprint: " + r.transitionText(r.BaseFingerprint, r.HeadFingerprint))
+	}
+	writeChanges(p, r.Changes)
+	p.Gap()
+	p.Line(p.Bold("effect on machines"))
+	p.Line(p.Wrap(r.machines(), "  ", "  "))
+	if r.Pinned != "" {
+		p.Gap()
+		p.Line("pinned in " + display.Clean(r.Pinned))
+	}
+	if len(r.Result.Findings)+len(r.Result.NotEvaluated) > 0 {
+		p.Gap()
+	}
+	return p.String() + document.BaseText(&r.Base, style)
+}
+
+// machines is what machines see. A change that was accepted without a new version
+// is fine for the gate and still invisible to machines.
+func (r *Render) machines() string {
+	base, head := r.versions()
+	describe := rendering.Machines
+	if r.Chart {
+		describe = chartEffect
+	}
+	same := head != "" && base == head
+	if r.Verdict == rendering.OK && same && r.BaseFingerprint != "" && r.BaseFingerprint != r.HeadFingerprint {
+		return "The change was accepted without a new version. " + describe(rendering.MissingBump)
+	}
+	return describe(r.Verdict)
+}
+
+// chartEffect is rendering.Machines for a chart, whose output reaches machines through its releases.
+func chartEffect(v rendering.Verdict) string {
+	switch v {
+	case rendering.MissingBump, rendering.VersionLowered:
+		return "Releases that already have this chart version may keep the old output, and get the new one with some later upgrade."
+	case rendering.NeedlessBump:
+		return "Releases are upgraded to the same output."
+	case rendering.VersionUnreadable, rendering.UnequalBundles:
+		return rendering.Machines(v)
+	}
+	return "Releases get new output when they upgrade to a new chart version. `kubectl rollout-pin check` says which machines that replaces."
+}
+
+func (r *Render) verdict(s display.Style) string {
+	switch r.Verdict {
+	case rendering.OK:
+		return s.Green(string(r.Verdict))
+	case rendering.NeedlessBump, rendering.Unpinned:
+		return s.Yellow(string(r.Verdict))
+	}
+	return s.Red(string(r.Verdict))
+}
+
+func (r *Render) versions() (base, head string) {
+	integer := func(n *int64) string {
+		if n == nil {
+			return ""
+		}
+		return fmt.Sprint(*n)
+	}
+	return cmp.Or(r.SemanticVersion.Base, integer(r.BaseVersion)), cmp.Or(r.SemanticVersion.Head, integer(r.HeadVersion))
+}
+
+func (r *Render) transitionText(base, head string) string {
+	switch {
+	case base == "" || r.Pinned != "":
+		return head
+	case base == head:
+		return head + " (unchanged)"
+	}
+	return base + " -> " + head
+}
+
+// writeChanges writes the changed paths grouped by document.
+func writeChanges(p *display.Page, list []rendering.Change) {
+	for _, same := range lists.Groups(list, caseDocument) {
+		p.Gap()
+		p.Line(p.Bold(display.Clean(caseDocument(same[0]))))
+		for _, c := range same[:min(len(same), maxShown)] {
+			p.Line("  " + changeText(c, p.Wide))
+		}
+		if more := len(same) - maxShown; more > 0 {
+			p.Line(p.Faint(fmt.Sprintf("  and %d more; -o json has all", more)))
+		}
+	}
+}
+
+func caseDocument(c rendering.Change) string {
+	if c.Case == "" {
+		return c.Document
+	}
+	return c.Case + ": " + c.Document
+}
+
+// changeText is "~ /data/hostname  pool-a -> pool-b".
+func changeText(c rendering.Change, wide bool) string {
+	sign := map[string]string{rendering.Added: "+ ", rendering.Removed: "- ", rendering.Changed: "~ "}[c.Kind]
+	path := c.Path
+	if path == "" {
+		path = "(document " + c.Kind + ")"
+	}
+	out := sign + display.Clean(path)
+	if values := valueText(c, wide); values != "" {
+		out += "  " + values
+	}
+	return out
+}
+
+func valueText(c rendering.Change, wide bool) string {
+	kinds := ""
+	if c.FromKind != "" {
+		kinds = fmt.Sprintf(" (%s -> %s)", c.FromKind, c.ToKind)
+	}
+	switch {
+	case c.Secret:
+		return "(secret)" + kinds
+	case c.From != nil && c.To != nil:
+		return valueExcerpt(*c.From, *c.To, wide) + " -> " + valueExcerpt(*c.To, *c.From, wide) + kinds
+	case c.From != nil:
+		return valueExcerpt(*c.From, "", wide) + kinds
+	case c.To != nil:
+		return valueExcerpt(*c.To, "", wide) + kinds
+	}
+	return kinds
+}
+
+// valueExcerpt shortens a long value to the part where it differs from other.
+// Wide output has all of that part, and the table its beginning.
+func valueExcerpt(value, other string, wide bool) string {
+	const width, margin = 60, 20
+	a, b := []rune(value), []rune(other)
+	if max(len(a), len(b)) <= width {
+		return cmp.Or(display.Clean(value), `""`)
+	}
+	prefix, suffix, shorter := 0, 0, min(len(a), len(b))
+	for prefix < shorter && a[prefix] == b[prefix] {
+		prefix++
+	}
+	for prefix+suffix < shorter && a[len(a)-1-suffix] == b[len(b)-1-suffix] {
+		suffix++
+	}
+	start, end := max(0, prefix-margin), min(len(a), len(a)-suffix+margin)
+	if !wide {
+		end = min(end, start+width)
+	}
+	text := display.Clean(string(a[start:end]))
+	if start > 0 {
+		text = "..." + text
+	}
+	if end < len(a) {
+		text += "..."
+	}
+	return cmp.Or(text, `""`)
+}
