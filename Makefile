@@ -13,7 +13,7 @@ BIN := bin/kubectl-rollout_pin
 GOBIN ?= $(shell go env GOPATH)/bin
 # The binary knows its origin and commit, so that init --write can make CI build the same.
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
-STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/plugin.buildCommit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
+STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
 .PHONY: demo test test-unit test-race test-argocd twins hidden oracle controllers mutate fuzz bench lint build install generate trust release-snapshot reproducible clean
 

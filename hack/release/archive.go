@@ -25,18 +25,18 @@ type member struct {
 	data []byte
 }
 
-// writeArchive packs the program and the licence, in a fixed order, with fixed
+// writeArchive packs the program and the licences, in a fixed order, with fixed
 // owners and times.
 func (r *release) writeArchive(p platform, binary string) error {
 	program, err := os.ReadFile(binary)
 	if err != nil {
 		return err
 	}
-	licence, err := os.ReadFile(filepath.Join(r.root, "LICENSE"))
+	members, err := r.legalFiles(binary, "")
 	if err != nil {
 		return err
 	}
-	members := []member{{"LICENSE", 0o644, licence}, {p.binary(), 0o755, program}}
+	members = append(members, member{p.binary(), 0o755, program})
 	var buf bytes.Buffer
 	pack := packTar
 	if strings.HasSuffix(p.archive(), ".zip") {

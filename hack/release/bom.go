@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"debug/buildinfo"
 	"fmt"
+	"runtime/debug"
 	"time"
 
 	cdx "github.com/CycloneDX/cyclonedx-go"
@@ -11,7 +12,7 @@ import (
 
 // writeBOM writes a CycloneDX bill of materials of what the linker put into a
 // program: the modules of its own build information, not those of go.mod.
-func (r *release) writeBOM(binary, out string) error {
+func (r *release) writeBOM(binary string, dependencies map[string]*dependency, out string) error {
 	info, err := buildinfo.ReadFile(binary)
 	if err != nil {
 		return fmt.Errorf("read build information: %w", err)
@@ -22,21 +23,28 @@ func (r *release) writeBOM(binary, out string) error {
 		Component: &cdx.Component{
 			BOMRef: info.Main.Path, Type: cdx.ComponentTypeApplication, Name: info.Main.Path, Version: r.version,
 			PackageURL: purl(info.Main.Path, r.version),
+			Licenses:   &cdx.Licenses{{License: &cdx.License{ID: "Apache-2.0"}}},
 		},
 	}
-	components := []cdx.Component{{
-		BOMRef: "go", Type: cdx.ComponentTypeLibrary, Name: "stdlib", Version: info.GoVersion,
-		PackageURL: purl("stdlib", info.GoVersion),
-	}}
-	for _, dep := range info.Deps {
-		if dep.Replace != nil {
-			dep = dep.Replace
+	var components []cdx.Component
+	for _, linked := range append([]*debug.Module{{Path: stdlib, Version: info.GoVersion}}, info.Deps...) {
+		if linked.Replace != nil {
+			linked = linked.Replace
+		}
+		d := dependencies[linked.Path]
+		if d == nil {
+			return fmt.Errorf("the program links %s, but go list does not name it", linked.Path)
+		}
+		licenses, err := d.licenses()
+		if err != nil {
+			return err
 		}
 		components = append(components, cdx.Component{
-			BOMRef: dep.Path + "@" + dep.Version, Type: cdx.ComponentTypeLibrary,
-			Name: dep.Path, Version: dep.Version, PackageURL: purl(dep.Path, dep.Version),
+			BOMRef: linked.Path + "@" + linked.Version, Type: cdx.ComponentTypeLibrary,
+			Name: linked.Path, Version: linked.Version, PackageURL: purl(linked.Path, linked.Version), Licenses: &licenses,
 		})
 	}
+	components[0].BOMRef = "go"
 	bom.Components = &components
 	var buf bytes.Buffer
 	if err := cdx.NewBOMEncoder(&buf, cdx.BOMFileFormatJSON).SetPretty(true).Encode(bom); err != nil {

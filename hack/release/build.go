@@ -103,11 +103,18 @@ func (r *release) platform(ctx context.Context, p platform, work string, sums ma
 	if err := r.build(ctx, p, binary); err != nil {
 		return err
 	}
+	dependencies, err := r.dependencies(ctx, p)
+	if err != nil {
+		return err
+	}
+	if err := writeNotices(binary, dependencies); err != nil {
+		return err
+	}
 	if err := r.writeArchive(p, binary); err != nil {
 		return err
 	}
 	bom := "rollout-pin_" + p.os + "_" + p.arch + ".cdx.json"
-	if err := r.writeBOM(binary, filepath.Join(r.out, bom)); err != nil {
+	if err := r.writeBOM(binary, dependencies, filepath.Join(r.out, bom)); err != nil {
 		return err
 	}
 	return r.addSums(sums, p.archive(), bom)
@@ -132,16 +139,24 @@ const module = "github.com/rollout-pin/kubectl-rollout-pin"
 func (r *release) build(ctx context.Context, p platform, out string) error {
 	flags := strings.Join([]string{
 		"-s -w -buildid=",
-		"-X " + module + "/plugin.buildVersion=" + r.version,
-		"-X " + module + "/plugin.buildCommit=" + r.commit,
+		"-X " + module + "/internal/util/project.Version=" + r.version,
+		"-X " + module + "/internal/util/project.Commit=" + r.commit,
 		"-X " + module + "/plugin.buildDate=" + r.date.Format(time.RFC3339),
 		"-X " + module + "/plugin.buildImage=" + r.imageReference(),
 		"-X " + module + "/internal/util/project.Repository=" + r.repository,
 	}, " ")
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false",
-		"-gcflags=all=-dwarf=false", "-ldflags", flags, "-o", out, "./cmd/kubectl-rollout_pin")
+	cmd := r.goCommand(ctx, p, "build", "-trimpath", "-buildvcs=false",
+		"-gcflags=all=-dwarf=false", "-ldflags", flags, "-o", out, mainPackage)
+	cmd.Stdout = r.log
+	return cmd.Run()
+}
+
+const mainPackage = "./cmd/kubectl-rollout_pin"
+
+func (r *release) goCommand(ctx context.Context, p platform, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = r.root
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+p.os, "GOARCH="+p.arch, "GOFLAGS=")
-	cmd.Stdout, cmd.Stderr = r.log, r.log
-	return cmd.Run()
+	cmd.Stderr = r.log
+	return cmd
 }

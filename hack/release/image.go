@@ -113,6 +113,10 @@ func (r *release) layer(binary string) (v1.Layer, error) {
 	if err != nil {
 		return nil, err
 	}
+	legal, err := r.legalFiles(binary, "licenses/")
+	if err != nil {
+		return nil, err
+	}
 	members := []member{
 		{"etc/", 0o755, nil},
 		{"etc/group", 0o644, []byte(group)},
@@ -125,7 +129,9 @@ func (r *release) layer(binary string) (v1.Layer, error) {
 		{"usr/local/", 0o755, nil},
 		{"usr/local/bin/", 0o755, nil},
 		{imageProgram, 0o755, program},
+		{"licenses/", 0o755, nil},
 	}
+	members = append(members, legal...)
 	var buf bytes.Buffer
 	if err := writeTar(&buf, members, r.date); err != nil {
 		return nil, err

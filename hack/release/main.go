@@ -1,5 +1,5 @@
 // Command release makes everything that a release of the plugin consists of:
-// archives for each platform, checksums, software bills of materials, the Krew
+// archives for each platform with third-party notices, checksums, software bills of materials, the Krew
 // manifest, the install script and the container image. The result depends on the
 // sources and their origin alone: building twice gives the same bytes.
 package main

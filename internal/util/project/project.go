@@ -1,7 +1,14 @@
 // Package project says where this build of the plugin comes from.
 package project
 
-import "cmp"
+import (
+	"cmp"
+	"regexp"
+	"runtime/debug"
+	"sync"
+)
+
+const module = "github.com/rollout-pin/kubectl-rollout-pin"
 
 // Repository is the URL of the git repository that was built, without credentials. The
 // linker sets it; it is empty if that is unknown or local.
@@ -9,5 +16,45 @@ var Repository string
 
 // Homepage is where the documentation is: in the repository, or else at the module path.
 func Homepage() string {
-	return cmp.Or(Repository, "https://github.com/rollout-pin/kubectl-rollout-pin")
+	return cmp.Or(Repository, "https://"+module)
 }
+
+// Version and Commit are set by the linker: both in a release, and the commit by `make build`.
+var Version, Commit string
+
+var (
+	releaseTag = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[\w.-]+)?$`)
+	// untagged matches the version of a snapshot, and Go's pseudo-versions, which end with a commit.
+	untagged = regexp.MustCompile(`[.-]\d{14}(?:-([0-9a-f]{12}))?(?:\+dirty)?$`)
+)
+
+// FileURL is the page of a file as it was in this build.
+func FileURL(name string) string {
+	return Homepage() + "/blob/" + revision(CurrentVersion()) + "/" + name
+}
+
+func revision(version string) string {
+	// Without a repository, the commit may exist only in somebody's clone.
+	commit := ""
+	if Repository != "" {
+		commit = Commit
+	}
+	if m := untagged.FindStringSubmatch(version); m != nil {
+		return cmp.Or(commit, m[1], "main")
+	}
+	if releaseTag.MatchString(version) {
+		return version
+	}
+	return cmp.Or(commit, "main")
+}
+
+// CurrentVersion falls back to the module version, which `go install` records, and then to "devel".
+func CurrentVersion() string { return cmp.Or(Version, moduleVersion(), "devel") }
+
+var moduleVersion = sync.OnceValue(func() string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok || info.Main.Path != module || info.Main.Version == "(devel)" {
+		return ""
+	}
+	return info.Main.Version
+})
