@@ -11,14 +11,14 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {fetch-depth: 0, persist-credentials: false}
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       # The version in go.mod is a minimum. Given that file, the action installs exactly that patch release.
       with: {go-version: "1.26", check-latest: true, cache: false}
     - run: make test-unit
     - run: go run -C hack/release . -version "$GITHUB_REF_NAME" -out ../../dist
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
       with:
         name: release
         path: |
@@ -35,7 +35,7 @@ jobs:
       contents: write
       packages: write
     steps:
-    - uses: actions/download-artifact@v4
+    - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
       with: {name: release}
     - name: Verify the files
       run: sha256sum -c checksums.txt
@@ -61,8 +61,8 @@ jobs:
     if: vars.KREW_INDEX == 'true' && !contains(github.ref_name, '-')
     runs-on: ubuntu-latest
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
     - name: Name this repository in the template
       run: sed "s|[$]REPOSITORY|$GITHUB_SERVER_URL/$GITHUB_REPOSITORY|" krew/rollout-pin.yaml.tmpl >.krew.yaml
-    - uses: rajatjindal/krew-release-bot@v0.0.50
+    - uses: rajatjindal/krew-release-bot@c970b8a8f6dbc2f2285a26e3ae160903b87002c3 # v0.0.51

@@ -14,13 +14,13 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       # The compatibility tests and the linter read the history.
       with: {fetch-depth: 0, persist-credentials: false}
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
-      uses: actions/cache@v4
+      uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ~/.cache/rollout-pin
         key: components-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}

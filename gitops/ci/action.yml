@@ -23,7 +23,7 @@ inputs:
   version:
     description: Release of the plugin, or latest; a commit or branch is built (default is the revision of this action)
   install-only:
-    description: Only put the plugin into PATH, and cache its build
+    description: Check nothing; only put the plugin into PATH, cache its build and, with fetch, cache the charts
     default: "false"
   sha256:
     description: Checksum of the archive (default is the one in the release's checksums.txt)
@@ -52,40 +52,54 @@ runs:
   - name: Restore the build
     id: build
     if: steps.plugin.outputs.key
-    uses: actions/cache/restore@v4
+    uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-builds
       key: ${{ steps.plugin.outputs.key }}
   - name: Install Go
     if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
-    uses: actions/setup-go@v5
+    uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
     with: {go-version: "1.26", check-latest: true, cache: false}
   - name: Install
     shell: bash
     env:
       ROLLOUT_PIN_REPOSITORY: ${{ steps.plugin.outputs.repository }}
       ROLLOUT_PIN_BUILDS: ${{ runner.temp }}/rollout-pin-builds
-      VERSION: ${{ steps.plugin.outputs.version }}
-      SHA256: ${{ inputs.sha256 }}
-      RELEASE_URL: ${{ inputs.release-url }}
+      ROLLOUT_PIN_VERSION: ${{ steps.plugin.outputs.version }}
+      ROLLOUT_PIN_SHA256: ${{ inputs.sha256 }}
+      ROLLOUT_PIN_RELEASE_URL: ${{ inputs.release-url }}
     run: |
       rm -f "$RUNNER_TEMP/rollout-pin.md"
       bash "$GITHUB_ACTION_PATH/install.sh" "$RUNNER_TEMP/rollout-pin-bin"
       echo "$RUNNER_TEMP/rollout-pin-bin" >>"$GITHUB_PATH"
   - name: Save the build
     if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
-    uses: actions/cache/save@v4
+    uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-builds
       key: ${{ steps.plugin.outputs.key }}
   - name: Restore charts
     id: cache
-    if: inputs.fetch == 'true' && inputs.install-only != 'true'
-    uses: actions/cache/restore@v4
+    if: inputs.fetch == 'true'
+    uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-cache
       key: rollout-pin-${{ github.sha }}
       restore-keys: rollout-pin-
+  - name: Download charts
+    if: inputs.fetch == 'true' && inputs.install-only == 'true'
+    shell: bash
+    env:
+      MANIFESTS: ${{ inputs.path }}
+      ARGS: ${{ inputs.args }}
+      ROLLOUT_PIN_CACHE: ${{ runner.temp }}/rollout-pin-cache
+    run: |
+      mkdir -p "$ROLLOUT_PIN_CACHE"
+      set -f # globs in ARGS are meant for the plugin
+      # Comparing the commit with itself renders every unit. Its findings do not matter here.
+      status=0
+      kubectl-rollout_pin check -f "$MANIFESTS" --base-ref HEAD --fetch $ARGS >/dev/null || status=$?
+      if [ "$status" = 2 ]; then echo "::warning::Some charts may not be cached. Pull requests will download them."; fi
   - name: Check
     if: inputs.install-only != 'true'
     shell: bash
@@ -115,7 +129,7 @@ runs:
       exit "$status"
   - name: Save charts
     if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}
-    uses: actions/cache/save@v4
+    uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
     with:
       path: ${{ runner.temp }}/rollout-pin-cache
       key: rollout-pin-${{ github.sha }}

@@ -22,8 +22,9 @@
     ROLLOUT_PIN_CACHE: $CI_PROJECT_DIR/.rollout-pin-cache
   rules:
   - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  # Every unprotected branch can write this cache, so it holds charts, but never the plugin.
   cache:
-    key: rollout-pin
+    key: rollout-pin-charts
     paths: [.rollout-pin-cache]
     when: always
   script:
@@ -43,10 +44,9 @@
     # pipeline knows no target.
     : "${BASE:=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-origin/${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-$CI_DEFAULT_BRANCH}}}}"
   - |
-    # GitLab caches only inside the checkout, where a commit could plant a chart or a binary.
+    # GitLab caches only inside the checkout, where a commit could plant a chart.
     if [ -n "$(git ls-files .rollout-pin-cache)" ]; then echo "error: remove .rollout-pin-cache from git" >&2; exit 2; fi
     if [ -z "$ROLLOUT_PIN_REPOSITORY$RELEASE_URL" ]; then echo "error: the plugin's repository is unknown: set ROLLOUT_PIN_REPOSITORY" >&2; exit 2; fi
-    built=.rollout-pin-cache/builds/$(uname -m)-$VERSION
     bin=$(mktemp -d)
     export PATH=$bin:$PATH
     if [[ -n $RELEASE_URL$SHA256 || $VERSION =~ ^(latest|v[0-9]+\.[0-9]+\.[0-9]+(-[A-Za-z0-9_.-]+)?)$ ]]; then
@@ -57,8 +57,6 @@
       sum=${SHA256:-$(curl -fsSL --retry 3 "${url%/}/checksums.txt" | awk -v name="$archive" '$2 == name { print $1 }')}
       echo "$sum  $bin/$archive" | sha256sum -c || exit 2
       tar -xzf "$bin/$archive" -C "$bin" kubectl-rollout_pin
-    elif [ -f "$built" ]; then
-      install "$built" "$bin/kubectl-rollout_pin"
     else
       git init -q "$bin/source"
       git -C "$bin/source" remote add origin "$ROLLOUT_PIN_REPOSITORY"
@@ -66,13 +64,6 @@
       git -C "$bin/source" checkout -q FETCH_HEAD
       make -s -C "$bin/source" build || exit 2
       mv "$bin/source/bin/kubectl-rollout_pin" "$bin"
-      # A branch moves, so only a commit is cached.
-      if [[ $VERSION =~ ^[0-9a-f]{40}$ ]]; then
-        rm -rf .rollout-pin-cache/builds
-        mkdir -p .rollout-pin-cache/builds
-        cp "$bin/kubectl-rollout_pin" "$built.part"
-        mv "$built.part" "$built"
-      fi
     fi
   - |
     [[ $BASE == *...* ]] || BASE+=...HEAD

@@ -1,19 +1,30 @@
 #!/usr/bin/env bash
 # Installs the plugin into a directory: install.sh DIR
 #
-#   ROLLOUT_PIN_REPOSITORY  URL of the plugin's git repository
-#   VERSION                 a release tag or "latest"; a commit or branch is built, with git, make and Go
-#   SHA256                  checksum of the archive (default: from the release's checksums.txt)
-#   RELEASE_URL             folder with the archives and checksums.txt (default: the repository's release)
-#   ROLLOUT_PIN_BUILDS      folder that keeps the binary of a commit between runs
+#   ROLLOUT_PIN_REPOSITORY   URL of the plugin's git repository
+#   ROLLOUT_PIN_VERSION      a release tag or "latest"; a commit or branch is built, with git, make and Go
+#   ROLLOUT_PIN_SHA256       checksum of the archive (default: from the release's checksums.txt)
+#   ROLLOUT_PIN_RELEASE_URL  folder with the archives and checksums.txt (default: the repository's release)
+#   ROLLOUT_PIN_BUILDS       folder that keeps the binary of a commit between runs
+#
+# SHA256 and RELEASE_URL stand in for their long names. VERSION often means something else,
+# so it does that only together with ROLLOUT_PIN_REPOSITORY.
 set -euo pipefail
 # The copy of this script in a release names that release here.
 default_repository=
 default_version=latest
 
 repository=${ROLLOUT_PIN_REPOSITORY:-$default_repository}
-version=${VERSION:-$default_version}
-url=${RELEASE_URL:-}
+url=${ROLLOUT_PIN_RELEASE_URL-${RELEASE_URL:-}}
+want=${ROLLOUT_PIN_SHA256-${SHA256:-}}
+version=${ROLLOUT_PIN_VERSION:-$default_version}
+if [[ -n ${VERSION:-} && -z ${ROLLOUT_PIN_VERSION+set} ]]; then
+  if [ -n "${ROLLOUT_PIN_REPOSITORY:-}" ]; then
+    version=$VERSION
+  else
+    echo "Ignoring the variable VERSION. To choose a version, set ROLLOUT_PIN_VERSION." >&2
+  fi
+fi
 fail() {
   echo "error: $1" >&2
   exit 2
@@ -23,6 +34,13 @@ mkdir -p "${1:?usage: install.sh DIR}"
 dir=$(cd "$1" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+
+# The binary says what it is: "latest", a branch or a mirror does not.
+report() {
+  local installed
+  installed=$("$dir/kubectl-rollout_pin" version) || fail "the binary in $dir does not run on this machine"
+  echo "Installed in $dir: $installed"
+}
 
 build() {
   local kept=
@@ -48,10 +66,11 @@ build() {
 if [ -z "$url" ]; then
   if [ "$version" = latest ]; then
     url=$repository/releases/latest/download
-  elif [[ $version =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[A-Za-z0-9_.-]+)?$ || -n ${SHA256:-} ]]; then
+  elif [[ $version =~ ^v[0-9]+\.[0-9]+\.[0-9]+(-[A-Za-z0-9_.-]+)?$ || -n $want ]]; then
     url=$repository/releases/download/$version
   else
     build
+    report
     exit
   fi
 fi
@@ -68,7 +87,6 @@ download() {
   curl -fsSL --retry 3 --max-time 300 -o "$1" "${url%/}/$1" || fail "cannot download $1: check the version and the release URL"
 }
 download "$archive"
-want=${SHA256:-}
 if [ -z "$want" ]; then
   download checksums.txt
   want=$(awk -v name="$archive" '$2 == name { print $1 }' checksums.txt)
@@ -81,3 +99,4 @@ case $archive in
 *) tar -xzf "$archive" kubectl-rollout_pin ;;
 esac
 mv kubectl-rollout_pin* "$dir"
+report

@@ -30,7 +30,8 @@ func newUser(t *testing.T) *user {
 	u := &user{t: t, bin: t.TempDir(), Runner: citest.Runner{Dir: t.TempDir(), Cache: t.TempDir()}}
 	u.Env = append(os.Environ(), "TMPDIR="+temp, "GITHUB_BASE_REF=main", "GITHUB_STEP_SUMMARY="+temp+"/summary", "GOPROXY=off", "no_proxy=127.0.0.1")
 	require.NoError(t, os.WriteFile(filepath.Join(u.Dir, "pool.yaml"), []byte(pool("v1.32.1")), 0o644))
-	u.must("curl -fsSL " + fork() + "/releases/latest/download/install.sh | bash -s " + u.bin)
+	out := u.must("curl -fsSL " + fork() + "/releases/latest/download/install.sh | VERSION=22.04 bash -s " + u.bin)
+	require.Contains(t, out, "Installed in "+u.bin+": rollout-pin v0.1.0")
 	u.must("git init -q -b main; git add .; git commit -qm pool")
 	return u
 }
@@ -76,8 +77,12 @@ func TestGeneratedJobs(t *testing.T) {
 				require.Error(t, err, log)
 				require.Contains(t, log, "rollout/not-allowed")
 
-				// The second run must take its build from the cache.
-				require.NoError(t, os.RemoveAll(origin))
+				// On GitHub, the second run must take its build from the cache.
+				if system == "github" {
+					require.NoError(t, os.RemoveAll(origin))
+				} else if from == "source" {
+					return // it would only build again
+				}
 				u.must("kubectl-rollout_pin approve --base-ref main --reason upgrade; git add rollout-approvals; git commit -qm approve")
 				log, err = u.runJob(system)
 				require.NoError(t, err, log)

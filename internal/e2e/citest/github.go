@@ -29,8 +29,9 @@ type (
 	}
 	workflow struct {
 		Jobs map[string]struct {
-			Env   values
-			Steps []step
+			Name, If string
+			Env      values
+			Steps    []step
 		}
 	}
 )
@@ -57,8 +58,8 @@ func (r Runner) bash(script string, env []string) (string, error) {
 	return string(out), err
 }
 
-// GitHub runs the job rollouts of a workflow, and returns its log. Of the other actions it
-// imitates actions/cache; the checkout and Go are there already.
+// GitHub runs the job rollouts of a workflow, and returns its log, which is empty if the job is
+// skipped. Of the other actions it imitates actions/cache; the checkout and Go are there already.
 func (r Runner) GitHub(t *testing.T, workflowFile string) (string, error) {
 	t.Helper()
 	job := readYAML[workflow](t, workflowFile).Jobs["rollouts"]
@@ -66,6 +67,10 @@ func (r Runner) GitHub(t *testing.T, workflowFile string) (string, error) {
 	run := &githubRun{Runner: r, t: t, temp: t.TempDir(), actionDir: filepath.Join(r.Dir, call.Uses)}
 	run.context = values{"runner.temp": run.temp, "github.event_name": "pull_request", "github.repository": "org/fleet"}
 	maps.Copy(run.context, r.Context)
+	if job.If != "" && !truthy(run.evaluate(job.If)) {
+		return "", nil
+	}
+	run.log.WriteString("Job " + cmp.Or(run.expand(job.Name), "rollouts") + "\n")
 	for name, value := range job.Env {
 		run.context["env."+name] = value
 	}
@@ -101,23 +106,40 @@ func (g *githubRun) step(s step) {
 	if condition != "" && !truthy(g.evaluate(condition)) {
 		return
 	}
-	cached := filepath.Join(g.Cache, g.with(s, "key"))
 	switch uses, _, _ := strings.Cut(s.Uses, "@"); uses {
 	case "":
 		g.script(s)
 	case "actions/cache/restore":
-		if _, err := os.Stat(cached); g.Cache != "" && err == nil {
-			require.NoError(g.t, os.CopyFS(g.with(s, "path"), os.DirFS(cached)))
-			g.context["steps."+s.ID+".outputs.cache-hit"] = "true"
-		}
+		g.restore(s)
 	case "actions/cache/save":
-		if _, err := os.Stat(g.with(s, "path")); g.Cache != "" && err == nil {
-			require.NoError(g.t, os.CopyFS(cached, os.DirFS(g.with(s, "path"))))
-		}
+		g.save(s)
 	default:
 		require.Equal(g.t, "actions/setup-go", uses)
 	}
 	g.context["steps."+s.ID+".outcome"] = "success"
+}
+
+func (g *githubRun) save(s step) {
+	if _, err := os.Stat(g.with(s, "path")); g.Cache != "" && err == nil {
+		require.NoError(g.t, os.CopyFS(filepath.Join(g.Cache, g.with(s, "key")), os.DirFS(g.with(s, "path"))))
+	}
+}
+
+// restore takes the cache with the step's key, or else one that begins with its restore key.
+func (g *githubRun) restore(s step) {
+	if g.Cache == "" {
+		return
+	}
+	found, err := filepath.Glob(filepath.Join(g.Cache, g.with(s, "key")))
+	require.NoError(g.t, err)
+	g.context["steps."+s.ID+".outputs.cache-hit"] = fmt.Sprint(len(found) > 0)
+	if prefix := g.with(s, "restore-keys"); len(found) == 0 && prefix != "" {
+		found, err = filepath.Glob(filepath.Join(g.Cache, prefix+"*"))
+		require.NoError(g.t, err)
+	}
+	if len(found) > 0 {
+		require.NoError(g.t, os.CopyFS(g.with(s, "path"), os.DirFS(found[0])))
+	}
 }
 
 func (g *githubRun) script(s step) {
@@ -155,10 +177,19 @@ func (g *githubRun) expand(text string) string {
 	return expression.ReplaceAllStringFunc(text, func(match string) string { return g.evaluate(expression.FindStringSubmatch(match)[1]) })
 }
 
-// evaluate knows names, strings, comparisons and &&.
+// evaluate knows names, strings, comparisons, && and ||. The last two yield an operand.
 func (g *githubRun) evaluate(text string) string {
+	if left, right, ok := strings.Cut(text, "||"); ok {
+		if value := g.evaluate(left); truthy(value) {
+			return value
+		}
+		return g.evaluate(right)
+	}
 	if left, right, ok := strings.Cut(text, "&&"); ok {
-		return fmt.Sprint(truthy(g.evaluate(left)) && truthy(g.evaluate(right)))
+		if value := g.evaluate(left); !truthy(value) {
+			return value
+		}
+		return g.evaluate(right)
 	}
 	switch words := strings.Fields(text); {
 	case len(words) == 3 && words[1] == "==":

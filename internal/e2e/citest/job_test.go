@@ -37,16 +37,27 @@ func release(t *testing.T) fstest.MapFS {
 	self, err := os.Executable()
 	require.NoError(t, err)
 	launcher := fmt.Appendf(nil, "#!/bin/sh\nexec '%s' kubectl-rollout_pin \"$@\"\n", self)
+	return releaseOf(t, launcher)
+}
+
+func releaseOf(t *testing.T, program []byte) fstest.MapFS {
+	t.Helper()
+	archive := pack(t, fstest.MapFS{"kubectl-rollout_pin": {Data: program, Mode: 0o755}})
+	return fstest.MapFS{
+		archiveName:     {Data: archive},
+		"checksums.txt": {Data: fmt.Appendf(nil, "%x  %s\n", sha256.Sum256(archive), archiveName)},
+	}
+}
+
+func pack(t *testing.T, files fstest.MapFS) []byte {
+	t.Helper()
 	var archive bytes.Buffer
 	zipped := gzip.NewWriter(&archive)
-	files := tar.NewWriter(zipped)
-	require.NoError(t, files.AddFS(fstest.MapFS{"kubectl-rollout_pin": {Data: launcher, Mode: 0o755}}))
-	require.NoError(t, files.Close())
+	packed := tar.NewWriter(zipped)
+	require.NoError(t, packed.AddFS(files))
+	require.NoError(t, packed.Close())
 	require.NoError(t, zipped.Close())
-	return fstest.MapFS{
-		archiveName:     {Data: archive.Bytes()},
-		"checksums.txt": {Data: fmt.Appendf(nil, "%x  %s\n", sha256.Sum256(archive.Bytes()), archiveName)},
-	}
+	return archive.Bytes()
 }
 
 func serve(t *testing.T, handler http.Handler) string {

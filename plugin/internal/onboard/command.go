@@ -202,6 +202,7 @@ func (o *setupOptions) finish(ctx context.Context, out *Report) error {
 		return nil
 	}
 	o.setup.Proposals = out.Proposals
+	o.setup.DefaultBranch = defaultBranch(ctx, o.setup.Root)
 	if o.setup.CI = cmp.Or(o.ci, DetectCI(ctx, o.setup.Root)); o.setup.CI == "" {
 		o.setup.CI = GitHub
 		out.Notes = append(out.Notes, "Nothing shows which CI system this repository uses, so the job is for GitHub. --ci gitlab writes the other.")

@@ -57,6 +57,8 @@ type Setup struct {
 	Root, Manifests string
 	CI              string
 	Plugin          Plugin
+	// DefaultBranch is empty if it is unknown.
+	DefaultBranch string
 	// These settings were given as flags, so the replay had them too.
 	Unrelated, IgnorePaths, FetchAllow []string
 	Proposals                          []Proposal
@@ -161,7 +163,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	}
 	newJob := s.CI != NoCI && files[1].Written
 	if newJob {
-		steps = append(steps, s.Plugin.note(files[1].Path))
+		steps = append(steps, s.Plugin.note(s.CI, files[1].Path))
 	}
 	switch s.CI {
 	case GitHub:

@@ -1,6 +1,8 @@
 package onboard
 
 import (
+	"cmp"
+	"context"
 	_ "embed" // for the template
 	"fmt"
 	"path"
@@ -9,12 +11,15 @@ import (
 	"text/template"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 )
 
 const (
 	githubWorkflow = ".github/workflows/rollouts.yml"
 	// copiedAction gets the action if GitHub cannot fetch it from the plugin's repository.
 	copiedAction = ".github/actions/rollout-pin"
+	// everyBranch stands for an unknown default branch. The job's condition skips the others.
+	everyBranch = "**"
 )
 
 //go:embed workflow.yml.tmpl
@@ -27,12 +32,12 @@ func (s Setup) githubFiles() ([]File, error) {
 	}
 	job := struct {
 		Plugin
-		Manifests, Action, Args string
-	}{s.Plugin, s.Manifests, "./" + copiedAction, gateFlag}
+		Manifests, Branches, Action, Args string
+	}{s.Plugin, s.Manifests, cmp.Or(s.DefaultBranch, everyBranch), "./" + copiedAction, gateFlag}
 	name, onGitHub := strings.CutPrefix(s.Plugin.Repository, "https://github.com/")
 	published := onGitHub && s.Plugin.Version != ""
 	if published {
-		job.Action = name + "/gitops/ci@" + s.Plugin.Version
+		job.Action = name + "/gitops/ci@" + s.Plugin.actionRevision()
 	}
 	var workflow strings.Builder
 	if err := tmpl.Execute(&workflow, job); err != nil {
@@ -51,4 +56,16 @@ func (s Setup) githubFiles() ([]File, error) {
 		files = append(files, File{Path: path.Join(copiedAction, name), text: string(text)})
 	}
 	return files, nil
+}
+
+// defaultBranch is the branch that the origin's HEAD names. It does not guess, because a
+// workflow with the wrong name never fills its caches. It is "" if that is unknown.
+func defaultBranch(ctx context.Context, root string) string {
+	ref, err := git.Run(ctx, root, "symbolic-ref", "--quiet", "refs/remotes/origin/HEAD")
+	name := strings.TrimPrefix(strings.TrimSpace(ref), "refs/remotes/origin/")
+	// GitHub reads some other characters as a pattern.
+	if err != nil || !gitRevision.MatchString(name) {
+		return ""
+	}
+	return name
 }

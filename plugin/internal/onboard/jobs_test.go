@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
@@ -50,7 +51,8 @@ func TestWorkflowFollowsTheBuild(t *testing.T) {
 		build        cli.Build
 		action, note string
 	}{
-		{cli.Build{Version: "v1.2.3", Commit: commit, Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@v1.2.3", "installs the release v1.2.3"},
+		{cli.Build{Version: "v1.2.3", Commit: commit, Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@" + commit, "installs the release v1.2.3"},
+		{cli.Build{Version: "v1.2.3", Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@v1.2.3", "installs the release v1.2.3"},
 		{cli.Build{Version: "devel", Commit: commit, Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@" + commit, "builds " + commit},
 		{cli.Build{Version: "v0.0.0-snapshot.1", Commit: commit, Repository: "https://git.example.com/gate"}, "./" + copiedAction, "builds " + commit},
 		{cli.Build{Version: "devel", Commit: commit}, "./" + copiedAction, "again with --plugin-repository URL."},
@@ -73,5 +75,28 @@ func TestWorkflowFollowsTheBuild(t *testing.T) {
 		assert.Equal(t, c.action, workflow.Jobs["rollouts"].Steps[1].Uses)
 		assert.Equal(t, c.action == "./"+copiedAction, exists(s.Root, copiedAction))
 		assert.Regexp(t, `args: --require-approval\n`, string(text), "a pull request can delete the settings, but the limits are there")
+	}
+}
+
+func TestActionOfAnotherReleaseKeepsItsTag(t *testing.T) {
+	build := cli.Build{Version: "v1.2.3", Commit: strings.Repeat("ab", 20), Repository: "https://github.com/acme/gate"}
+	for _, p := range []Plugin{{Version: "v1.0.0"}, {Version: "v1.2.3", Repository: "https://github.com/fork/gate"}} {
+		require.NoError(t, p.complete(build))
+		assert.Equal(t, p.Version, p.actionRevision())
+	}
+}
+
+func TestWorkflowNamesTheDefaultBranch(t *testing.T) {
+	for branch, want := range map[string]string{"production": "production", "env/prod": "env/prod", "c++": "**", "": "**"} {
+		root := t.TempDir()
+		_, err := git.Run(t.Context(), root, "init", "-q", "-b", "main")
+		require.NoError(t, err)
+		if branch != "" {
+			_, err = git.Run(t.Context(), root, "symbolic-ref", "refs/remotes/origin/HEAD", "refs/remotes/origin/"+branch)
+			require.NoError(t, err)
+		}
+		files, err := Setup{Root: root, DefaultBranch: defaultBranch(t.Context(), root)}.githubFiles()
+		require.NoError(t, err)
+		assert.Contains(t, files[0].text, "  push:\n    branches: [\""+want+"\"]\n")
 	}
 }

@@ -15,6 +15,9 @@ type Plugin struct {
 	Repository string
 	// Version is the tag of a release, which is downloaded, or a commit or branch, which is built.
 	Version string
+
+	// releaseCommit is the commit of Version, if that is the release of this binary.
+	releaseCommit string
 }
 
 // The values are written into YAML and read by a shell. A URL with credentials does not match.
@@ -37,6 +40,9 @@ func (p *Plugin) complete(build cli.Build) error {
 			p.Version = build.Version
 		}
 	}
+	if p.Repository == build.Repository && p.Version == build.Version {
+		p.releaseCommit = build.Commit
+	}
 	switch {
 	case p.Repository != "" && !repositoryURL.MatchString(p.Repository):
 		return errors.New("--plugin-repository: give a git URL without credentials, such as https://github.com/OWNER/NAME")
@@ -46,11 +52,19 @@ func (p *Plugin) complete(build cli.Build) error {
 	return nil
 }
 
+// actionRevision prefers a commit, because an organisation can forbid actions that name a tag.
+func (p Plugin) actionRevision() string {
+	if p.releaseCommit == "" {
+		return p.Version
+	}
+	return p.releaseCommit + " # " + p.Version
+}
+
 // FromSource reports whether the job builds the plugin.
 func (p Plugin) FromSource() bool { return p.Version != "" && !releaseTag.MatchString(p.Version) }
 
 // note says what the job installs, or what it lacks for that.
-func (p Plugin) note(job string) string {
+func (p Plugin) note(system, job string) string {
 	var flags []string
 	if p.Repository == "" {
 		flags = append(flags, "--plugin-repository URL")
@@ -62,6 +76,9 @@ func (p Plugin) note(job string) string {
 	case len(flags) > 0:
 		return "The job cannot run yet: the origin of this binary is unknown or local, so CI cannot install it. " +
 			"Delete " + job + " and run init --write again with " + strings.Join(flags, " ") + "."
+	case p.FromSource() && system == GitLab:
+		return "The job builds " + p.Version + " of " + p.Repository + ", which must be pushed there. Every run builds it, which takes several minutes. " +
+			"To download a release instead, set ROLLOUT_PIN_VERSION in " + job + " to its tag."
 	case p.FromSource():
 		return "The job builds " + p.Version + " of " + p.Repository + ", which must be pushed there. A build takes several minutes; that of a commit is cached."
 	}
