@@ -44,11 +44,11 @@ func run(args []string) error {
 		if err := writeChanged("docs/report.svg", []byte(image)); err != nil {
 			return err
 		}
-		text, err := reference("testdata/cases")
+		outputs, err := jsonOutputs()
 		if err != nil {
 			return err
 		}
-		return writeChanged("docs/reference.md", text)
+		return writeChanged("docs/reference.md", reference(outputs))
 	case "rbac":
 		return rbac("gitops/rbac")
 	case "preflight":
