@@ -96,6 +96,7 @@ func TestReleaseNamesItsOrigin(t *testing.T) {
 	assert.Contains(t, u.must("kubectl-rollout_pin version -o json"), `"repository": "`+fork()+`"`)
 	assert.Contains(t, u.must("kubectl-rollout_pin preflight init flux --offline --kustomization flux-system/clusters"), "image: "+forkImage+":v0.1.0")
 	assert.Contains(t, u.must("kubectl-rollout_pin check --base-ref main -o sarif"), `"informationUri": "`+fork()+`"`)
+	assert.Contains(t, u.must("kubectl-rollout_pin rules explain rollout/not-allowed -o json"), fork()+"/blob/v0.1.0/docs/rules/rollout/not-allowed.md")
 }
 
 func TestOriginInGitHubActions(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 )
 
 // RuleURL is the page of a rule.
-func RuleURL(id string) string { return project.Homepage() + "/blob/main/docs/rules/" + id + ".md" }
+func RuleURL(id string) string { return project.FileURL("docs/rules/" + id + ".md") }
 
 // SARIF writes SARIF 2.1.0 with one run. Missing evidence becomes
 // notifications of the invocation, so that it is never taken for a pass.
