@@ -137,10 +137,22 @@ func (w *world) turn(ctx context.Context, l loop) (busy bool) {
 		}
 		busy = true
 		now := pass{reads: reads{}}
-		_, now.err = l.reconciler.Reconcile(context.WithValue(ctx, readsKey{}, now.reads), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(o)})
+		now.err = reconcileOnce(context.WithValue(ctx, readsKey{}, now.reads), l.reconciler, o)
 		w.passes[key] = now
 	}
 	return busy
+}
+
+// reconcileOnce turns a panic into an error, as a manager does. Cluster API v1.14 panics on
+// the failure fields of a MachinePool's bootstrap config or infrastructure.
+func reconcileOnce(ctx context.Context, r reconcile.Reconciler, o client.Object) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("panic: %v", cause)
+		}
+	}()
+	_, err = r.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(o)})
+	return err
 }
 
 // troubles are the errors with which reconcilers ended.
