@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // member is a Machine of a control plane with the verdict about it.
@@ -94,7 +95,7 @@ func (p *Pool) members() []member {
 			m.differ, whole = p.compareOther(o)
 			there = whole
 		}
-		told, _ := conditionsOf(o).Get("UpToDate")
+		told := conditions.Of(o).Get("UpToDate")
 		switch {
 		case told.True():
 			m.told = nodepool.Yes
@@ -105,7 +106,7 @@ func (p *Pool) members() []member {
 		case len(m.differ) > 0, updating(o): // in place, into what is wanted
 			m.fresh = nodepool.No
 		case m.told == nodepool.No && (!whole || there && current(p.Object) && !p.Controllers.is(Same)):
-			m.fresh, m.differ = nodepool.No, reported(told.Message)
+			m.fresh, m.differ = nodepool.No, reported(told)
 		case whole, m.told == nodepool.Yes:
 			m.fresh = nodepool.Yes
 		}
@@ -114,20 +115,9 @@ func (p *Pool) members() []member {
 	return out
 }
 
-// reported makes differences of a condition's message, which names no fields.
-func reported(message string) []engine.Difference {
-	path := "spec"
-	switch {
-	case strings.Contains(message, "KubeadmConfig"):
-		path = "spec.kubeadmConfigSpec"
-	case strings.Contains(message, "rolloutAfter"):
-		path = "spec.rollout.after"
-	case strings.Contains(message, "ertificates"):
-		path = "spec.rollout.before"
-	case strings.Contains(message, "is not up-to-date"):
-		path = "spec.machineTemplate.spec.infrastructureRef"
-	}
-	return []engine.Difference{{Path: path}}
+// reported is the difference that a Machine's condition UpToDate names, if there is one.
+func reported(upToDate conditions.Condition) []engine.Difference {
+	return []engine.Difference{{Path: upToDate.OutdatedField()}}
 }
 
 // configOf is the KubeadmConfig that a Machine was made from, nil when the input
@@ -192,7 +182,7 @@ func (p *Pool) rule(members []member) {
 		case m.fresh == "" && counted == fresh+open:
 			m.fresh = nodepool.Yes
 		case m.fresh == "" && counted == fresh:
-			m.fresh, m.differ = nodepool.No, reported("")
+			m.fresh, m.differ = nodepool.No, reported(conditions.Condition{})
 		case onlyConfig(m.differ) && !p.Controllers.is(Same) && (m.told == nodepool.Yes || m.told == "" && counted >= fresh+open+config):
 			p.spare(m)
 		}
@@ -212,7 +202,7 @@ func trustCounter(members []member, upToDate int) {
 	slices.SortStableFunc(members, func(a, b member) int { return made(b.object).Compare(made(a.object)) })
 	for i := range members {
 		if members[i].fresh = nodepool.AnswerOf(i < upToDate); i >= upToDate {
-			members[i].differ = reported("")
+			members[i].differ = reported(conditions.Condition{})
 		}
 	}
 }

@@ -8,22 +8,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Explain reads the evidence of a linked pool and decides. It fills the pool and
 // reads nothing else, so different pools can be explained at the same time.
 func (p *Pool) Explain() {
-	p.Engine, p.Controllers = "cluster-api "+engine.Version, p.fleet.controllers(p.Object.GroupKind())
-	p.Versions = Versions{Wanted: p.wantedVersion(), Running: []Running{}}
-	p.Rollout = Progress{How: p.how(), Desired: p.Object.Get("spec", "replicas").Count()}
-	p.Applied = p.appliedFrom()
-	p.Why, p.WaitingFor, p.BlockedBy, p.History = []Cause{}, []string{}, []Block{}, []Revision{}
+	p.describe()
 	if len(p.Object.Duplicates) > 0 {
 		p.Findings = checks.DuplicateKeys([]*checks.Object{p.Object})
 		p.health = health.Unassessed() // nothing that the object says can be trusted
 	} else {
-		p.read()
+		p.compareMachines()
+		p.assess()
 	}
 	p.Candidates = p.candidates()
 	p.State = p.Candidates[0]
@@ -37,7 +35,17 @@ func (p *Pool) Explain() {
 	p.Sort()
 }
 
-func (p *Pool) read() {
+// describe fills in what the pool's own object says.
+func (p *Pool) describe() {
+	p.Engine, p.Controllers = "cluster-api "+engine.Version, p.fleet.controllers(p.Object.GroupKind())
+	p.Versions = Versions{Wanted: p.wantedVersion(), Running: []Running{}}
+	p.Rollout = Progress{How: p.how(), Desired: p.Object.Get("spec", "replicas").Count()}
+	p.Applied = p.appliedFrom()
+	p.Why, p.WaitingFor, p.BlockedBy, p.History = []Cause{}, []string{}, []Block{}, []Revision{}
+}
+
+// compareMachines finds the outdated machines, and what their replacement waits for.
+func (p *Pool) compareMachines() {
 	switch {
 	case p.Object.GroupKind() == MachineDeploymentKind:
 		p.readDeployment()
@@ -50,11 +58,14 @@ func (p *Pool) read() {
 	p.readTopology()
 	p.waits()
 	p.waitsForTopology()
+}
+
+func (p *Pool) assess() {
 	p.health = health.Assess(p.healthInput())
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
 	}
-	if p.owner == nil && p.Cluster != "" && !p.said("Paused") && !p.fleet.Complete(ClusterKind, p.Namespace) {
+	if p.owner == nil && p.Cluster != "" && conditions.Of(p.Object).Get("Paused").Type == "" && !p.fleet.Complete(ClusterKind, p.Namespace) {
 		p.lack("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether it is paused or being deleted",
 			"add the Cluster to the input: kubectl get clusters -n "+p.Namespace+" -o yaml")
 	}
@@ -71,12 +82,6 @@ func (p *Pool) how() string {
 		}
 	}
 	return rollout.Replace
-}
-
-// said reports whether a condition of the pool is there.
-func (p *Pool) said(condition string) bool {
-	_, ok := conditionsOf(p.Object).Get(condition)
-	return ok
 }
 
 // Deleting reports whether the pool or its Cluster is being deleted.
@@ -96,7 +101,7 @@ func (p *Pool) paused() (by place, ok bool) {
 			return place{o, v}, true
 		}
 	}
-	if c, _ := conditionsOf(p.Object).Get("Paused"); p.owner == nil && c.True() {
+	if c := conditions.Of(p.Object).Get("Paused"); p.owner == nil && c.True() {
 		return place{p.Object, c.Value}, true
 	}
 	return place{}, false

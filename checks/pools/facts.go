@@ -5,8 +5,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
@@ -90,12 +88,8 @@ func availableOf(owner *checks.Object, machines []*checks.Object, n int) *int {
 	}
 	count := 0
 	for _, m := range machines {
-		list := conditionsOf(m)
-		c, ok := list.Get("Available")
-		if !ok {
-			c, ok = list.Get("NodeHealthy")
-		}
-		if !ok {
+		c := conditions.Of(m).Get("Available", "NodeHealthy")
+		if c.Type == "" {
 			return nil
 		}
 		if c.True() {
@@ -119,11 +113,6 @@ func (p *Pool) referenced(ref checks.Value) *checks.Object {
 	return o
 }
 
-// conditionsOf an object, those of the newer kind first.
-func conditionsOf(o *checks.Object) nodepool.Conditions {
-	return lists.Map(conditions.Of(o), func(c health.Condition) nodepool.Condition { return nodepool.Condition(c) })
-}
-
 // current reports whether the controller has seen the object as it is.
 func current(o *checks.Object) bool {
 	seen, ok := o.Get("status", "observedGeneration").Int()
@@ -136,7 +125,7 @@ func dying(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp"
 // updating reports whether a Machine is being updated in place, by an extension of
 // Cluster API.
 func updating(m *checks.Object) bool {
-	c, _ := conditionsOf(m).Get("UpToDate")
+	c := conditions.Of(m).Get("UpToDate")
 	return c.False() && c.Reason == "Updating" && !dying(m)
 }
 

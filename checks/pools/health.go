@@ -23,7 +23,7 @@ func (p *Pool) Health() *health.Report {
 func (p *Pool) healthInput() health.Input {
 	_, paused := p.paused()
 	in := health.Input{
-		Now: p.now, Clock: p.fleet.Clock, Snapshot: p.fleet.Snapshot, Relations: &p.fleet.relations,
+		Now: p.now, Clock: p.fleet.Clock, Snapshot: p.fleet.Snapshot, Relations: &p.fleet.relations, InputOf: p.fleet.healthInput,
 		Pool: p.Object, Workload: p.Object, Cluster: p.owner, Parent: p.owner, Infrastructure: p.infrastructurePool(),
 		Machines: p.machines, Current: p.current(), AllMachines: p.seen && len(p.machines) > 0,
 		Manager: p.manager(), Work: p.work(), Paused: paused, Converged: p.managed != "" && !p.behind,
@@ -49,6 +49,14 @@ func (p *Pool) healthInput() health.Input {
 		}
 	}
 	return in
+}
+
+// healthInput reads a pool anew, because its own Explain may run at the same time, or never.
+func (f *fleet) healthInput(o *checks.Object) health.Input {
+	p := f.pool(o)
+	p.describe()
+	p.compareMachines()
+	return p.healthInput()
 }
 
 // onlyInCluster reports whether the Cluster asks for a version that has not reached the pool.

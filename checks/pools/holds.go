@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -13,7 +14,7 @@ import (
 func (p *Pool) holds() []health.Hold {
 	var out []health.Hold
 	if by, paused := p.paused(); paused {
-		c, _ := conditionsOf(p.Object).Get("Paused")
+		c := conditions.Of(p.Object).Get("Paused")
 		pause := health.Condition{Reason: "Paused", Message: "it is paused (" + by.value.Path() + ")"}
 		if c.True() {
 			pause.Changed = c.Changed

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -54,7 +55,7 @@ func (p *Pool) compareOther(m *checks.Object) (differ []engine.Difference, compl
 // reportedUpToDate reports whether the controller has seen the current spec and found a
 // Machine up to date.
 func (p *Pool) reportedUpToDate(m *checks.Object) bool {
-	if c, ok := conditionsOf(m).Get("UpToDate"); ok {
+	if c := conditions.Of(m).Get("UpToDate"); c.Type != "" {
 		return current(p.Object) && c.True()
 	}
 	return current(p.Object) && deref(counter(p.Object, "upToDateReplicas")) == len(p.machines)

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // Past is what is left of the rollouts of a pool. Cluster API keeps no history: it
@@ -192,11 +193,11 @@ func causes(owner *checks.Object, last, g generation) []Cause {
 
 // end tells whether the newest rollout goes on, as the controller's condition has it.
 func (e *Event) end(owner *checks.Object) {
-	c, ok := conditionsOf(owner).Get("RollingOut")
+	c := conditions.Of(owner).Get("RollingOut")
 	switch {
-	case ok && c.True():
+	case c.True():
 		e.Running = true
-	case ok && c.False() && e.At != "" && c.Changed.After(parseTime(e.At)):
+	case c.False() && e.At != "" && c.Changed.After(parseTime(e.At)):
 		e.Until = stamp(c.Changed)
 	}
 }

@@ -82,7 +82,7 @@ func (p *Pool) replacedTwice() bool {
 
 // rolloutBegan is when the controller first found outdated machines, zero if not recorded.
 func (p *Pool) rolloutBegan() time.Time {
-	for _, c := range conditionsOf(p.Object) {
+	for _, c := range conditions.Of(p.Object) {
 		if c.Type == "RollingOut" && c.True() || c.Type == "MachinesSpecUpToDate" && c.False() {
 			return c.Changed
 		}

@@ -3,6 +3,7 @@ package pools
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // infrastructurePool is the provider's object behind a MachinePool, nil for other pools
@@ -24,7 +25,7 @@ func (p *Pool) readModel() {
 	ref, infra := p.infrastructureRef(), p.infrastructurePool()
 	stale, outdated := howMany(p.machines, p.oldModel), false
 	if infra != nil {
-		c, _ := conditionsOf(infra).Get("ScaleSetModelUpdated")
+		c := conditions.Of(infra).Get("ScaleSetModelUpdated")
 		stale, outdated = max(stale, oldInstances(infra)), c.False()
 	} else if ref.Get("kind").Text() == "AzureMachinePool" {
 		p.lack("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",

@@ -32,10 +32,9 @@ func (p *Pool) topologyCondition() (health.Condition, topologyStatus) {
 	if !p.inTopology() {
 		return health.Condition{}, topologyWorks
 	}
-	found, ok := conditionsOf(p.owner).Get("TopologyReconciled")
-	c := health.Condition(found)
+	c := conditions.Of(p.owner).Get("TopologyReconciled")
 	switch {
-	case !ok || c.True():
+	case c.Type == "", c.True():
 		return c, topologyWorks
 	case strings.HasSuffix(c.Reason, "Failed"):
 		return c, topologyFails

@@ -50,17 +50,15 @@ func payloadFaults(p *nodepool.Pool) []health.Fault {
 		out = append(out, health.Fault{Step: health.ServePayload, Object: p.Object, Condition: c, Remedy: remedy, Limit: limit})
 	}
 	if fault, _ := ungeneratedPayload(p); fault != nil {
-		c := health.Condition{Reason: "PayloadNotGenerated", Message: fault.message()}
-		if own, _ := p.Conditions.Get(nodepool.ValidPayload); own.False() {
-			c = health.Condition(own)
+		c := conditions.Of(p.Object).Get(nodepool.ValidPayload)
+		if !c.Open() {
+			c = health.Condition{Reason: "PayloadNotGenerated", Message: fault.message(), Changed: c.Changed}
 		}
+		limit := health.Startup // the ignition server needs a moment for every new payload
 		if fault.reason == "InvalidConfig" {
-			add(c, payloadNotGenerated.Fix, 0)
-		} else {
-			own, _ := p.Conditions.Get(nodepool.ValidPayload)
-			c.Changed = own.Changed
-			add(c, payloadNotGenerated.Fix, health.Startup) // the ignition server needs a moment for every new payload
+			limit = 0
 		}
+		add(c, payloadNotGenerated.Fix, limit)
 	}
 	for _, r := range missingUserData(p) {
 		add(health.Condition{Reason: "SecretMissing", Message: r.message(p)}, userDataMissing.Fix, 0)

@@ -33,9 +33,11 @@ func Read(text string) (*checks.Snapshot, error) {
 		}
 		for _, item := range o.Get("items").Items() {
 			one := checks.NewObject(item.Node(), checks.Origin{File: "pool.yaml"})
-			one.APIVersion, one.Kind = o.APIVersion, strings.TrimSuffix(o.Kind, "List")
+			if o.Kind != "List" {
+				one.APIVersion, one.Kind = o.APIVersion, strings.TrimSuffix(o.Kind, "List")
+				b.MarkComplete(one.GroupKind(), one.Namespace)
+			}
 			b.Add(one)
-			b.MarkComplete(one.GroupKind(), one.Namespace)
 		}
 	}
 }

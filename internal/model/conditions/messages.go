@@ -100,6 +100,21 @@ func (c Condition) hasReason(reasons ...string) bool {
 	return slices.ContainsFunc(strings.Split(own, ","), func(reason string) bool { return slices.Contains(reasons, reason) })
 }
 
+// OutdatedField is the field of a KubeadmControlPlane for which a Machine's UpToDate is False.
+func (c Condition) OutdatedField() string {
+	switch {
+	case strings.Contains(c.Message, "KubeadmConfig is not up-to-date"):
+		return "spec.kubeadmConfigSpec"
+	case strings.Contains(c.Message, " spec.rolloutAfter expired"):
+		return "spec.rollout.after"
+	case strings.Contains(c.Message, "Certificates will expire soon"):
+		return "spec.rollout.before"
+	case strings.Contains(c.Message, " is not up-to-date"):
+		return "spec.machineTemplate.spec.infrastructureRef"
+	}
+	return "spec"
+}
+
 // KubeletDiffers reports whether Machines count as outdated because their kubelet has another
 // version than their spec. Cluster API compares the two since v1.14.
 func (c Condition) KubeletDiffers() bool {

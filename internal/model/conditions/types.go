@@ -106,7 +106,7 @@ func (c Condition) Role() Role {
 	switch {
 	case role == Setting && c.Reason == "ValidationFailed":
 		return Validity
-	case !listed && provider.HarmlessCondition(c.Type):
+	case !listed && provider.HarmlessCondition(c.Type, c.Reason):
 		return Setting
 	}
 	return role
@@ -126,8 +126,11 @@ func (c Condition) Open() bool {
 		return false
 	case c.endsIn(activities), c.endsIn(faults):
 		return c.True()
-	case role == Progress, role == Validity, role == ClusterValidity:
+	case role == Progress:
 		return c.False()
+	case role == Validity, role == ClusterValidity:
+		// HyperShift passes on the reason of its ignition server without a status.
+		return c.False() || c.Status == "" && !c.Generic()
 	case role == Unlisted && c.Reason == "AsExpected":
 		return false
 	}

@@ -11,10 +11,8 @@ func (in *Input) advice(p Problem) string {
 		return "the failure is terminal: fix the cause, then check the controller's logs"
 	case p.Remedy != "":
 		return p.Remedy
-	case p.Step == DetachVolumes:
-		return steps[p.Step].advice + "; to limit the wait, set " + in.timeoutField("nodeVolumeDetachTimeout")
-	case p.Step == Drain:
-		return steps[p.Step].advice + "; to limit the wait, set " + in.timeoutField("nodeDrainTimeout")
+	case p.Step == Drain, p.Step == DetachVolumes:
+		return steps[p.Step].advice + "; to limit the wait, set " + in.timeoutField(timeouts[p.Step])
 	case p.Step == CreateInstance && namesQuota(p.chain()[0].Message):
 		return "raise the quota or free up capacity; the provider retries automatically"
 	}

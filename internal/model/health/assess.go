@@ -13,15 +13,17 @@ import (
 // assessor holds what is known while one pool is assessed.
 type assessor struct {
 	Input
-	// nested is true for a pool that another waits for. It does not look at further pools.
-	nested bool
 
 	problems []Problem
 	// underway is true if a step that the pool needs is not done, late or not. The pool's
 	// summaries then say nothing new.
 	underway bool
-	due      time.Time
-	wanted   []checks.Reference
+	// undatedEdit is true if an unobserved edit may be new, or may have waited for a day.
+	undatedEdit bool
+	// stopped is where the operator's reconcile ends, while that may be brief.
+	stopped *Link
+	due     time.Time
+	wanted  []checks.Reference
 
 	// read has the conditions of each object, and readOrder those objects.
 	read      map[*checks.Object]conditions.List
@@ -29,23 +31,18 @@ type assessor struct {
 }
 
 // Assess says whether a pool is all right and, if not, why. It reads nothing but its input.
-func Assess(in Input) *Report { return newAssessor(in).assess() }
-
-func newAssessor(in Input) *assessor {
+func Assess(in Input) *Report {
 	if in.Relations == nil {
 		in.Relations = &Relations{}
 	}
 	in.Holds = slices.Clone(in.Holds)
-	return &assessor{Input: in, read: map[*checks.Object]conditions.List{}}
-}
-
-func (a *assessor) assess() *Report {
+	a := &assessor{Input: in, read: map[*checks.Object]conditions.List{}}
 	a.findProblems()
 	a.sortProblems()
 	r := &Report{problems: a.problems, moves: a.moves()}
 	r.Blockers, r.Latent = a.blockers(r.moves)
 	_, unseen := a.unseenEdit()
-	r.Assessment = Assessment{Health: a.decide(), Counts: a.Counts, Pending: a.pending(), Rolling: a.Work == Rollout, Unseen: unseen}
+	r.Assessment = Assessment{Health: a.decide(), Counts: a.Counts, Pending: a.pending(), Rolling: a.Work == Rollout, Unseen: unseen, Underway: a.stopped}
 	a.explain(r)
 	r.Assessment.Summary = a.summary(r.Assessment.Health)
 	r.Assessment.WaitingFor = a.waitingFor(r.Assessment)
@@ -70,12 +67,14 @@ func (a *assessor) findProblems() {
 		return
 	}
 	a.machinesCome()
+	a.poolBootstraps()
 	a.faults()
 	a.operatorPass()
 	a.ignition()
 	a.ownerSteps()
 	a.remediationLoop()
 	a.stall()
+	a.blameOutdated()
 }
 
 // add records a problem.
@@ -146,6 +145,8 @@ func (a *assessor) decide() Health {
 		return Deleting
 	case len(a.Holds) > 0:
 		return Suspended
+	case a.undatedEdit:
+		return Unknown
 	case pending:
 		return Progressing
 	case slices.ContainsFunc(a.problems, degrades):

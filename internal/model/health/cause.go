@@ -260,6 +260,9 @@ func (a *assessor) workStart() time.Time {
 func (a *assessor) explainUnknown(out *Assessment) {
 	l := Link{Object: a.Pool, Reason: "NoStatus"}
 	switch {
+	case a.undatedEdit:
+		l, _ = a.unseenEdit()
+		out.Advice = []string{"the input does not say when the edit was made: add --show-managed-fields to kubectl get, or check that its controller is running" + a.logsOf(l.Object)}
 	case a.reported():
 		l.Reason, l.Message = "StatusIncomplete", "its status does not say how many machines are available"
 		out.Advice = []string{"add the pool's Machines to the input, or run explain against the cluster"}

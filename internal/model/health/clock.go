@@ -77,19 +77,26 @@ func (a *assessor) lasts(c Condition, limit time.Duration) bool { return a.late(
 
 // stepClock has the times of one step.
 type stepClock struct {
+	// began is when the step before was done.
+	began time.Time
 	// succeeded is when the step began, or a part of it last succeeded.
 	succeeded time.Time
 	// advanced also counts a wait that gave way to another.
 	advanced time.Time
+	// opened is the start of the oldest part that a provider has not done, zero without one.
+	opened time.Time
 	// faulted is the start of the oldest fault that is reported, if hasFault.
 	faulted  time.Time
 	hasFault bool
 }
 
-func startClock(began time.Time) stepClock { return stepClock{succeeded: began, advanced: began} }
+func startClock(began time.Time) stepClock {
+	return stepClock{began: began, succeeded: began, advanced: began}
+}
 
 // observe moves a clock by the conditions of an object that takes part in the step.
 func (a *assessor) observe(k *stepClock, o *checks.Object, list conditions.List) {
+	k.began = latest(k.began, deleted(o))
 	k.succeeded = latest(k.succeeded, created(o), deleted(o), a.watched(o))
 	for _, c := range list {
 		switch {
@@ -97,6 +104,9 @@ func (a *assessor) observe(k *stepClock, o *checks.Object, list conditions.List)
 			k.faulted, k.hasFault = earliest(k.faulted, c.Changed), true
 		case c.Open():
 			k.advanced = latest(k.advanced, c.Changed)
+			if c.Role() == conditions.Unlisted {
+				k.opened = earliest(k.opened, c.Changed)
+			}
 		case c.Role() != conditions.Setting:
 			k.succeeded = latest(k.succeeded, c.Changed)
 		}
@@ -114,19 +124,28 @@ func (a *assessor) observeAll(k *stepClock, o *checks.Object) {
 	}
 }
 
-// stepIsLate judges a clock. The older API version renews a condition's time with its message,
-// so only a success can extend a step for ever.
+// stepIsLate judges a clock. Providers renew the times of conditions as they retry, so neither a
+// new reason nor the success of another part extends a step for ever.
 func (a *assessor) stepIsLate(k stepClock, limit, faultLimit time.Duration) (since time.Time, late bool) {
-	if !k.hasFault {
-		if a.late(k.advanced, limit) {
-			return k.advanced, true
-		}
-		return k.succeeded, a.late(k.succeeded, max(limit, idle))
+	faulted, opened := latest(k.began, k.faulted), latest(k.began, k.opened)
+	switch {
+	case k.hasFault && a.late(faulted, faultLimit):
+		return faulted, true
+	case !k.hasFault && a.late(k.advanced, limit):
+		return k.advanced, true
+	case !k.opened.IsZero() && a.late(opened, max(limit, idle)):
+		return opened, true
+	case k.hasFault:
+		return k.succeeded, a.late(k.succeeded, max(limit, recovery))
 	}
-	if since := latest(k.faulted, k.succeeded); a.late(since, faultLimit) {
-		return since, true
-	}
-	return k.succeeded, a.late(k.succeeded, max(limit, recovery))
+	return k.succeeded, a.late(k.succeeded, max(limit, idle))
+}
+
+// timeout reads a duration of both API versions: nameSeconds in a group of fields, or name.
+func timeout(spec checks.Value, group, name string) time.Duration {
+	seconds, _ := spec.Find(group, name+"Seconds").Int()
+	older, _ := time.ParseDuration(spec.Find(name).Text())
+	return max(time.Duration(seconds)*time.Second, older)
 }
 
 // watched is when the caller last saw an object advance.

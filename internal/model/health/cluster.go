@@ -110,47 +110,17 @@ func (a *assessor) poolAwaits(gate Problem) {
 	a.add(gate)
 }
 
-// assessOther assesses a pool that this one waits for, by its status and its Machines.
+// assessOther assesses a pool that this one waits for, without looking at further pools.
 func (a *assessor) assessOther(o *checks.Object) Assessment {
-	if a.nested || a.hosted() {
+	if a.InputOf == nil {
 		return Assessment{Health: Unknown}
 	}
-	status := o.Find("status")
-	in := Input{
-		Now: a.Now, Clock: a.Clock, Snapshot: a.Snapshot, Relations: a.Relations,
-		Pool: o, Workload: o, Cluster: a.Cluster, Manager: ControlPlane, Work: Scaling, Current: map[*checks.Object]bool{},
-		Counts: Counts{
-			Desired: o.Find("spec", "replicas").Count(), Total: cmp.Or(status.Find("replicas").Count(), new(0)),
-			Available: cmp.Or(status.Find("availableReplicas").Count(), status.Find("readyReplicas").Count(), new(0)),
-		},
-	}
-	a.want(checks.Reference{GroupKind: clusterAPI("Machine"), Namespace: o.Namespace})
-	in.Machines = a.ownedOfKind(o, "Machine")
-	for _, set := range a.ownedOfKind(o, "MachineSet") {
-		machines := a.ownedOfKind(set, "Machine")
-		in.Sets, in.Machines = append(in.Sets, Set{set, machines, len(machines)}), append(in.Machines, machines...)
-	}
-	for _, m := range in.Machines {
-		in.Current[m] = true
-	}
-	in.AllMachines = len(in.Machines) > 0 && len(in.Machines) >= *in.Counts.Total
-	external, _ := status.Find("externalManagedControlPlane").Bool()
-	switch {
-	case o.Kind == "MachineDeployment":
-		in.Manager = MachineSets
-	case len(in.Machines) == 0 && (external || in.Counts.Desired == nil):
-		in.Manager, in.Counts = NoMachines, Counts{}
-	}
-	if runs := status.Find("version").Text(); runs != "" && !strings.HasPrefix(runs, o.Find("spec", "version").Text()) && in.Manager == ControlPlane {
-		in.Work = Rollout
-	}
-	other := newAssessor(in)
-	other.nested = true
-	r := other.assess()
+	in := a.InputOf(o)
+	in.InputOf = nil
+	r := Assess(in)
 	a.due = earliest(a.due, r.Assessment.Due)
-	for _, ref := range r.wanted {
-		a.want(ref)
-	}
+	a.want(checks.Reference{GroupKind: clusterAPI("Machine"), Namespace: o.Namespace})
+	a.wanted = append(a.wanted, r.wanted...)
 	return r.Assessment
 }
 
@@ -187,6 +157,24 @@ func (a *assessor) clusterReady() time.Time {
 	var at time.Time
 	for _, c := range a.of(a.Cluster) {
 		if c.True() && (c.Type == "InfrastructureReady" || c.Type == "ControlPlaneInitialized") {
+			at = latest(at, c.Changed)
+		}
+	}
+	return at
+}
+
+// planeSettled is when the control plane last ended work that workers wait for. Their preflight
+// check leaves no trace once it passes.
+func (a *assessor) planeSettled() time.Time {
+	var at time.Time
+	if a.isPlane() {
+		return at
+	}
+	if c := a.condition(a.Cluster, "ControlPlaneMachinesUpToDate", "ControlPlaneReady"); c.True() {
+		at = c.Changed
+	}
+	for _, c := range a.of(a.plane()) {
+		if c.Role() == conditions.Progress && !c.Open() {
 			at = latest(at, c.Changed)
 		}
 	}

@@ -54,6 +54,9 @@ type Assessment struct {
 	Pending, Rolling bool
 	// Unseen is true while a controller has not observed the latest edit.
 	Unseen bool
+	// Underway is a step that is not done, has time left and shows in no counter, or nil.
+	// The pool may be Healthy meanwhile, although no edit reaches its machines.
+	Underway *Link
 	// Hold is why a Suspended pool waits.
 	Hold HoldKind
 	// Step is the one that a Stuck or Degraded pool has not done.

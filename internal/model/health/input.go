@@ -15,6 +15,8 @@ type Input struct {
 	Snapshot *checks.Snapshot
 	// Relations are those of Snapshot. Without them, Assess makes its own.
 	Relations *Relations
+	// InputOf describes another pool of the Cluster, which this one waits for. It may be nil.
+	InputOf func(*checks.Object) Input
 
 	// Pool is what findings are about.
 	Pool *checks.Object
@@ -162,6 +164,17 @@ func (in *Input) empty() bool {
 		return in.hosted()
 	}
 	return in.Counts.Desired != nil && *in.Counts.Desired == 0
+}
+
+// machineSpec is the part of the pool's spec that its Machines get.
+func (in *Input) machineSpec() checks.Value {
+	spec := in.Pool.Find("spec")
+	for _, path := range [][]string{{"template", "spec"}, {"machineTemplate", "spec"}, {"machineTemplate"}} {
+		if v := spec.Find(path...); v.Exists() {
+			return v
+		}
+	}
+	return spec
 }
 
 func (in *Input) hosted() bool { return in.Pool.Kind == "NodePool" }

@@ -26,12 +26,29 @@ func (a *assessor) machinesCome() {
 			continue
 		}
 		a.machineIsReplaced(m)
-		if !a.terminalFailure(m) && !a.machineArrives(m, gate) {
+		if !a.terminalFailure(m) && !a.machineIsIgnored(m) && !a.machineArrives(m, gate) {
 			a.machineConditions(m)
 		}
 	}
 	if gated && !slices.ContainsFunc(a.problems, func(p Problem) bool { return p.Step == gate.Step }) {
 		a.poolAwaits(gate)
+	}
+}
+
+// poolBootstraps judges the one bootstrap config of a MachinePool, if no condition mirrors it.
+func (a *assessor) poolBootstraps() {
+	field := a.Pool.Get("status", "initialization", "bootstrapDataSecretCreated")
+	if field.Text() != "false" || a.underway || a.empty() || a.condition(a.Pool, "BootstrapConfigReady", "BootstrapReady").Type != "" {
+		return
+	}
+	a.underway = true
+	config := a.owing(a.Pool, BootstrapData)
+	k := startClock(latest(created(a.Pool), a.clusterReady()))
+	a.observeAll(&k, config)
+	p := Problem{Step: BootstrapData, Object: a.Pool, kind: stalled, Condition: Condition{Reason: "NoProgress", Message: "it has no bootstrap data", Value: field}}
+	if p.since, p.late = a.stepIsLate(k, recovery, Startup); p.late {
+		p.behind = a.quoteOwing(config, p.Condition, k.succeeded)
+		a.add(p)
 	}
 }
 
@@ -66,6 +83,26 @@ func (a *assessor) terminalFailure(o *checks.Object) bool {
 	} else {
 		a.add(p)
 	}
+	return true
+}
+
+// machineIsIgnored judges a Machine for which no controller has written a status. A dump may
+// have been stripped of those, so the pool must also count that many as unavailable.
+func (a *assessor) machineIsIgnored(m *checks.Object) bool {
+	if conditions.HasStatus(m) || created(m).IsZero() || !exceeds(a.Counts.Total, a.Counts.Available) {
+		return false
+	}
+	unreported := len(a.Machines) - len(lists.Filter(a.Machines, conditions.HasStatus))
+	if unreported > *a.Counts.Total-*a.Counts.Available {
+		return false
+	}
+	a.underway = a.underway || a.Current[m]
+	silence := a.silence(m)
+	a.addOfMachine(Problem{
+		Step: CreateMachine, Object: m, Remedy: readLogs + a.logsOf(m), kind: stalled,
+		Condition: Condition{Reason: silence.Reason, Message: silence.Message, Value: m.Get("metadata", "creationTimestamp")},
+		since:     created(m), late: a.late(created(m), slowMachine),
+	})
 	return true
 }
 
@@ -135,13 +172,14 @@ func (a *assessor) arrivalClock(m *checks.Object, step Step, c Condition) stepCl
 		k.hasFault = slices.ContainsFunc(own, Condition.Fault)
 		return k
 	}
-	k := startClock(latest(created(m), a.unpaused(m)))
-	k.advanced = a.clusterReady()
+	began := latest(created(m), a.unpaused(m))
 	for _, before := range a.of(m) {
 		if before.True() && slices.Contains([]string{"BootstrapConfigReady", "BootstrapReady", "InfrastructureReady"}, before.Type) {
-			k.succeeded = latest(k.succeeded, before.Changed)
+			began = latest(began, before.Changed)
 		}
 	}
+	k := startClock(began)
+	k.advanced = a.clusterReady()
 	a.observe(&k, m, own)
 	if step != JoinNode {
 		a.observeAll(&k, a.owing(m, step))
@@ -297,11 +335,7 @@ func (a *assessor) othersUnderway(m *checks.Object) bool {
 
 // bareMetal reports whether the pool's instances are physical hosts.
 func (a *assessor) bareMetal() bool {
-	refs := []checks.Value{
-		a.Pool.Find("spec", "template", "spec", "infrastructureRef"),
-		a.Pool.Find("spec", "machineTemplate", "infrastructureRef"),
-		a.Pool.Find("spec", "machineTemplate", "spec", "infrastructureRef"),
-	}
+	refs := []checks.Value{a.machineSpec().Find("infrastructureRef")}
 	if len(a.Machines) > 0 {
 		refs = append(refs, a.Machines[0].Find("spec", "infrastructureRef"))
 	}
@@ -313,9 +347,7 @@ func (a *assessor) bareMetal() bool {
 func (a *assessor) nodeStartupTimeout(m *checks.Object) time.Duration {
 	var longest time.Duration
 	for _, check := range a.healthChecks(m) {
-		seconds, _ := check.Find("spec", "checks", "nodeStartupTimeoutSeconds").Int()
-		older, _ := time.ParseDuration(check.Find("spec", "nodeStartupTimeout").Text())
-		longest = max(longest, time.Duration(seconds)*time.Second, older)
+		longest = max(longest, timeout(check.Find("spec"), "checks", "nodeStartupTimeout"))
 	}
 	return longest
 }

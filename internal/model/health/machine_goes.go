@@ -81,7 +81,7 @@ func (a *assessor) machineGoes(m *checks.Object) {
 		c = Condition{Reason: s.reason, Message: "annotation " + held[0] + " must be removed before the node is drained", Value: m.Get("metadata", "annotations", held[0])}
 	}
 	p := Problem{Step: s.step, Object: m, Condition: c}
-	k, limit := startClock(a.stageStart(m, s)), Startup
+	k, limit := startClock(a.stageStart(m, s)), deletionLimit(m.Find("spec"), s.step)
 	switch s.step {
 	case DeletionHooks:
 		hooks := hooksOf(m, s.hooks)
@@ -103,6 +103,17 @@ func (a *assessor) machineGoes(m *checks.Object) {
 	if p.since, p.late = a.stepIsLate(k, limit, grace); p.late || k.hasFault {
 		a.add(p)
 	}
+}
+
+// timeouts name the fields of a Machine that end a step of its deletion.
+var timeouts = map[Step]string{Drain: "nodeDrainTimeout", DetachVolumes: "nodeVolumeDetachTimeout", DeleteNode: "nodeDeletionTimeout"}
+
+// deletionLimit leaves a step the time that its owner has given it. Cluster API then goes on by itself.
+func deletionLimit(machineSpec checks.Value, step Step) time.Duration {
+	if name, ends := timeouts[step]; ends {
+		return max(Startup, timeout(machineSpec, "deletion", name)+grace)
+	}
+	return Startup
 }
 
 // instanceGoes follows a deletion to the provider's objects.

@@ -37,6 +37,8 @@ func (a *assessor) passStopsAt(c Condition) {
 	}
 	if p.late = a.late(p.since, limit); p.late {
 		a.add(p)
+	} else {
+		a.stopped = new(linkOf(a.Pool, c))
 	}
 }
 

@@ -50,11 +50,10 @@ func (a *assessor) ownerBlocks(p Problem) bool {
 	case c.Type == "RollingOut" && c.Reason == "WaitingForRolloutDecision" && a.lasts(c, Startup):
 		p.Step, p.effect, p.late = UpdateMachines, provesWork, true
 	case c.DeletionOverdue() && len(a.Machines) == 0:
-		// Cluster API says this once a Machine has been deleting for 15 minutes.
-		p.Step, p.kind, p.late = Drain, unhealthy, a.Clock.StuckAfter <= 15*time.Minute || a.lasts(c, grace)
-		if !p.late || a.bareMetal() && !a.lasts(c, slowMachine) {
+		if !a.deletionIsLate(c) {
 			return false
 		}
+		p.Step, p.kind, p.late = Drain, unhealthy, true
 	case !c.ScalingBlocked(), c.Type == "MachineSetReady" && len(a.Sets) > 0:
 		return false
 	case c.AwaitsMembers():
@@ -74,6 +73,16 @@ func (a *assessor) ownerBlocks(p Problem) bool {
 	a.underway = true
 	a.add(p)
 	return true
+}
+
+// deletionIsLate judges the condition in which an owner says that a Machine has been deleting
+// for 15 minutes. It does not say for how much longer.
+func (a *assessor) deletionIsLate(c Condition) bool {
+	limit := deletionLimit(a.machineSpec(), Drain)
+	if a.bareMetal() {
+		limit = max(limit, slowMachine)
+	}
+	return a.Clock.Limit(limit) <= 15*time.Minute || a.lasts(c, limit)
 }
 
 // awaitMembers judges a control plane that does one thing after the other. Its condition stays

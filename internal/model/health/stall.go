@@ -31,11 +31,7 @@ func (a *assessor) stall() {
 		p.since = latest(p.since, a.activity(set.Object))
 	}
 	if unseen, ok := a.unseenEdit(); ok {
-		// Without the time of the edit, it may have been made a moment ago.
-		if p.since = latest(p.since, unseen.since); !unseen.since.IsZero() && a.late(p.since, idle) {
-			p.Step, p.Object, p.Condition = ObserveEdit, unseen.Object, Condition{Reason: unseen.Reason, Message: unseen.Message, Value: unseen.Object.Get("status")}
-			a.add(p)
-		}
+		a.editWaits(unseen, p.since)
 		return
 	}
 	if a.underway {
@@ -56,6 +52,47 @@ func (a *assessor) stall() {
 		p.behind = a.wrongKubelet()
 	}
 	a.add(p)
+}
+
+// editWaits judges an edit that a controller has not observed. Without its time, it may have been
+// made a moment ago or at the pool's last activity, so only a controller that is down makes it late.
+func (a *assessor) editWaits(unseen Link, lastActivity time.Time) {
+	p := Problem{Step: ObserveEdit, Object: unseen.Object, kind: stalled, since: latest(lastActivity, unseen.since)}
+	p.Condition = Condition{Reason: unseen.Reason, Message: unseen.Message, Value: unseen.Object.Get("status")}
+	if !unseen.since.IsZero() {
+		p.late = a.late(p.since, idle)
+	} else if down, ok := a.controllerDown(unseen.Object); ok {
+		p.since, p.late = down.since, true
+	} else {
+		a.undatedEdit = !lastActivity.IsZero() && a.late(lastActivity, longRollout)
+	}
+	if p.late {
+		a.add(p)
+	}
+}
+
+// blameOutdated lets outdated machines that are down count after all, once the rollout that
+// should replace them stands and only the pool's summaries say why.
+func (a *assessor) blameOutdated() {
+	sumsUp := func(p Problem) bool {
+		role := p.Condition.Role()
+		return a.isOwner(p.Object) && (p.Step == CountMachines || role == conditions.Summary || role == conditions.MachineSummary)
+	}
+	down := func(p Problem) bool {
+		return isMachine(p.Object) && p.late && p.effect == besideWork && p.Step <= JoinNode
+	}
+	stops := lists.Filter(a.problems, a.stops)
+	if len(stops) == 0 || len(lists.Filter(stops, sumsUp)) < len(stops) || !slices.ContainsFunc(a.problems, down) {
+		return
+	}
+	for i, p := range a.problems {
+		switch {
+		case down(p):
+			a.problems[i].effect = holdsWork
+		case sumsUp(p):
+			a.problems[i].Step = CountMachines // whichever step it mirrors
+		}
+	}
 }
 
 // firstOpened is the time of the oldest open condition of the pool's owners.
@@ -218,9 +255,9 @@ func (a *assessor) waitingSince(noneJoined bool) time.Time {
 }
 
 // resumed is when something last changed that explains a late machine: an edit, the end of
-// a pause or of a failed check, a new MachineSet, or the start of the cluster.
+// a pause or of a failed check, a new MachineSet, or a step of the cluster or its control plane.
 func (a *assessor) resumed() time.Time {
-	at := a.clusterReady()
+	at := latest(a.clusterReady(), a.planeSettled())
 	for _, o := range a.owners() {
 		at = latest(at, created(o), edited(o))
 		for _, c := range a.of(o) {

@@ -123,6 +123,79 @@ func stoppedOperator(n int, text string) []fields {
 	return []fields{nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(n, text), cond(n, "UpdatingConfig True"))}
 }
 
+func withSpec(objects []fields, i int, more fields) []fields {
+	maps.Copy(objects[i]["spec"].(fields), more)
+	return objects
+}
+
+// The places of objects in a world.
+const (
+	theCluster = iota
+	thePool
+	theSet
+	theMachine
+)
+
+// topology is a Cluster at rest that asks for a version, and has a condition TopologyReconciled.
+func topology(n int, version, reason string) []fields {
+	w := running()
+	w.cluster = []fields{cond(n, "TopologyReconciled False "+reason)}
+	objects := withSpec(w.objects(), theCluster, fields{"topology": fields{"version": version, "workers": fields{"machineDeployments": []fields{{"name": "workers"}}}}})
+	objects[thePool]["metadata"].(fields)["labels"] = fields{"topology.cluster.x-k8s.io/owned": "", "topology.cluster.x-k8s.io/deployment-name": "workers"}
+	template := fields{"template": fields{"spec": fields{"clusterName": "demo", "version": "v1.33.1"}}}
+	return append(withSpec(withSpec(objects, thePool, template), theSet, template), plane("v1.34.1"))
+}
+
+func plane(version string, conditions ...fields) fields {
+	o := object("KubeadmControlPlane", "plane", month, nil, fields{"version": version, "replicas": 1},
+		fields{"version": version, "replicas": 1, "upToDateReplicas": 1, "readyReplicas": 1, "availableReplicas": 1, "conditions": conditions})
+	o["apiVersion"] = "controlplane.cluster.x-k8s.io/v1beta2"
+	return o
+}
+
+// machinePool has one instance, unless its status says that it has never been provisioned.
+func machinePool(age int, provisioned bool, own, infra []fields) []fields {
+	spec := fields{"clusterName": "demo", "version": "v1.33.1", "infrastructureRef": ref("infrastructure", "ExampleMachinePool", "workers")}
+	spec["bootstrap"] = fields{"configRef": ref("bootstrap", "ExampleConfig", "workers")}
+	status := fields{"initialization": fields{"infrastructureProvisioned": provisioned}, "conditions": append(own, cond(age, "Ready True"))}
+	if provisioned {
+		status["replicas"], status["availableReplicas"] = 1, 1
+	}
+	return []fields{
+		object("MachinePool", "workers", age, nil, fields{"clusterName": "demo", "replicas": 1, "template": fields{"spec": spec}}, status),
+		provided("infrastructure", "ExampleMachinePool", "workers", age, infra),
+	}
+}
+
+// unseenEdit is a pool at rest whose controller has not observed an edit. It has no date if n is 0.
+func unseenEdit(n int) []fields {
+	objects := running().objects()
+	metadata := objects[thePool]["metadata"].(fields)
+	metadata["generation"] = 2
+	if n > 0 {
+		metadata["managedFields"] = []fields{{"time": ago(n), "fieldsV1": fields{"f:spec": fields{}}}}
+	}
+	return objects
+}
+
+// silentOperator has created no machines for a NodePool, and no condition says why.
+func silentOperator(n int) fields {
+	o := nodePool("aaaaaaaa", fields{"replicas": 2}, 0, cond(n, "AllMachinesReady False NotFound"))
+	delete(o["status"].(fields), "version")
+	return o
+}
+
+func reconcileError(n int) fields {
+	return fields{
+		"apiVersion": "v1", "kind": "Event", "metadata": fields{"name": "e", "namespace": "clusters"}, "type": "Warning", "reason": "ReconcileError",
+		"involvedObject": fields{"kind": "NodePool", "name": "workers"}, "firstTimestamp": ago(n), "lastTimestamp": ago(0),
+	}
+}
+
+func payloadCondition(n int, text string) []fields {
+	return []fields{nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(n, "ValidGeneratedPayload "+text))}
+}
+
 func TestEachStepAndItsLimit(t *testing.T) {
 	const stuck, degraded = health.Stuck, health.Degraded
 	for name, test := range map[string]struct {
@@ -142,9 +215,11 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			return newCluster(n, "ControlPlaneInitialized").objects()
 		}},
 		"control plane has a late step": {10, stuck, health.InitializeControlPlane, "Machine/first", func(n int) []fields {
-			first := object("Machine", "first", n, fields{"ownerReferences": []fields{{"kind": "KubeadmControlPlane", "name": "plane"}}}, fields{},
+			first := object("Machine", "first", n, fields{"ownerReferences": []fields{{"kind": "KubeadmControlPlane", "name": "plane"}}}, fields{"version": "v1.33.1"},
 				fields{"conditions": []fields{cond(n, "InfrastructureReady False Odd")}})
-			return newCluster(n+5, "ControlPlaneInitialized", provided("controlplane", "KubeadmControlPlane", "plane", n, []fields{}), first).objects()
+			starting := plane("v1.33.1")
+			starting["status"] = fields{"replicas": 1, "availableReplicas": 0}
+			return newCluster(n+5, "ControlPlaneInitialized", starting, first).objects()
 		}},
 		"preflight check": {2, stuck, health.CreateMachine, "MachineSet/set", func(n int) []fields {
 			w := running()
@@ -166,6 +241,22 @@ func TestEachStepAndItsLimit(t *testing.T) {
 		}},
 		"instance fails anew at each retry": {30, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
 			return lacksInstance(n, severe(cond(0, "Ready False Odd"))).objects()
+		}},
+		"instance fails while another part succeeds": {2, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+			return lacksInstance(n+5, severe(cond(n, "Booted False Odd")), cond(0, "Credentials True")).objects()
+		}},
+		"instance waits while another part keeps succeeding": {120, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+			return lacksInstance(n+5, cond(n, "Booted False Odd"), cond(0, "Credentials True")).objects()
+		}},
+		"instance has harmless conditions": {10, stuck, health.CreateInstance, "ExampleMachine/m", func(n int) []fields {
+			disk := provided("infrastructure", "Disk", "d", n, []fields{cond(n, "Running False Completed Import Complete"), cond(n, "Healthy Unknown Unknown")})
+			disk["metadata"].(fields)["ownerReferences"] = []fields{{"kind": "ExampleMachine", "name": "m"}}
+			return append(lacksInstance(n).objects(), disk)
+		}},
+		"Machine without a status": {60, stuck, health.CreateMachine, "Machine/m", func(n int) []fields {
+			objects := world{age: n}.objects()
+			delete(objects[theMachine], "status")
+			return objects
 		}},
 		"bare metal": {60, stuck, health.CreateInstance, "Metal3Machine/m", func(n int) []fields {
 			w := lacksInstance(n)
@@ -201,6 +292,17 @@ func TestEachStepAndItsLimit(t *testing.T) {
 		"refused eviction":   {2, stuck, health.Drain, "Machine/m", func(n int) []fields { return leaving(n, "DrainingNode cannot evict pod as it would").objects() }},
 		"volumes":            {10, stuck, health.DetachVolumes, "Machine/m", func(n int) []fields { return leaving(n, "WaitingForVolumeDetach").objects() }},
 		"deletion of a Node": {10, stuck, health.DeleteNode, "Machine/m", func(n int) []fields { return leaving(n, "DeletingNode").objects() }},
+		"drain with a timeout": {32, stuck, health.Drain, "Machine/m", func(n int) []fields {
+			return withSpec(leaving(n, "DrainingNode").objects(), theMachine, fields{"deletion": fields{"nodeDrainTimeoutSeconds": 1800}})
+		}},
+		"volumes with a timeout of the older API": {22, stuck, health.DetachVolumes, "Machine/m", func(n int) []fields {
+			return withSpec(leaving(n, "WaitingForVolumeDetach").objects(), theMachine, fields{"nodeVolumeDetachTimeout": "20m"})
+		}},
+		"deletion of a bare metal instance": {60, stuck, health.DeleteInstance, "Machine/m", func(n int) []fields {
+			w := leaving(n, "WaitingForInfrastructureDeletion")
+			w.infraKind = "Metal3Machine"
+			return w.objects()
+		}},
 		"deletion of an instance": {10, stuck, health.DeleteInstance, "ExampleMachine/m", func(n int) []fields {
 			objects := leaving(n+20, "WaitingForInfrastructureDeletion").objects()
 			objects[5]["metadata"].(fields)["deletionTimestamp"] = ago(n)
@@ -212,6 +314,57 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			w := running()
 			w.pool = []fields{cond(n, "RollingOut True")}
 			return w.objects()
+		}},
+		"outdated machines are down in a rollout that stands": {60, stuck, health.JoinNode, "Machine/m0", func(n int) []fields {
+			dead := machine{age: month, old: true, conditions: []fields{cond(day, "NodeHealthy False")}}
+			return scene{rolling: n, machines: []machine{dead, dead, {age: n}}, deployment: []fields{cond(day, "MachinesReady False NotReady * NodeHealthy: down")}}.objects()
+		}},
+		"edit is not observed": {120, stuck, health.ObserveEdit, "MachineDeployment/workers", unseenEdit},
+		"edit without a date is not observed by a controller that is down": {10, stuck, health.ObserveEdit, "Deployment/capi-controller-manager", func(n int) []fields {
+			controller := object("Deployment", "capi-controller-manager", month, fields{"namespace": "capi-system"}, fields{}, fields{"conditions": []fields{cond(n, "Available False")}})
+			controller["apiVersion"] = "apps/v1"
+			return append(unseenEdit(0), controller)
+		}},
+		"in-place update fails": {2, stuck, health.UpdateMachines, "Machine/m", func(n int) []fields { return running(cond(n, "Updating True InPlaceUpdateFailed")).objects() }},
+		"control plane's health": {10, degraded, health.PoolConditions, "MachineDeployment/workers", func(n int) []fields {
+			w := running()
+			w.pool = []fields{cond(n, "EtcdClusterHealthy False")}
+			return w.objects()
+		}},
+
+		"topology fails at rest":    {10, degraded, health.ApplyClass, "Cluster/demo", func(n int) []fields { return topology(n, "v1.33.1", "ReconcileFailed") }},
+		"topology holds an upgrade": {2, stuck, health.ApplyClass, "Cluster/demo", func(n int) []fields { return topology(n, "v1.34.1", "ReconcileFailed") }},
+		"lifecycle hook":            {10, stuck, health.LifecycleHooks, "Cluster/demo", func(n int) []fields { return topology(n, "v1.34.1", "LifecycleHookBlocking") }},
+
+		"MachinePool fails": {10, stuck, health.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
+			return machinePool(month, true, nil, []fields{severe(cond(n, "Group False Odd"))})
+		}},
+		"MachinePool is never provisioned": {30, stuck, health.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
+			return machinePool(n, false, []fields{cond(n, "InfrastructureReady False NotReady")}, nil)
+		}},
+		"MachinePool does not mirror its bootstrap config": {30, stuck, health.BootstrapData, "ExampleConfig/workers", func(n int) []fields {
+			objects := machinePool(n, false, nil, []fields{cond(n, "Ready False Odd it failed")})
+			objects[0]["status"].(fields)["initialization"].(fields)["bootstrapDataSecretCreated"] = false
+			return append(objects, provided("bootstrap", "ExampleConfig", "workers", n, nil))
+		}},
+		"MachinePool waits for its cluster": {30, stuck, health.ClusterInfrastructure, "ExampleCluster/demo", func(n int) []fields {
+			cluster := newCluster(n, "InfrastructureReady").objects()[theCluster]
+			return append(machinePool(n, false, []fields{cond(n, "BootstrapReady False Odd")}, nil), cluster, provided("infrastructure", "ExampleCluster", "demo", n, nil))
+		}},
+
+		"operator ends its pass silently": {30, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields { return []fields{silentOperator(n)} }},
+		"operator repeats a ReconcileError": {10, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields {
+			return []fields{silentOperator(n + 5), reconcileError(n)}
+		}},
+		"payload is invalid":                          {2, degraded, health.ServePayload, "NodePool/workers", func(n int) []fields { return payloadCondition(n, "False InvalidConfig") }},
+		"payload is invalid without a status":         {2, degraded, health.ServePayload, "NodePool/workers", func(n int) []fields { return payloadCondition(n, " InvalidConfig") }},
+		"payload of an unknown hash is not generated": {30, degraded, health.ServePayload, "NodePool/workers", func(n int) []fields { return payloadCondition(n, "False CloudConfigPending") }},
+		"payload is not generated": {10, degraded, health.ServePayload, "NodePool/workers", func(n int) []fields {
+			pool := nodePool("bbbbbbbb", fields{"replicas": 2}, 2, cond(n, "ValidGeneratedPayload False CloudConfigPending"), cond(month, "ConfigUpdatePending False AsExpected"))
+			return append(scene{machines: []machine{healthy, healthy}}.objects(), pool)
+		}},
+		"invalid setting": {10, degraded, health.PoolConditions, "NodePool/workers", func(n int) []fields {
+			return []fields{nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(n, "ValidPlatformConfig False Odd"))}
 		}},
 		"operator stops": {2, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields { return stoppedOperator(n, "ValidReleaseImage False ValidationFailed") }},
 		"operator waits for its cluster": {30, stuck, health.OperatorPass, "NodePool/workers", func(n int) []fields {
@@ -238,6 +391,39 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			assert.NotContains(t, alarms, patient.Health)
 		})
 	}
+}
+
+// These look like a late step, and are none.
+func TestWhatIsNotLate(t *testing.T) {
+	firstMachine := func(more ...fields) []fields {
+		old, booting := machine{age: month, old: true}, machine{age: 1, noNode: true, conditions: []fields{cond(1, "NodeHealthy Unknown")}}
+		return append(scene{rolling: 65, machines: []machine{old, old, booting}}.objects(), more...)
+	}
+	stripped := scene{machines: []machine{healthy, {age: month, noNode: true}}, deployment: []fields{cond(1, "Available False")}}.objects()
+	delete(stripped[0], "status")
+	delete(stripped[1], "status")
+	upToDate := world{cluster: []fields{cond(2, "ControlPlaneMachinesUpToDate True")}}
+	for name, test := range map[string]struct {
+		objects []fields
+		want    health.Health
+	}{
+		"workers waited for nothing":             {firstMachine(world{}.objects()[theCluster], plane("v1.34.1", cond(day, "RollingOut False"))), health.Stuck},
+		"workers waited for the control plane":   {firstMachine(world{}.objects()[theCluster], plane("v1.34.1", cond(2, "RollingOut False"))), health.Progressing},
+		"only the Cluster shows that they did":   {firstMachine(upToDate.objects()[theCluster]), health.Progressing},
+		"a fault is older than its step":         {lacksInstance(1, severe(cond(20, "Booted False Odd"))).objects(), health.Progressing},
+		"an edit may be a moment or a month old": {unseenEdit(0), health.Unknown},
+		"a dump has no status of any Machine":    {stripped, health.Progressing},
+	} {
+		a, _ := assess(t, health.Clock{}, test.objects...)
+		assert.Equal(t, test.want, a.Health, "%s: %v", name, a.Chain)
+	}
+}
+
+func TestBriefStopOfTheOperatorIsUnderway(t *testing.T) {
+	a, _ := assess(t, health.Clock{}, nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(1, "ValidReleaseImage False ValidationFailed")))
+	assert.Equal(t, health.Healthy, a.Health)
+	require.NotNil(t, a.Underway)
+	assert.Equal(t, "ValidReleaseImage", a.Underway.Type)
 }
 
 func TestTerminalFailureCountsAtOnce(t *testing.T) {

@@ -119,10 +119,6 @@ func (a *assessor) subtree(o *checks.Object) []*checks.Object {
 	return out
 }
 
-func (a *assessor) ownedOfKind(o *checks.Object, kind string) []*checks.Object {
-	return lists.Filter(a.relations().owned[keyOf(o)], func(owned *checks.Object) bool { return owned.GroupKind() == clusterAPI(kind) })
-}
-
 // healthChecks are the MachineHealthChecks that select a Machine.
 func (a *assessor) healthChecks(m *checks.Object) []*checks.Object {
 	a.want(checks.Reference{GroupKind: clusterAPI("MachineHealthCheck"), Namespace: m.Namespace})

@@ -3,8 +3,10 @@ package health_test
 import (
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,36 +26,95 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-// dump is the input of an explain case.
+// dump is the input of a run of explain.
 type dump struct {
 	name, text string
-	now        time.Time
+	parameters nodepool.Parameters
 }
 
+type caseRun struct {
+	Args  []string
+	Stdin string
+	// Exit is a code, or a list of them.
+	Exit json.RawMessage
+}
+
+// values are those of a flag.
+func (r caseRun) values(flag string) []string {
+	var out []string
+	for i, arg := range r.Args {
+		if arg == flag {
+			out = append(out, r.Args[i+1])
+		}
+	}
+	return out
+}
+
+// explainCases are the inputs of all runs of explain that read files and are not refused.
 func explainCases(t *testing.T) []dump {
 	t.Helper()
 	paths, err := filepath.Glob("../../../testdata/cases/*/*/case.json")
 	require.NoError(t, err)
 	var out []dump
 	for _, path := range paths {
-		var c struct{ Runs []struct{ Args []string } }
+		var c struct{ Runs []caseRun }
 		text, err := os.ReadFile(path)
 		require.NoError(t, err)
-		require.NoError(t, json.Unmarshal(text, &c))
-		args := c.Runs[0].Args
-		file, at := slices.Index(args, "-f"), slices.Index(args, "--now")
-		if !slices.Contains(args, "explain") || file < 0 || at < 0 {
-			continue
-		}
-		// Folders, archives and inputs that are broken on purpose have no names to change.
-		input, errFile := os.ReadFile(filepath.Join(filepath.Dir(path), args[file+1]))
-		_, errYAML := manifests.Read(string(input))
-		if when, errTime := time.Parse(time.RFC3339, args[at+1]); errFile == nil && errYAML == nil && errTime == nil {
-			out = append(out, dump{filepath.Base(filepath.Dir(path)), string(input), when})
+		require.NoError(t, json.Unmarshal(text, &c), path)
+		for _, run := range c.Runs {
+			if !slices.Contains(run.Args, "explain") || len(run.values("-f")) == 0 || string(run.Exit) == "2" {
+				continue
+			}
+			d := readDump(t, filepath.Dir(path), run)
+			if !slices.ContainsFunc(out, func(other dump) bool { return reflect.DeepEqual(d, other) }) {
+				out = append(out, d)
+			}
 		}
 	}
-	require.Greater(t, len(out), 200)
+	require.Greater(t, len(out), 300)
 	return out
+}
+
+func readDump(t *testing.T, dir string, run caseRun) dump {
+	t.Helper()
+	d := dump{name: filepath.Base(dir), parameters: nodepool.Parameters{Now: now}}
+	var err error
+	for _, text := range run.values("--now") {
+		d.parameters.Now, err = time.Parse(time.RFC3339, text)
+		require.NoError(t, err, dir)
+	}
+	for _, text := range run.values("--assume") {
+		assumed, err := nodepool.ParseAssumption(text)
+		require.NoError(t, err, dir)
+		d.parameters.Assume = append(d.parameters.Assume, assumed)
+	}
+	for _, pattern := range run.values("-f") {
+		if pattern == "-" {
+			pattern = run.Stdin
+		}
+		roots, err := filepath.Glob(filepath.Join(dir, pattern))
+		require.NoError(t, err)
+		for _, root := range roots {
+			d.text += readManifests(t, root)
+		}
+	}
+	return d
+}
+
+// readManifests joins a file, or those below a folder, into one stream. It leaves out what is no YAML.
+func readManifests(t *testing.T, root string) (stream string) {
+	t.Helper()
+	require.NoError(t, filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		text, err := os.ReadFile(path)
+		if _, notYAML := manifests.Read(string(text)); notYAML == nil {
+			stream += "\n---\n" + string(text)
+		}
+		return err
+	}))
+	return stream
 }
 
 // answers gives the health, the step and the cause's object of each pool.
@@ -73,12 +134,12 @@ func (d dump) answers(t *testing.T, text string) []string {
 			assert.NotEmpty(t, rules, "%s: %s has no finding", d.name, answer)
 		}
 	}
-	fleet := nodepool.NewFleet(s, nodepool.Parameters{Now: d.now})
+	fleet := nodepool.NewFleet(s, d.parameters)
 	for _, p := range fleet.Pools() {
 		hazards.Explain(p)
 		add(p.Object, p.Health().Assessment, p.Result)
 	}
-	for _, p := range pools.Find(pools.Input{Snapshot: s, Now: d.now, Claimed: fleet.Claims}) {
+	for _, p := range pools.Find(pools.Input{Snapshot: s, Now: d.parameters.Now, Claimed: fleet.Claims}) {
 		p.Explain()
 		add(p.Object, p.Health().Assessment, p.Result)
 	}
@@ -129,8 +190,12 @@ func (d dump) neutralize(t *testing.T) string {
 
 func TestWordsDoNotMatter(t *testing.T) {
 	neutralized := 0
+	var withoutPools []string
 	for _, d := range explainCases(t) {
 		want := d.answers(t, d.text)
+		if len(want) == 0 {
+			withoutPools = append(withoutPools, d.name)
+		}
 		for _, word := range []string{"failover", "error-pages", "quota-lab"} {
 			plain := func(answer string) string { return strings.ReplaceAll(answer, word+"-", "") }
 			assert.ElementsMatch(t, lists.Map(want, plain), lists.Map(d.answers(t, d.rename(t, word)), plain), "%s as %s", d.name, word)
@@ -141,4 +206,5 @@ func TestWordsDoNotMatter(t *testing.T) {
 		}
 	}
 	assert.Greater(t, neutralized, 15)
+	assert.ElementsMatch(t, []string{}, withoutPools)
 }

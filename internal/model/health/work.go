@@ -60,8 +60,6 @@ func (a *assessor) running() []Link {
 // provisioning reports whether a machine that the pool lacks has never had a healthy node.
 func (a *assessor) provisioning() bool {
 	switch {
-	case a.neverCounted():
-		return true
 	case a.availability() == available:
 		return false
 	case slices.ContainsFunc(a.Machines, a.neverHealthy):
@@ -81,13 +79,6 @@ func (a *assessor) provisioning() bool {
 	// Without a total, the machines that are not available may not exist yet.
 	mayNotExist := a.Counts.Total == nil && a.Manager != NoMachines
 	return !lost && (mayNotExist || a.neverAvailable())
-}
-
-// neverCounted is true for a MachinePool before its first instances. Cluster API writes its
-// replicas only once the infrastructure is provisioned.
-func (a *assessor) neverCounted() bool {
-	provisioned, known := a.Pool.Find("status", "initialization", "infrastructureProvisioned").Bool()
-	return known && !provisioned && !a.empty() && !a.Pool.Find("status", "replicas").Exists()
 }
 
 // neverHealthy reports whether a machine has no node, or one that has been unhealthy from the start.
@@ -143,12 +134,15 @@ func (a *assessor) availability() availability {
 	c, ready := a.Counts, a.readiness()
 	flag, flagged := a.Pool.Find("status", "ready").Bool()
 	started, known := initialized(a.Pool)
+	provisioned, provisions := a.Pool.Find("status", "initialization", "infrastructureProvisioned").Bool()
 	missing, _ := a.Pool.Find("status", "unavailableReplicas").Int()
 	switch {
 	case c.Desired != nil && c.Available != nil:
 		return availableIf(*c.Available >= *c.Desired)
 	case a.empty():
 		return available
+	case provisions && !provisioned:
+		return unavailable // until then a MachinePool has no counters, and its Ready is True
 	case ready.Type != "":
 		return availableIf(ready.True())
 	case flagged:

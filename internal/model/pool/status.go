@@ -55,6 +55,8 @@ type Status struct {
 	Pending bool            `json:"-"`
 	Rolling bool            `json:"-"`
 	Hold    health.HoldKind `json:"-"`
+	// Underway is a step that is not done although the pool may be Healthy, or nil.
+	Underway *Cause `json:"-"`
 	// Due is when the answer can change although no object does, zero if no clock runs.
 	Due time.Time `json:"-"`
 	// Rollout is set only by commands that follow pools.
@@ -99,6 +101,9 @@ func New(o *checks.Object, cluster, state string, a health.Assessment) Status {
 	if cause, ok := a.Cause(); ok {
 		s.Cause, s.Chain = new(newCause(cause)), lists.Map(a.Chain[1:], newCause)
 	}
+	if a.Underway != nil {
+		s.Underway = new(newCause(*a.Underway))
+	}
 	return s
 }
 
@@ -126,6 +131,9 @@ func (s Status) Redacted(redact func(string) string) Status {
 	}
 	if s.Cause != nil {
 		s.Cause = new(cause(*s.Cause))
+	}
+	if s.Underway != nil {
+		s.Underway = new(cause(*s.Underway))
 	}
 	s.Chain, s.Also = lists.Map(s.Chain, cause), lists.Map(s.Also, cause)
 	s.WaitingFor, s.Advice, s.Notes = redact(s.WaitingFor), lists.Map(s.Advice, redact), lists.Map(s.Notes, redact)

@@ -38,15 +38,22 @@ func BareMetal(kind string) bool {
 	return slices.Contains(statusFacts().BareMetal, strings.TrimSuffix(kind, "Template"))
 }
 
-// HarmlessCondition reports whether a provider's condition type says nothing about health.
-func HarmlessCondition(typ string) bool {
-	return slices.Contains(statusFacts().HarmlessConditions, typ)
+// HarmlessCondition reports whether a provider's condition says nothing about health.
+func HarmlessCondition(typ, reason string) bool {
+	return slices.ContainsFunc(statusFacts().HarmlessConditions, func(c harmlessCondition) bool {
+		return c.Type == typ && (c.Reason == "" || c.Reason == reason)
+	})
+}
+
+type harmlessCondition struct {
+	Type   string `json:"type"`
+	Reason string `json:"reason"`
 }
 
 type statusFile struct {
-	Links              []Link   `json:"links"`
-	BareMetal          []string `json:"bareMetal"`
-	HarmlessConditions []string `json:"harmlessConditions"`
+	Links              []Link              `json:"links"`
+	BareMetal          []string            `json:"bareMetal"`
+	HarmlessConditions []harmlessCondition `json:"harmlessConditions"`
 }
 
 var statusFacts = sync.OnceValue(func() statusFile {

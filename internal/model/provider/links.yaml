@@ -34,12 +34,13 @@ bareMetal:
 - PacketMachine
 - TinkerbellMachine
 
-# Condition types that may be open on an object that is in order.
+# Conditions that may be open on an object that is in order. Without a reason, any will do.
 harmlessConditions:
-- AgentConnected        # KubeVirt: the guest agent is optional
-- LiveMigratable        # KubeVirt
-- StorageLiveMigratable # KubeVirt
-- VMLiveMigratable      # KubeVirt provider
-- RestartRequired       # KubeVirt
-- Cleanup               # Agent
-- AvailableForProvisioning # BareMetalHost: False once a machine has it
+- {type: AgentConnected}           # KubeVirt: the guest agent is optional
+- {type: LiveMigratable}           # KubeVirt
+- {type: StorageLiveMigratable}    # KubeVirt
+- {type: VMLiveMigratable}         # KubeVirt provider
+- {type: RestartRequired}          # KubeVirt
+- {type: Running, reason: Completed} # DataVolume: False once the import is done
+- {type: AvailableForProvisioning} # BareMetalHost: False once a machine has it
+- {type: Healthy, reason: Unknown} # BareMetalHost: not every BMC reports its health
