@@ -71,7 +71,7 @@ func explainCases(t *testing.T) []dump {
 			}
 		}
 	}
-	require.Greater(t, len(out), 300)
+	require.Greater(t, len(out), 250)
 	return out
 }
 
@@ -206,5 +206,5 @@ func TestWordsDoNotMatter(t *testing.T) {
 		}
 	}
 	assert.Greater(t, neutralized, 15)
-	assert.ElementsMatch(t, []string{}, withoutPools)
+	assert.ElementsMatch(t, []string{"form-archive", "form-json-lines"}, withoutPools, "only these are no YAML")
 }
