@@ -15,10 +15,13 @@ run() { # run EXIT_CODE ARGUMENT...
   [ "$status" = "$1" ]
 }
 
-heading "Why a NodePool is stuck, and what happens to its Secrets"
-run 0 explain --demo -n clusters drained
+heading "Why a MachineDeployment is stuck, and the edit that started its rollout"
+run 0 explain --demo md/shop-web
 
-heading "Version pins and skew"
+heading "Why a NodePool is stuck, and what happens to its Secrets"
+run 0 explain --demo np/drained
+
+heading "Version pins, which are a proposal, and skew"
 run 1 check -f testdata/demo/pins/new.yaml --base testdata/demo/pins/base.yaml
 
 heading "Rendered output that changed without a version bump"
@@ -34,4 +37,8 @@ heading "A pull request against a Flux repository whose clusters come from a Hel
 hack/demo-repository.sh
 echo
 git -C bin/demo --no-pager diff -U1 --no-color --no-ext-diff | grep -Ev '^(diff|index|---|@@)'
-run 1 check -f bin/demo --base-ref main --no-rollout
+run 1 check -f bin/demo --base-ref main --require-approval
+
+heading "The comment that the gate leaves on that pull request"
+cd bin/demo
+run 1 check -f . --base-ref main --require-approval -o markdown

@@ -166,6 +166,20 @@ func TestTranscriptsOfDocs(t *testing.T) {
 	require.Positive(t, compared)
 }
 
+var (
+	quotedOutput = regexp.MustCompile(`(?m)^<!-- output of: (.+) -->\n((?:>.*\n)+)`)
+	quoteMark    = regexp.MustCompile(`(?m)^> ?`)
+)
+
+// TestCommentOfReadme checks the pull request comment, which the README quotes so that it is rendered.
+func TestCommentOfReadme(t *testing.T) {
+	m := quotedOutput.FindStringSubmatch(read(t, "../README.md"))
+	require.NotNil(t, m)
+	command := strings.Replace(m[1], "kubectl rollout-pin", "kubectl-rollout_pin", 1)
+	transcript := "$ hack/demo-repository.sh\n$ " + command + "\n" + quoteMark.ReplaceAllString(m[2], "")
+	require.Equal(t, transcript, replayTranscript(t, cloneOfProject(t), pluginInPath(t), transcript))
+}
+
 // replayTranscript returns the transcript, which -update brings up to date.
 func replayTranscript(t *testing.T, dir, bin, transcript string) string {
 	t.Helper()

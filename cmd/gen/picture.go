@@ -12,7 +12,7 @@ import (
 )
 
 // pictureCommand is the report that the README shows.
-const pictureCommand = "explain --demo -n clusters drained"
+const pictureCommand = "explain --demo md/shop-web"
 
 // The terminal in the picture, in characters and pixels.
 const (
