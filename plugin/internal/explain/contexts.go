@@ -99,7 +99,7 @@ const silence = time.Minute
 
 // lookAround reads the clusters side by side.
 func (o *Options) lookAround(ctx context.Context) ([]*view, []error) {
-	o.limitRequests()
+	cli.LimitRequests(o.InputOptions.Config, silence)
 	o.progress = cli.NewProgress(o.InputOptions.ErrOut, fmt.Sprintf("reading %d clusters", len(o.contexts)))
 	defer o.progress.Stop()
 	views, failures := make([]*view, len(o.contexts)), make([]error, len(o.contexts))

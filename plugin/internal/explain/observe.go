@@ -50,7 +50,7 @@ func (o *Options) addClusterFlags(fs *pflag.FlagSet) {
 
 // Complete resolves the arguments.
 func (ob *Observer) Complete(args []string) error {
-	ob.options.limitRequests()
+	cli.LimitRequests(ob.options.InputOptions.Config, silence)
 	return ob.options.Complete(args)
 }
 
@@ -142,9 +142,6 @@ func (t *tracker) observation() *Observation {
 	}
 	return out
 }
-
-// limitRequests keeps a server that never answers from holding a command for ever.
-func (o *Options) limitRequests() { cli.LimitRequests(o.InputOptions.Config, silence) }
 
 // redactor searches the reading for secrets only once there is a text to redact.
 func (v *view) redactor() func(string) string {

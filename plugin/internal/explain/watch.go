@@ -68,7 +68,7 @@ type watcher struct {
 func (o *Options) follow(ctx context.Context) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
-	o.limitRequests()
+	cli.LimitRequests(o.InputOptions.Config, silence)
 	t, err := newTracker(o, &o.interval)
 	if err != nil {
 		return o.meant(err)
