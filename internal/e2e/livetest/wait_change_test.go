@@ -11,7 +11,7 @@ import (
 var changeScenes = map[string]func(*testing.T, *hosted){
 	"change": testChange, "change-overtaken": testOvertakenChange, "change-new": testNewPool, "change-deletion": testDeletedPool,
 	"change-paused": testChangeOfAPausedPool, "change-secret": testChangeOfASecret, "change-refusals": testChangesThatCannotBeFollowed,
-	"change-watched": testChangeWhileWatching,
+	"change-watched": testChangeWhileWatching, "change-on-delete": testChangeOfAnOnDeletePool,
 }
 
 // runningPool is the Cluster plain with a Healthy pool.
@@ -40,6 +40,10 @@ func testChange(t *testing.T, h *hosted) {
 	run = h.wait(h.repository(cluster+old+other, "# a comment\n"+cluster+old+other)...)
 	run.Exits(0)
 	require.Contains(t, run.Output(), "scales and rolls no pool")
+
+	run = h.wait(append(h.repository(cluster+old, cluster+other), "-l", "team=none")...)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "no pool in namespace change with the labels team=none")
 
 	run = h.wait(append(h.repository(cluster + old + other)[:2], "--timeout", "1ms")...)
 	run.Exits(3)
@@ -105,6 +109,20 @@ func testChangeOfAPausedPool(t *testing.T, h *hosted) {
 	h.deliver(changed)
 	run.Exits(0)
 	require.Contains(t, run.Output(), "1 pool is left waiting by design\n  not waited for: MachineDeployment change-paused/web Suspended")
+}
+
+func testChangeOfAnOnDeletePool(t *testing.T, h *hosted) {
+	pool := func(version string) string {
+		return strings.Replace(h.deployment("web", "", 2, version), "replicas:", "rollout: {strategy: {type: OnDelete}}, replicas:", 1)
+	}
+	cluster := h.plainCluster("")
+	h.deliver(cluster, pool("v1.32.0"))
+	h.counts("web", 2, 2, 2)
+	run := h.wait(h.repository(cluster+pool("v1.32.0"), cluster+pool("v1.32.1"))...)
+	throughout(t, run, func() { h.deliver(pool("v1.32.1")) })
+	h.mergeStatus("MachineDeployment", "web", "observedGeneration: GENERATION, upToDateReplicas: 0")
+	run.Exits(0)
+	require.Contains(t, run.Output(), "1 pool is left waiting by design")
 }
 
 func testChangeOfASecret(t *testing.T, h *hosted) {

@@ -80,6 +80,7 @@ func testBusyAutoscaler(t *testing.T, h *hosted) {
 	})
 	h.counts("batch", 2, 2, 2)
 	run.Exits(0)
+	require.Contains(t, run.Output(), "was Healthy after the edit: MachineDeployment autoscaler/web Progressing")
 }
 
 func testPausedPools(t *testing.T, h *hosted) {

@@ -3,9 +3,14 @@ package livetest
 import (
 	"crypto/sha256"
 	"fmt"
+	"net/http"
+	"path"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/client-go/rest"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
@@ -13,6 +18,8 @@ import (
 var revisionScenes = map[string]func(*testing.T, *hosted){
 	"git-tag": testRaisedGitTag, "oci-tag": testRaisedOCITag, "chart-build": testBrokenChartBuild, "new-unit": testNewKustomization,
 	"other-branch": testChildOnAnotherBranch, "port": testURLWithAPort, "readme": testCommitAfterTheAwaitedOne,
+	"values": testValuesFromAConfigMap, "substitute": testSubstitutedValues, "appset": testGeneratedApplication,
+	"torn": testListsFromDifferentMoments, "old-roles": testChangeAndCommitWithReleasedRoles,
 }
 
 // commit gives each scene ids of its own: wait reads the Flux objects of all namespaces.
@@ -147,4 +154,109 @@ func testCommitAfterTheAwaitedOne(t *testing.T, h *hosted) {
 	run = h.waitForCommit("md/web", "--timeout", "1ms")
 	run.Exits(3)
 	require.Contains(t, run.Output(), "if a later commit overtook this one")
+}
+
+func (h *hosted) values(unit, data string) string {
+	return fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: values, namespace: %s, %s}, data: {%s}}", h.namespace, h.by("kustomize", unit), data)
+}
+
+// testValuesFromAConfigMap has a commit that edits only the values, which another unit delivers.
+func testValuesFromAConfigMap(t *testing.T, h *hosted) {
+	digestOf := func(values string) string {
+		return fmt.Sprintf("lastAttemptedConfigDigest: 'sha256:%x'", sha256.Sum256([]byte(values)))
+	}
+	h.root("helm")
+	h.deliver(h.kustomization("config", "fleet"), h.values("config", "values.yaml: 'size: 2'"),
+		h.manifest("HelmRelease", "pools", h.by("kustomize", "root"), "values: {zone: a}, valuesFrom: [{kind: ConfigMap, name: values}]"))
+	h.applied("config", "main@sha1:"+h.commit("old"))
+	h.installed(digestOf("size: 2\nzone: a\n"))
+	run := h.waitForCommit("md/web")
+	run.Prints("Kustomization values/config has not applied")
+	h.deliver(h.values("config", "values.yaml: 'size: 3'"))
+	h.applied("config", "main@sha1:"+h.commit("new"))
+	run.Prints("has not installed the latest values")
+	throughout(t, run)
+	h.installed(digestOf("size: 3\nzone: a\n"))
+	run.Exits(0)
+	require.Empty(t, run.Warnings())
+}
+
+// assumesTheCommit requires a success that says in its result what is not proven.
+func assumesTheCommit(t *testing.T, run *waittest.Run, reason string) {
+	run.Exits(0)
+	require.NotContains(t, run.Output(), "the commit is applied")
+	require.Regexp(t, `Result: 1 pool is Healthy\n  --revision held for 30s, and cannot prove .*`+reason+`.*wait -f`, run.Output())
+}
+
+func testSubstitutedValues(t *testing.T, h *hosted) {
+	h.root("kustomize")
+	h.deliver(h.kustomization("config", "fleet"), h.values("config", "SIZE: '2'"), h.manifest("Kustomization", "pools", h.by("kustomize", "root"),
+		"sourceRef: {kind: GitRepository, name: fleet}, postBuild: {substituteFrom: [{kind: ConfigMap, name: values}]}"))
+	h.applied("config", "main@sha1:"+h.commit("old"))
+	h.applied("pools", "main@sha1:"+h.commit("new"))
+	run := h.waitForCommit("md/web", "--interval", "2s")
+	run.Prints("Kustomization substitute/config has not applied")
+	h.applied("config", "main@sha1:"+h.commit("new"))
+	assumesTheCommit(t, run, "substituteFrom")
+}
+
+func testGeneratedApplication(t *testing.T, h *hosted) {
+	h.runningPool("web", "")
+	const source = "source: {repoURL: 'https://example.com/appset', path: pools}"
+	h.deliver(h.manifest("Application", "pools", "ownerReferences: [{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, name: fleet, uid: one}]", source))
+	h.mergeStatus("Application", "pools", "sync: {status: Synced, revision: %q, comparedTo: {%s}}, resources: [{group: cluster.x-k8s.io, kind: MachineDeployment, namespace: %s, name: web}]",
+		h.commit("new"), source, h.namespace)
+	assumesTheCommit(t, h.waitForCommit("md/web", "--interval", "2s"), "ApplicationSet fleet")
+}
+
+type transportFunc func(*http.Request) (*http.Response, error)
+
+func (f transportFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// testListsFromDifferentMoments syncs a commit that raises a tag between the list of sources and
+// that of Kustomizations. Together they show the commit, and a child that is up to date.
+func testListsFromDifferentMoments(t *testing.T, h *hosted) {
+	h.child("url: 'https://example.com/platform', ref: {tag: v1}")
+	h.applied("root", "main@sha1:"+h.commit("old"))
+	synced := make(chan struct{})
+	syncOnce := sync.OnceFunc(func() {
+		defer close(synced)
+		h.deliver(h.manifest("GitRepository", "child", h.by("kustomize", "root"), "url: 'https://example.com/platform', ref: {tag: v2}"))
+		h.applied("root", "main@sha1:"+h.commit("new"))
+	})
+	h.account = rest.CopyConfig(h.account)
+	h.account.Wrap(func(next http.RoundTripper) http.RoundTripper {
+		return transportFunc(func(r *http.Request) (*http.Response, error) {
+			switch path.Base(r.URL.Path) {
+			case "kustomizations":
+				<-synced
+			case "gitrepositories":
+				defer syncOnce()
+			}
+			return next.RoundTrip(r)
+		})
+	})
+	run := h.waitForCommit("md/web", "--timeout", "1ms")
+	run.Exits(3)
+	require.Contains(t, run.Output(), "GitRepository torn/child has not fetched its latest spec")
+}
+
+// testChangeAndCommitWithReleasedRoles has roles without watch, namespaces and OCIRepositories.
+func testChangeAndCommitWithReleasedRoles(t *testing.T, h *hosted) {
+	h.account = h.holder(func(*rbacv1.PolicyRule) {}, "testdata/roles-4e98923c/explain-no-secrets.yaml", "testdata/roles-4e98923c/wait.yaml")
+	h.watch = true // the server refuses it, not the proxy
+	h.child("url: 'https://example.com/" + h.namespace + "', ref: {branch: main}")
+	pool := func(size int) string { return h.deployment("web", h.by("kustomize", "pools"), size, "v1.32.1") }
+	byCommit := h.waitForCommit("md/web")
+	byChange := h.wait(h.repository(h.plainCluster("")+pool(2), h.plainCluster("")+pool(3))...)
+	byCommit.Prints("has not applied")
+	byChange.Prints("is not applied yet")
+	h.deliver(pool(3))
+	h.applied("pools", "main@sha1:"+h.commit("new"))
+	h.counts("web", 3, 3, 3)
+	for _, run := range []*waittest.Run{byCommit, byChange} {
+		run.Exits(0)
+		require.Contains(t, run.Output(), "3 available, 3 desired")
+		require.Empty(t, run.Warnings())
+	}
 }

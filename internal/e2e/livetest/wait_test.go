@@ -89,6 +89,7 @@ func testStuckPool(t *testing.T, h *hosted) {
 	h.refuseReleaseSince(time.Now())
 	h.wait("--timeout", "1ms").Exits(3) // too fresh for a failure, but no success
 	h.refuseRelease()
+	h.wait("--timeout", "1ms", "--keep-waiting").Exits(3)
 	run, patient := h.wait("--interval", "1s"), h.wait("--interval", "1s", "--keep-waiting")
 	run.Exits(1)
 	require.Regexp(t, `(?s)Result: 1 pool is Stuck.*manifest unknown.*explain nodepool/workers -n stuck`, run.Output())

@@ -171,7 +171,8 @@ func kustomization(s *checks.Snapshot, o *checks.Object) *unit {
 		source.applied, source.commitless = slices.Insert(source.applied, 0, origin), false
 	}
 	u.neverApplied = len(source.applied) == 0
-	if o.Get("spec", "postBuild", "substituteFrom").Exists() {
+	if from := o.Get("spec", "postBuild", "substituteFrom"); len(from.Items()) > 0 {
+		u.above = append(u.above, u.configMapsIn(from)...)
 		u.unrecorded = "does not record which values of its substituteFrom it has applied"
 	}
 	return u
@@ -222,9 +223,7 @@ func release(s *checks.Snapshot, o *checks.Object) *unit {
 		u.busy = "is not ready: " + ready.Summary()
 	}
 	u.neverApplied = !ready.True() && !status.Get("history").Exists()
-	if o.Get("spec", "valuesFrom").Exists() {
-		u.unrecorded = "does not record which values of its valuesFrom it has installed"
-	}
+	u.compareValues(s)
 	return u
 }
 

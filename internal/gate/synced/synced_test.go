@@ -111,6 +111,12 @@ func TestStates(t *testing.T) {
 		return ofRoot(fluxObject("helm", "HelmRelease", "clusters", `spec: {`+spec+`chartRef: {kind: OCIRepository, name: chart}},
 status: {observedGeneration: 1, lastAttemptedRevisionDigest: "sha256:`+digest+`", conditions: [{type: Ready, status: "True"}]}`))
 	}
+	// helm-controller's own tests have this digest for the values foo: bar.
+	withValues := func(kind, data string) []string {
+		text := release("LATER", "valuesFrom: [{kind: "+kind+", name: a, optional: true}], ")
+		text = strings.Replace(text, "status: {", "status: {lastAttemptedConfigDigest: 'sha256:1dabc4e3cbbd6a0818bd460f3a6c9855bfe95d506c74726bc0f2edb0aecb1f4e', ", 1)
+		return []string{text, artifact, `{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: flux}, data: {values.yaml: "` + data + `"}}`}
+	}
 	for name, c := range map[string]struct {
 		tool  string
 		scope Scope
@@ -127,7 +133,10 @@ status: {observedGeneration: 1, lastAttemptedRevisionDigest: "sha256:`+digest+`"
 		"another port":                   {"kustomize", Found, []string{child, other("ssh://git@example.com:2222/fleet", "branch: main", at("OLD"))}, Pending},
 		"an old digest of a chart":       {"helm", Found, []string{release("OLD", ""), artifact}, Pending},
 		"the new digest":                 {"helm", Found, []string{release("LATER", ""), artifact}, Applied},
-		"values from a ConfigMap":        {"helm", Found, []string{release("LATER", "valuesFrom: [{name: a}], "), artifact}, Doubtful},
+		"values that are installed":      {"helm", Found, withValues("ConfigMap", "foo: bar"), Applied},
+		"values that are not":            {"helm", Found, withValues("ConfigMap", "foo: new"), Pending},
+		"values from a Secret":           {"helm", Found, withValues("Secret", "foo: bar"), Doubtful},
+		"values that cannot be read":     {"helm", Found, withValues("ConfigMap", "foo: bar")[:2], Doubtful},
 		"a unit without pools, so far":   {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), applied("apps", "fleet", "OLD")}, Doubtful},
 		"a new unit":                     {"kustomize", Open, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Pending},
 		"a new unit, and names of pools": {"kustomize", Found, []string{applied("clusters", "fleet", "NEW"), ofRoot(fluxObject("kustomize", "Kustomization", "gpu", "spec: {}"))}, Applied},

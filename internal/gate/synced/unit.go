@@ -16,7 +16,7 @@ type unit struct {
 	*checks.Object
 	sources []source
 	// above are the other objects whose edits change what it applies: its source, its
-	// HelmChart or its ApplicationSet.
+	// HelmChart, its ApplicationSet or the ConfigMaps with its values.
 	above []checks.Reference
 	// busy says why the unit's own latest spec is not applied yet, "" if it is.
 	busy string

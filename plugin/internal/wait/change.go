@@ -103,6 +103,18 @@ func (o *changeOptions) plan(ctx context.Context) (*arrival.Plan, error) {
 	return plan, nil
 }
 
+// nothingToWaitFor is the result of a plan without pools. It names a filter, which may be a typo.
+func (o *changeOptions) nothingToWaitFor() string {
+	text := "the change creates, deletes, scales and rolls no pool"
+	if namespace := o.SelectedNamespace(); namespace != "" {
+		text += " in namespace " + namespace
+	}
+	if selector := o.flags.Lookup("selector").Value.String(); selector != "" {
+		text += " with the labels " + selector
+	}
+	return text
+}
+
 // change is the state of --filename.
 type change struct {
 	*arrival.Follower
@@ -142,7 +154,7 @@ func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Ob
 			d = delays.Pools[p.Object.Reference()]
 		}
 		s := newStatus(p, d, seen.Redact)
-		if r.change.hasBase && s.standing == unfinished && s.waitsForPeople() && d.Stage != propagation.Unseen && d.Stage != propagation.Failed {
+		if r.change.hasBase && s.waitsForPeople() {
 			s.standing = leftWaiting
 		}
 		out.pools = append(out.pools, s)

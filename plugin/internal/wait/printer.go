@@ -51,6 +51,9 @@ func (p *printer) warn(warnings []string) {
 func (p *printer) show(r *reading) error {
 	p.display.clear()
 	p.warn(r.warnings)
+	if r.doubt != "" {
+		p.warn([]string{r.doubt})
+	}
 	events := p.changes(r)
 	switch {
 	case p.display != nil:
@@ -90,8 +93,11 @@ func (p *printer) changes(r *reading) []feed.Event {
 	if r.unsynced != p.unsynced {
 		p.unsynced = r.unsynced
 		message := "the commit is applied"
-		if r.unsynced != "" {
+		switch {
+		case r.unsynced != "":
 			message = r.unsynced
+		case r.doubt != "":
+			message = "the commit is assumed to be applied"
 		}
 		out = append(out, feed.Event{Type: feed.Revision, Message: message})
 	}

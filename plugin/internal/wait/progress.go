@@ -102,7 +102,8 @@ func (p *progress) track(s *status, now time.Time) {
 	}
 }
 
-// outlasts reports whether a pool that is no longer Healthy has had no edit since the spell.
+// outlasts reports whether a pool that is no longer Healthy has had no edit since the spell. A
+// failure counts again, unless an autoscaler's new machines can be the reason.
 func (last *spell) outlasts(s *status) bool {
 	editedAbove := s.delay.Stage != propagation.Arrived && s.delay.Object != s.Kind+"/"+s.Name
 	if last.spec != s.spec || editedAbove || s.Rolling {
@@ -111,7 +112,10 @@ func (last *spell) outlasts(s *status) bool {
 	if s.Health == health.Deleting || s.Health == health.Suspended {
 		return false
 	}
-	return s.autoscaled || last.until.Sub(last.since) >= steadyTime
+	if s.autoscaled {
+		return true
+	}
+	return !s.Failing() && last.until.Sub(last.since) >= steadyTime
 }
 
 func (p *progress) trackFailures(r *reading) {
@@ -158,6 +162,14 @@ func (p *progress) success(r *reading) (result string, lines []string) {
 	}
 	for _, s := range r.with(leftWaiting) {
 		lines = append(lines, "not waited for: "+s.ID.String()+" "+s.String())
+	}
+	for _, s := range r.with(healthy) {
+		if s.Health != health.Healthy {
+			lines = append(lines, "was Healthy after the edit: "+s.ID.String()+" "+s.String())
+		}
+	}
+	if r.doubt != "" {
+		lines = append(lines, r.doubt)
 	}
 	return cmp.Or(strings.Join(parts, ", "), "no pool is left"), append(lines, p.remarks...)
 }

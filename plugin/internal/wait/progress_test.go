@@ -34,6 +34,11 @@ func TestVerdicts(t *testing.T) {
 	edited.pools[0].generation++
 	autoscaled, reshaped := only(withHealth("a", health.Progressing, 1)), only(withHealth("a", health.Progressing, 1))
 	autoscaled.pools[0].autoscaled, reshaped.pools[0].spec = true, "new"
+	// Pool b keeps the command running after a has been Healthy.
+	beside := func(a reading, b health.Health) reading {
+		return reading{pools: []status{a.pools[0], withHealth("b", b, 1)}}
+	}
+	first := beside(healthy, health.Progressing)
 	unread, unsynced := healthy, stuck
 	unread.err, unsynced.unsynced = errors.New("refused"), "not applied"
 	for name, c := range map[string]struct {
@@ -46,6 +51,8 @@ func TestVerdicts(t *testing.T) {
 		"two, but not in a row":         {[]reading{healthy, rolling, healthy}, confirming},
 		"an autoscaler after health":    {[]reading{healthy, autoscaled}, succeeded},
 		"an autoscaler before health":   {[]reading{autoscaled, autoscaled}, waiting},
+		"a repair after health":         {[]reading{first, first, beside(rolling, health.Healthy)}, confirming},
+		"a failure after health":        {[]reading{first, first, beside(stuck, health.Healthy)}, waiting},
 		"a late edit":                   {[]reading{healthy, reshaped}, waiting},
 		"an old reading":                {[]reading{healthy, unread}, waiting},
 		"a suspended pool":              {[]reading{only(withHealth("a", health.Suspended, 2))}, waiting},

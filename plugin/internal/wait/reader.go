@@ -25,6 +25,8 @@ type reader struct {
 	change *change
 	// revision is nil without --revision, and once the commit is applied.
 	revision *revision
+	// doubt is set from then on if that could not be proven.
+	doubt string
 	// found is true once the selection has matched. What is missing later was deleted.
 	found bool
 	// hyperShift and clusterAPI say whose pools were selected in any reading.
@@ -35,17 +37,18 @@ type reader struct {
 type usageError struct{ error }
 
 // next is a reading after the first. A failure to read is part of it, and no error.
-func (r *reader) next(ctx context.Context, now time.Time, last *reading) (*reading, error) {
-	current, err := r.read(ctx, now)
+func (r *reader) next(ctx context.Context, last *reading) (*reading, error) {
+	current, err := r.read(ctx)
 	if err == nil || errors.As(err, &usageError{}) {
 		return current, err
 	}
 	stale := *last
-	stale.at, stale.err = now, err
+	stale.at, stale.err = time.Now(), err
 	return &stale, nil
 }
 
-func (r *reader) read(ctx context.Context, now time.Time) (*reading, error) {
+func (r *reader) read(ctx context.Context) (*reading, error) {
+	now := time.Now()
 	seen, err := r.observer.Observe(ctx, now)
 	if err != nil {
 		return nil, err
@@ -67,7 +70,7 @@ func (r *reader) read(ctx context.Context, now time.Time) (*reading, error) {
 	if err != nil {
 		return nil, err
 	}
-	out.warnings = append(out.warnings, notes...)
+	out.warnings, out.doubt = append(out.warnings, notes...), r.doubt
 	return out, nil
 }
 
@@ -94,15 +97,19 @@ func (r *reader) readSelection(ctx context.Context, now time.Time, seen *explain
 		return out, nil
 	}
 	doubt, err := r.awaitRevision(ctx, out, seen, delays.Inputs)
-	if err != nil || out.unsynced != "" {
-		return out, err
+	switch {
+	case err != nil:
+		return nil, err
+	case out.unsynced != "":
+		r.revision.confirming = false
+	case r.revision.confirming:
+		r.revision, r.doubt = nil, doubt
+	default:
+		r.revision.confirming = true
+		r.observer.Refresh()
+		return r.read(ctx)
 	}
-	r.revision = nil
-	r.observer.Refresh() // the pools were read before the commit was known to be applied
-	if out, err = r.read(ctx, time.Now()); err == nil && doubt != "" {
-		out.warnings = append(out.warnings, doubt)
-	}
-	return out, err
+	return out, nil
 }
 
 func poolsOf(observed []explain.Observed) []propagation.Pool {

@@ -23,6 +23,8 @@ type reading struct {
 	goneBefore int
 	// unsynced says what has yet to apply --revision, "" if nothing has.
 	unsynced string
+	// doubt says why the commit of --revision is only assumed to be applied.
+	doubt string
 	// err is set if the cluster could not be read. The rest is then from the last good reading.
 	err      error
 	warnings []string

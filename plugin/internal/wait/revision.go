@@ -26,6 +26,10 @@ type revision struct {
 	// state has lasted since a time.
 	state synced.State
 	since time.Time
+	// confirming is true after one reading has found the commit applied. Its lists are from
+	// different moments, so it can show a parent that has the commit, and a source or a pool from
+	// just before.
+	confirming bool
 }
 
 func newRevision(ctx context.Context, commit synced.Commit) *revision {
@@ -99,9 +103,14 @@ func (r *reader) askForCommit(ctx context.Context, now time.Time, seen *explain.
 	if err != nil {
 		return synced.Answer{}, err
 	}
-	in.Snapshot = listed.Snapshot()
+	units := listed.Snapshot()
+	values, err := r.fetch(ctx, synced.ConfigMaps(units, in.Objects), nil)
+	if err != nil {
+		return synced.Answer{}, err
+	}
+	in.Snapshot = units.With(values.All()...)
 	answer, err := r.revision.Check(in)
-	for _, p := range in.Snapshot.Problems() {
+	for _, p := range units.Problems() {
 		// Without a part of Flux's objects, the others could report the commit too early.
 		partial := len(fluxSpaces) > 0 && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
 		if !synced.Dispensable(p.Kind) && (err != nil || partial) {

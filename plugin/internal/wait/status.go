@@ -50,9 +50,15 @@ func newStatus(p explain.Observed, d propagation.Delay, redact func(string) stri
 	return s
 }
 
-// waitsForPeople is true for a pool that goes no further by itself.
+// waitsForPeople is true for a pool that has work left, and goes no further by itself.
 func (s status) waitsForPeople() bool {
-	return s.Health == health.Suspended && slices.Contains([]health.HoldKind{health.HoldPaused, health.HoldOnDelete, health.HoldDeferred}, s.Hold)
+	if s.standing != unfinished || s.Health != health.Suspended {
+		return false
+	}
+	if s.delay.Stage == propagation.Unseen || s.delay.Stage == propagation.Failed {
+		return false
+	}
+	return slices.Contains([]health.HoldKind{health.HoldPaused, health.HoldOnDelete, health.HoldDeferred}, s.Hold)
 }
 
 // delayed applies a delay. An edit that no controller has seen can break a healthy pool or
@@ -67,12 +73,12 @@ func (s status) delayed(d propagation.Delay, redact func(string) string) status 
 	case d.Stage == propagation.Paused && settled:
 		s.Health, s.Hold, s.WaitingFor = health.Suspended, health.HoldPaused, "the pause to end"
 		s.Cause = &pool.Cause{Object: d.Object, Reason: "Paused", Text: redact(d.Message)}
-	case d.Stage == propagation.Unseen && d.Hold == 0 && (s.Health == health.Suspended || s.Health == health.Progressing):
-		s.WaitingFor = d.Object + ": " + redact(d.Message)
-		return s
 	case d.Stage == propagation.Unseen && (settled || failing), d.Stage == propagation.Underway && settled:
 		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
 		s.Cause = nil
+	case d.Stage == propagation.Unseen && d.Hold == 0 && s.Health != health.Deleting:
+		s.WaitingFor = d.Object + ": " + redact(d.Message)
+		return s
 	default:
 		return s
 	}

@@ -47,7 +47,7 @@ changed fields are in the cluster, and then for the pools. Any tool may apply th
 
 Exit codes: 0 all are Healthy, paused with nothing pending or deleted, 1 a pool is Stuck or
 Degraded, 2 wrong usage, no matching pool, no access to the cluster or a change that cannot
-be followed, 3 the time ran out.`,
+be followed, 3 the time ran out. With --keep-waiting, a failing pool gives 3 instead of 1.`,
 		Example: `  # after a merge, with the commit that the branch had before the push
   kubectl rollout-pin wait -f . --base-ref "$PREVIOUS" --timeout 2h
 
@@ -122,7 +122,7 @@ func (o *Options) Run(ctx context.Context) error {
 			return err
 		}
 		if out.warn(plan.Notes); len(plan.Pools) == 0 {
-			return out.finish(cli.ExitOK, "the change creates, deletes, scales and rolls no pool", nil)
+			return out.finish(cli.ExitOK, o.input.nothingToWaitFor(), nil)
 		}
 		o.observer.SelectClusters(plan.Clusters())
 		r.change = &change{Follower: arrival.NewFollower(plan), hasBase: o.input.Ref != ""}
@@ -144,7 +144,7 @@ func (o *Options) Run(ctx context.Context) error {
 func (o *Options) follow(ctx context.Context, r *reader, out *printer, started time.Time) error {
 	p := &progress{keepWaiting: o.keepWaiting}
 	// The timeout leaves the first read alone: without it there is nothing to report.
-	current, err := r.read(ctx, started)
+	current, err := r.read(ctx)
 	if err != nil {
 		return err
 	}
@@ -166,13 +166,13 @@ func (o *Options) follow(ctx context.Context, r *reader, out *printer, started t
 			return out.fail(p.lasting(current.at))
 		case confirming: // read again at once, even if the time has run out
 			o.observer.Refresh()
-			current, err = r.next(context.WithoutCancel(ctx), time.Now(), current)
+			current, err = r.next(context.WithoutCancel(ctx), current)
 		case waiting:
 			if !o.observer.Wait(ctx) {
 				return o.giveUp(ctx, out, current)
 			}
 			var next *reading
-			next, err = r.next(ctx, time.Now(), current)
+			next, err = r.next(ctx, current)
 			if ctx.Err() != nil {
 				return o.giveUp(ctx, out, current)
 			}
