@@ -24,7 +24,7 @@ func (t *trace) nodePools(ctx context.Context, list []Pool) error {
 		case t.paused(p.Object): // its passes end early
 			t.record(p, whilePaused(first(unseen(p.Object), updating(p), t.hostedCluster(p), t.configMaps(p))))
 		default:
-			t.record(p, unseen(p.Object), t.hostedCluster(p), t.configMaps(p), unfinishedPass(p), stoppedPass(p))
+			t.record(p, unseen(p.Object), t.hostedCluster(p), t.configMaps(p), unfinishedPass(p))
 		}
 	}
 	return nil
@@ -78,17 +78,6 @@ func unfinishedPass(p Pool) Delay {
 	for _, name := range updateTypes {
 		if c := conditions.Of(p.Object).Get(name); c.ObservedGeneration > 0 && c.ObservedGeneration < generation(p.Object) {
 			return delay(Underway, p.Object, "NotReconciled", "the operator has not finished reconciling generation %d", generation(p.Object))
-		}
-	}
-	return Delay{}
-}
-
-// stoppedPass finds a condition at which the operator's reconcile ends. The pool stays Healthy
-// for a while, in case that is brief, although no edit reaches its machines.
-func stoppedPass(p Pool) Delay {
-	for _, c := range conditions.Of(p.Object) {
-		if c.EndsPass() {
-			return delay(Underway, p.Object, c.Reason, "%s", conditions.Quote(c))
 		}
 	}
 	return Delay{}

@@ -41,6 +41,10 @@ type status struct {
 func newStatus(p explain.Observed, d propagation.Delay, redact func(string) string) status {
 	s := status{Status: p.Status, spec: arrival.Fingerprint(p.Object), autoscaled: arrival.Autoscaled(p.Object.Value)}
 	s.generation, _ = p.Object.Get("metadata", "generation").Int()
+	// The pool stays Healthy for a while after its operator stops, although no edit reaches its machines.
+	if step := p.Underway; step != nil && d.Stage == propagation.Arrived && p.Health == health.Healthy {
+		d = propagation.Delay{Stage: propagation.Underway, Object: step.Object, Reason: step.Reason, Message: step.Text}
+	}
 	switch s = s.delayed(d, redact); {
 	case s.Health == health.Healthy:
 		s.standing = healthy
