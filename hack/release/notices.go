@@ -13,8 +13,7 @@ import (
 	"strings"
 
 	cdx "github.com/CycloneDX/cyclonedx-go"
-	"github.com/CycloneDX/cyclonedx-gomod/pkg/licensedetect/local"
-	"github.com/rs/zerolog"
+	"github.com/google/licensecheck"
 )
 
 const (
@@ -44,7 +43,8 @@ func (r *release) dependencies(ctx context.Context, p platform) (map[string]*dep
 	if err != nil {
 		return nil, fmt.Errorf("go list: %w", err)
 	}
-	found := map[string]*dependency{}
+	// Only the top folder of Go counts: BoringSSL's licence below it covers code that this build leaves out.
+	found := map[string]*dependency{stdlib: {Path: stdlib, Version: goVersion, Dir: goRoot, folders: map[string]bool{goRoot: true}}}
 	for packages := json.NewDecoder(bytes.NewReader(list)); packages.More(); {
 		var pkg struct {
 			Dir    string
@@ -54,12 +54,10 @@ func (r *release) dependencies(ctx context.Context, p platform) (map[string]*dep
 			return nil, fmt.Errorf("go list: %w", err)
 		}
 		d := pkg.Module
-		switch {
-		case d == nil:
-			d = &dependency{Path: stdlib, Version: goVersion, Dir: goRoot}
-		case d.Main:
+		if d == nil || d.Main {
 			continue
-		case d.Replace != nil:
+		}
+		if d.Replace != nil {
 			d = d.Replace
 		}
 		if found[d.Path] == nil {
@@ -73,7 +71,18 @@ func (r *release) dependencies(ctx context.Context, p platform) (map[string]*dep
 	return found, nil
 }
 
-var legalName = regexp.MustCompile(`(?i)^((un)?licen[cs]e|copying|copyright|notice|patents)([._-].*)?$`)
+var (
+	licenceName = regexp.MustCompile(`(?i)^((un)?licen[cs]e|copying)([._-].*)?$`)
+	noticeName  = regexp.MustCompile(`(?i)^(copyright|notice|patents)([._-].*)?$`)
+)
+
+// isLegalText leaves out source files, and the licence of a module's documentation.
+func isLegalText(name string) bool {
+	if slices.Contains([]string{".go", ".docs"}, filepath.Ext(name)) {
+		return false
+	}
+	return licenceName.MatchString(name) || noticeName.MatchString(name)
+}
 
 // texts returns the module's licences and notices by their path in it.
 func (d *dependency) texts() (map[string]string, error) {
@@ -84,7 +93,7 @@ func (d *dependency) texts() (map[string]string, error) {
 			return nil, err
 		}
 		for _, entry := range entries {
-			if entry.IsDir() || !legalName.MatchString(entry.Name()) || filepath.Ext(entry.Name()) == ".go" {
+			if entry.IsDir() || !isLegalText(entry.Name()) {
 				continue
 			}
 			name := filepath.Join(dir, entry.Name())
@@ -101,19 +110,30 @@ func (d *dependency) texts() (map[string]string, error) {
 	return texts, nil
 }
 
-// licenses identifies the module's main licence. Where the detector is not sure, as with a
-// file that joins two licences, it refers to the text.
+// licenses names every licence in the module's texts. licensecheck, the scanner of pkg.go.dev,
+// matches word by word; detectors that go by similarity confuse the BSD licences and ISC.
 func (d *dependency) licenses() (cdx.Licenses, error) {
-	detected, err := local.NewDetector(zerolog.Nop()).Detect(d.Path, d.Version, d.Dir)
+	texts, err := d.texts()
 	if err != nil {
-		return nil, fmt.Errorf("detect the licence of %s: %w", d.Path, err)
+		return nil, err
 	}
-	if len(detected) == 0 {
-		detected = []cdx.License{{Name: "See " + noticesFile}}
+	ids := map[string]bool{}
+	for name, text := range texts {
+		if !licenceName.MatchString(filepath.Base(name)) {
+			continue
+		}
+		for _, match := range licensecheck.Scan([]byte(text)).Match {
+			if !match.IsURL {
+				ids[match.ID] = true
+			}
+		}
 	}
 	var licenses cdx.Licenses
-	for _, license := range detected {
-		licenses = append(licenses, cdx.LicenseChoice{License: &license})
+	for _, id := range slices.Sorted(maps.Keys(ids)) {
+		licenses = append(licenses, cdx.LicenseChoice{License: &cdx.License{ID: id}})
+	}
+	if len(licenses) == 0 {
+		licenses = cdx.Licenses{{License: &cdx.License{Name: "See " + noticesFile}}}
 	}
 	return licenses, nil
 }

@@ -23,15 +23,23 @@ func TestEveryComponentHasItsLicence(t *testing.T) {
 	var bom cdx.BOM
 	require.NoError(t, json.Unmarshal(text, &bom))
 
-	ids := map[string]string{}
+	ids := map[string][]string{}
 	for _, c := range *bom.Components {
 		require.NotNil(t, c.Licenses, c.Name)
-		ids[c.Name] = (*c.Licenses)[0].License.ID
+		for _, choice := range *c.Licenses {
+			ids[c.Name] = append(ids[c.Name], choice.License.ID)
+		}
 		assert.True(t, strings.Contains(notices, "\n"+c.Name+" "+c.Version+": "), "the notices lack %s", c.Name)
 	}
-	assert.Equal(t, "Apache-2.0", ids["github.com/spf13/cobra"])
-	assert.Equal(t, "MPL-2.0", ids["github.com/hashicorp/go-version"])
-	assert.Equal(t, "BSD-3-Clause", ids[stdlib])
+	for name, want := range map[string][]string{
+		stdlib:                                {"BSD-3-Clause"},
+		"github.com/davecgh/go-spew":          {"ISC"},
+		"github.com/hashicorp/go-version":     {"MPL-2.0"},
+		"github.com/opencontainers/go-digest": {"Apache-2.0"},
+		"go.yaml.in/yaml/v3":                  {"Apache-2.0", "MIT"},
+	} {
+		assert.Equal(t, want, ids[name], name)
+	}
 	assert.True(t, strings.Contains(notices, ": NOTICE\n"), "the Apache licence requires these files")
 	assert.True(t, strings.Contains(notices, ": third_party/forked/golang/LICENSE\n"), "copied code has a licence of its own")
 	assert.False(t, strings.Contains(notices, "stretchr/testify"), "only what the linker took")
