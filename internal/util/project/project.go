@@ -28,6 +28,9 @@ var (
 	untagged = regexp.MustCompile(`[.-]\d{14}(?:-([0-9a-f]{12}))?(?:\+dirty)?$`)
 )
 
+// IsReleaseTag reports whether a version has the form of a release's tag.
+func IsReleaseTag(version string) bool { return releaseTag.MatchString(version) }
+
 // FileURL is the page of a file as it was in this build.
 func FileURL(name string) string {
 	return Homepage() + "/blob/" + revision(CurrentVersion()) + "/" + name
@@ -42,7 +45,7 @@ func revision(version string) string {
 	if m := untagged.FindStringSubmatch(version); m != nil {
 		return cmp.Or(commit, m[1], "main")
 	}
-	if releaseTag.MatchString(version) {
+	if IsReleaseTag(version) {
 		return version
 	}
 	return cmp.Or(commit, "main")

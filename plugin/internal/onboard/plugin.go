@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
@@ -24,7 +25,6 @@ type Plugin struct {
 var (
 	repositoryURL = regexp.MustCompile(`^((https?|git)://[\w.:-]+|file://)/[\w.~+/-]+$`)
 	gitRevision   = regexp.MustCompile(`^\w[\w./-]*$`)
-	releaseTag    = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[\w.-]+)?$`)
 )
 
 // complete takes from this binary what no flag gives.
@@ -36,7 +36,7 @@ func (p *Plugin) complete(build cli.Build) error {
 	if p.Version == "" {
 		p.Version = build.Commit
 		// Snapshots and Go's pseudo-versions begin with v0.0.0-, and have no release.
-		if releaseTag.MatchString(build.Version) && !strings.HasPrefix(build.Version, "v0.0.0-") {
+		if project.IsReleaseTag(build.Version) && !strings.HasPrefix(build.Version, "v0.0.0-") {
 			p.Version = build.Version
 		}
 	}
@@ -61,7 +61,7 @@ func (p Plugin) actionRevision() string {
 }
 
 // FromSource reports whether the job builds the plugin.
-func (p Plugin) FromSource() bool { return p.Version != "" && !releaseTag.MatchString(p.Version) }
+func (p Plugin) FromSource() bool { return p.Version != "" && !project.IsReleaseTag(p.Version) }
 
 // note says what the job installs, or what it lacks for that.
 func (p Plugin) note(system, job string) string {
