@@ -199,5 +199,5 @@ func (h *hosted) start(args ...string) *waittest.Run {
 }
 
 func (h *hosted) wait(args ...string) *waittest.Run {
-	return h.start(append([]string{"wait", "--interval", "200ms", "--timeout", "0"}, args...)...)
+	return h.start(append([]string{"wait", "--interval", "200ms", "--timeout", "3m"}, args...)...)
 }
