@@ -140,6 +140,9 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 validators: [rollout-pin.yaml]
 `)
+		// The function gives a verdict only with a base.
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "component", "base.yaml"), []byte(read(t, filepath.Join(dir, "cluster", "cluster.yaml"))), 0o644))
+		rewrite(t, filepath.Join(dir, "validator", "rollout-pin.yaml"), "emit: none", "emit: none\n  base: {files: [base.yaml]}")
 		require.NoError(t, os.Rename(filepath.Join(dir, "validator", "rollout-pin.yaml"), filepath.Join(dir, "component", "rollout-pin.yaml")))
 	}, withExec...)
 	require.False(t, component.failed, component.stderr)
