@@ -19,8 +19,11 @@ func Homepage() string {
 	return cmp.Or(Repository, "https://"+module)
 }
 
-// Version and Commit are set by the linker: both in a release, and the commit by `make build`.
-var Version, Commit string
+// Version is set by the linker in a release.
+var Version string
+
+// Commit is set by the linker in a release, and by `make build`.
+var Commit string
 
 var (
 	releaseTag = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[\w.-]+)?$`)

@@ -190,6 +190,7 @@ func (c CheckedCluster) fate() string {
 
 func (c CheckedCluster) conditional() bool { return c.Conditional && !c.Refused }
 
+// StalledBy says why an accepted upgrade stops, "" if it does not.
 func StalledBy(c CheckedCluster) string {
 	if c.Refused {
 		return ""
@@ -197,6 +198,7 @@ func StalledBy(c CheckedCluster) string {
 	return c.Stalled
 }
 
+// NextEditsOf lists what to do instead of a refused change.
 func NextEditsOf(c CheckedCluster) []string {
 	if !c.Refused {
 		return nil

@@ -16,6 +16,7 @@ import (
 // so a report shows an example of each cause.
 type RuleGroup []*checks.Finding
 
+// RuleGroups has the findings by rule, the most severe first.
 func RuleGroups(d *Check) []RuleGroup {
 	type key struct {
 		rule       string

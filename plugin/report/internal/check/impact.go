@@ -37,6 +37,7 @@ func Heading(r rollout.Rollout) string {
 	return Outcomes[Rank(r)].heading
 }
 
+// ImpactOf sorts the pools by their answer, and leaves out those that do not roll.
 func ImpactOf(d *Check) Impact {
 	found := map[rollout.Answer][]*rollout.Rollout{}
 	for _, p := range verdict.Join(d.Rollouts, d.NodePools) {
@@ -174,6 +175,7 @@ func furtherInside(r rollout.Rollout) []rollout.Cause {
 
 func (s Section) reasons() []reason { return Reasons(s.Pools) }
 
+// Title says what happens to how many machines and pools.
 func (s Section) Title() string { return s.heading + ": " + extent(s.Pools) + Extended(s.Pools) }
 
 // Fact is a labelled line of a section.
@@ -218,6 +220,7 @@ func (s Section) Facts(c document.Context) []Fact {
 // effect is a changed field of a machine template.
 type effect struct{ field, text string }
 
+// TemplateEffects are the changes of a pool's templates.
 func TemplateEffects(r rollout.Rollout) []effect {
 	return lists.Map(r.TemplateChanges, func(c rollout.TemplateChange) effect { return effect{c.Kind + c.Path, c.String()} })
 }

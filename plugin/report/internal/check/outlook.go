@@ -60,6 +60,7 @@ const Later rollout.Answer = "later"
 // Deleted is the answer about machines that go without replacement.
 const Deleted rollout.Answer = "deleted"
 
+// AnswerOf also tells deletions and later rollouts apart. A change for new nodes only is no rollout.
 func AnswerOf(r rollout.Rollout) rollout.Answer {
 	switch {
 	case r.How == gate.NewNodesOnly:
@@ -143,6 +144,7 @@ func (s Outlook) reasons() []reason {
 	return slices.Concat(Reasons(s.Which(Deleted)), Reasons(s.Which(rollout.Yes)), Reasons(s.Which(Later)))
 }
 
+// Reasons groups pools by the cause of their rollout.
 func Reasons(list []rollout.Rollout) []reason {
 	type key struct {
 		text, via string

@@ -70,6 +70,7 @@ func (d *Check) repeatsCause(limit int) bool {
 	return limit > 0 && len(lists.Groups(refusals, func(f *checks.Finding) checks.Position { return f.Position })) < len(refusals)
 }
 
+// ApproveIntro is the sentence before the first approve command, or before another.
 func ApproveIntro(alternative int) string {
 	if alternative > 0 {
 		return "Or approve exactly what this run saw:"
@@ -126,6 +127,7 @@ type block struct {
 	write func(*display.Page)
 }
 
+// Rank is the first place in Outcomes that one of the pools has, or the one after the last.
 func Rank(pools ...rollout.Rollout) int {
 	first := len(Outcomes)
 	for i := range pools {
@@ -192,6 +194,7 @@ func (m Impact) Limited(limit int) (shown []Section, rest []string) {
 	return shown, rest
 }
 
+// Created names the new Clusters that are accepted, "" without any.
 func Created(d *Check) string {
 	var list []*CheckedCluster
 	for i := range d.Clusters {
