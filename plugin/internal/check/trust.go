@@ -112,7 +112,7 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	strictness := func(s *config.Loaded) int {
 		return slices.Index([]string{"never", "error", "warning", "info"}, cmp.Or(s.FailOn, "error"))
 	}
-	ignoresPins := func(s *config.Loaded) bool { return s.Profile == string(topology.Released) }
+	profile := func(s *config.Loaded) string { return cmp.Or(s.Profile, string(topology.CAEP)) }
 	newPaths := lists.Filter(current.IgnorePaths, func(glob string) bool { return !slices.Contains(before.IgnorePaths, glob) })
 	return []relaxation{
 		{"requireApproval", "require-approval", dropped(before.RequireApproval, current.RequireApproval), func() {}},
@@ -121,10 +121,14 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 		{"maxMachines", "max-machines", raised(before.MaxMachines, current.MaxMachines), func() { o.Limits.MaxMachines = before.MaxMachines }},
 		{"maxMinorSkew", "max-minor-skew", raised(before.MaxMinorSkew, current.MaxMinorSkew), func() { o.Settings.MaxMinorSkew = before.MaxMinorSkew }},
 		{"failOn", "fail-on", strictness(current) < strictness(before), func() { o.FailOn = cmp.Or(before.FailOn, "error") }},
-		// Ignoring pins hides the rollouts that they cause, and honoring them those that they would prevent.
-		{"profile", "profile", ignoresPins(current) != ignoresPins(before), func() {
-			o.Profile = cmp.Or(before.Profile, string(topology.CAEP))
+		// No profile or gate is the stricter one: ignoring pins hides the rollouts that they cause,
+		// and honoring them those that they would prevent.
+		{"profile", "profile", profile(current) != profile(before), func() {
+			o.Profile = profile(before)
 			o.Settings.Profile = topology.Profile(o.Profile)
+		}},
+		{"featureGates", "feature-gates", current.Gates() != before.Gates(), func() {
+			o.Settings.Gates, _ = topology.ParseGates(before.Gates()) // a change that repairs them must be able to pass
 		}},
 		{"ignorePaths", "", len(newPaths) > 0, func() {
 			for _, glob := range newPaths { // once each: --ignore may give the same glob
