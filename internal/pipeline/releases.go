@@ -45,9 +45,7 @@ func matchReleases(head, base *render.Input) {
 	now, before := head.Releases, base.Releases
 	declared := lists.Concat(before, func(entry render.Release) []string { return entry.Values })
 	for _, entry := range now {
-		// A new release may share files with the others.
-		existed := slices.ContainsFunc(entry.Values, func(name string) bool { return base.Tree.IsFile(name) && !slices.Contains(declared, name) })
-		if existed && !slices.ContainsFunc(before, entry.Is) {
+		if !slices.ContainsFunc(before, entry.Is) && !isNewRelease(entry, declared, head.Tree, base.Tree) {
 			entry.State = render.Adopted
 			entry.Values = lists.Filter(entry.Values, func(name string) bool { return base.Tree.IsFile(name) || !head.Tree.IsFile(name) })
 			base.Releases = append(slices.Clip(base.Releases), entry)
@@ -59,6 +57,21 @@ func matchReleases(head, base *render.Input) {
 			head.Releases = append(slices.Clip(head.Releases), entry)
 		}
 	}
+}
+
+// isNewRelease reports whether an added entry cannot have been installed from the base: it brings
+// a values file of its own, and takes from the base only unchanged files that other entries declare.
+func isNewRelease(entry render.Release, declared []string, head, base *revision.Tree) bool {
+	bringsFile := false
+	for _, name := range entry.Values {
+		switch {
+		case !base.IsFile(name):
+			bringsFile = bringsFile || head.IsFile(name)
+		case !slices.Contains(declared, name), base.ID(name) != head.ID(name):
+			return false
+		}
+	}
+	return bringsFile
 }
 
 // withExistingReleases is for a replay, whose entries are those of the work tree: a release

@@ -23,6 +23,9 @@ func (f ChangedFile) ChangesValues() bool {
 	return !slices.Equal(valuesIn(before), valuesIn(after))
 }
 
+// UnreadValues are those of the head.
+func (c *Change) UnreadValues() []string { return c.head.UnreadValues() }
+
 // UnreadValues lists the values files of a side that no unit reads.
 func (s *Side) UnreadValues() []string {
 	read := map[string]bool{}

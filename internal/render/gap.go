@@ -24,12 +24,11 @@ type Gap struct {
 	Digest string
 	// Owned covers the files that the part owns; see owned.go. Stored approvals do not hold it.
 	Owned string
-	// Unread covers those of them that are no inputs of the unit. Its approval covers the others.
+	// Unread covers those of them that are no inputs of the unit. An approval needs only these:
+	// its digest covers the others, and entries of earlier releases hold nothing else.
 	Unread string
 	// Named are the files of the revision that this part alone names.
 	Named []string
-	// SelfContained is true for a part that reads only what it is given, such as a download.
-	SelfContained bool
 	// OwnsFiles is true for a part that owns files although it is Latent.
 	OwnsFiles bool
 	// Excluded is true if --ignore or --unrelated names the part, whatever its cause and extent.
@@ -124,7 +123,7 @@ func UnavailableGap(err error) Gap {
 	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
 		how = "allow the host with --fetch-allow"
 	}
-	return Gap{Reason: remote.Error(), Name: remote.Name, Err: remote.Err, SelfContained: true, How: how + ", or name it with --unrelated if it makes no machines"}
+	return Gap{Reason: remote.Error(), Name: remote.Name, Err: remote.Err, How: how + ", or name it with --unrelated if it makes no machines"}
 }
 
 // Malformed reports an object that no rule can look into, so that its content would pass unseen.

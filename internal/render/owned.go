@@ -213,9 +213,6 @@ func (g *Graph) users() *fileUsers {
 // ownedBy lists the files that a gap depends on, beside the inputs of its unit.
 func (g *Graph) ownedBy(n *node, gap Gap) []string {
 	files := slices.Concat(gap.Named, n.owned.named)
-	if gap.SelfContained {
-		return lists.Set(files)
-	}
 	for _, name := range lists.Concat(n.owned.around, g.Tree.Files) {
 		used := g.users().read[name] || g.users().named[name]
 		if !used && Configures(name) && !g.Ignored(name) {

@@ -75,6 +75,7 @@ func TestFilesOfAUnitThatIsNotRendered(t *testing.T) {
 		"shared/other.txt":        "first\n",
 	}
 	remote := plugin.with("site/kustomization.yaml", "resources: ['https://git.example.com/a/b//c?ref=v1']\n")
+	generated := plugin.with("site/kustomization.yaml", "resources: [generated.yaml]\n")
 	helmfile := fileSet{
 		"pools/web.yaml":              wrappedPool,
 		"deploy/helmfile.yaml.gotmpl": "{{ if true }}\nreleases:\n- values: [../values/{{ .Environment.Name }}.yaml]\n{{ end }}\n",
@@ -84,12 +85,14 @@ func TestFilesOfAUnitThatIsNotRendered(t *testing.T) {
 		return gateTrial{files, files.edited(name, "first", "second"), passes}
 	}
 	runTrials(t, map[string]gateTrial{
-		"a file that a plugin names":     trial(plugin, "shared/site.txt", false),
-		"a file in its folder":           trial(plugin, "site/parts/size.txt", false),
-		"its documentation":              trial(plugin, "site/README.md", true),
-		"a file elsewhere":               trial(plugin, "shared/other.txt", true),
-		"a file beside a remote base":    trial(remote, "site/parts/size.txt", true),
-		"values of a templated helmfile": trial(helmfile, "values/prod.yaml", false),
+		"a file that a plugin names":       trial(plugin, "shared/site.txt", false),
+		"a file in its folder":             trial(plugin, "site/parts/size.txt", false),
+		"its documentation":                trial(plugin, "site/README.md", true),
+		"a file elsewhere":                 trial(plugin, "shared/other.txt", true),
+		"a file beside a remote base":      trial(remote, "site/parts/size.txt", false),
+		"a file beside a missing resource": trial(generated, "site/parts/size.txt", false),
+		"a file that another unit reads":   trial(remote.with("site/web/app.yaml", webDeployment).with("site/web/kustomization.yaml", "resources: [app.yaml]\n"), "site/web/app.yaml", true),
+		"values of a templated helmfile":   trial(helmfile, "values/prod.yaml", false),
 	})
 
 	t.Run("an approval covers them", func(t *testing.T) {
@@ -129,19 +132,40 @@ func TestRepositoryOfValues(t *testing.T) {
 	}
 	withPool := bare.with("pool.yaml", wrappedPool)
 	withCredentials := declared.edited(settings, "values: [", "values: [prod/clouds.yaml, ")
+	const shared = "common.yaml"
+	sharing := declared.with(shared, "version: v1.33.4\n").edited(settings, "values: [", "values: [common.yaml, ").
+		edited("chart/templates/pool.yaml", "namespace: prod", "namespace: {{ .Release.Namespace }}", "clusterName: shop", "clusterName: {{ .Release.Name }}")
+	withBlog := func(values string) fileSet {
+		return sharing.with(settings, sharing[settings]+"- {name: blog, namespace: blog, chart: chart, values: ["+values+"]}\n")
+	}
+	// In the first entry, a later file overrides the version of the shared one.
+	for name, after := range map[string]fileSet{
+		"only shared files":           withBlog(shared),
+		"those and a file of its own": withBlog("common.yaml, blog.yaml").with("blog.yaml", "replicas: 3\n"),
+	} {
+		t.Run("an upgrade of a new entry with "+name, func(t *testing.T) {
+			t.Parallel()
+			assert.Equal(t, map[string]string{"blog": "rolls"}, runGate(t, commitAndEdit(t, sharing, upgrade(after, shared))).disrupted())
+		})
+	}
+	redirected := declared.with("copy.yaml", declared[values]).edited(settings, values, "copy.yaml")
 	runTrials(t, map[string]gateTrial{
-		"a value changes":                     {bare, upgrade(bare, values), false},
-		"a file is removed":                   {bare, bare.without(values), false},
-		"a comment changes":                   {bare, bare.with(values, "# ours\n"+bare[values]), true},
-		"a hidden file changes":               {bare, upgrade(bare, ".lint.yaml"), true},
-		"the repository has a pool":           {withPool, upgrade(withPool, values), true},
-		"the change brings the pool along":    {bare, upgrade(withPool, values), false},
-		"an entry is added":                   {bare, declared, true},
-		"an entry is removed":                 {declared, declared.without(settings), false},
-		"a declared release scales":           {declared, declared.edited(values, "replicas: 3", "replicas: 4"), true},
-		"so does one with a file outside git": {withCredentials, withCredentials.edited(values, "replicas: 3", "replicas: 4"), true},
-		"an entry excuses no other file":      {declared, upgrade(declared, "test/values.yaml"), false},
-		"a new entry has no machines":         {bare, upgrade(declared.with("chart/templates/pool.yaml", webDeployment), values), false},
+		"a new cluster shares a file":             {sharing, withBlog("common.yaml, blog.yaml").with("blog.yaml", "version: v1.34.1\n"), true},
+		"a new entry has only shared files":       {sharing, withBlog(shared), true},
+		"an entry takes a copy of the old values": {declared, upgrade(redirected, values), false},
+		"a values file is renamed":                {declared, redirected.without(values), true},
+		"a value changes":                         {bare, upgrade(bare, values), false},
+		"a file is removed":                       {bare, bare.without(values), false},
+		"a comment changes":                       {bare, bare.with(values, "# ours\n"+bare[values]), true},
+		"a hidden file changes":                   {bare, upgrade(bare, ".lint.yaml"), true},
+		"the repository has a pool":               {withPool, upgrade(withPool, values), true},
+		"the change brings the pool along":        {bare, upgrade(withPool, values), false},
+		"an entry is added":                       {bare, declared, true},
+		"an entry is removed":                     {declared, declared.without(settings), false},
+		"a declared release scales":               {declared, declared.edited(values, "replicas: 3", "replicas: 4"), true},
+		"so does one with a file outside git":     {withCredentials, withCredentials.edited(values, "replicas: 3", "replicas: 4"), true},
+		"an entry excuses no other file":          {declared, upgrade(declared, "test/values.yaml"), false},
+		"a new entry has no machines":             {bare, upgrade(declared.with("chart/templates/pool.yaml", webDeployment), values), false},
 	})
 	for name, before := range map[string]fileSet{"a declared release": declared, "a new entry": declared.without(settings), "a new entry and chart": bare} {
 		t.Run("an upgrade of "+name, func(t *testing.T) {
@@ -149,6 +173,13 @@ func TestRepositoryOfValues(t *testing.T) {
 			assert.Equal(t, map[string]string{"shop": "rolls"}, runGate(t, commitAndEdit(t, before, upgrade(declared, values))).disrupted())
 		})
 	}
+	t.Run("the finding names the files beside it", func(t *testing.T) {
+		several := bare.with("prod/flavors.yaml", "flavor: small\n")
+		a, err := pool.run(request{commitAndEdit(t, several, upgrade(several, values)), []string{"check", "--base-ref", "HEAD", "--no-rollout"}, nil})
+		require.NoError(t, err)
+		assert.Contains(t, string(a.Stdout), `values: ["prod/values.yaml", OTHER_FILES]`, "%s", a.Stderr)
+		assert.Contains(t, string(a.Stdout), "its folder also has flavors.yaml)")
+	})
 	t.Run("init shows an entry", func(t *testing.T) {
 		a, err := pool.run(request{commitAndEdit(t, bare, bare), []string{"init", "--write", "--ci", "github"}, nil})
 		require.NoError(t, err)

@@ -87,7 +87,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, options Options) ([]Ch
 		entry.Disposition, entry.Reason = c.disposition()
 		how := "name it with --filename, leave it out with --ignore, or " + reviewIt
 		if c.stray == "" && c.unguarded {
-			how = DeclareRelease(name)
+			how = DeclareRelease(name, guard.unread()...)
 		}
 		if c.stray != "" || c.unguarded {
 			entry.subject = &subject{Unit: gate.Unit{
@@ -138,7 +138,12 @@ func fileReaders(change *pipeline.Change, gaps []Gap) (readers map[string]*reade
 			names = append(slices.Clip(names), u.Position().File)
 		}
 		for _, name := range names {
-			if _, changed := change.Files[name]; !changed {
+			file, changed := change.Files[name]
+			if !changed {
+				continue
+			}
+			// A script may still install a file that the change takes out of an entry of releases.
+			if u.IsDeclared() && file.InHead() && slices.Contains(change.Units.Base, u) {
 				continue
 			}
 			delivered[name] = delivered[name] || !u.Idle

@@ -1,10 +1,12 @@
 package evaluate
 
 import (
+	"path"
 	"slices"
 	"strconv"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -17,6 +19,8 @@ import (
 type guard struct {
 	revisions  bool
 	base, head func() bool
+	// unread are the values files of the head that no unit reads.
+	unread func() []string
 }
 
 func newGuard(change *pipeline.Change, options Options) guard {
@@ -24,6 +28,7 @@ func newGuard(change *pipeline.Change, options Options) guard {
 		revisions: change.ComparesRevisions(),
 		base:      sync.OnceValue(func() bool { return deliversMachines(change.Units.Base, options) }),
 		head:      sync.OnceValue(func() bool { return deliversMachines(change.Units.Head, options) }),
+		unread:    sync.OnceValue(change.UnreadValues),
 	}
 }
 
@@ -50,8 +55,17 @@ func deliversMachines(units []*target.Unit, options Options) bool {
 	return false
 }
 
-// DeclareRelease tells how to make a values file the input of a unit.
-func DeclareRelease(file string) string {
-	return "if Helm installs it, add `releases: [{name: NAME, namespace: NAMESPACE, repository: URL, chart: CHART, version: VERSION, values: [" +
-		strconv.Quote(file) + "]}]` to the settings; otherwise leave it out with --ignore, or " + reviewIt
+// DeclareRelease tells how to make a values file the input of a unit. The unread files beside it
+// are only named: they may be the rest of its values, or those of other clusters, which would override it.
+func DeclareRelease(file string, unread ...string) string {
+	values, candidates := strconv.Quote(file), ""
+	beside := lists.Filter(unread, func(name string) bool { return name != file && path.Dir(name) == path.Dir(file) })
+	if len(beside) > 0 {
+		values += ", OTHER_FILES"
+		candidates = " (its folder also has " + lists.Few(lists.Map(beside, path.Base), fewValuesFiles) + ")"
+	}
+	return "if Helm installs it, add `releases: [{name: NAME, namespace: NAMESPACE, repository: URL, chart: CHART, version: VERSION, values: [" + values +
+		"]}]` to the settings, with every file that helm gets with -f, in that order" + candidates + "; otherwise leave it out with --ignore, or " + reviewIt
 }
+
+const fewValuesFiles = 5

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -88,7 +87,7 @@ func (b *folderBuild) run(out *render.Output) {
 
 // supply gives the plan an omitted part, or returns the gap in its place.
 func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
-	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, Name: o.Name, SelfContained: o.Plugin == ""}
+	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, Name: o.Name}
 	if o.Missing {
 		gap.How = "commit that file, remove the entry, or name it with --unrelated if it makes no machines"
 	}
@@ -132,7 +131,6 @@ func (b *folderBuild) failure(err *manifest.Error, omitted []render.Gap) render.
 	switch {
 	case b.plan.Err == nil && len(b.plan.Omitted) > 0, b.plan.Remote:
 		gap.Cause = render.Unavailable // it may build together with what was omitted
-		gap.SelfContained = !slices.ContainsFunc(omitted, func(part render.Gap) bool { return !part.SelfContained })
 	case b.recipe.Definition() == nil && b.recipe.Graph.Store().File(b.source.Tree, err.File).Template:
 		gap.Cause = render.Unavailable // it may build after a templating step
 	}
