@@ -39,17 +39,20 @@ func servesMachines(apiVersion string) bool { return machineAPI.MatchString(apiV
 
 // renderBothWays renders a release. If it makes machines only where the cluster serves
 // further APIs, it takes those for served, so that the machines get a verdict.
-func renderBothWays(r *render.Recipe, c *helm.Chart, options *helm.Release) (*helm.Output, error) {
-	rendered, err := c.Render(r.Graph.Context(), *options)
-	if err != nil || options.OtherAPIs != helm.ProbablyNotServed || needingAPIs(rendered) == 0 {
-		return rendered, err
+func renderBothWays(g *render.Graph, c *helm.Chart, options helm.Release) result {
+	rendered, err := c.Render(g.Context(), options)
+	if err != nil {
+		return result{err: err}
 	}
-	served := *options
-	served.OtherAPIs = helm.ProbablyServed
-	if other, err := c.Render(r.Graph.Context(), served); err == nil && needingAPIs(other) < needingAPIs(rendered) {
-		*options, rendered = served, other
+	if options.OtherAPIs == helm.ProbablyNotServed && needingAPIs(rendered) > 0 {
+		served := options
+		served.OtherAPIs = helm.ProbablyServed
+		if other, err := c.Render(g.Context(), served); err == nil && needingAPIs(other) < needingAPIs(rendered) {
+			options, rendered = served, other
+		}
 	}
-	return rendered, nil
+	dropUnparsed(g, rendered)
+	return result{rendered: rendered, otherAPIs: options.OtherAPIs}
 }
 
 // needingAPIs counts the objects that describe machines, and that other capabilities would give.

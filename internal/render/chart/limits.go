@@ -51,7 +51,7 @@ var (
 
 // limitsOf joins the limits of a chart with those of further texts.
 func limitsOf(g *render.Graph, c *helm.Chart, texts []string) limits {
-	l := surveyOf(g, c).limits
+	l := chartLimits(g, c)
 	l.holds = slices.Clone(l.holds)
 	for _, text := range texts {
 		l.widen(text)

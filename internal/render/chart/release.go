@@ -180,10 +180,12 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	if rel.CanLookUp {
 		options.Lookup = rel.answers.lookupFunction(out)
 	}
-	rendered, err := renderBothWays(r, c, &options)
-	if err != nil {
-		return err
+	result := renderShared(r.Graph, c, options)
+	if result.err != nil {
+		return result.err
 	}
+	rendered := result.rendered
+	options.OtherAPIs = result.otherAPIs
 	for _, value := range rendered.Credentials {
 		r.Graph.ConcealValue("", value)
 	}
@@ -191,7 +193,6 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	if rel.CanLookUp {
 		rel.answers.record(out.Asked) // the tokens below hold the digest
 	}
-	dropUnparsed(r, rendered)
 	objects, err := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
 	out.Add(objects)
 	if err != nil {
@@ -210,14 +211,14 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 
 // dropUnparsed leaves out the documents that are no YAML with their stand-ins. Each becomes a
 // gap of its template.
-func dropUnparsed(r *render.Recipe, rendered *helm.Output) {
+func dropUnparsed(g *render.Graph, rendered *helm.Output) {
 	for i, m := range rendered.Manifests {
-		if m.Documents == nil || r.Graph.Parse(m.Template, m.Text, 0).Err == nil {
+		if m.Documents == nil || parseOutput(g, m.Template, m.Text).Err == nil {
 			continue
 		}
 		var text []byte
 		for j, d := range m.Documents {
-			if f := r.Graph.Parse(m.Template, []byte(d.Text), 0); f.Err != nil && !f.Unsafe && d.Uncertain() {
+			if f := g.Parse(m.Template, []byte(d.Text), 0); f.Err != nil && !f.Unsafe && d.Uncertain() {
 				m.Documents[j].Text = ""
 			} else {
 				text = append(append(text, "---\n"...), d.Text...)
@@ -252,7 +253,7 @@ func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
 func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text func(helm.Manifest) []byte) ([]*checks.Object, error) {
 	var objects []*checks.Object
 	for _, m := range rendered.Manifests {
-		f := r.Graph.Parse(m.Template, text(m), 0)
+		f := parseOutput(r.Graph, m.Template, text(m))
 		if f.Err != nil {
 			fault := helm.NewFault(m.Template, "its output is "+f.Err.Problem)
 			if rel.Incomplete && !f.Unsafe {
@@ -267,8 +268,9 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 			if len(o.Duplicates) > 0 {
 				o = checks.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin)
 			}
-			o.Origin.Template = m.Template
-			objects = append(objects, o)
+			own := *o
+			own.Origin.Template = m.Template
+			objects = append(objects, &own)
 		}
 	}
 	if rel.PostRender != nil {

@@ -19,7 +19,6 @@ type survey struct {
 	// .Capabilities. A management cluster serves them; otherwise its pools would not render.
 	apiVersions                   []string
 	usesCapabilities, usesVersion bool
-	limits
 }
 
 var machineAPI = regexp.MustCompile(`[\w.]*(?:cluster\.x-k8s\.io|hypershift\.openshift\.io)/v\w+(?:/\w+)?`)
@@ -32,21 +31,13 @@ type surveyKey struct{ chart *helm.Chart }
 func surveyOf(g *render.Graph, c *helm.Chart) survey {
 	return render.OncePerRenderer(g, surveyKey{c}, func() survey {
 		s := survey{machines: map[string]bool{}}
-		templates, defined := c.Templates(), definitions{}
-		for _, data := range templates {
-			defined.add(string(data))
-		}
-		for name, data := range templates {
+		for name, data := range c.Templates() {
 			text := string(data)
 			if kinds.Mentioned(text) || strings.Contains(text, kinds.ClusterAPI+"/{{") || strings.Contains(text, kinds.HyperShift+"/{{") {
 				s.machines[name] = true
 			}
 			if strings.Contains(text, "APIVersions") {
-				s.apiVersions = append(s.apiVersions, machineAPI.FindAllString(text, -1)...)
-			}
-			s.hasWorkloads = s.hasWorkloads || workloadLine.MatchString(text)
-			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.passesDocuments(text, map[string]bool{}) {
-				s.passesValues = true
+				s.apiVersions = append(s.apiVersions, machineAPIs(text)...)
 			}
 			s.add(text)
 		}
@@ -58,10 +49,42 @@ func surveyOf(g *render.Graph, c *helm.Chart) survey {
 	})
 }
 
+func machineAPIs(text string) (found []string) {
+	for line := range strings.Lines(text) {
+		if strings.Contains(line, kinds.ClusterAPI) || strings.Contains(line, kinds.HyperShift) {
+			found = append(found, machineAPI.FindAllString(line, -1)...)
+		}
+	}
+	return found
+}
+
 func (s *survey) add(text string) {
 	s.usesCapabilities = s.usesCapabilities || strings.Contains(text, "Capabilities")
 	s.usesVersion = s.usesVersion || strings.Contains(text, ".Version") || strings.Contains(text, ".Chart ")
-	s.widen(text)
+}
+
+type limitsKey struct{ chart *helm.Chart }
+
+// chartLimits cost more than the survey, and only a release with a gap needs them.
+func chartLimits(g *render.Graph, c *helm.Chart) limits {
+	return render.OncePerRenderer(g, limitsKey{c}, func() (l limits) {
+		templates, defined := c.Templates(), definitions{}
+		for _, data := range templates {
+			defined.add(string(data))
+		}
+		for name, data := range templates {
+			text := string(data)
+			l.hasWorkloads = l.hasWorkloads || workloadLine.MatchString(text)
+			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.passesDocuments(text, map[string]bool{}) {
+				l.passesValues = true
+			}
+			l.widen(text)
+		}
+		for _, data := range c.Data() {
+			l.widen(string(data))
+		}
+		return l
+	})
 }
 
 // unrelatedTemplate reports whether a template gives, with any values, only kinds of

@@ -24,7 +24,7 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	if err != nil {
 		return err
 	}
-	dropUnparsed(r, rendered)
+	dropUnparsed(r.Graph, rendered)
 	others, err := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
 	if err != nil {
 		return err
