@@ -243,7 +243,7 @@ func (s *splitter) begin() (c chunk) {
 // is finished.
 func (s *splitter) add(line []byte) (done bool) {
 	if !s.content {
-		s.lead(bytes.TrimPrefix(line, byteOrderMark))
+		s.lead(line)
 		return false
 	}
 	switch {
@@ -283,6 +283,7 @@ func (s *splitter) lead(line []byte) {
 	if len(s.top) < topSize {
 		s.top = append(s.top, line[:min(len(line), topSize)]...)
 	}
+	line = bytes.TrimPrefix(line, byteOrderMark)
 	switch {
 	case len(line) == 0: // a byte order mark and nothing else
 	case isMarker(line, '-'):

@@ -14,14 +14,14 @@ var (
 	directive = regexp.MustCompile(`(?i)^(#cloud-config(-archive|-jsonp)?|#cloud-boothook|#part-handler|#include(-once)?\b|#! ?/[\w/.-]+)`)
 )
 
-// Of returns such lines, or "" if there are none. A document marker before them is part
-// of the result, because cloud-init does not look past it. So is white space before
+// Of returns such lines, or "" if there are none. A byte order mark or a document marker before
+// them is part of the result, because cloud-init does not look past it. So is white space before
 // the line of a template, which is rendered only if that line is the very first.
 func Of(text []byte) string {
 	if bytes.IndexByte(text, '#') < 0 {
 		return ""
 	}
-	text = bytes.TrimPrefix(text, []byte("\xEF\xBB\xBF"))
+	text, hasByteOrderMark := bytes.CutPrefix(text, []byte("\xEF\xBB\xBF"))
 	marker := ""
 	var found []string
 	for line := range bytes.Lines(text) {
@@ -47,6 +47,9 @@ func Of(text []byte) string {
 	}
 	if len(found) == 0 {
 		return ""
+	}
+	if hasByteOrderMark {
+		marker = "<byte order mark>" + marker
 	}
 	return marker + strings.Join(found, "\n")
 }
