@@ -51,6 +51,10 @@ func TestBootstrapReplaced(t *testing.T) {
 	payloadFrom := func(content string) string {
 		return cloudInitConfig("part {\n content = "+content+"\n}\n", cloudConfigPart(ownFiles))
 	}
+	guardedBy := func(x string) string {
+		return cloudInitConfig(payloadPart, cloudConfigPart(`length(local.extra) > 0 ? `+ownFiles+` : ""`)) +
+			"locals { extra = " + x + " }\nvariable \"extra\" { default = [] }\n"
+	}
 	const mergeLine = "  Merge-Type: " + appending + "\n"
 	for _, c := range []struct{ name, main, want string }{
 		{"default merge", cloudInitConfig(payloadPart, cloudConfigPart(ownFiles)), replaced},
@@ -113,6 +117,12 @@ func TestBootstrapReplaced(t *testing.T) {
 		{"both branches append", mergedBy(`var.other ? "` + appending + `" : "dict(recurse_list)+list(prepend)"`), ""},
 		{"fallback for an unset variable", mergedBy(`var.merge != null ? var.merge : "`+appending+`"`) + `variable "merge" { default = null }`, ""},
 		{"merge type and content under one condition", cloudInitConfig(payloadPart, cloudConfigPart(`length(var.other) == 0 ? "" : `+ownFiles, `merge_type = length(var.other) > 0 ? "`+appending+`" : null`)), ""},
+		{"guarded by an empty list", guardedBy("[]"), ""},
+		{"guarded by an empty map", guardedBy("tomap({})"), ""},
+		{"guarded by an empty text", guardedBy(`""`), ""},
+		{"guarded by a list with an element", guardedBy(`["a"]`), replaced},
+		{"guarded by an empty default", guardedBy("var.extra"), replaced},
+		{"guarded by what comes of one", guardedBy("concat([], [for e in var.extra : e])"), replaced},
 		{"merge_how in one branch", cloudInitConfig(payloadPart, cloudConfigPart(`yamlencode(merge({ write_files = [] }, var.other ? { merge_how = "`+appending+`" } : {}))`)), replaced},
 		{"header in one branch", handBuilt("  Content-Type: text/cloud-config%{ if var.other }\n"+mergeLine+"  A: b%{ endif }\n", files), replaced},
 		{"unknown content without a type", cloudInitConfig(payloadPart, "part {\n content = var.other\n}\n"), "not evaluated"},

@@ -68,13 +68,13 @@ func (i *instance) expression(expr hclsyntax.Expression, names bindings) value {
 	case *hclsyntax.BinaryOpExpr:
 		return i.operation(x, names)
 	case *hclsyntax.TupleConsExpr:
-		return list(i.evaluateAll(x.Exprs, names)...)
+		return written(list(i.evaluateAll(x.Exprs, names)...))
 	case *hclsyntax.ObjectConsExpr:
 		var fields []field
 		for _, item := range x.Items {
 			fields = append(fields, field{i.evaluate(item.KeyExpr, names).String(), item.KeyExpr.Range(), i.evaluate(item.ValueExpr, names)})
 		}
-		return object(fields...)
+		return written(object(fields...))
 	case *hclsyntax.ObjectConsKeyExpr:
 		if name := hcl.ExprAsKeyword(x.Wrapped); name != "" && !x.ForceNonLiteral {
 			return literal(name, x.Range())
@@ -132,6 +132,25 @@ func quoted(chars string, at hcl.Range) value {
 		v.origin = strconv.Quote(chars)
 	}
 	return v
+}
+
+// The origins of constants without a length.
+const (
+	emptyText       = `""`
+	emptyCollection = "[]"
+)
+
+// written marks a collection that is written without elements. One that is computed may be empty
+// only with the defaults.
+func written(v value) value {
+	if v.kind != textKind && len(v.elements()) == 0 {
+		v.origin = emptyCollection
+	}
+	return v
+}
+
+func (v value) isEmptyConstant() bool {
+	return !v.byDefault && (v.origin == emptyText || v.origin == emptyCollection)
 }
 
 func (i *instance) holds(condition hclsyntax.Expression, names bindings) bool {

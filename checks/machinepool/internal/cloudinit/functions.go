@@ -74,6 +74,10 @@ func (i *instance) function(call *hclsyntax.FunctionCallExpr, names bindings) va
 			args[1] = i.scenario.index(first, args[1])
 			return i.firstOf(lists.Filter(args[1:], func(v value) bool { return v.kind != nullKind }))
 		}
+	case "length":
+		if first.isEmptyConstant() {
+			return quoted("0", call.Range())
+		}
 	case "values":
 		return list(first.elements()...)
 	case "compact":
