@@ -131,6 +131,14 @@ func TestUnhealthyMachinesSayWhyTheyGo(t *testing.T) {
 	assert.Equal(t, "Drain; it goes because its health check failed: the node does not report", p.BlockedBy[0].Message)
 }
 
+func TestScalingSaysHowManyMachinesAreAwaited(t *testing.T) {
+	for replicas, want := range map[string]string{"1": "until 1 machine is available", "3": "until 3 machines are available"} {
+		p := explained(t, settled(), "replicas: 2\n  rollout:", "replicas: "+replicas+"\n  rollout:")
+		require.Equal(t, Scaling, p.State)
+		assert.Contains(t, p.next(), "the controller continues "+want)
+	}
+}
+
 // settled is the sample with all machines in the new MachineSet.
 func settled() string {
 	docs := strings.Split(samplePool, "---\n")

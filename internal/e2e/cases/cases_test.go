@@ -88,14 +88,18 @@ func runCase(t *testing.T, dir string, c testCase) error {
 	return nil
 }
 
-// agreesWithChangedOnly repeats a full comparison of revisions with the shortcut.
-func agreesWithChangedOnly(full request, want answer) error {
-	if full.Args[0] != "check" || !slices.Contains(full.Args, "--base-ref") || slices.Contains(full.Args, "--changed-only") {
+// agreesWithChangedOnly repeats a comparison of revisions with the shortcut, or without it if it has it.
+func agreesWithChangedOnly(first request, want answer) error {
+	if first.Args[0] != "check" || !slices.Contains(first.Args, "--base-ref") {
 		return nil
 	}
-	got, err := pool.run(request{full.Dir, append(slices.Clone(full.Args), "--changed-only"), full.Stdin})
+	flag := "--changed-only"
+	if slices.Contains(first.Args, flag) {
+		flag += "=false"
+	}
+	got, err := pool.run(request{first.Dir, append(slices.Clone(first.Args), flag), first.Stdin})
 	if err == nil && got.Code != want.Code {
-		return fmt.Errorf("exit code %d with --changed-only, and %d without: %.600s", got.Code, want.Code, got.Stdout)
+		return fmt.Errorf("exit code %d with %s, and %d without: %.600s", got.Code, flag, want.Code, got.Stdout)
 	}
 	return err
 }

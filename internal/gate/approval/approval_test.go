@@ -90,6 +90,22 @@ func TestWhichEditsKeepAnApproval(t *testing.T) {
 	}
 }
 
+func TestApprovalToDeleteCoversARollOfTheSameState(t *testing.T) {
+	moving := matcher(manifests(t), nil)
+	moving.MayDelete = func(rollout.Rollout) bool { return true }
+	toDelete := moving.PoolSubject(workers).Entry()
+	require.Equal(t, Delete, toDelete.Action)
+	assert.True(t, approved(matcher(manifests(t), live(t), toDelete)), "the hook of its new unit")
+	assert.False(t, approved(matcher(manifests(t, "v1.31.4", "v1.31.5"), live(t), toDelete)), "another version")
+
+	removal := approve(manifests(t, "name: md-0", "name: md-1"))
+	require.Equal(t, Delete, removal.Action)
+	assert.False(t, approved(matcher(manifests(t), live(t), removal)), "a pool that was to leave the repository")
+
+	moving.Ledger = matcher(nil, nil, approve(manifests(t))).Ledger
+	assert.Equal(t, "the approval is to replace it, not to delete it", moving.Pool(workers).Problem)
+}
+
 func TestScalingInvalidatesWhereAPatchReadsReplicas(t *testing.T) {
 	const from, to = ".image", ".builtin.machineDeployment.replicas"
 	entry := approve(manifests(t, from, to))
