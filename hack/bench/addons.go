@@ -71,7 +71,7 @@ func writeAddOns(dir string) error {
 	for i := range addOns {
 		name := fmt.Sprint("addon-", i)
 		files["management/addons/"+name+".yaml"] = fmt.Sprintf(addOnRelease, name)
-		chart := addOnChart(random)
+		chart := chartOfComponents(10+random.IntN(81), random)
 		for _, version := range []string{"1.0.0", "1.1.0"} {
 			chart["Chart.yaml"] = fmt.Sprintf("apiVersion: v2\nname: %s\nversion: %s\n", name, version)
 			if err := packChart(filepath.Join(dir, "charts", name+"-"+version+".tgz"), name, chart); err != nil {
@@ -86,12 +86,12 @@ func writeAddOns(dir string) error {
 	return commitBranches(filepath.Join(dir, "repository"), files, requests)
 }
 
-// addOnChart has 10 to 90 components, each a Deployment and a ConfigMap with 30 settings.
-func addOnChart(random *rand.Rand) map[string]string {
+// chartOfComponents has a Deployment and a ConfigMap with 30 settings for each component.
+func chartOfComponents(components int, random *rand.Rand) map[string]string {
 	files := map[string]string{"templates/_helpers.tpl": addOnHelpers, "templates/extra.yaml": addOnExtras}
 	var values strings.Builder
 	values.WriteString("extraObjects: []\ncomponents:\n")
-	for i := range 10 + random.IntN(81) {
+	for i := range components {
 		component := fmt.Sprint("component-", i)
 		files["templates/"+component+".yaml"] = fmt.Sprintf(addOnComponent, component)
 		fmt.Fprintf(&values, "  %[1]s:\n    image: 'registry.example.com/%[1]s:{{ .Chart.Version }}'\n    settings:\n", component)

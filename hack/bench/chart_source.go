@@ -8,12 +8,15 @@ import (
 )
 
 // This input has the shape of a KubeAid installation: a repository of Applications and values, whose
-// charts are vendored in another repository, with megabytes of CRDs among their templates.
+// charts are vendored in another repository, with megabytes of CRDs among their templates. As there,
+// a few add-ons have the CRDs, and about half have the same values in every cluster.
 
 const (
-	sourceClusters = 12
-	sourceAddOns   = 8
-	platformURL    = "https://git.example.com/platform"
+	sourceClusters = 6
+	sourceAddOns   = 4
+	// sourceComponents is about the number of Deployments in cert-manager or Argo CD.
+	sourceComponents = 5
+	platformURL      = "https://git.example.com/platform"
 )
 
 var sourceEdit = pullRequest{"scale", "clusters/c0/values-pool.yaml", "replicas: 3", "replicas: 4"}
@@ -39,7 +42,9 @@ func (s suite) chartSourceWorks() []work {
 		ours.dir, ours.exits, ours.prepare = repository, []int{0}, prepare
 		return work{id: id, name: name + "; `helm template` of each release", once: true, ours: ours, peer: peer}
 	}
-	return []work{row("source/all", "one more replica"), row("source/changed", "one more replica, `--changed-only`", "--changed-only")}
+	changed := row("source/changed", "one more replica, `--changed-only`, warm cache", "--changed-only")
+	changed.ours.warm = true
+	return []work{row("source/all", "one more replica"), changed}
 }
 
 func writeChartSource(dir string) error {
@@ -48,12 +53,19 @@ func writeChartSource(dir string) error {
 		"values.yaml":         "replicas: 1\n",
 		"templates/pool.yaml": strings.NewReplacer("replicas: 3", "replicas: {{ .Values.replicas }}", "namespace: fleet", "namespace: '{{ .Release.Namespace }}'").Replace(addOnPool),
 	}}
+	perCluster := map[string]bool{"pool": true}
 	for i := range sourceAddOns {
-		chart := addOnChart(random)
-		chart["templates/crds.yaml"], chart["templates/monitor.yaml"] = largeCRD(i, random), optionalMonitor
-		charts[fmt.Sprint("addon-", i)] = chart
+		name, chart := fmt.Sprint("addon-", i), chartOfComponents(sourceComponents, random)
+		chart["templates/monitor.yaml"] = optionalMonitor
+		if i < sourceAddOns/2 {
+			chart["templates/crds.yaml"] = largeCRD(i, random)
+		}
+		charts[name], perCluster[name] = chart, i%2 == 0
 	}
 	platform, config := map[string]string{}, map[string]string{}
+	for i := range sourceClusters {
+		config[fmt.Sprintf("clusters/c%d/apps/root.yaml", i)] = fmt.Sprintf(sourceRoot, i)
+	}
 	for name, chart := range charts {
 		chart["Chart.yaml"] = fmt.Sprintf("apiVersion: v2\nname: %s\nversion: 1.0.0\n", name)
 		for file, text := range chart {
@@ -61,7 +73,11 @@ func writeChartSource(dir string) error {
 		}
 		for i := range sourceClusters {
 			cluster := fmt.Sprint("c", i)
-			config["clusters/"+cluster+"/values-"+name+".yaml"] = "cluster: " + cluster + "\nreplicas: 3\n"
+			values := "replicas: 3\n"
+			if perCluster[name] {
+				values += "cluster: " + cluster + "\n"
+			}
+			config["clusters/"+cluster+"/values-"+name+".yaml"] = values
 			config["clusters/"+cluster+"/apps/"+name+".yaml"] = fmt.Sprintf(sourceApplication, cluster, name)
 		}
 	}
@@ -107,12 +123,22 @@ metadata:
 {{- end }}
 `
 
-const sourceApplication = `apiVersion: argoproj.io/v1alpha1
+// sourceRoot makes each cluster a management cluster of its own.
+const sourceRoot = `apiVersion: argoproj.io/v1alpha1
 kind: Application
-metadata: {name: %[1]s-%[2]s, namespace: argocd}
+metadata: {name: root, namespace: argocd}
 spec:
   project: default
-  destination: {server: "https://kubernetes.default.svc", namespace: %[1]s}
+  destination: {server: "https://kubernetes.default.svc", namespace: argocd}
+  source: {repoURL: "https://git.example.com/config", targetRevision: HEAD, path: clusters/c%d/apps}
+`
+
+const sourceApplication = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: %[2]s, namespace: argocd}
+spec:
+  project: default
+  destination: {server: "https://kubernetes.default.svc", namespace: %[2]s}
   sources:
   - repoURL: ` + platformURL + `
     targetRevision: HEAD
