@@ -222,6 +222,17 @@ func (g *Graph) ownedBy(n *node, gap Gap) []string {
 	return lists.Set(files)
 }
 
+// unchangedAround lists the files around a unit that the other revision has too. Gap.Owned covers
+// them whoever reads them, or it would change when another unit only starts or stops doing so.
+func (g *Graph) unchangedAround(n *node) []string {
+	if g.Other == nil {
+		return nil
+	}
+	return lists.Filter(lists.Concat(n.owned.around, g.Tree.Files), func(name string) bool {
+		return Configures(name) && !g.Ignored(name) && g.Tree.ID(name) == g.Other.ID(name)
+	})
+}
+
 // exportOwned adds the files that a gap owns to it and to its unit.
 func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 	if gap.Cause == Nameless || gap.Cause == Latent && !gap.OwnsFiles {
@@ -232,7 +243,8 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 	if n.owned.identity != "" {
 		parts, unread = append(parts, n.owned.identity), append(unread, n.owned.identity)
 	}
-	for _, name := range g.ownedBy(n, *gap) {
+	owned := g.ownedBy(n, *gap)
+	for _, name := range lists.Set(slices.Concat(owned, g.unchangedAround(n))) {
 		if g.IsApproval(g.Tree, name) {
 			continue
 		}
@@ -241,6 +253,9 @@ func (g *Graph) exportOwned(u *Unit, gap *Gap) {
 			relative = strings.TrimPrefix(name, n.owned.folder+"/")
 		}
 		parts = append(parts, relative, g.Tree.ID(name))
+		if _, isOwned := slices.BinarySearch(owned, name); !isOwned {
+			continue
+		}
 		if !slices.Contains(n.inputs, name) {
 			unread = append(unread, relative, g.Tree.ID(name))
 		}

@@ -76,6 +76,8 @@ func TestFilesOfAUnitThatIsNotRendered(t *testing.T) {
 	}
 	remote := plugin.with("site/kustomization.yaml", "resources: ['https://git.example.com/a/b//c?ref=v1']\n")
 	generated := plugin.with("site/kustomization.yaml", "resources: [generated.yaml]\n")
+	nested := remote.with("site/web/app.yaml", webDeployment).with("site/web/more.yaml", edit(webDeployment, "first", "more")).
+		with("site/web/kustomization.yaml", "resources: [app.yaml, more.yaml]\n")
 	helmfile := fileSet{
 		"pools/web.yaml":              wrappedPool,
 		"deploy/helmfile.yaml.gotmpl": "{{ if true }}\nreleases:\n- values: [../values/{{ .Environment.Name }}.yaml]\n{{ end }}\n",
@@ -91,7 +93,8 @@ func TestFilesOfAUnitThatIsNotRendered(t *testing.T) {
 		"a file elsewhere":                 trial(plugin, "shared/other.txt", true),
 		"a file beside a remote base":      trial(remote, "site/parts/size.txt", false),
 		"a file beside a missing resource": trial(generated, "site/parts/size.txt", false),
-		"a file that another unit reads":   trial(remote.with("site/web/app.yaml", webDeployment).with("site/web/kustomization.yaml", "resources: [app.yaml]\n"), "site/web/app.yaml", true),
+		"a file that another unit reads":   trial(nested, "site/web/app.yaml", true),
+		"one that it stops reading":        {nested, nested.edited("site/web/kustomization.yaml", ", more.yaml", ""), true},
 		"values of a templated helmfile":   trial(helmfile, "values/prod.yaml", false),
 	})
 
