@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 var changeScenes = map[string]func(*testing.T, *hosted){
 	"change": testChange, "change-overtaken": testOvertakenChange, "change-new": testNewPool, "change-deletion": testDeletedPool,
 	"change-paused": testChangeOfAPausedPool, "change-secret": testChangeOfASecret, "change-refusals": testChangesThatCannotBeFollowed,
-	"change-watched": testChangeWhileWatching, "change-on-delete": testChangeOfAnOnDeletePool,
+	"change-watched": testChangeWhileWatching, "change-on-delete": testChangeOfAnOnDeletePool, "change-patched": testRemovalByAToolThatPatches,
 }
 
 // runningPool is the Cluster plain with a Healthy pool.
@@ -123,6 +124,21 @@ func testChangeOfAnOnDeletePool(t *testing.T, h *hosted) {
 	h.mergeStatus("MachineDeployment", "web", "observedGeneration: GENERATION, upToDateReplicas: 0")
 	run.Exits(0)
 	require.Contains(t, run.Output(), "1 pool is left waiting by design")
+}
+
+// testRemovalByAToolThatPatches has a Cluster that only the topology controller applies on the
+// server side. That it does not own a removed field says nothing about the removal.
+func testRemovalByAToolThatPatches(t *testing.T, h *hosted) {
+	cluster, pool := h.plainCluster("paused: true"), h.deployment("web", "", 2, "v1.32.1")
+	require.NoError(t, h.client.Create(t.Context(), h.decode(cluster), client.FieldOwner("fleetagent")))
+	h.applyAs("capi-topology", h.plainCluster("infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerCluster, name: plain}"))
+	h.deliver(pool)
+	h.counts("web", 2, 2, 2)
+	run := h.wait(h.repository(cluster+pool, h.plainCluster("")+pool)...)
+	run.Prints("the change of spec.paused is not applied yet")
+	require.NoError(t, h.client.Patch(t.Context(), h.decode(cluster), h.mergePatch("spec: {paused: null}"), client.FieldOwner("fleetagent")))
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
 }
 
 func testChangeOfASecret(t *testing.T, h *hosted) {

@@ -42,6 +42,9 @@ func Of(stored *checks.Object, convert func(applied, like *checks.Object) *check
 	}
 	managers := stored.Find("metadata", "managedFields").Items()
 	owners := appliers(managers)
+	if stored.Kind == "Cluster" { // the topology controller applies only its two references
+		owners = lists.Filter(owners, func(m checks.Value) bool { return name(m) != "capi-topology" })
+	}
 	if len(f.records) > 0 { // the annotation says the same more precisely
 		owners = lists.Filter(owners, func(m checks.Value) bool { return name(m) != "kubectl-client-side-apply" })
 	}
