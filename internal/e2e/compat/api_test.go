@@ -34,23 +34,25 @@ const (
 	latestRelease = "4e98923c0b551accb5638b9ac7e2889feaa9e8d7"
 )
 
+// Some releases broke part of an earlier one's API, and no code can match both.
+// Those breaks are listed for the earlier release alone.
 func TestGoAPI(t *testing.T) {
-	known := lines(t, "testdata/api-internal-changes.txt")
-	for _, release := range []string{secondRelease, thirdRelease, fourthRelease, latestRelease} {
-		for _, change := range incompatibleChanges(t, release) {
-			if name, _, _ := strings.Cut(change, ":"); !slices.Contains(known, name) {
-				t.Errorf("since %.7s: %s", release, change)
-			}
-		}
+	releases := []struct{ commit, releasedBreaks string }{
+		{firstRelease, "testdata/12d69e9/api-changes.txt"},
+		{secondRelease, ""},
+		{thirdRelease, "testdata/da6a74e/api-changes.txt"},
+		{fourthRelease, "testdata/4db4e69/api-changes.txt"},
+		{latestRelease, ""},
 	}
-}
-
-// The second release broke part of the first one's API. The list must not grow.
-func TestGoAPIOfFirstRelease(t *testing.T) {
-	known := lines(t, "testdata/12d69e9/api-changes.txt")
-	for _, change := range incompatibleChanges(t, firstRelease) {
-		if name, _, _ := strings.Cut(change, ":"); !slices.Contains(known, name) {
-			t.Error(change)
+	for _, release := range releases {
+		known := lines(t, "testdata/api-internal-changes.txt")
+		if release.releasedBreaks != "" {
+			known = append(known, lines(t, release.releasedBreaks)...)
+		}
+		for _, change := range incompatibleChanges(t, release.commit) {
+			if name, _, _ := strings.Cut(change, ":"); !slices.Contains(known, name) {
+				t.Errorf("since %.7s: %s", release.commit, change)
+			}
 		}
 	}
 }
