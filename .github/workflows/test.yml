@@ -20,7 +20,7 @@ jobs:
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
     - name: Cache the real components
-      uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ~/.cache/rollout-pin
         key: components-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}

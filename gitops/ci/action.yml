@@ -52,7 +52,7 @@ runs:
   - name: Restore the build
     id: build
     if: steps.plugin.outputs.key
-    uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+    uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
     with:
       path: ${{ runner.temp }}/rollout-pin-builds
       key: ${{ steps.plugin.outputs.key }}
@@ -74,14 +74,14 @@ runs:
       echo "$RUNNER_TEMP/rollout-pin-bin" >>"$GITHUB_PATH"
   - name: Save the build
     if: steps.plugin.outputs.key && steps.build.outputs.cache-hit != 'true'
-    uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+    uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
     with:
       path: ${{ runner.temp }}/rollout-pin-builds
       key: ${{ steps.plugin.outputs.key }}
   - name: Restore charts
     id: cache
     if: inputs.fetch == 'true'
-    uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+    uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
     with:
       path: ${{ runner.temp }}/rollout-pin-cache
       key: rollout-pin-${{ github.sha }}
@@ -129,7 +129,7 @@ runs:
       exit "$status"
   - name: Save charts
     if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}
-    uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+    uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
     with:
       path: ${{ runner.temp }}/rollout-pin-cache
       key: rollout-pin-${{ github.sha }}

@@ -30,7 +30,8 @@ fail() {
   exit 2
 }
 [ -n "$repository$url" ] || fail "the plugin's repository is unknown: set the action's input repository, or ROLLOUT_PIN_REPOSITORY"
-mkdir -p "${1:?usage: install.sh DIR}"
+[ -n "${1:-}" ] || fail "name the folder to install into: install.sh DIR"
+mkdir -p "$1"
 dir=$(cd "$1" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
