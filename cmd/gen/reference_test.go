@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
@@ -55,6 +56,16 @@ func TestReference(t *testing.T) {
 		}
 		assert.Greater(t, compared, 100)
 	})
+}
+
+func TestFlagTableNamesOnlyEqualFlagsOfCheck(t *testing.T) {
+	check, other := pflag.NewFlagSet("check", pflag.ContinueOnError), pflag.NewFlagSet("other", pflag.ContinueOnError)
+	check.Bool("fetch", false, "download")
+	other.Bool("fetch", false, "download")
+	check.String("output", "table", "format")
+	other.String("output", "json", "format")
+	want := "| Flag | Description |\n|---|---|\n| `--output string` | format (default `json`) |\n\nAs for [check](#check): `--fetch`.\n"
+	assert.Equal(t, want, flagTable(other, check))
 }
 
 func commandName(cmd *cobra.Command) string {

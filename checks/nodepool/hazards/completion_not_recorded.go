@@ -11,7 +11,7 @@ import (
 
 var completionNotRecorded = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/completion-not-recorded", Severity: checks.Warning,
-	Title:  "The workload is complete, but the pool still records the old target",
+	Title:  "All machines are updated, but the pool still records the old target",
 	Why:    "This is normal for one reconcile. If it persists, the operator does not see the completion: it is paused or blocked, or it counts replicas differently.",
 	Fix:    "Wait for the next reconcile, then check the pool's conditions and the operator's logs.",
 	Source: "NodePool Rollout State Machine, Status Reconciliation",

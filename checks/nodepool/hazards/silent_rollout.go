@@ -9,7 +9,7 @@ var silentRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/silent-rollout", Severity: checks.Info,
 	Title:  "Nodes roll while the conditions say that nothing is updating",
 	Why:    "UpdatingConfig and UpdatingVersion compare the desired configuration with the completed one. They miss a revert, a template change, a change adopted from an older operator and a failed in-place upgrade. If the operator has no rollout hash, they also miss changes to the cluster's proxy or image configuration.",
-	Fix:    "Watch the workload's replica counters instead of the conditions.",
+	Fix:    "Watch the replica counters of the pool's MachineDeployment or MachineSet instead of the conditions.",
 	Source: "NodePool Rollout State Machine, Comparing UpdatingConfig and ConfigUpdatePending",
 	Fails:  example("", samplePool+sampleWorkload, "upToDateReplicas: 2", "upToDateReplicas: 1"),
 	Passes: example("", samplePool+sampleWorkload),

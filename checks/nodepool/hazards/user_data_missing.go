@@ -13,7 +13,7 @@ var userDataMissing = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/user-data-missing", Severity: checks.Error,
 	Title:  "A Machine, MachineSet or MachineDeployment references a missing bootstrap secret",
 	Why:    "New machines cannot boot without it. Where the platform keeps boot data attached (KubeVirt), existing machines fail as well when they restart.",
-	Fix:    "Let the workload move to an existing payload, or restore the secret if it was deleted manually.",
+	Fix:    "Let the MachineDeployment or MachineSet move to an existing payload, or restore the secret if it was deleted manually.",
 	Source: "NodePool Rollout State Machine, cleanupOutdated(); Secret Janitor",
 	CEL:    celDeleted("user-data"),
 	Fails:  example("", sampleSettled, "dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-7419af7f"),

@@ -65,5 +65,5 @@ func (a *Advisory) advice() string {
 	if len(a.Fixed) == 0 {
 		return a.Workaround
 	}
-	return "take " + strings.Join(a.Fixed, " or ")
+	return "install " + strings.Join(a.Fixed, " or ") + " instead"
 }

@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"fmt"
 	"path"
+	"slices"
 	"strings"
+
+	"golang.org/x/tools/txtar"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -51,22 +54,32 @@ func rulePage(m checks.Meta) []byte {
 	section := func(title, text string) { fmt.Fprintf(&b, "\n## %s\n\n%s\n", title, strings.TrimSpace(text)) }
 	section("Why", markdownText(m.Why))
 	section("Fix", markdownText(m.Fix))
-	section("An example that fails", exampleMarkdown(m.Fails))
-	section("An example that passes", exampleMarkdown(m.Passes))
+	section("An example that fails", exampleMarkdown(m.Fails, nil))
+	section("An example that passes", exampleMarkdown(m.Passes, exampleFiles(m.Fails)))
 	section("Accept a finding", acceptance(m))
 	section("Source", linkSources(markdownText(m.Source)))
 	return b.Bytes()
 }
 
-func exampleMarkdown(e checks.Example) string {
+// exampleMarkdown only names the files that the page has shown already, so that the
+// difference between two examples stands out.
+func exampleMarkdown(e checks.Example, shown []txtar.File) string {
 	var b bytes.Buffer
+	var unchanged []string
 	for _, f := range exampleFiles(e) {
+		if slices.ContainsFunc(shown, func(s txtar.File) bool { return s.Name == f.Name && bytes.Equal(s.Data, f.Data) }) {
+			unchanged = append(unchanged, "`"+f.Name+"`")
+			continue
+		}
 		text := strings.TrimSuffix(string(f.Data), "\n")
 		fence := "```"
 		for strings.Contains(text, fence) {
 			fence += "`"
 		}
 		fmt.Fprintf(&b, "`%s`\n\n%s%s\n%s\n%s\n\n", f.Name, fence, language(f.Name), text, fence)
+	}
+	if len(unchanged) > 0 {
+		fmt.Fprintf(&b, "As above: %s\n\n", strings.Join(unchanged, ", "))
 	}
 	fmt.Fprintf(&b, "```console\n$ %s\n```\n", commandLine(e))
 	return b.String()

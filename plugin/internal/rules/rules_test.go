@@ -13,8 +13,16 @@ func TestMarkdownText(t *testing.T) {
 }
 
 func TestExampleMarkdownFencesFences(t *testing.T) {
-	got := exampleMarkdown(checks.Example{Args: "check -f a.md", Files: "-- a.md --\n```\nx\n```\n"})
+	got := exampleMarkdown(checks.Example{Args: "check -f a.md", Files: "-- a.md --\n```\nx\n```\n"}, nil)
 	assert.Contains(t, got, "````\n```\nx\n```\n````\n")
+}
+
+func TestExampleMarkdownNamesUnchangedFiles(t *testing.T) {
+	fails := checks.Example{Files: "-- same --\nkept\n-- edited --\nold\n"}
+	passes := checks.Example{Files: "-- same --\nkept\n-- edited --\nnew\n-- copy --\nold\n"}
+	got := exampleMarkdown(passes, exampleFiles(fails))
+	assert.Contains(t, got, "`edited`\n\n```\nnew\n```\n\n`copy`\n\n```\nold\n```\n\nAs above: `same`\n")
+	assert.NotContains(t, got, "kept")
 }
 
 func TestAcceptance(t *testing.T) {
