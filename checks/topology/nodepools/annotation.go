@@ -13,6 +13,8 @@ import (
 
 const prefix = "hypershift.openshift.io/"
 
+const enableSpot = prefix + "enable-spot"
+
 // templateAnnotation is an annotation that enters the machine template of one platform.
 type templateAnnotation struct {
 	platform string
@@ -28,7 +30,7 @@ var templateAnnotations = map[string]templateAnnotation{
 	prefix + "kubevirt-vm-jsonpatch":                                  {"KubeVirt", "", jsonPatch},
 	prefix + "nodepool-supports-kubevirt-topology-spread-constraints": {"KubeVirt", "NodePool", func(v checks.Value) string { return strconv.FormatBool(v.Exists()) }},
 	// It sets only tags and labels, which are updated in place.
-	prefix + "enable-spot": {"AWS", "NodePool", func(checks.Value) string { return "" }},
+	enableSpot: {"AWS", "NodePool", func(checks.Value) string { return "" }},
 }
 
 func switchedOnBy(value string) func(checks.Value) string {

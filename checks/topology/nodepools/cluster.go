@@ -139,6 +139,12 @@ var clusterFields = strings.Fields(`additionalTrustBundle auditWebhook autoNode 
 	kubeAPIServerDNSName labels monitoring networking nodeSelector olmCatalogPlacement operatorConfiguration pausedUntil platform
 	pullSecret release secretEncryption serviceAccountSigningKey services sshKey tolerations updateService`)
 
+// The address at which nodes reach the API server locally.
+var (
+	apiPort    = []string{"networking", "apiServer", "port"}
+	apiAddress = []string{"networking", "apiServer", "advertiseAddress"}
+)
+
 // compareNetwork finds changes in how nodes reach the API server and the proxy.
 func (c *cluster) compareNetwork() {
 	before, now := c.sides()
@@ -147,8 +153,8 @@ func (c *cluster) compareNetwork() {
 			c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: c.reason(before.Get("spec").Get(path...), now.Get("spec").Get(path...))})
 		}
 	}
-	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), "networking", "apiServer", "port")
-	rollsIf(hosted.APIAddress(before) != hosted.APIAddress(now), "networking", "apiServer", "advertiseAddress")
+	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), apiPort...)
+	rollsIf(hosted.APIAddress(before) != hosted.APIAddress(now), apiAddress...)
 	for _, path := range accessFields {
 		rollsIf(hosted.Private(before.Find("spec").Find(path...)) != hosted.Private(now.Find("spec").Find(path...)), path...)
 	}

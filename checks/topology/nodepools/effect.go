@@ -242,7 +242,10 @@ func (p *pool) releaseEffects() []effect {
 // their own.
 var silent = []string{"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "management"}
 
-var judged = []string{"release", "config", "tuningConfig", "osImageStream", "platform", "clusterName", "arch"}
+// payloadFields reach the nodes through their payload.
+var payloadFields = []string{"release", "config", "tuningConfig", "osImageStream"}
+
+var judged = slices.Concat(payloadFields, []string{"platform", "clusterName", "arch"})
 
 // otherEffects are fields without effect, and fields that nothing is known of.
 func (p *pool) otherEffects() []effect {

@@ -15,6 +15,8 @@ import (
 type platform struct {
 	// fields are those whose effect is known.
 	fields []string
+	// ignored are those of them that are not hashed.
+	ignored []string
 	// image lists the fields that override the boot image of the release.
 	image []string
 	// normalize drops what the operator ignores, fills in what it assumes, and adds what it
@@ -28,6 +30,7 @@ var platforms = map[string]platform{
 	"aws": {
 		fields: strings.Fields("ami imageType instanceProfile instanceType placement resourceTags rootVolume securityGroups subnet"),
 		image:  []string{"ami"}, normalize: awsTemplate,
+		ignored: []string{"resourceTags"},
 	},
 	"azure": {
 		fields: strings.Fields("availabilityZone diagnostics encryptionAtHost image osDisk subnetID vmSize"),
@@ -36,6 +39,7 @@ var platforms = map[string]platform{
 	"gcp": {
 		fields: strings.Fields("bootDisk image machineType networkTags onHostMaintenance provisioningModel resourceLabels serviceAccount subnet zone"),
 		image:  []string{"image"}, normalize: gcpTemplate,
+		ignored: []string{"resourceLabels"},
 	},
 	"kubevirt": {
 		fields: strings.Fields("additionalNetworks attachDefaultNetwork compute hostDevices networkInterfaceMultiqueue nodeSelector rootVolume"),
@@ -48,6 +52,7 @@ var platforms = map[string]platform{
 	"powervs": {
 		fields: strings.Fields("image imageDeletePolicy memoryGiB processorType processors storageType systemType"),
 		image:  []string{"image"}, normalize: powerVSTemplate,
+		ignored: []string{"storageType", "imageDeletePolicy"}, // they configure the image import
 	},
 }
 
@@ -58,7 +63,6 @@ func agentTemplate(s settings, block, _ checks.Value) {
 }
 
 func awsTemplate(s settings, block, hc checks.Value) {
-	s.drop("resourceTags")
 	s.only("imageType", "Windows")
 	if s["ami"] != "" {
 		s.drop("imageType")
@@ -91,7 +95,6 @@ func azureTemplate(s settings, _, hc checks.Value) {
 }
 
 func gcpTemplate(s settings, block, hc checks.Value) {
-	s.drop("resourceLabels")
 	s.fallback("subnet", hc.Follow("spec.platform.gcp.networkConfig.privateServiceConnectSubnet.name").Text())
 	s.fallback("bootDisk.diskSizeGB", "64")
 	s.fallback("bootDisk.diskType", "pd-balanced")
@@ -145,7 +148,6 @@ func openStackTemplate(s settings, block, hc checks.Value) {
 }
 
 func powerVSTemplate(s settings, block, hc checks.Value) {
-	s.drop("storageType", "imageDeletePolicy") // they configure the image import
 	if _, integer := block.Find("processors").Int(); integer {
 		s["processors"] += " as a number" // 1 and "1" hash differently
 	}

@@ -97,6 +97,7 @@ func (pl platform) template(block, hc checks.Value) settings {
 			s.drop(key)
 		}
 	}
+	s.drop(pl.ignored...)
 	if pl.normalize != nil {
 		pl.normalize(s, block, hc)
 	}
