@@ -45,6 +45,8 @@ type Problem struct {
 	// Idle is set for a file that reaches no cluster: it matters only when that, or the
 	// file, has changed.
 	Idle bool
+	// Unrendered is set for a part that may be in order, but needs more than the input: a remote chart, or values.
+	Unrendered bool
 }
 
 // Repeat tells that one object was in the input more than once.

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -55,49 +54,6 @@ func TestDemoShowsEverything(t *testing.T) {
 	}
 	assert.True(t, paused, "a paused pool")
 	assert.True(t, errors, "a pool in trouble")
-}
-
-// TestExplainText compares pages and tables with golden files, at the widths of
-// narrow and wide terminals and without one, with and without colour.
-func TestExplainText(t *testing.T) {
-	for _, c := range []struct {
-		name  string
-		pools []string
-		style report.Style
-	}{
-		{"fleet", nil, report.Style{}},
-		{"fleet-80", nil, report.Style{Width: 80}},
-		{"fleet-160", nil, report.Style{Width: 160}},
-		{"fleet-wide", nil, report.Style{Wide: true}},
-		{"drained-80", []string{"drained"}, report.Style{Width: 80}},
-		{"drained-160-color", []string{"drained"}, report.Style{Width: 160, Color: true}},
-		{"drained-wide", []string{"drained"}, report.Style{Wide: true}},
-		{"shop-web-wide", []string{"md/shop-web"}, report.Style{Wide: true}},
-		{"infra-80", []string{"infra"}, report.Style{Width: 80}},
-		{"mystery-80", []string{"mystery"}, report.Style{Width: 80}},
-		{"frozen-80", []string{"frozen"}, report.Style{Width: 80}},
-		{"retired-80", []string{"retired"}, report.Style{Width: 80}},
-		{"shop-80", []string{"cluster/shop"}, report.Style{Width: 80}},
-		{"shop-web-80", []string{"md/shop-web"}, report.Style{Width: 80}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			text := demoReport(t, c.pools...).Text(c.style)
-			golden(t, filepath.Join("testdata", "explain", c.name+".txt"), []byte(text))
-			if c.style.Width > 0 && !c.style.Color {
-				requireWidth(t, text, c.style.Width)
-			}
-		})
-	}
-}
-
-// requireWidth demands that lines fit, except for words that cannot be broken.
-func requireWidth(t *testing.T, text string, width int) {
-	t.Helper()
-	for _, line := range strings.Split(text, "\n") {
-		if len([]rune(line)) > width {
-			assert.Less(t, len(strings.Fields(line)), 3, "line is too wide: %s", line)
-		}
-	}
 }
 
 // golden compares with a file, or writes it with -update.

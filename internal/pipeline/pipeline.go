@@ -140,7 +140,7 @@ func (s *Side) Snapshot() *checks.Snapshot {
 		for _, gap := range u.Gaps {
 			if !gap.Excluded && (gap.Cause != render.Latent || u.Idle) && !reported[gap.Position] {
 				reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
-				b.Problem(checks.Problem{Position: gap.Position, Message: Describe(u, gap), How: gap.How, Idle: u.Idle})
+				b.Problem(checks.Problem{Position: gap.Position, Message: Describe(u, gap), How: gap.How, Idle: u.Idle, Unrendered: gap.Cause == render.Unavailable || gap.Cause == render.LacksValues})
 			}
 		}
 	}

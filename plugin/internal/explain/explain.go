@@ -146,7 +146,7 @@ func (o *Options) Complete(args []string) error {
 	if err := o.InputOptions.Complete(); err != nil {
 		return err
 	}
-	o.selection.names, o.selection.hostedCluster = parsePoolNames(args), o.hostedCluster
+	o.selection.args, o.selection.names, o.selection.hostedCluster = args, parsePoolNames(args), o.hostedCluster
 	if !o.live() {
 		o.selection.namespace = o.SelectedNamespace()
 	}
@@ -291,5 +291,11 @@ func explained(gk checks.GroupKind) bool {
 // unreadable lists files below directories that could not be read although the
 // rest was.
 func unreadable(s *checks.Snapshot) []checks.NotEvaluated {
-	return cli.Unread(lists.Filter(s.Problems(), func(p checks.Problem) bool { return !p.Idle }))
+	problems := lists.Filter(s.Problems(), func(p checks.Problem) bool { return !p.Idle })
+	for i, p := range problems {
+		if p.Unrendered { // its own advice names flags of check
+			problems[i].How = "if it makes pools, render it and give explain the output, or use check"
+		}
+	}
+	return cli.Unread(problems)
 }

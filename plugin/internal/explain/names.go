@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -46,8 +47,11 @@ func kindNamed(text string) (kind string, ok bool) {
 	}
 	kind = strings.TrimSuffix(kind, "s")
 	known := slices.Contains([]string{"nodepool", "machinedeployment", "machinepool", "cluster", "hostedcluster"}, kind)
-	return kind, known || strings.HasSuffix(kind, "controlplane")
+	return kind, known || planeKindName.MatchString(kind)
 }
+
+// planeKindName matches the kinds of all providers' control planes. A kind has no hyphen.
+var planeKindName = regexp.MustCompile(`^[a-z0-9]*controlplane$`)
 
 // isField reports whether a path leads into an object, as in `kubectl explain`.
 func isField(path string) bool {
@@ -121,6 +125,8 @@ func (n poolName) takes(o *checks.Object, cluster string) bool {
 
 // selection says which pools of an input are explained.
 type selection struct {
+	// args are the words from which names were read.
+	args      []string
 	names     []poolName
 	namespace string
 	// hostedCluster and cluster are NAME or NAMESPACE/NAME, "" for all; the first
@@ -176,18 +182,30 @@ func (s selection) pick(all []*checks.Object, own []*pools.Pool) ([]*checks.Obje
 	})
 }
 
-// resolved takes the word before a name for a namespace where a pool is there.
+// resolved settles what the words alone leave open. The word before a name is a namespace where a
+// pool is there, and a word that looks like the kind of a control plane is a name where a pool has it.
 func (s selection) resolved(all []*checks.Object, own []*pools.Pool) []poolName {
 	exists := func(n poolName) bool {
 		return slices.ContainsFunc(slices.Concat(all, objectsOf(own)), func(o *checks.Object) bool { return o.Namespace == n.space && o.Name == n.name })
 	}
 	out := slices.Clone(s.names)
+	if len(s.args) > 0 && namesPlane(s.args[0], slices.Concat(all, objectsOf(own))) {
+		out = lists.Map(s.args, func(text string) poolName { return parsePoolName("", text) })
+	}
 	for i, n := range out {
 		if n.space != "" && exists(n) {
 			out[i] = poolName{text: n.text, namespace: n.space, name: n.name}
 		}
 	}
 	return out
+}
+
+// namesPlane reports whether a word such as "shopcontrolplane" is the name of a pool, and the kind of none.
+func namesPlane(word string, all []*checks.Object) bool {
+	kind, _ := kindNamed(word)
+	return planeKindName.MatchString(kind) &&
+		slices.ContainsFunc(all, func(o *checks.Object) bool { return o.Name == word }) &&
+		!slices.ContainsFunc(all, func(o *checks.Object) bool { return strings.EqualFold(o.Kind, kind) })
 }
 
 // errNoPool is in the chain of errors about names that no pool has.

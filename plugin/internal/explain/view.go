@@ -46,6 +46,8 @@ type view struct {
 	unread string
 	// sparing is true for a part of a fleet whose origins are too many to read.
 	sparing bool
+	// holds tells the pools that are this view's where manifests define a name twice, else it is nil.
+	holds func(*checks.Object) bool
 }
 
 // Look reads an input and explains the chosen pools.
@@ -59,7 +61,7 @@ func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags
 		if v.part != nil {
 			v.part.host(s.List(nodepool.HostedClusterKind, ""))
 		}
-		v.judge(s)
+		v.judgeSources(s)
 		return v, nil
 	}
 	c, err := cli.OpenCluster(flags)
@@ -105,6 +107,10 @@ func (v *view) choose(s *checks.Snapshot) (*nodepool.Fleet, []*checks.Object) {
 	v.snapshot = s
 	fleet, all := nodepool.NewFleet(s, v.params), s.List(nodepool.NodePoolKind, "")
 	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.params.Now, Clock: v.params.Clock, Controllers: v.controllers, Claimed: fleet.Claims})
+	if v.holds != nil {
+		all = lists.Filter(all, v.holds)
+		own = lists.Filter(own, func(p *pools.Pool) bool { return v.holds(p.Object) })
+	}
 	v.total = len(all) + len(own)
 	selection := v.selection
 	selection.namespace, selection.part = v.namespace, v.part
@@ -123,7 +129,7 @@ func (v *view) choose(s *checks.Snapshot) (*nodepool.Fleet, []*checks.Object) {
 // judge links and explains the chosen pools of a snapshot.
 func (v *view) judge(s *checks.Snapshot) {
 	fleet, chosen := v.choose(s)
-	if len(chosen)+len(v.clusterPools) > 1 && v.tabular() {
+	if len(chosen)+len(v.clusterPools) > 1 && v.holds == nil && v.tabular() {
 		v.list(fleet, chosen)
 		return
 	}

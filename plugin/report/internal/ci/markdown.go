@@ -141,7 +141,7 @@ func (m *markdown) explain(d *explain.Explain) {
 	unwell := slices.DeleteFunc(explain.Views(d), func(l explain.View) bool { return l.Health == health.Healthy })
 	for _, l := range unwell[:min(len(unwell), explain.ManyPools)] {
 		why, next := l.Tale()
-		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.Health), l.Status.State + " (" + l.Rollout + ")"} {
+		for _, cell := range []string{l.Kind + " " + l.Namespace + "/" + l.Name, string(l.Health), l.State + " (" + l.Rollout + ")"} {
 			rows.WriteString("| " + escapeMarkdown(cell) + " ")
 		}
 		rows.WriteString("| " + markdownLines(why) + " | " + markdownLines(next) + " |\n")

@@ -27,6 +27,7 @@ func Conceal(doc document.Document, secrets func() *mask.Secrets) {
 	texts.walk(reflect.ValueOf(doc))
 	if d, ok := doc.(*explain.Explain); ok {
 		texts.walk(reflect.ValueOf(explain.Assessments(d)))
+		texts.walk(reflect.ValueOf(explain.RowLines(d)))
 	}
 	masked := map[string]string{} // a fleet repeats its messages
 	for _, text := range texts.all {

@@ -35,14 +35,18 @@ func (p clusterPool) MarshalJSON() ([]byte, error) {
 
 func clusterPoolLine(p *pools.Pool) *Line {
 	candidates := document.NonNil(lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) }))
-	l := &Line{
+	return &Line{
+		Status: clusterPoolStatus(p), now: p.Now(),
 		Payload: "-", Rollout: clusterRollout(p), Release: ClusterVersion(p),
 		generation: "-", platform: "-", upgrade: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, own: p,
 		missing: p.NotEvaluated, ref: document.ObjectName(p.Object.Ref()),
 		story:  func(style display.Style) string { return clusterPoolPage(p).text(style) },
 		values: func() []string { return nil },
 	}
-	return l.withStatus(pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment))
+}
+
+func clusterPoolStatus(p *pools.Pool) pool.Status {
+	return pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
 }
 
 // clusterRollout is the progress in a word.
@@ -90,12 +94,12 @@ func ClusterVersion(p *pools.Pool) string {
 }
 
 // clusterPoolDetails is what -o wide adds to the page of a Cluster API pool.
-func clusterPoolDetails(p *pools.Pool, style display.Style) string {
+func clusterPoolDetails(p *pools.Pool, told quotes, style display.Style) string {
 	s := &display.Page{Style: style}
 	s.Heading("Details")
 	s.Line(s.Wrap(display.Clean(clusterAbout(p))+".", "  ", "    "))
 	s.Line(s.Wrap(display.Clean("State "+string(p.State)+". "+p.Headline()), "  ", "    "))
-	bulleted(s, "Blocked by", p.BlockedBy, blockText)
+	bulleted(s, "Blocked by", p.BlockedBy, func(b pools.Block) string { return told.omit(blockText(b)) })
 	if p.State == pools.Undetermined {
 		bulleted(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
 	}

@@ -19,6 +19,7 @@ import (
 type story struct {
 	display.Page
 	pool *nodepool.Pool
+	told quotes
 }
 
 // Plain cleans text for the page and shortens the names of annotations.
@@ -27,11 +28,11 @@ func Plain(text string) string {
 }
 
 // nodePoolDetails says how the secret state was decided.
-func nodePoolDetails(p *nodepool.Pool, style display.Style) string {
-	s := &story{display.Page{Style: style}, p}
+func nodePoolDetails(p *nodepool.Pool, told quotes, style display.Style) string {
+	s := &story{display.Page{Style: style}, p, told}
 	s.about()
 	s.decision()
-	s.Bullets("What the operator does next", p.Next)
+	s.Bullets("What the operator does next", lists.Map(p.Next, told.omit))
 	s.rollout()
 	s.values()
 	return s.String()
@@ -42,7 +43,7 @@ func (s *story) about() {
 	s.Heading("Details")
 	about := fmt.Sprintf("HostedCluster %s on %s, upgrade type %s, control plane in %s.", p.ClusterName, cmp.Or(p.Platform, "?"), p.UpgradeType, p.ControlPlaneNamespace)
 	for _, text := range []string{about, p.Operator.Value.Meaning() + " Evidence: " + p.Operator.Basis + ".", p.Headline()} {
-		s.Line(s.Wrap(Plain(text), "  ", "    "))
+		s.Line(s.Wrap(Plain(s.told.omit(text)), "  ", "    "))
 	}
 }
 

@@ -93,7 +93,7 @@ func (d *Explain) OnlyIssues() {
 	}
 	d.Pools = slices.DeleteFunc(slices.Clone(d.Pools), func(p *nodepool.Pool) bool { return quiet(p.Findings) })
 	d.ClusterPools = slices.DeleteFunc(slices.Clone(d.ClusterPools), func(p *pools.Pool) bool { return quiet(p.Findings) })
-	d.Rows = slices.DeleteFunc(slices.Clone(d.Rows), func(l *Line) bool { return quiet(l.findings) })
+	d.Rows = slices.DeleteFunc(slices.Clone(d.Rows), func(r *Row) bool { return quiet(r.line.findings) })
 }
 
 // Count is the number of pools of all kinds.
@@ -101,9 +101,9 @@ func (d *Explain) Count() int { return len(d.Pools) + len(d.ClusterPools) + len(
 
 // kinds tells whether there are NodePools, and pools of Cluster API.
 func (d *Explain) kinds() (nodePools, clusterPools bool) {
-	hosted := func(l *Line) bool { return l.Kind == document.NodePoolKind }
+	hosted := func(r *Row) bool { return r.line.IsNodePool() }
 	return len(d.Pools) > 0 || slices.ContainsFunc(d.Rows, hosted),
-		len(d.ClusterPools) > 0 || slices.ContainsFunc(d.Rows, func(l *Line) bool { return !hosted(l) })
+		len(d.ClusterPools) > 0 || slices.ContainsFunc(d.Rows, func(r *Row) bool { return !hosted(r) })
 }
 
 // Seal counts.
@@ -114,7 +114,7 @@ func (d *Explain) Seal() {
 	for _, l := range d.inOrder() {
 		s.count(l.findings)
 		s.NotEvaluated += len(l.missing)
-		s.ByState[l.Status.State]++
+		s.ByState[l.State]++
 		s.ByHealth[l.Health]++
 	}
 	d.summary = s
@@ -138,9 +138,9 @@ func (d *Explain) SummaryLine() string {
 	if s.NotEvaluated > 0 {
 		parts = append(parts, fmt.Sprintf("%d not evaluated", s.NotEvaluated))
 	}
-	noun := "NodePool"
-	if _, own := d.kinds(); own {
-		noun = "pool"
+	noun := "pool"
+	if nodePools, clusterPools := d.kinds(); nodePools && !clusterPools {
+		noun = "NodePool"
 	}
 	return display.Count(s.Pools, noun) + ": " + strings.Join(parts, ", ")
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -24,19 +25,21 @@ type lineJSON struct {
 	Values     []string         `json:"values"`
 	Why        []string         `json:"why"`
 	Next       []string         `json:"next"`
+	// Now is missing in the shards of older releases.
+	Now time.Time `json:"now,omitzero"`
 }
 
 // texts are the plain columns.
 func (l *Line) texts() []*string {
 	return []*string{
-		&l.Context, &l.Status.Kind, &l.Status.Namespace, &l.Status.Name, &l.Status.Cluster, &l.Status.State, &l.Payload, &l.Rollout, &l.Release,
+		&l.Context, &l.Kind, &l.Namespace, &l.Name, &l.Cluster, &l.State, &l.Payload, &l.Rollout, &l.Release,
 		&l.generation, &l.platform, &l.upgrade, &l.ref,
 	}
 }
 
 // MarshalJSON writes everything that a table or a page shows.
 func (l *Line) MarshalJSON() ([]byte, error) {
-	out := lineJSON{Candidates: l.candidates, Story: l.story(display.Style{}), Values: l.values()}
+	out := lineJSON{Candidates: l.candidates, Story: l.story(display.Style{}), Values: l.values(), Now: l.now}
 	if l.Health != health.Healthy {
 		out.Why, out.Next = l.tale()
 	}
@@ -59,8 +62,7 @@ func (l *Line) UnmarshalJSON(data []byte) error {
 	for i, text := range texts {
 		*text = in.Texts[i]
 	}
-	l.withStatus(l.Status)
-	l.candidates, l.why, l.next = in.Candidates, in.Why, in.Next
+	l.candidates, l.why, l.next, l.now = in.Candidates, in.Why, in.Next, in.Now
 	l.story, l.values = func(display.Style) string { return in.Story }, func() []string { return in.Values }
 	return nil
 }
@@ -106,6 +108,5 @@ func (s *Shard) UnmarshalText(text []byte) (err error) {
 
 // Restore gives a shard's row what the report has beside it.
 func Restore(l *Line, status pool.Status, findings []checks.Finding, missing []checks.NotEvaluated) {
-	l.withStatus(status)
-	l.findings, l.missing = findings, missing
+	l.Status, l.findings, l.missing = status, findings, missing
 }

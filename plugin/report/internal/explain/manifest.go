@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -39,7 +40,7 @@ func (m *manifestFacts) spec() []string {
 func (m *manifestFacts) sections(s display.Style) []pageSection {
 	out := []pageSection{
 		{title: s.Cyan("Spec"), entries: plainParagraphs(2, m.spec()...), keep: keepCause},
-		{title: s.Cyan("A change of these rolls the pool"), entries: plainParagraphs(2, m.triggers...), keep: keepAdvice},
+		{title: s.Cyan("A change of these rolls the pool"), entries: plainParagraphs(9, m.triggers...), keep: keepAdvice},
 		{title: s.Cyan("Not in the input"), entries: plainParagraphs(1, m.lacking...), keep: keepEdits},
 	}
 	if m.secrets != "" {
@@ -57,16 +58,41 @@ func (m *manifestFacts) refers(gk checks.GroupKind, namespace, name string) *che
 	return o
 }
 
-func sizeText(replicas, least, most string) string {
+// size is what a manifest asks for: replicas, or the bounds of an autoscaler.
+type size struct{ replicas, least, most string }
+
+const autoscalerAnnotation = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-"
+
+func sizeOf(o *checks.Object) size {
+	spec := o.Find("spec")
+	least, _ := o.Annotation(autoscalerAnnotation + "min-size")
+	most, _ := o.Annotation(autoscalerAnnotation + "max-size")
+	if o.GroupKind() == nodepool.NodePoolKind {
+		least, most = spec.Find("autoScaling", "min").Text(), spec.Find("autoScaling", "max").Text()
+	}
+	return size{spec.Find("replicas").Text(), least, most}
+}
+
+func (s size) autoscaled() bool { return s.least != "" || s.most != "" }
+
+func (s size) String() string {
 	switch {
-	case least != "" || most != "":
-		return "autoscaled from " + cmp.Or(least, "?") + " to " + cmp.Or(most, "?") + " machines"
-	case replicas == "":
+	case s.autoscaled():
+		return "autoscaled from " + cmp.Or(s.least, "?") + " to " + cmp.Or(s.most, "?") + " machines"
+	case s.replicas == "":
 		return "not set"
-	case replicas == "1":
+	case s.replicas == "1":
 		return "1 machine"
 	}
-	return replicas + " machines"
+	return s.replicas + " machines"
+}
+
+// brief is the size for a table.
+func (s size) brief() string {
+	if s.autoscaled() {
+		return cmp.Or(s.least, "?") + "-" + cmp.Or(s.most, "?")
+	}
+	return cmp.Or(s.replicas, "-")
 }
 
 // strategyText adds the limits of a rolling update to its name.
@@ -84,34 +110,19 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 	spec := p.Object.Find("spec")
 	m := &manifestFacts{
 		input:   p.Snapshot,
-		size:    sizeText(spec.Find("replicas").Text(), spec.Find("autoScaling", "min").Text(), spec.Find("autoScaling", "max").Text()),
+		size:    sizeOf(p.Object).String(),
 		version: cmp.Or(p.Versions.Requested.Value, p.ReleaseImage()),
 		secrets: "The operator creates a token and a user-data Secret for each payload, in namespace " + p.ControlPlaneNamespace + ".",
 	}
 	replace := spec.Find("management", "replace")
 	m.strategy = strategyText("Replace, "+cmp.Or(replace.Find("strategy").Text(), "RollingUpdate"), replace.Find("rollingUpdate"))
-	fields := "spec.release.image, spec.config, spec.tuningConfig, spec.osImageStream"
 	if p.UpgradeType == "InPlace" {
 		m.strategy = strategyText("InPlace", spec.Find("management", "inPlace"))
-	} else {
-		fields += ", the machine fields of spec.platform"
 	}
-	m.triggers = []string{fields}
-	for _, ref := range spec.Find("config").Items() {
-		m.refers(nodepool.ConfigMapKind, p.Namespace, ref.Find("name").Text())
-		m.triggers = append(m.triggers, "the content of ConfigMap "+ref.Find("name").Text())
-	}
-	for _, ref := range spec.Find("tuningConfig").Items() {
-		m.refers(nodepool.ConfigMapKind, p.Namespace, ref.Find("name").Text())
-		m.triggers = append(m.triggers, "kernel arguments and PerformanceProfiles in ConfigMap "+ref.Find("name").Text())
-	}
-	m.triggers = append(m.triggers, "HostedCluster "+p.ClusterName+": spec.pullSecret.name, spec.additionalTrustBundle.name, spec.imageContentSources, spec.configuration.proxy, spec.configuration.image")
-	if hc := m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName); hc != nil {
-		m.byName(nodepool.SecretKind, p.Namespace, hc.Find("spec", "pullSecret", "name").Text())
-		m.byName(nodepool.ConfigMapKind, p.Namespace, hc.Find("spec", "additionalTrustBundle", "name").Text())
-	}
-	if !p.Automated {
-		m.triggers = []string{"nothing: platform " + p.Platform + " has no machines to replace"}
+	var objects []checks.Reference
+	m.triggers, objects = nodepools.Triggers(p.Object, m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
+	for _, ref := range objects {
+		m.refers(ref.GroupKind, ref.Namespace, ref.Name)
 	}
 	return m
 }
@@ -125,13 +136,9 @@ func (m *manifestFacts) byName(gk checks.GroupKind, namespace, name string) *che
 	return m.refers(gk, namespace, name)
 }
 
-const autoscalerAnnotation = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-"
-
 func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 	o, spec := p.Object, p.Object.Find("spec")
-	least, _ := o.Annotation(autoscalerAnnotation + "min-size")
-	most, _ := o.Annotation(autoscalerAnnotation + "max-size")
-	m := &manifestFacts{input: p.Health().Snapshot, size: sizeText(spec.Find("replicas").Text(), least, most), version: p.Versions.Wanted}
+	m := &manifestFacts{input: p.Health().Snapshot, size: sizeOf(o).String(), version: p.Versions.Wanted}
 	m.strategy = "RollingUpdate"
 	for _, strategy := range []checks.Value{spec.Find("rollout", "strategy"), spec.Find("strategy"), spec.Find("rolloutStrategy")} {
 		if strategy.Exists() {

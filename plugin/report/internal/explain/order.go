@@ -67,7 +67,7 @@ func (t Table) order() func(a, b *Line) int {
 	case "worst":
 		return compareWorst
 	case "state":
-		return func(a, b *Line) int { return cmp.Compare(stateRank(a.Status.State), stateRank(b.Status.State)) }
+		return func(a, b *Line) int { return cmp.Compare(stateRank(a.State), stateRank(b.State)) }
 	case "cluster":
 		return func(a, b *Line) int {
 			return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
@@ -104,7 +104,7 @@ func compareWorst(a, b *Line) int {
 	return cmp.Or(
 		cmp.Compare(a.Health.Rank(), b.Health.Rank()),
 		cmp.Compare(be, ae), cmp.Compare(bw, aw),
-		cmp.Compare(stateRank(a.Status.State), stateRank(b.Status.State)), cmp.Compare(bi, ai),
+		cmp.Compare(stateRank(a.State), stateRank(b.State)), cmp.Compare(bi, ai),
 	)
 }
 

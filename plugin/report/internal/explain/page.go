@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -37,9 +38,8 @@ const (
 
 // poolPage is what the page of a pool of any kind is made of.
 type poolPage struct {
-	object *checks.Object
-	now    time.Time
-	health.Assessment
+	pool.Status
+	now time.Time
 	// edits are the changes for which the pool rolls, and next is what the controllers do next.
 	edits, next []string
 	// manifest replaces the answer for a pool that no cluster has seen, else it is nil.
@@ -50,7 +50,7 @@ type poolPage struct {
 
 func nodePoolPage(p *nodepool.Pool) poolPage {
 	page := poolPage{
-		object: p.Object, now: p.Now(), Assessment: p.Health().Assessment, edits: CauseTexts(pools.WhyOfNodePool(p)),
+		Status: nodePoolStatus(p), now: p.Now(), edits: CauseTexts(pools.WhyOfNodePool(p)),
 		own: func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
 	}
 	if isManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
@@ -64,7 +64,7 @@ func nodePoolPage(p *nodepool.Pool) poolPage {
 
 func clusterPoolPage(p *pools.Pool) poolPage {
 	page := poolPage{
-		object: p.Object, now: p.Now(), Assessment: p.Health().Assessment, edits: CauseTexts(p.Why),
+		Status: clusterPoolStatus(p), now: p.Now(), edits: CauseTexts(p.Why),
 		own: func(display.Style) []pageSection { return nil },
 	}
 	if isManifest(p.Health()) {
@@ -98,12 +98,20 @@ func (p poolPage) text(s display.Style) string {
 }
 
 func (p poolPage) head(s display.Style) pageSection {
-	name := display.Clean(p.object.Kind + " " + p.object.Namespace + "/" + p.object.Name)
+	name := display.Clean(p.ID.String())
 	title := s.Bold(name) + "  " + paintHealth(s, p.Health)(string(p.Health))
-	if !p.Since.IsZero() && !p.Since.After(p.now) {
-		title += " for " + utilduration.HumanDuration(p.now.Sub(p.Since))
+	if text := age(p.Since, p.now); text != "" {
+		title += " for " + text
 	}
 	return pageSection{entries: []paragraph{{label: title, lines: 1}, {text: p.summary(), lines: 2}}, keep: keepHead}
+}
+
+// age is for how long a pool has had its health, "" if that is not known.
+func age(since, now time.Time) string {
+	if since.IsZero() || since.After(now) {
+		return ""
+	}
+	return utilduration.HumanDuration(now.Sub(since))
 }
 
 func (p poolPage) summary() string {
@@ -114,10 +122,7 @@ func (p poolPage) summary() string {
 }
 
 // editsAreCause is true for a rollout that runs as it should.
-func (p poolPage) editsAreCause() bool {
-	cause, _ := p.Cause()
-	return cause.Reason == health.SpecChanged
-}
+func (p poolPage) editsAreCause() bool { return p.Reason() == health.SpecChanged }
 
 // cause is the chain and the failures beside it. The cause itself fits the first screen.
 func (p poolPage) cause() []paragraph {
@@ -125,25 +130,30 @@ func (p poolPage) cause() []paragraph {
 		return plainParagraphs(2, p.edits...)
 	}
 	var out []paragraph
-	for i, l := range p.Chain {
-		switch {
-		case i == 0:
-			out = append(out, paragraph{text: p.linkText(l), lines: 4})
-		case l.Reason != health.SpecChanged:
-			out = append(out, paragraph{text: "so " + p.linkText(l), lines: 2})
+	var told quotes
+	add := func(word string, c pool.Cause, lines int) {
+		out = append(out, paragraph{text: word + told.omit(p.linkText(c)), lines: lines})
+		told = told.with(c)
+	}
+	if p.Cause != nil {
+		add("", *p.Cause, 4)
+	}
+	for _, c := range p.Chain {
+		if c.Reason != health.SpecChanged {
+			add("so ", c, 2)
 		}
 	}
-	for _, l := range p.Also {
-		out = append(out, paragraph{text: "also " + p.linkText(l), lines: 2})
+	for _, c := range p.Also {
+		add("also ", c, 2)
 	}
 	return out
 }
 
-func (p poolPage) linkText(l health.Link) string {
-	if l.Object == p.object {
-		return "the " + p.object.Kind + ": " + l.Text()
+func (p poolPage) linkText(c pool.Cause) string {
+	if c.Object == p.Kind+"/"+p.Name {
+		return "the " + p.Kind + ": " + c.Text
 	}
-	return l.String()
+	return c.Line
 }
 
 func (p poolPage) otherEdits() []string {
@@ -193,7 +203,7 @@ func (l *Line) briefFindings(s display.Style) string {
 		case strings.HasPrefix(f.Rule, "config/"):
 			list.entries = append(list.entries, findingParagraph(f, display.Joined(": ", document.Place(f.Position), f.Message), s))
 		default:
-			list.entries = append(list.entries, findingParagraph(f, f.Message, s))
+			list.entries = append(list.entries, findingParagraph(f, quotesOf(l.Status).omit(f.Message), s))
 		}
 	}
 	more := "-o wide shows the evidence"

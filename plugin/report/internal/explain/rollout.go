@@ -20,7 +20,7 @@ func (s *story) rollout() {
 	}
 	s.Line(s.Wrap(Gates(s.pool), "  ", "    "))
 	for _, b := range r.BlockedBy {
-		s.Line(s.Yellow("  blocked by: ") + strings.TrimPrefix(s.Wrap(display.Clean("blocked by: "+b), "  ", "    "), "  blocked by: "))
+		s.Line(s.Yellow("  blocked by: ") + strings.TrimPrefix(s.Wrap(display.Clean("blocked by: "+s.told.omit(b)), "  ", "    "), "  blocked by: "))
 	}
 }
 

@@ -3,15 +3,81 @@ package explain
 import (
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
 // Rows are what a table shows of some pools. They keep nothing else of them.
-type Rows []*Line
+type Rows []*Row
+
+// Row is a line as programs see it. Its fields keep their released names and types, and are
+// copies: the report is printed from the line.
+type Row struct {
+	Kind, Namespace, Name, Cluster string
+	State                          nodepool.State
+	Payload, Rollout, Release      string
+	Overview                       overview
+
+	line *Line
+}
+
+type overview struct {
+	Kind, Namespace, Name, Context, Cluster string
+	Health                                  health.Health
+	Since                                   time.Time
+	State                                   string
+	Cause                                   *causeLink
+	Chain, Also                             []causeLink
+	Desired, UpToDate, Available            *int
+	WaitingFor                              string
+	Advice, Notes                           []string
+}
+
+type causeLink struct{ Object, Condition, Reason, Message string }
+
+// RowOf makes the row of a line.
+func RowOf(l *Line) *Row {
+	link := func(c pool.Cause) causeLink { return causeLink{c.Object, c.Condition, c.Reason, c.Message} }
+	r := &Row{
+		Kind: l.Kind, Namespace: l.Namespace, Name: l.Name, Cluster: l.Cluster, State: nodepool.State(l.State),
+		Payload: l.Payload, Rollout: l.Rollout, Release: l.Release, line: l,
+		Overview: overview{
+			Kind: l.Kind, Namespace: l.Namespace, Name: l.Name, Context: l.Context, Cluster: l.Cluster,
+			Health: l.Health, Since: l.Since, State: l.State,
+			Chain: lists.Map(l.Chain, link), Also: lists.Map(l.Also, link),
+			Desired: l.Desired, UpToDate: l.UpToDate, Available: l.Available,
+			WaitingFor: l.WaitingFor, Advice: l.Advice, Notes: l.Notes,
+		},
+	}
+	if l.Cause != nil {
+		r.Overview.Cause = new(link(*l.Cause))
+	}
+	return r
+}
+
+// RowLines are the lines behind the Rows of a report, to which no exported field leads.
+func RowLines(d *Explain) []*Line {
+	return lists.Map(d.Rows, func(r *Row) *Line { return r.line })
+}
+
+// MarshalJSON writes the row as a shard hands it on.
+func (r *Row) MarshalJSON() ([]byte, error) { return r.line.MarshalJSON() }
+
+// UnmarshalJSON reads what MarshalJSON writes.
+func (r *Row) UnmarshalJSON(data []byte) error {
+	l := new(Line)
+	if err := l.UnmarshalJSON(data); err != nil {
+		return err
+	}
+	*r = *RowOf(l)
+	return nil
+}
 
 // RowMaker sets rows, several at the same time.
 type RowMaker struct {
@@ -28,12 +94,12 @@ func (m *RowMaker) NodePool(i int, p *nodepool.Pool) { m.Rows[i] = m.alone(poolL
 // ClusterPool sets a row to a pool of Cluster API.
 func (m *RowMaker) ClusterPool(i int, p *pools.Pool) { m.Rows[i] = m.alone(clusterPoolLine(p)) }
 
-func (m *RowMaker) alone(l *Line) *Line {
+func (m *RowMaker) alone(l *Line) *Row {
 	l.pool, l.own, l.story, l.values = nil, nil, nil, nil
 	if !m.Reasons {
 		l.missing = m.counted(l.missing)
 	}
-	return l
+	return RowOf(l)
 }
 
 // counted is missing evidence as far as it is only counted.

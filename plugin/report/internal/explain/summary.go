@@ -33,6 +33,9 @@ func Healths(d *Explain) string {
 // was not decided.
 func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	out := []string{Healths(d) + ". Specify a pool name for details."}
+	if !d.Contexts && len(lists.Distinct(lists.Map(lines, func(l *Line) string { return l.Context }))) > 1 && allManifests(lines) {
+		out[0] += " Where several have one name, give -f the folder of one."
+	}
 	if len(lines) > ManyPools {
 		out = append(out,
 			"Clusters with issues: "+cmp.Or(troubled(lines, style.Limit), "none"),
@@ -44,7 +47,7 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	if notes := lists.Distinct(lists.Concat(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")
 	}
-	if text := undecided(d.lacks()); text != "" && !style.Wide {
+	if text := undecided(d.lacks()); text != "" && !style.Wide && !allManifests(lines) {
 		out = append(out, "Not evaluated: "+text+". Use -o wide to see why, and what to add.")
 	}
 	return out

@@ -8,164 +8,49 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Line is what the table shows of a pool of any kind.
-type Line struct {
-	pool.Status
-	// These repeat the record; see withStatus.
-	Kind, Namespace, Name, Cluster string
-	State                          nodepool.State
-	Overview                       overview
-
-	Payload, Rollout, Release     string
-	generation, platform, upgrade string
-	candidates                    []nodepool.State
-	findings                      []checks.Finding
-	missing                       []checks.NotEvaluated
-	// object is nil for a pool of which only this is known.
-	object *checks.Object
-	// pool is nil for those of Cluster API, own for NodePools, both where only this is known.
-	pool *nodepool.Pool
-	own  *pools.Pool
-	// key is what a field to sort by holds.
-	key any
-	// ref is the name that -o name prints.
-	ref string
-	// story is the page of the pool without its findings, values are what it repeats.
-	story  func(display.Style) string
-	values func() []string
-	// why and next are the tale of the pool where only this is known.
-	why, next []string
-}
-
-func poolLine(p *nodepool.Pool) *Line {
-	l := &Line{
-		Payload: cmp.Or(p.EffectiveHash, "?"), Rollout: rolloutText(p), Release: ReleaseText(p),
-		generation: string(p.Operator.Value), platform: p.Platform, upgrade: p.UpgradeType,
-		candidates: p.Candidates, findings: p.Findings, missing: p.NotEvaluated, object: p.Object, pool: p, ref: "nodepool.hypershift.openshift.io/" + p.Name,
-		story: func(style display.Style) string { return nodePoolPage(p).text(style) },
-		values: func() []string {
-			return append([]string{p.ControlPlaneNamespace}, lists.Map(NamedFacts(p), func(f namedFact) string { return display.Clean(f.Fact.Value) })...)
-		},
-	}
-	return l.withStatus(pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment))
-}
-
-// page is false where only the row of the pool is known.
-func (l *Line) page() (poolPage, bool) {
-	switch {
-	case l.pool != nil:
-		return nodePoolPage(l.pool), true
-	case l.own != nil:
-		return clusterPoolPage(l.own), true
-	}
-	return poolPage{}, false
-}
-
-// inOrder are the pools of all kinds in the order of the report.
-func (d *Explain) inOrder() []*Line {
-	return slices.Concat(lists.Map(d.Pools, poolLine), lists.Map(d.ClusterPools, clusterPoolLine), d.Rows)
-}
-
-// lines are the pools of all kinds in the order of the table.
-func (d *Explain) lines() []*Line {
-	out := d.inOrder()
-	d.Table.sort(out)
-	return out
-}
-
-// stateOrder lists the states of all kinds, those that ask for attention first.
-var stateOrder = []nodepool.State{
-	nodepool.Unsupported, nodepool.Undetermined, nodepool.State(pools.Blocked), nodepool.SupersededRollout, nodepool.AdoptedRollout,
-	nodepool.ContinuedRollout, nodepool.CompletedDrift, nodepool.NewRollout, nodepool.WillRoll, nodepool.Rolling,
-	nodepool.State(pools.RollingOut), nodepool.State(pools.Waiting), nodepool.State(pools.Paused), nodepool.State(pools.Scaling),
-	nodepool.Deleting, nodepool.ManagementDrift, nodepool.Steady, nodepool.Settled,
-}
-
-// States lists the names of all states, those that ask for attention first.
-func States() []string {
-	return stateNames(stateOrder)
-}
-
-func stateNames(list []nodepool.State) []string {
-	return lists.Map(list, func(s nodepool.State) string { return string(s) })
-}
-
-func stateRank(state string) int { return slices.Index(stateOrder, nodepool.State(state)) }
-
-// paintState: green is at rest, yellow moves, red is not known or held.
-func paintState(s display.Style, state nodepool.State) func(string) string {
-	switch state {
-	case nodepool.Steady, nodepool.Settled, nodepool.ManagementDrift:
-		return s.Green
-	case nodepool.Undetermined, nodepool.Unsupported, nodepool.State(pools.Blocked):
-		return s.Red
-	}
-	return s.Yellow
-}
-
-// table has one line a pool.
+// table lists the pools. A terminal gets the few columns that fit it; pipes and -o wide get all.
 func (d *Explain) table(style display.Style) string {
-	lines := d.lines()
-	columns := fitCause(d.columns(lines, style), style)
-	if last := len(columns) - 1; d.ShowLabels && !d.NoHeaders {
-		columns[last-1], columns[last] = columns[last], columns[last-1] // labels go last, as in kubectl
+	t := table{d, d.lines(), style}
+	var text string
+	switch {
+	case d.NoHeaders:
+		return t.full()
+	case !style.Wide && allManifests(t.lines):
+		text = t.manifests()
+	case !style.Wide && style.Width > 0:
+		text = t.brief()
+	default:
+		text = t.full()
 	}
-	text := display.Aligned(columns, style, !d.NoHeaders)
-	if d.NoHeaders {
-		return text
-	}
-	for _, line := range d.footer(lines, style) {
+	for _, line := range d.footer(t.lines, style) {
 		text += "\n" + style.Wrap(line, "", "") + "\n"
 	}
 	return text
 }
 
-// columns are those that have something to say about the pools of the report.
-func (d *Explain) columns(lines []*Line, style display.Style) []*display.Column {
-	nodePools, clusterPools := d.kinds()
-	healthCell := func(l *Line) display.Cell {
-		return display.Cell{Text: string(l.Health), Paint: paintHealth(style, l.Health)}
-	}
+type table struct {
+	*Explain
+	lines []*Line
+	style display.Style
+}
+
+// column is one that a table may have. That of the highest rank gives way first, and rank 0 stays.
+type column struct {
+	title string
+	rank  int
+	shown bool
+	cell  func(*Line) display.Cell
+}
+
+func (t table) columns(all ...column) []*display.Column {
 	var out []*display.Column
-	for _, c := range []struct {
-		title string
-		rank  int
-		shown bool
-		cell  func(*Line) display.Cell
-	}{
-		{"CONTEXT", 0, d.Contexts, display.Plainly(func(l *Line) string { return l.Context })},
-		{"NAMESPACE", 1, true, display.Plainly(func(l *Line) string { return l.Namespace })},
-		{"KIND", 0, nodePools && clusterPools, display.Plainly(func(l *Line) string { return kindText(l.Kind, style.Width) })},
-		{"NAME", 0, true, func(l *Line) display.Cell { return display.Cell{Text: l.Name, Paint: style.Bold} }},
-		{"CLUSTER", 2, true, display.Plainly(func(l *Line) string { return l.Cluster })},
-		{"HEALTH", 0, !d.NoHeaders, healthCell},
-		{"STATE", 4, true, display.Plainly(func(l *Line) string { return l.Status.State })},
-		{"PAYLOAD", 8, nodePools, display.Plainly(func(l *Line) string { return l.Payload })},
-		{"VERSION", 6, !nodePools, display.Plainly(func(l *Line) string { return l.Release })},
-		{"ROLLOUT", 5, true, display.Plainly(func(l *Line) string { return l.Rollout })},
-		{"ON-UPGRADE", 0, slices.ContainsFunc(lines, func(l *Line) bool { return upgradeText(l) != "-" }), display.Plainly(upgradeText)},
-		{"ISSUES", 3, true, func(l *Line) display.Cell { return issuesCell(style, l) }},
-		{"WORST", 7, true, func(l *Line) display.Cell { return display.Cell{Text: worstRule(l.findings), Paint: style.Faint} }},
-		{"VERSION", 6, style.Wide && nodePools, display.Plainly(func(l *Line) string { return l.Release })},
-		{"OPERATOR", 9, style.Wide && nodePools, display.Plainly(func(l *Line) string { return operatorText(l.generation) })},
-		{"PLATFORM", 10, style.Wide && nodePools, display.Plainly(func(l *Line) string { return l.platform })},
-		{"UPGRADE", 11, style.Wide, display.Plainly(func(l *Line) string { return l.upgrade })},
-		{"CANDIDATES", 12, style.Wide, display.Plainly(func(l *Line) string { return candidatesText(l.candidates) })},
-		{"LABELS", 0, d.ShowLabels, display.Plainly(func(l *Line) string { return labelsText(l.object) })},
-		// Scripts count the columns of --no-headers, so later ones go last.
-		{"HEALTH", 0, d.NoHeaders, healthCell},
-		{"CAUSE", 0, true, display.Plainly(func(l *Line) string { return l.briefCause() })},
-	} {
+	for _, c := range all {
 		if c.shown {
-			out = append(out, display.ColumnOf(c.title, c.rank, lines, c.cell))
+			out = append(out, display.ColumnOf(c.title, c.rank, t.lines, c.cell))
 		}
 	}
 	return out
@@ -174,139 +59,243 @@ func (d *Explain) columns(lines []*Line, style display.Style) []*display.Column 
 // causeWidth bounds the cause where no terminal does.
 const causeWidth = 100
 
-// fitCause gives the last column, the cause, a third of a terminal and what the others leave.
-func fitCause(columns []*display.Column, style display.Style) []*display.Column {
-	others, cause := columns[:len(columns)-1], columns[len(columns)-1]
-	room := causeWidth
-	switch {
-	case style.Width > 0:
-		least := min(cause.Width(), style.Width/3)
-		others = display.Fit(others, max(style.Width-least-display.ColumnGap, 1))
-		room = max(style.Width-display.TableWidth(others)-display.ColumnGap, len("CAUSE"))
-	case style.Wide:
-		return columns
+// full has all columns, whatever the width.
+func (t table) full() string {
+	nodePools, _ := t.kinds()
+	wide, headers := t.style.Wide, !t.NoHeaders
+	cause := func(l *Line) string {
+		if wide {
+			return l.briefCause()
+		}
+		return display.WithoutEnd(display.Clean(l.briefCause()), causeWidth)
 	}
-	for i, c := range cause.Cells {
-		cause.Cells[i].Text = display.WithoutEnd(c.Text, room)
-	}
-	return append(others, cause)
+	columns := t.columns(append(t.fullIdentity(),
+		column{"HEALTH", 0, headers, t.healthCell},
+		column{"STATE", 0, true, display.Plainly(func(l *Line) string { return l.State })},
+		column{"PAYLOAD", 0, nodePools, display.Plainly(func(l *Line) string { return l.Payload })},
+		column{"VERSION", 0, !nodePools, versionCell},
+		column{"ROLLOUT", 0, true, display.Plainly(func(l *Line) string { return l.Rollout })},
+		column{"ON-UPGRADE", 0, headers && t.upgraded(), display.Plainly(upgradeText)},
+		column{"ISSUES", 0, true, func(l *Line) display.Cell { return issuesCell(t.style, l) }},
+		column{"WORST", 0, true, func(l *Line) display.Cell { return display.Cell{Text: worstRule(l.findings), Paint: t.style.Faint} }},
+		column{"VERSION", 0, wide && nodePools, versionCell},
+		column{"OPERATOR", 0, wide && nodePools, display.Plainly(func(l *Line) string { return operatorText(l.generation) })},
+		column{"PLATFORM", 0, wide && nodePools, display.Plainly(func(l *Line) string { return l.platform })},
+		column{"UPGRADE", 0, wide, display.Plainly(func(l *Line) string { return l.upgrade })},
+		column{"CANDIDATES", 0, wide, display.Plainly(func(l *Line) string { return candidatesText(l.candidates) })},
+		column{"READY", 0, wide && headers, display.Plainly(readyText)},
+		column{"AGE", 0, wide && headers, ageCell},
+		column{"SOURCE", 0, wide && headers && allManifests(t.lines), sourceCell},
+		// Scripts count the columns of --no-headers, so those that a release adds go after the older ones.
+		column{"LABELS", 0, !headers && t.ShowLabels, labelsCell},
+		column{"ON-UPGRADE", 0, !headers && t.upgraded(), display.Plainly(upgradeText)},
+		column{"HEALTH", 0, !headers, t.healthCell},
+		column{"CAUSE", 0, true, display.Plainly(cause)},
+		column{"LABELS", 0, headers && t.ShowLabels, labelsCell},
+	)...)
+	return display.Aligned(columns, t.style, headers)
 }
 
-// narrow is the width below which kinds have their short names, to leave room for
-// columns that say more.
-const narrow = 140
-
-// kindText names a kind as the command takes it.
-func kindText(kind string, width int) string {
-	short := map[string]string{"NodePool": "np", "MachineDeployment": "md", "MachinePool": "mp", "KubeadmControlPlane": "kcp"}[kind]
-	if short == "" || width == 0 || width >= narrow {
-		return kind
+// manifests says what is asked for and where, since there is no state to show.
+func (t table) manifests() string {
+	// Only its source tells a pool from another one of its name.
+	sourceRank := 4
+	if t.ambiguous(func(l *Line) string { return l.Namespace }) {
+		sourceRank = 0
 	}
-	return short
+	hasIssues := slices.ContainsFunc(t.lines, func(l *Line) bool { return issueText(l) != "" })
+	return display.Aligned(t.columns(append(t.identity(),
+		column{"HEALTH", 5, true, t.healthCell},
+		column{"SIZE", 0, true, display.Plainly(sizeText)},
+		column{"VERSION", 1, true, versionCell},
+		column{"ON-UPGRADE", 0, t.upgraded(), display.Plainly(upgradeText)},
+		column{"ISSUE", 0, hasIssues, display.Plainly(func(l *Line) string { return cmp.Or(issueText(l), "-") })},
+		column{"SOURCE", sourceRank, true, sourceCell},
+		column{"LABELS", 0, t.ShowLabels, labelsCell},
+	)...), t.style, true)
 }
 
-func issuesCell(s display.Style, l *Line) display.Cell {
-	errors, warnings, infos := checks.Count(l.findings)
-	paint := s.Faint
-	switch {
-	case errors > 0:
-		paint = s.Red
-	case warnings > 0:
-		paint = s.Yellow
-	}
-	return display.Cell{Text: issuesText(errors, warnings, infos), Paint: paint}
-}
+// A cause stands in its row if that leaves it causeRoom columns, else below. It may take causeLines.
+const (
+	causeRoom  = 48
+	causeLines = 3
+	// minCauseWidth keeps a cause readable on a terminal of a few columns.
+	minCauseWidth = 20
+)
 
-// rolloutText is the progress in a word.
-func rolloutText(p *nodepool.Pool) string {
-	r := p.Rollout
-	progress := ""
-	if r.Updated != nil && r.Desired != nil {
-		progress = fmt.Sprintf(" %d/%d", *r.Updated, *r.Desired)
-	}
-	switch {
-	case p.State == nodepool.Deleting, isManifest(p.Health()) && p.Workload == nil:
-		return "-"
-	case p.Paused():
-		return "paused"
-	case r.Active == nodepool.Yes && len(r.BlockedBy) > 0:
-		return "blocked" + progress
-	case p.WillWrite() == nodepool.Yes:
-		return "next reconcile"
-	case r.Active == nodepool.Yes:
-		return "rolling" + progress
-	case len(r.BlockedBy) > 0:
-		return "blocked"
-	case r.Complete == nodepool.Yes:
-		return "complete"
-	case r.Complete == nodepool.No:
-		return "scaling" + progress
-	}
-	return "?"
-}
+// brief is for a terminal.
+func (t table) brief() string {
+	nodePools, _ := t.kinds()
+	columns := display.Fit(t.columns(append(t.identity(),
+		column{"HEALTH", 0, true, t.healthCell},
+		column{"READY", 0, true, display.Plainly(readyText)},
+		column{"AGE", 0, true, ageCell},
+		column{"SECRETS", 1, nodePools, display.Plainly(secretsText)},
+		column{"ON-UPGRADE", 0, t.upgraded(), display.Plainly(upgradeText)},
+		column{"LABELS", 0, t.ShowLabels, labelsCell},
+	)...), t.style.Width)
 
-// operatorText says what an operator does with a management-side change.
-func operatorText(generation string) string {
-	switch nodepool.Generation(generation) {
-	case nodepool.GenerationA:
-		return "rolls"
-	case nodepool.GenerationB, nodepool.GenerationC:
-		return "defers"
-	case nodepool.GenerationBC:
-		return "may-defer"
+	indent := display.TableWidth(columns) + display.ColumnGap
+	beside := t.style.Width-indent >= causeRoom
+	if beside {
+		// The cells only mark where the causes go.
+		columns = append(columns, t.columns(column{"CAUSE", 0, true, func(*Line) display.Cell { return display.Cell{Text: "-"} }})...)
+	} else {
+		indent = 2
 	}
-	return generation
-}
-
-// upgradeText says what --upgrade would do to a pool.
-func upgradeText(l *Line) string {
-	switch advisory.RollsBy(l.findings) {
-	case rollout.Yes:
-		return "rolls"
-	case rollout.Unknown:
-		return "may-roll"
+	rows := strings.Split(strings.TrimSuffix(display.Aligned(columns, t.style, true), "\n"), "\n")
+	if !beside {
+		rows[0] += "\n" + strings.Repeat(" ", indent) + t.style.Bold("CAUSE")
 	}
-	return "-"
-}
-
-// issuesText counts the findings of the worst severity.
-func issuesText(errors, warnings, infos int) string {
-	switch {
-	case errors > 0:
-		return display.Count(errors, "error")
-	case warnings > 0:
-		return display.Count(warnings, "warning")
-	case infos > 0:
-		return display.Count(infos, "info")
-	}
-	return "-"
-}
-
-// worstRule is the name of the first rule, which is the worst, without group.
-func worstRule(findings []checks.Finding) string {
-	for _, f := range findings {
-		if f.Suppressed == nil {
-			return strings.TrimPrefix(strings.TrimPrefix(f.Rule, "nodepool/"), "rollout/")
+	for i, l := range t.lines {
+		text := causeText(l)
+		switch {
+		case text == "":
+		case beside:
+			rows[i+1] = strings.TrimSuffix(rows[i+1], "-") + t.wrapCause(text, indent)
+		default:
+			rows[i+1] += "\n" + strings.Repeat(" ", indent) + t.wrapCause(text, indent)
 		}
 	}
-	return "-"
+	return strings.Join(rows, "\n") + "\n"
 }
 
-// ReleaseText is the release that a NodePool has, and the one that it gets.
-func ReleaseText(p *nodepool.Pool) string {
-	have, want := p.Versions.Completed, p.Versions.Requested
-	switch {
-	case !want.Known || want.Value == have.Value:
-		return cmp.Or(have.Value, "?")
-	case have.Value == "":
-		return want.Value
+// wrapCause fills the room to the right of an indent, which the first line lacks.
+func (t table) wrapCause(text string, indent int) string {
+	room := display.Style{Width: max(t.style.Width-indent, minCauseWidth)}
+	return strings.ReplaceAll(paragraphText(room, paragraph{text: text, lines: causeLines}, ""), "\n", "\n"+strings.Repeat(" ", indent))
+}
+
+// fullIdentity are the columns that name a pool for a script.
+func (t table) fullIdentity() []column {
+	nodePools, clusterPools := t.kinds()
+	return []column{
+		{"CONTEXT", 0, t.Contexts, contextCell},
+		{"NAMESPACE", 0, true, namespaceCell},
+		{"KIND", 0, nodePools && clusterPools, display.Plainly(func(l *Line) string { return l.Kind })},
+		{"NAME", 0, true, t.nameCell},
+		{"CLUSTER", 0, true, clusterCell},
 	}
-	return have.Value + " to " + want.Value
 }
 
-func candidatesText(list []nodepool.State) string {
-	if len(list) < 2 {
+// identity are the columns that name a pool: on a terminal, only those in which pools differ.
+func (t table) identity() []column {
+	if t.style.Width == 0 {
+		return t.fullIdentity()
+	}
+	namespaceRank := 3
+	if t.ambiguous(func(l *Line) string { return l.Context + " " + l.Cluster }) {
+		namespaceRank = 0
+	}
+	name := t.nameCell
+	if t.differ(func(l *Line) string { return l.Kind }) {
+		name = func(l *Line) display.Cell {
+			return display.Cell{Text: shortKind(l.Kind) + "/" + l.Name, Paint: t.style.Bold}
+		}
+	}
+	return []column{
+		{"CONTEXT", 0, t.Contexts, contextCell},
+		{"NAMESPACE", namespaceRank, t.differ(func(l *Line) string { return l.Namespace }), namespaceCell},
+		{"NAME", 0, true, name},
+		{"CLUSTER", 2, true, clusterCell},
+	}
+}
+
+func (t table) differ(value func(*Line) string) bool {
+	return len(lists.Distinct(lists.Map(t.lines, value))) > 1
+}
+
+// ambiguous reports whether two pools have the same kind, name and value.
+func (t table) ambiguous(value func(*Line) string) bool {
+	keys := lists.Map(t.lines, func(l *Line) [3]string { return [3]string{l.Kind, l.Name, value(l)} })
+	return len(lists.Distinct(keys)) < len(keys)
+}
+
+func (t table) upgraded() bool {
+	return slices.ContainsFunc(t.lines, func(l *Line) bool { return upgradeText(l) != "-" })
+}
+
+func allManifests(lines []*Line) bool {
+	return !slices.ContainsFunc(lines, func(l *Line) bool { return l.Reason() != health.Manifest })
+}
+
+// shortKind names a kind as the command takes it.
+func shortKind(kind string) string {
+	short := map[string]string{"NodePool": "np", "MachineDeployment": "md", "MachinePool": "mp", "KubeadmControlPlane": "kcp"}
+	return cmp.Or(short[kind], strings.ToLower(kind))
+}
+
+func contextCell(l *Line) display.Cell   { return display.Cell{Text: l.Context} }
+func namespaceCell(l *Line) display.Cell { return display.Cell{Text: l.Namespace} }
+func clusterCell(l *Line) display.Cell   { return display.Cell{Text: l.Cluster} }
+func versionCell(l *Line) display.Cell   { return display.Cell{Text: l.Release} }
+func ageCell(l *Line) display.Cell       { return display.Cell{Text: cmp.Or(age(l.Since, l.now), "-")} }
+func labelsCell(l *Line) display.Cell    { return display.Cell{Text: labelsText(l.object)} }
+
+func (t table) nameCell(l *Line) display.Cell { return display.Cell{Text: l.Name, Paint: t.style.Bold} }
+
+func (t table) healthCell(l *Line) display.Cell {
+	return display.Cell{Text: string(l.Health), Paint: paintHealth(t.style, l.Health)}
+}
+
+// sourceCell is the file of a manifest. Its context says more where several define its name.
+func sourceCell(l *Line) display.Cell {
+	file := ""
+	if l.object != nil {
+		file = l.object.Origin.File
+	}
+	return display.Cell{Text: cmp.Or(l.Context, file, "-")}
+}
+
+func sizeText(l *Line) string {
+	if l.object == nil {
+		return countText(l.Desired)
+	}
+	return sizeOf(l.object).brief()
+}
+
+// readyText is the available machines of those that are wanted.
+func readyText(l *Line) string {
+	if l.Available == nil && l.Desired == nil {
 		return "-"
 	}
-	return strings.Join(stateNames(list), ",")
+	return countText(l.Available) + "/" + countText(l.Desired)
+}
+
+func countText(n *int) string {
+	if n == nil {
+		return "?"
+	}
+	return fmt.Sprint(*n)
+}
+
+func secretsText(l *Line) string {
+	if !l.IsNodePool() {
+		return "-"
+	}
+	return l.State
+}
+
+// causeText is the cause, and the worst finding unless the cause says the same. It is empty without either.
+func causeText(l *Line) string {
+	cause := ""
+	if l.Cause != nil || l.WaitingFor != "" {
+		cause = l.briefCause()
+	}
+	errors, _, _ := checks.Count(l.findings)
+	if cause != "" && errors == 0 {
+		return cause
+	}
+	return display.Joined("; ", cause, issueText(l))
+}
+
+// issueText names the worst error or warning that the cause does not tell of.
+func issueText(l *Line) string {
+	for _, f := range l.findings {
+		told := l.Failing() && slices.Contains(toldByCause, f.Rule)
+		if f.Suppressed == nil && f.Severity != checks.Info && !told {
+			return string(f.Severity) + " " + f.Rule
+		}
+	}
+	return ""
 }

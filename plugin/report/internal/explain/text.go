@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -25,20 +26,23 @@ func (d *Explain) Text(style display.Style) string {
 			return text
 		}
 	}
-	findings, missing := document.Pointers(d.Result.Findings), d.Result.NotEvaluated
 	if style.Wide {
-		findings, missing = d.Findings(), d.NotEvaluated()
+		return text + underneath(d.Findings(), d.NotEvaluated(), style)
 	}
-	return text + underneath(findings, missing, style)
+	return text + d.aboutRun(style)
 }
 
 func (d *Explain) one(style display.Style) string {
 	l := d.inOrder()[0]
 	if !style.Wide {
-		return l.story(style) + l.briefFindings(style) + underneath(document.Pointers(d.Result.Findings), d.Result.NotEvaluated, style)
+		return l.story(style) + l.briefFindings(style) + d.aboutRun(style)
 	}
-	// The page itself says what is undetermined.
-	findings := slices.DeleteFunc(d.Findings(), func(f *checks.Finding) bool { return f.Rule == hazards.UndeterminedRule })
+	var findings []*checks.Finding
+	for _, f := range d.Findings() {
+		if f.Rule != hazards.UndeterminedRule { // the page itself says what is undetermined
+			findings = append(findings, quotesOf(l.Status).omitFrom(*f))
+		}
+	}
 	return l.story(style) + l.details(style) + underneath(findings, d.NotEvaluated(), style)
 }
 
@@ -48,9 +52,24 @@ func (l *Line) details(style display.Style) string {
 	case !known, p.manifest != nil:
 		return ""
 	case l.pool != nil:
-		return "\n" + nodePoolDetails(l.pool, style)
+		return "\n" + nodePoolDetails(l.pool, quotesOf(l.Status), style)
 	}
-	return "\n" + clusterPoolDetails(l.own, style)
+	return "\n" + clusterPoolDetails(l.own, quotesOf(l.Status), style)
+}
+
+// fewUnread is how many unread parts of the input are worth a paragraph each.
+const fewUnread = 2
+
+// aboutRun has the findings and the missing evidence that belong to no pool.
+func (d *Explain) aboutRun(style display.Style) string {
+	findings, missing := document.Pointers(d.Result.Findings), d.Result.NotEvaluated
+	isUnread := func(n checks.NotEvaluated) bool { return n.ID == "unreadable-file" }
+	unread := lists.Filter(missing, isUnread)
+	if len(unread) <= fewUnread {
+		return underneath(findings, missing, style)
+	}
+	sum := display.Count(len(unread), "part") + " of the input were not read, so pools may be missing; -o wide lists them. The first: " + display.Clean(unread[0].Because)
+	return "\n" + style.Wrap(sum, "", "") + "\n" + underneath(findings, slices.DeleteFunc(slices.Clone(missing), isUnread), style)
 }
 
 // underneath are findings that stand under other text.

@@ -9,8 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// View is a pool for the formats of other packages. Exported methods of a line would be
-// public API, since programs reach it through Rows.
+// View is a pool for the formats of other packages.
 type View struct{ *Line }
 
 // Views are the pools in the order of the table.

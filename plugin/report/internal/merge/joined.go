@@ -121,7 +121,7 @@ func (j *Joined) Join() (whole bool, err error) {
 	row := func(s source) *explain.Line { return &j.parts[s.part].rows[s.at] }
 	slices.SortStableFunc(all, func(a, b source) int { return explain.CompareLines(row(a), row(b)) })
 	for _, s := range all {
-		j.Rows, j.order = append(j.Rows, row(s)), append(j.order, s.part)
+		j.Rows, j.order = append(j.Rows, explain.RowOf(row(s))), append(j.order, s.part)
 	}
 	j.Result.Findings, j.Read = Agreed(runs), &j.read
 	return whole, nil

@@ -39,7 +39,7 @@ func (j *Joined) WriteJSON(w io.Writer) (err error) {
 	}()
 	out := bufio.NewWriterSize(w, 1<<16)
 	write := func(text string) { _, _ = out.WriteString(text) } // Flush returns the first error
-	own := slices.IndexFunc(j.Rows, func(l *explain.Line) bool { return l.Kind != document.NodePoolKind })
+	own := slices.IndexFunc(j.Rows, func(r *explain.Row) bool { return r.Kind != document.NodePoolKind })
 	if own < 0 {
 		own = len(j.Rows)
 	}
