@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
@@ -218,7 +217,7 @@ func (o *Options) Run(ctx context.Context) error {
 		fmt.Fprintln(o.InputOptions.ErrOut, v.nothing())
 	}
 	if o.FromFiles() && onlyManifests(v.snapshot) {
-		fmt.Fprintln(o.InputOptions.ErrOut, manifestsHint)
+		fmt.Fprintln(o.InputOptions.ErrOut, o.Style().Wrap(manifestsHint, "", ""))
 	}
 	if len(doc.Rows) > largeFleet {
 		debug.FreeOSMemory() // what was read is not needed any more, and the table is large
@@ -291,11 +290,17 @@ func explained(gk checks.GroupKind) bool {
 // unreadable lists files below directories that could not be read although the
 // rest was.
 func unreadable(s *checks.Snapshot) []checks.NotEvaluated {
-	problems := lists.Filter(s.Problems(), func(p checks.Problem) bool { return !p.Idle })
-	for i, p := range problems {
-		if p.Unrendered { // its own advice names flags of check
-			problems[i].How = "if it makes pools, render it and give explain the output, or use check"
+	// Broken files go first: a summary names only one, and hundreds of charts may be remote.
+	var broken, unrendered []checks.Problem
+	for _, p := range s.Problems() {
+		switch {
+		case p.Idle:
+		case p.Unrendered: // its own advice names flags of check
+			p.How = "if it makes pools, render it and give explain the output, or use check"
+			unrendered = append(unrendered, p)
+		default:
+			broken = append(broken, p)
 		}
 	}
-	return cli.Unread(problems)
+	return cli.Unread(append(broken, unrendered...))
 }

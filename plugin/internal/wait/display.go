@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -27,42 +28,31 @@ func (d *display) clear() {
 	}
 }
 
-// draw wraps long lines itself and stays within the screen, because the cursor can only
-// return over rows that were counted and are still visible.
+// draw stays within the screen, because the cursor can only return over rows that are still visible.
 func (d *display) draw(headline string, lines []string) {
 	width, height, err := d.size()
 	if err != nil || width < 20 || height < 5 {
 		width, height = 80, 24
 	}
-	rows := wrap(headline, "", width)
+	style := report.Style{Width: width - 1}
+	block := style.Wrap(headline, "", "  ")
 	for i, line := range lines {
-		more := wrap(report.Clean(line), "  ", width)
-		if len(rows)+len(more) > height-2 {
-			rows = append(rows, fmt.Sprintf("  and %d more", len(lines)-i))
+		longer := block + "\n" + style.Wrap(report.Clean(line), "  ", "    ")
+		if screenRows(longer, width) > height-2 {
+			block += fmt.Sprintf("\n  and %d more", len(lines)-i)
 			break
 		}
-		rows = append(rows, more...)
+		block = longer
 	}
-	for _, row := range rows {
-		fmt.Fprintln(d.out, row)
-	}
-	d.rows = len(rows)
+	fmt.Fprintln(d.out, block)
+	d.rows = screenRows(block, width)
 }
 
-// wrap breaks a line into indented rows, at spaces where it can.
-func wrap(line, indent string, width int) []string {
-	var rows []string
-	text := []rune(line)
-	for prefix := indent; len(text) > 0; prefix = indent + "  " {
-		end := min(len(text), width-1-len(prefix))
-		for cut := end; end < len(text) && cut > 0; cut-- {
-			if text[cut-1] == ' ' {
-				end = cut
-				break
-			}
-		}
-		rows = append(rows, prefix+string(text[:end]))
-		text = text[end:]
+// screenRows counts the rows of a text, with those into which the terminal folds a long word.
+func screenRows(text string, width int) int {
+	rows := 0
+	for line := range strings.SplitSeq(text, "\n") {
+		rows += 1 + max(utf8.RuneCountInString(line)-1, 0)/width
 	}
 	return rows
 }

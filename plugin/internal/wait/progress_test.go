@@ -132,3 +132,13 @@ func TestDisplayFitsTheScreen(t *testing.T) {
 	d.clear()
 	assert.Equal(t, "\r"+strings.Repeat(eraseRowAbove, len(rows)), out.String())
 }
+
+func TestDisplayErasesTheRowsOfAFoldedWord(t *testing.T) {
+	for length, rows := range map[int]int{28: 2, 29: 3, 58: 3, 59: 4} {
+		var out bytes.Buffer
+		d := &display{out: &out, size: func() (int, int, error) { return 30, 12, nil }}
+		d.draw("head", []string{strings.Repeat("x", length)})
+		d.clear()
+		assert.Equal(t, rows, strings.Count(out.String(), eraseRowAbove), "a word of %d characters", length)
+	}
+}

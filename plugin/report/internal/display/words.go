@@ -45,7 +45,15 @@ func WithoutMiddle(text string, most int) string {
 		return text
 	}
 	tail := (most - len(gap)) / 2
-	return string(runes[:most-len(gap)-tail]) + gap + string(runes[len(runes)-tail:])
+	start, end := string(runes[:most-len(gap)-tail]), string(runes[len(runes)-tail:])
+	// A part of a word is dropped, unless it is most of what is left.
+	if i := strings.LastIndexByte(start, ' '); i > len(start)/2 {
+		start = start[:i]
+	}
+	if i := strings.IndexByte(end, ' '); i >= 0 && i < len(end)/2 {
+		end = end[i+1:]
+	}
+	return start + gap + end
 }
 
 // WithoutEnd shortens a text to so many characters.

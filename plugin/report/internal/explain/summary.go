@@ -33,7 +33,7 @@ func Healths(d *Explain) string {
 // was not decided.
 func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	out := []string{Healths(d) + ". Specify a pool name for details."}
-	if !d.Contexts && len(lists.Distinct(lists.Map(lines, func(l *Line) string { return l.Context }))) > 1 && allManifests(lines) {
+	if !d.Contexts && allManifests(lines) && ambiguous(lines, func(l *Line) string { return l.Namespace }) {
 		out[0] += " Where several have one name, give -f the folder of one."
 	}
 	if len(lines) > ManyPools {

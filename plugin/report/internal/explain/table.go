@@ -19,12 +19,12 @@ func (d *Explain) table(style display.Style) string {
 	switch {
 	case d.NoHeaders:
 		return t.full()
-	case !style.Wide && allManifests(t.lines):
-		text = t.manifests()
-	case !style.Wide && style.Width > 0:
-		text = t.brief()
-	default:
+	case style.Wide, style.Width == 0:
 		text = t.full()
+	case allManifests(t.lines):
+		text = t.manifests()
+	default:
+		text = t.brief()
 	}
 	for _, line := range d.footer(t.lines, style) {
 		text += "\n" + style.Wrap(line, "", "") + "\n"
@@ -59,17 +59,24 @@ func (t table) columns(all ...column) []*display.Column {
 // causeWidth bounds the cause where no terminal does.
 const causeWidth = 100
 
-// full has all columns, whatever the width.
+// full has all columns, whatever the width. Scripts count them, so each keeps its released position.
 func (t table) full() string {
-	nodePools, _ := t.kinds()
+	nodePools, clusterPools := t.kinds()
 	wide, headers := t.style.Wide, !t.NoHeaders
+	onTerminal := headers && t.style.Width > 0
+	ofManifests := headers && allManifests(t.lines)
 	cause := func(l *Line) string {
 		if wide {
 			return l.briefCause()
 		}
 		return display.WithoutEnd(display.Clean(l.briefCause()), causeWidth)
 	}
-	columns := t.columns(append(t.fullIdentity(),
+	columns := t.columns(
+		column{"CONTEXT", 0, t.Contexts, contextCell},
+		column{"NAMESPACE", 0, true, namespaceCell},
+		column{"KIND", 0, nodePools && clusterPools, display.Plainly(func(l *Line) string { return l.Kind })},
+		column{"NAME", 0, true, t.nameCell},
+		column{"CLUSTER", 0, true, clusterCell},
 		column{"HEALTH", 0, headers, t.healthCell},
 		column{"STATE", 0, true, display.Plainly(func(l *Line) string { return l.State })},
 		column{"PAYLOAD", 0, nodePools, display.Plainly(func(l *Line) string { return l.Payload })},
@@ -83,108 +90,97 @@ func (t table) full() string {
 		column{"PLATFORM", 0, wide && nodePools, display.Plainly(func(l *Line) string { return l.platform })},
 		column{"UPGRADE", 0, wide, display.Plainly(func(l *Line) string { return l.upgrade })},
 		column{"CANDIDATES", 0, wide, display.Plainly(func(l *Line) string { return candidatesText(l.candidates) })},
-		column{"READY", 0, wide && headers, display.Plainly(readyText)},
-		column{"AGE", 0, wide && headers, ageCell},
-		column{"SOURCE", 0, wide && headers && allManifests(t.lines), sourceCell},
-		// Scripts count the columns of --no-headers, so those that a release adds go after the older ones.
+		column{"READY", 0, onTerminal, display.Plainly(readyText)},
+		column{"AGE", 0, onTerminal, ageCell},
 		column{"LABELS", 0, !headers && t.ShowLabels, labelsCell},
 		column{"ON-UPGRADE", 0, !headers && t.upgraded(), display.Plainly(upgradeText)},
 		column{"HEALTH", 0, !headers, t.healthCell},
 		column{"CAUSE", 0, true, display.Plainly(cause)},
 		column{"LABELS", 0, headers && t.ShowLabels, labelsCell},
-	)...)
+		column{"SIZE", 0, ofManifests, display.Plainly(sizeText)},
+		column{"SOURCE", 0, ofManifests, display.Plainly(sourceText)},
+	)
 	return display.Aligned(columns, t.style, headers)
 }
 
-// manifests says what is asked for and where, since there is no state to show.
+// manifests is for a terminal. It says what is asked for and where, since there is no state to show.
 func (t table) manifests() string {
-	// Only its source tells a pool from another one of its name.
-	sourceRank := 4
-	if t.ambiguous(func(l *Line) string { return l.Namespace }) {
-		sourceRank = 0
-	}
 	hasIssues := slices.ContainsFunc(t.lines, func(l *Line) bool { return issueText(l) != "" })
-	return display.Aligned(t.columns(append(t.identity(),
-		column{"HEALTH", 5, true, t.healthCell},
+	columns := t.columns(append(t.identity(),
 		column{"SIZE", 0, true, display.Plainly(sizeText)},
 		column{"VERSION", 1, true, versionCell},
 		column{"ON-UPGRADE", 0, t.upgraded(), display.Plainly(upgradeText)},
 		column{"ISSUE", 0, hasIssues, display.Plainly(func(l *Line) string { return cmp.Or(issueText(l), "-") })},
-		column{"SOURCE", sourceRank, true, sourceCell},
 		column{"LABELS", 0, t.ShowLabels, labelsCell},
-	)...), t.style, true)
+	)...)
+	// A path cannot be wrapped.
+	return t.withNotes(columns, "SOURCE", sourceText, t.longest(sourceText))
 }
 
-// A cause stands in its row if that leaves it causeRoom columns, else below. It may take causeLines.
 const (
-	causeRoom  = 48
-	causeLines = 3
-	// minCauseWidth keeps a cause readable on a terminal of a few columns.
-	minCauseWidth = 20
+	// causeRoom is the width from which wrapped causes are readable beside their rows.
+	causeRoom = 48
+	noteLines = 3
+	// minNoteWidth keeps a note readable on a terminal of a few columns.
+	minNoteWidth = 20
 )
 
 // brief is for a terminal.
 func (t table) brief() string {
 	nodePools, _ := t.kinds()
-	columns := display.Fit(t.columns(append(t.identity(),
+	columns := t.columns(append(t.identity(),
 		column{"HEALTH", 0, true, t.healthCell},
 		column{"READY", 0, true, display.Plainly(readyText)},
 		column{"AGE", 0, true, ageCell},
 		column{"SECRETS", 1, nodePools, display.Plainly(secretsText)},
 		column{"ON-UPGRADE", 0, t.upgraded(), display.Plainly(upgradeText)},
 		column{"LABELS", 0, t.ShowLabels, labelsCell},
-	)...), t.style.Width)
+	)...)
+	return t.withNotes(columns, "CAUSE", causeText, min(t.longest(causeText), causeRoom))
+}
 
+func (t table) longest(text func(*Line) string) int {
+	return display.ColumnOf("", 0, t.lines, display.Plainly(text)).Width()
+}
+
+// withNotes fits columns to the terminal, and adds a long text to each row: as the last column
+// if the others leave it the room, else on lines of its own.
+func (t table) withNotes(columns []*display.Column, title string, note func(*Line) string, room int) string {
+	columns = display.Fit(columns, t.style.Width)
+	if room == 0 {
+		return display.Aligned(columns, t.style, true)
+	}
 	indent := display.TableWidth(columns) + display.ColumnGap
-	beside := t.style.Width-indent >= causeRoom
+	beside := t.style.Width-indent >= max(room, len(title))
 	if beside {
-		// The cells only mark where the causes go.
-		columns = append(columns, t.columns(column{"CAUSE", 0, true, func(*Line) display.Cell { return display.Cell{Text: "-"} }})...)
+		// The cells only mark where the notes go.
+		columns = append(columns, t.columns(column{title, 0, true, func(*Line) display.Cell { return display.Cell{Text: "-"} }})...)
 	} else {
 		indent = 2
 	}
+	newLine := "\n" + strings.Repeat(" ", indent)
+	space := display.Style{Width: max(t.style.Width-indent, minNoteWidth)}
 	rows := strings.Split(strings.TrimSuffix(display.Aligned(columns, t.style, true), "\n"), "\n")
 	if !beside {
-		rows[0] += "\n" + strings.Repeat(" ", indent) + t.style.Bold("CAUSE")
+		rows[0] += newLine + t.style.Bold(title)
 	}
 	for i, l := range t.lines {
-		text := causeText(l)
+		text := strings.ReplaceAll(paragraphText(space, paragraph{text: note(l), lines: noteLines}, ""), "\n", newLine)
 		switch {
 		case text == "":
 		case beside:
-			rows[i+1] = strings.TrimSuffix(rows[i+1], "-") + t.wrapCause(text, indent)
+			rows[i+1] = strings.TrimSuffix(rows[i+1], "-") + text
 		default:
-			rows[i+1] += "\n" + strings.Repeat(" ", indent) + t.wrapCause(text, indent)
+			rows[i+1] += newLine + text
 		}
 	}
 	return strings.Join(rows, "\n") + "\n"
 }
 
-// wrapCause fills the room to the right of an indent, which the first line lacks.
-func (t table) wrapCause(text string, indent int) string {
-	room := display.Style{Width: max(t.style.Width-indent, minCauseWidth)}
-	return strings.ReplaceAll(paragraphText(room, paragraph{text: text, lines: causeLines}, ""), "\n", "\n"+strings.Repeat(" ", indent))
-}
-
-// fullIdentity are the columns that name a pool for a script.
-func (t table) fullIdentity() []column {
-	nodePools, clusterPools := t.kinds()
-	return []column{
-		{"CONTEXT", 0, t.Contexts, contextCell},
-		{"NAMESPACE", 0, true, namespaceCell},
-		{"KIND", 0, nodePools && clusterPools, display.Plainly(func(l *Line) string { return l.Kind })},
-		{"NAME", 0, true, t.nameCell},
-		{"CLUSTER", 0, true, clusterCell},
-	}
-}
-
-// identity are the columns that name a pool: on a terminal, only those in which pools differ.
+// identity are the columns that name a pool on a terminal. Namespace and kind are shown only where pools differ in them.
 func (t table) identity() []column {
-	if t.style.Width == 0 {
-		return t.fullIdentity()
-	}
 	namespaceRank := 3
-	if t.ambiguous(func(l *Line) string { return l.Context + " " + l.Cluster }) {
+	if ambiguous(t.lines, func(l *Line) string { return l.Context + " " + l.Cluster }) {
 		namespaceRank = 0
 	}
 	name := t.nameCell
@@ -206,8 +202,8 @@ func (t table) differ(value func(*Line) string) bool {
 }
 
 // ambiguous reports whether two pools have the same kind, name and value.
-func (t table) ambiguous(value func(*Line) string) bool {
-	keys := lists.Map(t.lines, func(l *Line) [3]string { return [3]string{l.Kind, l.Name, value(l)} })
+func ambiguous(lines []*Line, value func(*Line) string) bool {
+	keys := lists.Map(lines, func(l *Line) [3]string { return [3]string{l.Kind, l.Name, value(l)} })
 	return len(lists.Distinct(keys)) < len(keys)
 }
 
@@ -238,13 +234,13 @@ func (t table) healthCell(l *Line) display.Cell {
 	return display.Cell{Text: string(l.Health), Paint: paintHealth(t.style, l.Health)}
 }
 
-// sourceCell is the file of a manifest. Its context says more where several define its name.
-func sourceCell(l *Line) display.Cell {
+// sourceText is the file of a manifest. Its context says more where several define its name.
+func sourceText(l *Line) string {
 	file := ""
 	if l.object != nil {
 		file = l.object.Origin.File
 	}
-	return display.Cell{Text: cmp.Or(l.Context, file, "-")}
+	return cmp.Or(l.Context, file, "-")
 }
 
 func sizeText(l *Line) string {

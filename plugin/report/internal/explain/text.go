@@ -65,7 +65,7 @@ func (d *Explain) aboutRun(style display.Style) string {
 	findings, missing := document.Pointers(d.Result.Findings), d.Result.NotEvaluated
 	isUnread := func(n checks.NotEvaluated) bool { return n.ID == "unreadable-file" }
 	unread := lists.Filter(missing, isUnread)
-	if len(unread) <= fewUnread {
+	if len(unread) <= fewUnread || style.Complete {
 		return underneath(findings, missing, style)
 	}
 	sum := display.Count(len(unread), "part") + " of the input were not read, so pools may be missing; -o wide lists them. The first: " + display.Clean(unread[0].Because)

@@ -90,6 +90,8 @@ func TestManifests(t *testing.T) {
 	}
 	assertPage(t, "manifests-80", doc, display.Style{Width: 80})
 	assert.Contains(t, doc.Text(display.Style{Wide: true}), "the chart of mesh is remote")
+	assert.Contains(t, doc.Text(display.Style{Complete: true}), "the chart of mesh is remote")
+	assertPage(t, "manifests-50", doc, display.Style{Width: 50})
 
 	doc = manifests(t)
 	doc.ClusterPools = nil
@@ -115,6 +117,17 @@ func TestColumnsWithoutHeadersKeepTheirOrder(t *testing.T) {
 	assert.Equal(t, append(first, "-", "-", "Healthy", "-"), cells(display.Style{}))
 	assert.Equal(t, cells(display.Style{}), cells(display.Style{Width: 40}), "a terminal drops none")
 	assert.Equal(t, append(first, "-", "-", "Replace", "-", "Healthy", "-"), cells(display.Style{Wide: true}))
+}
+
+func TestPipedColumnsKeepTheirPositions(t *testing.T) {
+	titles := func(doc *explain.Explain, style display.Style) string {
+		first, _, _ := strings.Cut(doc.Text(style), "\n")
+		return strings.Join(strings.Fields(first), " ")
+	}
+	const released = "NAMESPACE KIND NAME CLUSTER HEALTH STATE PAYLOAD ROLLOUT ISSUES WORST "
+	assert.Equal(t, released+"CAUSE", titles(demo(t), display.Style{}))
+	assert.Equal(t, released+"VERSION OPERATOR PLATFORM UPGRADE CANDIDATES CAUSE", titles(demo(t), display.Style{Wide: true}))
+	assert.Equal(t, released+"CAUSE SIZE SOURCE", titles(manifests(t), display.Style{}))
 }
 
 func TestTerminalShowsWhyAHealthyPoolFailsTheRun(t *testing.T) {
