@@ -64,7 +64,8 @@ func (t table) full() string {
 	nodePools, clusterPools := t.kinds()
 	wide, headers := t.style.Wide, !t.NoHeaders
 	onTerminal := headers && t.style.Width > 0
-	ofManifests := headers && allManifests(t.lines)
+	// Labels are last, as in kubectl, so no column can be added with them.
+	ofManifests := headers && !t.ShowLabels && allManifests(t.lines)
 	cause := func(l *Line) string {
 		if wide {
 			return l.briefCause()
