@@ -88,5 +88,6 @@ func Of(o *checks.Object) List {
 	for _, path := range StatusPaths {
 		out = append(out, Read(o.Get(path...).Get("conditions"))...)
 	}
-	return out
+	// A host keeps its status in its spec if that must survive a move to another cluster.
+	return append(out, Read(o.Find("spec", "status", "conditions"))...)
 }

@@ -68,6 +68,7 @@ func (a *assessor) findProblems() {
 	}
 	a.machinesCome()
 	a.poolBootstraps()
+	a.poolJoins()
 	a.faults()
 	a.operatorPass()
 	a.ignition()

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // How long a step may take. docs/how-it-decides.md has them in one table.
@@ -46,7 +48,7 @@ func (c Clock) Limit(limit time.Duration) time.Duration { return max(limit, c.St
 // Faults and messages are left out, because a retry changes them too.
 func ProgressMark(o *checks.Object) string {
 	status := o.Find("status")
-	marks := []string{o.Find("metadata", "generation").Text(), status.Find("provisioning", "state").Text()}
+	marks := []string{o.Find("metadata", "generation").Text(), hostState(o)}
 	for _, field := range counterFields {
 		marks = append(marks, status.Find(field).Text())
 	}
@@ -56,6 +58,11 @@ func ProgressMark(o *checks.Object) string {
 		}
 	}
 	return strings.Join(marks, ",")
+}
+
+// hostState is where a physical host is in its provisioning, "" for other objects.
+func hostState(o *checks.Object) string {
+	return cmp.Or(o.Find("status", "provisioning", "state").Text(), o.Find("spec", "status", "provisioningState").Text())
 }
 
 // late reports whether a limit has passed, and otherwise records when it will. What has no
@@ -111,7 +118,7 @@ func (a *assessor) observe(k *stepClock, o *checks.Object, list conditions.List)
 			k.succeeded = latest(k.succeeded, c.Changed)
 		}
 	}
-	if _, erring := conditions.Error(o); erring {
+	if c, erring := conditions.Error(o); erring && !provider.RoutineError(c.Reason) {
 		k.hasFault = true
 	}
 	k.advanced = latest(k.advanced, k.succeeded)
@@ -186,6 +193,23 @@ func edited(o *checks.Object) time.Time {
 		if entry.Find("subresource").Text() == "scale" {
 			at = latest(at, entry.Find("time").Time())
 		}
+	}
+	return at
+}
+
+// requested is when the pool got its present spec, zero if that is not recorded.
+func (a *assessor) requested() time.Time {
+	// The controller of a MachinePool itself writes the bootstrap Secret and the instances to the spec.
+	unedited := 1
+	if bootstrap := a.machineSpec().Find("bootstrap"); bootstrap.Find("configRef").Exists() && bootstrap.Find("dataSecretName").Text() != "" {
+		unedited++
+	}
+	if len(a.Pool.Find("spec", "providerIDList").Items()) > 0 {
+		unedited++
+	}
+	at := latest(edited(a.Pool), a.watched(a.Pool))
+	if generation, _ := a.Pool.Find("metadata", "generation").Int(); generation == 1 || a.Manager == Provider && generation == unedited {
+		return latest(at, created(a.Pool))
 	}
 	return at
 }

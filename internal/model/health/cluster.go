@@ -148,7 +148,7 @@ func (a *assessor) class() *checks.Object {
 
 // everInitialized reports whether the cluster is known to have had an API server.
 func (a *assessor) everInitialized() bool {
-	started, _ := initialized(a.Pool)
+	started, _ := a.initialized()
 	return started || a.condition(a.Cluster, "ControlPlaneInitialized").True() || slices.ContainsFunc(a.Machines, hasNode)
 }
 

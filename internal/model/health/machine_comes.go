@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 const (
@@ -49,6 +50,25 @@ func (a *assessor) poolBootstraps() {
 	if p.since, p.late = a.stepIsLate(k, recovery, Startup); p.late {
 		p.behind = a.quoteOwing(config, p.Condition, k.succeeded)
 		a.add(p)
+	}
+}
+
+// poolJoins judges the instances of a MachinePool that have no Node, if no Machine or condition
+// shows them. ReplicasReady stays True until the first has joined.
+func (a *assessor) poolJoins() {
+	instances, since := a.Pool.Get("spec", "providerIDList"), a.requested()
+	lacking := len(instances.Items()) - len(a.Pool.Find("status", "nodeRefs").Items())
+	shown := a.underway || len(a.Machines) > 0 || slices.ContainsFunc(a.open(a.Pool), Condition.False)
+	if lacking <= 0 || shown || since.IsZero() || a.availability() != unavailable {
+		return
+	}
+	since = latest(since, a.activity(a.owners()...))
+	if a.late(since, recovery) {
+		c := Condition{Reason: "NoProgress", Message: "no Node has joined for " + plural.Count(lacking, "instance"), Value: instances}
+		a.add(Problem{
+			Step: JoinNode, Object: a.Pool, Condition: c, kind: stalled, effect: provesWork, since: since, late: true,
+			Remedy: "check the instances' console and bootstrap logs; if their nodes have joined, compare spec.providerID of each with the pool's spec.providerIDList",
+		})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 const (
@@ -85,8 +86,14 @@ func (a *assessor) machineGoes(m *checks.Object) {
 	switch s.step {
 	case DeletionHooks:
 		hooks := hooksOf(m, s.hooks)
-		if k.hasFault = !onlyProviderHooks(m, hooks); !k.hasFault {
+		switch {
+		case !onlyProviderHooks(m, hooks):
+			k.hasFault = true
+		case a.Manager == ControlPlane:
 			p.Remedy = providerHookAdvice
+		case a.bareMetal(): // the provider releases the host in its hook
+			p.Remedy, limit = steps[DeleteInstance].advice, slowMachine
+			p.behind = a.quote(a.owing(m, DeleteInstance), k.began)
 		}
 		if c.Message == "" && len(hooks) > 0 {
 			p.Condition.Message = "it is held by annotation " + strings.Join(hooks, " and ")
@@ -166,17 +173,13 @@ func hooksOf(m *checks.Object, prefix string) []string {
 	return hooks
 }
 
-// providerHooks name the deletion hooks that control plane providers set and remove
-// themselves: those of kubeadm and k0s, RKE2, Talos and k3s.
-var providerHooks = []string{"kcp-cleanup", "rke2-cleanup", "rke2-lb-exclusion", "tcp-cleanup", "k3s"}
-
 func onlyProviderHooks(m *checks.Object, hooks []string) bool {
 	for _, key := range hooks {
 		_, name, named := strings.Cut(key, "/")
 		if !named {
 			name, _ = m.Annotation(key) // k3s uses the bare prefix as its key
 		}
-		if !slices.Contains(providerHooks, name) {
+		if !provider.OwnHook(name) {
 			return false
 		}
 	}

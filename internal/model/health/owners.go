@@ -213,6 +213,9 @@ func (a *assessor) readinessLimit(p *Problem) (limit time.Duration, judged bool)
 	case a.underway, a.empty() && !c.Fault() && !c.NamesMachines():
 		return 0, false
 	}
+	if _, updating := a.providerUpdates(); updating && !c.Fault() {
+		return 0, false // stall judges that
+	}
 	p.since = latest(p.since, a.activity(a.Machines...), a.watched(a.Pool))
 	if !c.Fault() && a.pending() {
 		p.since = latest(p.since, a.lastSuccess(a.owners()...))

@@ -76,6 +76,9 @@ func (a *assessor) wordsOf(o *checks.Object, began time.Time) (Link, bool) {
 			l, found = pending, true
 		}
 	}
+	if state := hostState(o); found && state != "" && l.weight < failed {
+		l.Message = strings.TrimPrefix(l.Message+"; its state is "+printable(state), "; ") // a condition can be left from an earlier one
+	}
 	if found {
 		return a.withWarning(l), true
 	}

@@ -121,7 +121,7 @@ func (a *assessor) stallLimit() (limit time.Duration, dated bool) {
 			}
 		}
 	}
-	generation, seen := conditions.Generations(a.Pool, a.of(a.Pool))
+	_, seen := conditions.Generations(a.Pool, a.of(a.Pool))
 	switch {
 	case a.Owed != nil && a.Owed.Limit > 0:
 		return a.Owed.Limit, true
@@ -133,7 +133,7 @@ func (a *assessor) stallLimit() (limit time.Duration, dated bool) {
 		return idle, working || !a.Requested.IsZero() || !edited(a.Pool).IsZero()
 	case a.Work == Rollout && !a.progressShows():
 		return longRollout, working || !edited(a.Pool).IsZero()
-	case working, generation == 1, !edited(a.Pool).IsZero(), !a.watched(a.Pool).IsZero(), a.neverAvailable(), a.replacing():
+	case working, !a.requested().IsZero(), a.neverAvailable(), a.replacing():
 		return idle, true
 	}
 	// A controller that has seen a request for machines makes them at once.

@@ -167,6 +167,23 @@ func machinePool(age int, provisioned bool, own, infra []fields) []fields {
 	}
 }
 
+// nodeless is a MachinePool whose conditions are all True, although its instance has no Node.
+func nodeless(age, generation int) []fields {
+	objects := withSpec(machinePool(age, true, nil, nil), 0, fields{"providerIDList": []string{"example://1"}})
+	objects[0]["metadata"].(fields)["generation"] = generation
+	maps.Copy(objects[0]["status"].(fields), fields{"availableReplicas": 0, "observedGeneration": generation})
+	return objects
+}
+
+// withHost puts a physical host, which keeps its status in its spec, behind the machine.
+func withHost(w world, status fields) []fields {
+	w.infraKind = "HetznerBareMetalMachine"
+	host := provided("infrastructure", "Host", "h", month, nil)
+	host["metadata"].(fields)["ownerReferences"] = []fields{{"kind": w.infraKind, "name": "m"}}
+	host["spec"] = fields{"status": status}
+	return append(w.objects(), host)
+}
+
 // unseenEdit is a pool at rest whose controller has not observed an edit. It has no date if n is 0.
 func unseenEdit(n int) []fields {
 	objects := running().objects()
@@ -263,6 +280,15 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			w.infraKind = "Metal3Machine"
 			return w.objects()
 		}},
+		"host records a reboot as an error": {60, stuck, health.CreateInstance, "Host/h", func(n int) []fields {
+			return withHost(lacksInstance(n), fields{"errorType": "ssh reboot triggered", "errorMessage": "just now"})
+		}},
+		"host records an error": {2, stuck, health.CreateInstance, "Host/h", func(n int) []fields {
+			return withHost(lacksInstance(n), fields{"errorType": "registration error", "errorMessage": "no disk"})
+		}},
+		"host has its conditions in its spec": {60, stuck, health.CreateInstance, "Host/h", func(n int) []fields {
+			return withHost(lacksInstance(n), fields{"conditions": []fields{cond(n, "Provisioned False Odd")}})
+		}},
 		"Machine without conditions": {60, stuck, health.BootstrapData, "ExampleConfig/m", func(n int) []fields {
 			return world{age: n, status: fields{"phase": "Pending"}}.objects()
 		}},
@@ -286,8 +312,13 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			return world{age: month, status: fields{"phase": "Running"}, machine: []fields{cond(n, "NodeHealthy True")}}.objects()
 		}},
 
-		"hook":               {2, stuck, health.DeletionHooks, "Machine/m", func(n int) []fields { return hooked(n, "backup").objects() }},
-		"provider's hook":    {10, stuck, health.DeletionHooks, "Machine/m", func(n int) []fields { return hooked(n, "kcp-cleanup").objects() }},
+		"hook":            {2, stuck, health.DeletionHooks, "Machine/m", func(n int) []fields { return hooked(n, "backup").objects() }},
+		"provider's hook": {10, stuck, health.DeletionHooks, "Machine/m", func(n int) []fields { return hooked(n, "kcp-cleanup").objects() }},
+		"hook in which a provider releases its host": {60, stuck, health.DeletionHooks, "AgentMachine/m", func(n int) []fields {
+			w := hooked(n-hour, "agentmachine")
+			w.infraKind, w.infra, w.deleted, w.status = "AgentMachine", []fields{cond(n, "Ready False Odd")}, n, nil
+			return w.objects()
+		}},
 		"drain":              {10, stuck, health.Drain, "Machine/m", func(n int) []fields { return leaving(n, "DrainingNode * Pod error-pages/a").objects() }},
 		"refused eviction":   {2, stuck, health.Drain, "Machine/m", func(n int) []fields { return leaving(n, "DrainingNode cannot evict pod as it would").objects() }},
 		"volumes":            {10, stuck, health.DetachVolumes, "Machine/m", func(n int) []fields { return leaving(n, "WaitingForVolumeDetach").objects() }},
@@ -342,6 +373,12 @@ func TestEachStepAndItsLimit(t *testing.T) {
 		"MachinePool is never provisioned": {30, stuck, health.CreateInstance, "ExampleMachinePool/workers", func(n int) []fields {
 			return machinePool(n, false, []fields{cond(n, "InfrastructureReady False NotReady")}, nil)
 		}},
+		"MachinePool is updated by its provider": {120, stuck, health.CountMachines, "ExampleMachinePool/workers", func(n int) []fields {
+			updating := cond(n, "Ready False Odd it is updating")
+			updating["severity"] = "Info"
+			return machinePool(month, true, nil, []fields{updating})
+		}},
+		"first instance of a MachinePool gets no Node": {30, stuck, health.JoinNode, "MachinePool/workers", func(n int) []fields { return nodeless(n, 2) }},
 		"MachinePool does not mirror its bootstrap config": {30, stuck, health.BootstrapData, "ExampleConfig/workers", func(n int) []fields {
 			objects := machinePool(n, false, nil, []fields{cond(n, "Ready False Odd it failed")})
 			objects[0]["status"].(fields)["initialization"].(fields)["bootstrapDataSecretCreated"] = false
@@ -407,16 +444,25 @@ func TestWhatIsNotLate(t *testing.T) {
 		objects []fields
 		want    health.Health
 	}{
-		"workers waited for nothing":             {firstMachine(world{}.objects()[theCluster], plane("v1.34.1", cond(day, "RollingOut False"))), health.Stuck},
-		"workers waited for the control plane":   {firstMachine(world{}.objects()[theCluster], plane("v1.34.1", cond(2, "RollingOut False"))), health.Progressing},
-		"only the Cluster shows that they did":   {firstMachine(upToDate.objects()[theCluster]), health.Progressing},
-		"a fault is older than its step":         {lacksInstance(1, severe(cond(20, "Booted False Odd"))).objects(), health.Progressing},
-		"an edit may be a moment or a month old": {unseenEdit(0), health.Unknown},
-		"a dump has no status of any Machine":    {stripped, health.Progressing},
+		"workers waited for nothing":              {firstMachine(world{}.objects()[theCluster], plane("v1.34.1", cond(day, "RollingOut False"))), health.Stuck},
+		"workers waited for the control plane":    {firstMachine(world{}.objects()[theCluster], plane("v1.34.1", cond(2, "RollingOut False"))), health.Progressing},
+		"only the Cluster shows that they did":    {firstMachine(upToDate.objects()[theCluster]), health.Progressing},
+		"a fault is older than its step":          {lacksInstance(1, severe(cond(20, "Booted False Odd"))).objects(), health.Progressing},
+		"an edit may be a moment or a month old":  {unseenEdit(0), health.Unknown},
+		"a MachinePool may just have been scaled": {nodeless(month, 3), health.Progressing},
+		"a dump has no status of any Machine":     {stripped, health.Progressing},
 	} {
 		a, _ := assess(t, health.Clock{}, test.objects...)
 		assert.Equal(t, test.want, a.Health, "%s: %v", name, a.Chain)
 	}
+}
+
+func TestHostedPlaneThatNeverStartsIsStuck(t *testing.T) {
+	hosted := provided("controlplane", "KamajiControlPlane", "workers", 90, []fields{cond(90, "AddressReady False Pending no endpoint yet")})
+	objects := withSpec(newCluster(90, "ControlPlaneInitialized").objects()[:1], theCluster, fields{"controlPlaneRef": ref("controlplane", "KamajiControlPlane", "workers")})
+	a, _ := assess(t, health.Clock{}, append(objects, hosted)...)
+	assert.Equal(t, health.Stuck, a.Health)
+	assert.Equal(t, "AddressReady", a.Chain[0].Type)
 }
 
 func TestBriefStopOfTheOperatorIsUnderway(t *testing.T) {

@@ -54,7 +54,17 @@ func (a *assessor) running() []Link {
 			}
 		}
 	}
+	if c, updating := a.providerUpdates(); updating {
+		out = append(out, linkOf(a.Infrastructure, c))
+	}
 	return out
+}
+
+// providerUpdates finds the condition with which a provider calls its work on a MachinePool
+// routine, while no counter shows it.
+func (a *assessor) providerUpdates() (Condition, bool) {
+	c := a.condition(a.Infrastructure, "Ready")
+	return c, c.False() && c.Severity() == "Info" && a.availability() == available
 }
 
 // provisioning reports whether a machine that the pool lacks has never had a healthy node.
@@ -89,7 +99,7 @@ func (a *assessor) neverHealthy(m *checks.Object) bool {
 
 // neverAvailable reports whether the pool has been unavailable since its creation.
 func (a *assessor) neverAvailable() bool {
-	if initialized, known := initialized(a.Pool); known && !initialized {
+	if started, known := a.initialized(); known && !started {
 		return true
 	}
 	if c := a.readiness(); c.Type != "" {
@@ -103,12 +113,15 @@ func startedWith(o *checks.Object, c Condition) bool {
 	return !c.Changed.IsZero() && c.Changed.Sub(created(o)) < Startup
 }
 
-// initialized reads the field of the control plane contract, in both API versions.
-func initialized(plane *checks.Object) (yes, known bool) {
-	if yes, known := plane.Find("status", "initialization", "controlPlaneInitialized").Bool(); known {
-		return yes, true
+// initialized reads the field of the control plane contract, in both API versions. Providers
+// omit it while it is false, but then the Cluster says so.
+func (a *assessor) initialized() (yes, known bool) {
+	for _, field := range []checks.Value{a.Pool.Find("status", "initialization", "controlPlaneInitialized"), a.Pool.Find("status", "initialized")} {
+		if yes, known := field.Bool(); known {
+			return yes, true
+		}
 	}
-	return plane.Find("status", "initialized").Bool()
+	return false, a.isPlane() && a.condition(a.Cluster, "ControlPlaneInitialized").False()
 }
 
 // readiness is the condition that sums the pool up, zero when it has none.
@@ -133,7 +146,7 @@ const (
 func (a *assessor) availability() availability {
 	c, ready := a.Counts, a.readiness()
 	flag, flagged := a.Pool.Find("status", "ready").Bool()
-	started, known := initialized(a.Pool)
+	started, known := a.initialized()
 	provisioned, provisions := a.Pool.Find("status", "initialization", "infrastructureProvisioned").Bool()
 	missing, _ := a.Pool.Find("status", "unavailableReplicas").Int()
 	switch {

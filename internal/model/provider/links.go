@@ -38,6 +38,12 @@ func BareMetal(kind string) bool {
 	return slices.Contains(statusFacts().BareMetal, strings.TrimSuffix(kind, "Template"))
 }
 
+// OwnHook reports whether a deletion hook is one that a provider sets and removes itself.
+func OwnHook(name string) bool { return slices.Contains(statusFacts().ProviderHooks, name) }
+
+// RoutineError reports whether the errorType of a host is a normal part of its provisioning.
+func RoutineError(typ string) bool { return slices.Contains(statusFacts().RoutineErrors, typ) }
+
 // HarmlessCondition reports whether a provider's condition says nothing about health.
 func HarmlessCondition(typ, reason string) bool {
 	return slices.ContainsFunc(statusFacts().HarmlessConditions, func(c harmlessCondition) bool {
@@ -53,6 +59,8 @@ type harmlessCondition struct {
 type statusFile struct {
 	Links              []Link              `json:"links"`
 	BareMetal          []string            `json:"bareMetal"`
+	ProviderHooks      []string            `json:"providerHooks"`
+	RoutineErrors      []string            `json:"routineErrors"`
 	HarmlessConditions []harmlessCondition `json:"harmlessConditions"`
 }
 

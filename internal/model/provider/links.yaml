@@ -34,6 +34,22 @@ bareMetal:
 - PacketMachine
 - TinkerbellMachine
 
+# Deletion hooks that providers set and remove themselves, by the last part of the annotation.
+providerHooks:
+- agentmachine # Agent: the host reboots into discovery
+- k3s
+- kcp-cleanup  # kubeadm and k0s
+- rke2-cleanup
+- rke2-lb-exclusion
+- tcp-cleanup  # Talos
+
+# Values of errorType with which a host records a normal part of its provisioning.
+routineErrors:
+- connection refused error of SSH command # Hetzner, like the others
+- hardware reboot triggered
+- software reboot triggered
+- ssh reboot triggered
+
 # Conditions that may be open on an object that is in order. Without a reason, any will do.
 harmlessConditions:
 - {type: AgentConnected}           # KubeVirt: the guest agent is optional
