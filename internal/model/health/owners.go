@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 const preflightAdvice = "no machine is added or removed until the preflight check passes"
@@ -285,7 +286,7 @@ func (a *assessor) poolWords(p Problem) []Link {
 		}
 	}
 	if len(best) == 0 {
-		return a.countersDisagree()
+		return append(a.silentProvider(), a.countersDisagree()...)
 	}
 	if own.Role() == conditions.MachineSummary && best[0].Type != "" && best[0].weight < failed {
 		return nil
@@ -314,6 +315,19 @@ func (a *assessor) ownerWords(o *checks.Object, since time.Time) []Link {
 		return append(chain, event)
 	}
 	return chain
+}
+
+// silentProvider names the provider's object of a MachinePool that has not followed a change of size.
+func (a *assessor) silentProvider() []Link {
+	c := a.Counts
+	if a.Infrastructure == nil || c.Desired == nil || c.Total == nil || *c.Desired == *c.Total {
+		return nil
+	}
+	if n, ok := a.Infrastructure.Find("status", "replicas").Int(); ok && n == *c.Desired {
+		return nil // Cluster API has not counted them
+	}
+	message := fmt.Sprintf("it has %s instead of %d, and does not say why", plural.Count(*c.Total, "instance"), *c.Desired)
+	return []Link{{Object: a.Infrastructure, Reason: "NoReasonGiven", Message: message}}
 }
 
 // countersDisagree speaks up if every step of every machine is done, and the pool counts too few.

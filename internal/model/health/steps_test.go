@@ -378,6 +378,11 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			updating["severity"] = "Info"
 			return machinePool(month, true, nil, []fields{updating})
 		}},
+		"provider does not scale a MachinePool": {120, stuck, health.CountMachines, "ExampleMachinePool/workers", func(n int) []fields {
+			objects := withSpec(machinePool(month, true, nil, []fields{cond(month, "Ready True")}), 0, fields{"replicas": 2})
+			objects[0]["metadata"].(fields)["managedFields"] = []fields{{"time": ago(n), "fieldsV1": fields{"f:spec": fields{}}}}
+			return objects
+		}},
 		"first instance of a MachinePool gets no Node": {30, stuck, health.JoinNode, "MachinePool/workers", func(n int) []fields { return nodeless(n, 2) }},
 		"MachinePool does not mirror its bootstrap config": {30, stuck, health.BootstrapData, "ExampleConfig/workers", func(n int) []fields {
 			objects := machinePool(n, false, nil, []fields{cond(n, "Ready False Odd it failed")})
