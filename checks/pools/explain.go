@@ -61,7 +61,9 @@ func (p *Pool) compareMachines() {
 }
 
 func (p *Pool) assess() {
-	p.health = health.Assess(p.healthInput())
+	in := p.healthInput()
+	in.ReportOf = p.fleet.reportOf
+	p.health = health.Assess(in)
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -23,7 +24,7 @@ func (p *Pool) Health() *health.Report {
 func (p *Pool) healthInput() health.Input {
 	_, paused := p.paused()
 	in := health.Input{
-		Now: p.now, Clock: p.fleet.Clock, Snapshot: p.fleet.Snapshot, Relations: &p.fleet.relations, InputOf: p.fleet.healthInput,
+		Now: p.now, Clock: p.fleet.Clock, Snapshot: p.fleet.Snapshot, Relations: &p.fleet.relations,
 		Pool: p.Object, Workload: p.Object, Cluster: p.owner, Parent: p.owner, Infrastructure: p.infrastructurePool(),
 		Machines: p.machines, Current: p.current(), AllMachines: p.seen && len(p.machines) > 0,
 		Manager: p.manager(), Work: p.work(), Paused: paused, Converged: p.managed != "" && !p.behind,
@@ -51,12 +52,16 @@ func (p *Pool) healthInput() health.Input {
 	return in
 }
 
-// healthInput reads a pool anew, because its own Explain may run at the same time, or never.
-func (f *fleet) healthInput(o *checks.Object) health.Input {
-	p := f.pool(o)
-	p.describe()
-	p.compareMachines()
-	return p.healthInput()
+// reportOf assesses a pool once for all that wait for it, without looking at further pools.
+// It reads the pool anew, because its own Explain may run at the same time, or never.
+func (f *fleet) reportOf(o *checks.Object) *health.Report {
+	report, _ := f.awaited.LoadOrStore(o, sync.OnceValue(func() *health.Report {
+		p := f.pool(o)
+		p.describe()
+		p.compareMachines()
+		return health.Assess(p.healthInput())
+	}))
+	return report.(func() *health.Report)()
 }
 
 // onlyInCluster reports whether the Cluster asks for a version that has not reached the pool.

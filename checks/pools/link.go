@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -81,6 +82,8 @@ type fleet struct {
 	// members are the pools' objects by Cluster.
 	members   map[checks.Reference][]*checks.Object
 	relations health.Relations
+	// awaited holds the results of reportOf, as functions by object.
+	awaited sync.Map
 }
 
 // owned names the children of a kind that an owner has.

@@ -110,18 +110,18 @@ func (a *assessor) poolAwaits(gate Problem) {
 	a.add(gate)
 }
 
-// assessOther assesses a pool that this one waits for, without looking at further pools.
+// assessOther is the assessment of a pool that this one waits for.
 func (a *assessor) assessOther(o *checks.Object) Assessment {
-	if a.InputOf == nil {
+	if a.ReportOf == nil {
 		return Assessment{Health: Unknown}
 	}
-	in := a.InputOf(o)
-	in.InputOf = nil
-	r := Assess(in)
+	r := a.ReportOf(o)
 	a.due = earliest(a.due, r.Assessment.Due)
 	a.want(checks.Reference{GroupKind: clusterAPI("Machine"), Namespace: o.Namespace})
 	a.wanted = append(a.wanted, r.wanted...)
-	return r.Assessment
+	other := r.Assessment
+	other.Chain = slices.Clone(other.Chain)
+	return other
 }
 
 // plane is the control plane of the pool's Cluster, nil when the input lacks it.

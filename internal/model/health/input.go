@@ -15,8 +15,9 @@ type Input struct {
 	Snapshot *checks.Snapshot
 	// Relations are those of Snapshot. Without them, Assess makes its own.
 	Relations *Relations
-	// InputOf describes another pool of the Cluster, which this one waits for. It may be nil.
-	InputOf func(*checks.Object) Input
+	// ReportOf assesses another pool of the Cluster, which this one waits for. It may be nil.
+	// Pools share the result, and do not modify it.
+	ReportOf func(*checks.Object) *Report
 
 	// Pool is what findings are about.
 	Pool *checks.Object
