@@ -1,11 +1,10 @@
 package nodepool
 
 import (
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // UndeterminedRule is the id of the rule about several candidate states.
@@ -91,8 +90,5 @@ func (s Selection) selects(p *Pool) bool {
 //
 // Deprecated: Words prove nothing, as they include the names of objects. Read [Pool.Health].
 func (c Condition) Failed() bool {
-	// Every kubelet reports this until its network plugin runs.
-	return failureWords.MatchString(strings.ReplaceAll(strings.ToLower(c.Message), "network plugin returns error", ""))
+	return health.Condition(c).Failed() //nolint:staticcheck // both are deprecated
 }
-
-var failureWords = regexp.MustCompile(`\b(fail|error|cannot|denied|forbidden|invalid|insufficient|exceed|not found|unauthorized)|quota|limit\s?exceeded`)

@@ -41,7 +41,7 @@ var ignitionNotReached = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Passes: example("", samplePool),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
 	if problem, late := p.Health().Late(health.FetchIgnition); late {
-		out.Report(finding(p, p.Object, problem.Condition.Value, "no new machine has reached the ignition server for "+span(p.Now().Sub(problem.Since()))+
+		out.Report(finding(p, p.Object, problem.At, "no new machine has reached the ignition server for "+span(p.Now().Sub(problem.Since))+
 			" (ReachedIgnitionEndpoint is False): check the instances' console logs and their network path to the ignition endpoint"))
 	}
 })}

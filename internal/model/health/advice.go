@@ -3,7 +3,7 @@ package health
 import "github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 
 // advice says what ends a problem. It comes from the step.
-func (in *Input) advice(p Problem) string {
+func (in *Input) advice(p problem) string {
 	switch {
 	case p.terminal && isMachine(p.Object):
 		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
@@ -20,7 +20,7 @@ func (in *Input) advice(p Problem) string {
 }
 
 // adviceFor is the advice for the cause. Where that says little, its controller's logs say more.
-func (a *assessor) adviceFor(p Problem, cause Link) string {
+func (a *assessor) adviceFor(p problem, cause Link) string {
 	advice := a.advice(p)
 	switch {
 	case p.terminal, p.Remedy != "":
@@ -41,8 +41,8 @@ func (a *assessor) adviceFor(p Problem, cause Link) string {
 // Advice says what ends the blockers, each piece once.
 func (r *Report) Advice() []string {
 	out := []string{}
-	for _, group := range lists.Groups(r.Blockers, func(b Blocker) string { return r.advice(b.Problem) }) {
-		out = append(out, group[0].Subject()+": "+r.advice(group[0].Problem))
+	for _, group := range lists.Groups(r.Blockers, func(b Blocker) string { return b.advice }) {
+		out = append(out, group[0].Subject()+": "+group[0].advice)
 	}
 	return out
 }

@@ -14,7 +14,7 @@ import (
 type assessor struct {
 	Input
 
-	problems []Problem
+	problems []problem
 	// underway is true if a step that the pool needs is not done, late or not. The pool's
 	// summaries then say nothing new.
 	underway bool
@@ -35,7 +35,7 @@ func Assess(in Input) *Report {
 	if in.Relations == nil {
 		in.Relations = &Relations{}
 	}
-	in.Holds = slices.Clone(in.Holds)
+	in.Holds, in.Empty = slices.Clone(in.Holds), in.empty()
 	a := &assessor{Input: in, read: map[*checks.Object]conditions.List{}}
 	a.findProblems()
 	a.sortProblems()
@@ -51,6 +51,7 @@ func Assess(in Input) *Report {
 		a.due = earliest(a.due, h.Ends)
 	}
 	r.Input, r.Assessment.Due, r.wanted = a.Input, a.due, fewRequests(a.wanted)
+	a.fillDeprecated(r)
 	return r
 }
 
@@ -79,12 +80,12 @@ func (a *assessor) findProblems() {
 }
 
 // add records a problem.
-func (a *assessor) add(p Problem) { a.problems = append(a.problems, p) }
+func (a *assessor) add(p problem) { a.problems = append(a.problems, p) }
 
 // faults takes over what the caller found.
 func (a *assessor) faults() {
 	for _, f := range a.Faults {
-		p := Problem{Step: f.Step, Object: f.Object, Condition: f.Condition, Remedy: f.Remedy, kind: ruled, since: f.Condition.Changed}
+		p := problem{Step: f.Step, Object: f.Object, Condition: f.Condition, Remedy: f.Remedy, kind: ruled, since: f.Condition.Changed}
 		p.late = a.late(p.since, max(f.Limit, grace))
 		switch {
 		case f.Step == Unpause:
@@ -109,7 +110,7 @@ func (a *assessor) faults() {
 
 // sortProblems puts the first step first. Within a step, the object that says most comes first.
 func (a *assessor) sortProblems() {
-	slices.SortStableFunc(a.problems, func(x, y Problem) int {
+	slices.SortStableFunc(a.problems, func(x, y problem) int {
 		if x.Step != y.Step {
 			return cmp.Compare(x.Step, y.Step)
 		}
@@ -164,7 +165,7 @@ func (a *assessor) decide() Health {
 }
 
 // stops reports whether a problem makes a pool with pending work Stuck.
-func (a *assessor) stops(p Problem) bool {
+func (a *assessor) stops(p problem) bool {
 	switch {
 	case !p.late, p.effect == besideWork, p.effect == byDesign:
 		return false
@@ -176,4 +177,4 @@ func (a *assessor) stops(p Problem) bool {
 	return len(a.Holds) == 0 || p.kind == blocking || p.kind == ruled
 }
 
-func degrades(p Problem) bool { return p.late && p.effect != byDesign }
+func degrades(p problem) bool { return p.late && p.effect != byDesign }

@@ -51,16 +51,16 @@ func (a *assessor) explain(r *Report) {
 	}
 }
 
-func (a *assessor) explainFailure(out *Assessment, problems []Problem, evidence []Link) {
+func (a *assessor) explainFailure(out *Assessment, problems []problem, evidence []Link) {
 	first := firstCause(problems)
 	alike := lists.Filter(problems, first.resembles)
-	out.Step, out.Since = first.Step, earliest(lists.Map(alike, func(p Problem) time.Time { return p.since })...)
+	out.Step, out.Since = first.Step, earliest(lists.Map(alike, func(p problem) time.Time { return p.since })...)
 	out.Chain = first.chain()
 	own := &out.Chain[len(out.Chain)-1]
 	if len(first.behind) == 0 && isMachine(own.Object) {
 		*own = a.withWarning(*own)
 	}
-	own.Alike = len(lists.Set(lists.Map(alike, Problem.Subject))) - 1
+	own.Alike = len(lists.Groups(alike, func(p problem) *checks.Object { return p.Object })) - 1
 	out.Advice = []string{a.adviceFor(first, out.Chain[0])}
 	if above := a.causeAbove(first, out.Chain[0]); len(above) > 0 {
 		out.Advice = []string{"repair " + above[0].Object.Kind + " " + above[0].Object.Name + " first; the pool then continues by itself"}
@@ -74,7 +74,7 @@ func (a *assessor) explainFailure(out *Assessment, problems []Problem, evidence 
 
 // firstCause picks among problems that are sorted by step. Machines come and go side by side.
 // A new one that merely waits may wait for the host of an old one, which was late first.
-func firstCause(problems []Problem) Problem {
+func firstCause(problems []problem) problem {
 	first := problems[0]
 	if first.Step < BootstrapData || first.chain()[0].weight == failed {
 		return first
@@ -87,14 +87,14 @@ func firstCause(problems []Problem) Problem {
 	return first
 }
 
-func (p Problem) resembles(other Problem) bool {
+func (p problem) resembles(other problem) bool {
 	return p.Step == other.Step && p.Object.Kind == other.Object.Kind &&
 		p.Condition.Type == other.Condition.Type && p.Condition.Reason == other.Condition.Reason
 }
 
 // causeAbove finds a failure outside the pool's machines that explains a problem which has no
 // fault of its own to show.
-func (a *assessor) causeAbove(p Problem, cause Link) []Link {
+func (a *assessor) causeAbove(p problem, cause Link) []Link {
 	if conflict := a.condition(a.Pool, "ClusterNetworkCIDRConflict"); p.Step == JoinNode && conflict.True() {
 		return []Link{linkOf(a.Pool, conflict)}
 	}
@@ -130,7 +130,7 @@ func (a *assessor) beforeLastJoin(t time.Time) bool {
 // evidence lists what has long been open in the pool and its cluster, whether or not it is a problem.
 func (a *assessor) evidence() []Link {
 	var out []Link
-	noProgress := slices.ContainsFunc(a.problems, func(p Problem) bool { return p.kind == stalled })
+	noProgress := slices.ContainsFunc(a.problems, func(p problem) bool { return p.kind == stalled })
 	for _, o := range a.owners() {
 		for _, c := range a.open(o) {
 			if c.Role() == conditions.Progress && !noProgress && c.Type != "Deleting" {
@@ -163,7 +163,7 @@ func (a *assessor) evidence() []Link {
 }
 
 // also lists the other failures, the newest first.
-func (a *assessor) also(first Problem, chain, evidence []Link) []Link {
+func (a *assessor) also(first problem, chain, evidence []Link) []Link {
 	var others []Link
 	if first.Step.ofDeletion() && isMachine(first.Object) {
 		// A dead instance explains a drain or a volume that does not end.
@@ -171,7 +171,7 @@ func (a *assessor) also(first Problem, chain, evidence []Link) []Link {
 			others = append(others, linkOf(first.Object, c))
 		}
 	}
-	for _, group := range lists.Groups(lists.Filter(a.problems, degrades), func(p Problem) string { return p.Step.String() + p.Condition.Type + p.Condition.Reason }) {
+	for _, group := range lists.Groups(lists.Filter(a.problems, degrades), func(p problem) string { return p.Step.String() + p.Condition.Type + p.Condition.Reason }) {
 		// Silence and the owners' summaries are the same failure, seen from further away.
 		p := group[0]
 		if !p.resembles(first) && (isMachine(p.Object) && p.Object != first.Object || p.kind == invalid || p.kind == ruled || p.kind == blocking) {

@@ -13,16 +13,16 @@ import (
 
 // clusterStep finds the step of the cluster without which no machine of the pool can start.
 // The problem has no object of the pool yet.
-func (a *assessor) clusterStep() (Problem, bool) {
-	if a.Cluster == nil || a.availability() == available || a.empty() || a.everInitialized() {
-		return Problem{}, false
+func (a *assessor) clusterStep() (problem, bool) {
+	if a.Cluster == nil || a.availability() == available || a.Empty || a.everInitialized() {
+		return problem{}, false
 	}
 	if p, unmet := a.infrastructureStep(); unmet {
 		return p, true
 	}
 	c := a.condition(a.Cluster, "ControlPlaneInitialized")
 	if !c.Open() || a.isPlane() {
-		return Problem{}, false
+		return problem{}, false
 	}
 	p := a.awaitPlane(latest(c.Changed, a.clusterReady()))
 	if len(p.behind) == 0 {
@@ -31,21 +31,21 @@ func (a *assessor) clusterStep() (Problem, bool) {
 	return p, true
 }
 
-func (a *assessor) infrastructureStep() (Problem, bool) {
+func (a *assessor) infrastructureStep() (problem, bool) {
 	c := a.condition(a.Cluster, "InfrastructureReady")
 	provisioned, _ := a.Cluster.Find("status", "initialization", "infrastructureProvisioned").Bool()
 	ready, _ := a.Cluster.Find("status", "infrastructureReady").Bool()
 	if !c.Open() || provisioned || ready {
-		return Problem{}, false
+		return problem{}, false
 	}
 	infra := a.follow(a.Cluster, a.Cluster.Find("spec", "infrastructureRef"))
 	k := startClock(created(a.Cluster))
 	a.observe(&k, a.Cluster, conditions.List{c})
 	a.observeAll(&k, infra)
 	if a.planeOwesInfrastructure(infra) && (!k.hasFault || infra == a.plane()) {
-		return Problem{}, false
+		return problem{}, false
 	}
-	p := Problem{Step: ClusterInfrastructure, behind: append(a.quoteOwing(infra, c, k.succeeded), linkOf(a.Cluster, c))}
+	p := problem{Step: ClusterInfrastructure, behind: append(a.quoteOwing(infra, c, k.succeeded), linkOf(a.Cluster, c))}
 	p.since, p.late = a.stepIsLate(k, recovery, Startup)
 	return p, true
 }
@@ -69,8 +69,8 @@ func (a *assessor) planeOwesInfrastructure(infra *checks.Object) bool {
 }
 
 // awaitPlane judges a wait for the control plane, whose cause is then the pool's.
-func (a *assessor) awaitPlane(began time.Time) Problem {
-	p := Problem{Step: InitializeControlPlane, since: began}
+func (a *assessor) awaitPlane(began time.Time) problem {
+	p := problem{Step: InitializeControlPlane, since: began}
 	plane := a.plane()
 	if plane == nil {
 		p.late = a.late(p.since, recovery)
@@ -97,7 +97,7 @@ func (a *assessor) awaitPlane(began time.Time) Problem {
 }
 
 // poolAwaits gives a step of the cluster to a pool that has no Machine to show it.
-func (a *assessor) poolAwaits(gate Problem) {
+func (a *assessor) poolAwaits(gate problem) {
 	a.underway = true
 	if !gate.late {
 		return

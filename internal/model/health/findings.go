@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -13,36 +12,32 @@ import (
 // maxDetails keeps the finding of a large pool readable.
 const maxDetails = 10
 
-// finding makes a finding about the pool that points at a problem.
-func (r *Report) finding(p Problem, message string) checks.Finding {
-	at := p.Condition.Value
-	f := checks.Finding{Object: r.Pool.Ref(), Message: message, Position: p.Object.At(at)}
+// Finding makes a finding about the pool that points at a problem.
+func (r *Report) Finding(p Problem, message string) checks.Finding {
+	f := checks.Finding{Object: r.Pool.Ref(), Message: message, Position: p.Object.At(p.At)}
 	if p.Object == r.Pool {
-		f.Field = at.Path()
+		f.Field = p.At.Path()
 	}
 	return f
 }
 
 // ofKind lists the problems that one rule reports.
-func (r *Report) ofKind(kind problemKind) []Problem {
-	return lists.Filter(r.problems, func(p Problem) bool { return p.kind == kind })
+func (r *Report) ofKind(kind problemKind) []problem {
+	return lists.Filter(r.problems, func(p problem) bool { return p.kind == kind })
 }
 
 // Late finds the problem of a step that has passed its limit.
 func (r *Report) Late(step Step) (Problem, bool) {
-	if i := slices.IndexFunc(r.problems, func(p Problem) bool { return p.late && p.Step == step }); i >= 0 {
-		return r.problems[i], true
+	if i := slices.IndexFunc(r.problems, func(p problem) bool { return p.late && p.Step == step }); i >= 0 {
+		return r.problems[i].quoted(), true
 	}
 	return Problem{}, false
 }
 
-// Since is when the step began or last advanced, zero when that is not recorded.
-func (p Problem) Since() time.Time { return p.since }
-
 // BlockerFinding names the first blocker in the message. The others, and what fails along
 // with them, are related.
 func (r *Report) BlockerFinding(prefix string, blockers []Blocker) checks.Finding {
-	f := r.finding(blockers[0].Problem, prefix+blockers[0].Subject()+": "+blockers[0].Message)
+	f := r.Finding(blockers[0].Problem, prefix+blockers[0].Subject()+": "+blockers[0].Message)
 	f.Related = append(lists.Map(blockers[1:], Blocker.Related), r.Symptoms()...)
 	return f
 }
@@ -97,9 +92,10 @@ func andMore(n int) string {
 	return fmt.Sprintf(" (and on %d more)", n)
 }
 
-// withEvidence completes a finding about the whole pool with its first detail. The rest is related.
-func (r *Report) withEvidence(f checks.Finding, said ...Problem) checks.Finding {
-	if f.Related = r.details(said...); len(f.Related) > 0 {
+// withEvidence reports a problem of the whole pool with its first detail. The rest is related.
+func (r *Report) withEvidence(p Problem) checks.Finding {
+	f := r.Finding(p, printable(p.Message))
+	if f.Related = r.details(p); len(f.Related) > 0 {
 		f.Message += "; " + f.Related[0].Subject + ": " + f.Related[0].Message
 		f.Related = f.Related[1:]
 	}
@@ -111,6 +107,11 @@ func (r *Report) DeletionFinding() (checks.Finding, bool) {
 	if !r.Deleting() || r.Assessment.Health != Stuck {
 		return checks.Finding{}, false
 	}
+	return r.withEvidence(r.deletion()), true
+}
+
+// deletion says for how long the pool or its parent has been deleting.
+func (r *Report) deletion() Problem {
 	o, who := r.Pool, "the pool"
 	if !deleting(o) {
 		o, who = r.Parent, r.Parent.Kind+" "+r.Parent.Name
@@ -119,17 +120,16 @@ func (r *Report) DeletionFinding() (checks.Finding, bool) {
 	if r.Paused {
 		message += ", and the pool is paused"
 	}
-	p := Problem{Object: o, Condition: Condition{Reason: "DeletionPending", Value: o.Get("metadata", "deletionTimestamp")}}
-	return r.withEvidence(r.finding(p, message), p), true
+	return Problem{Object: o, At: o.Get("metadata", "deletionTimestamp"), Message: message, Condition: Condition{Reason: "DeletionPending"}}
 }
 
 // unexplained are the failing conditions that no other finding quotes.
-func (r *Report) unexplained() []Problem {
+func (r *Report) unexplained() []problem {
 	quoted := len(r.Blockers) > 0 && !r.Paused || len(r.Latent) > 0 || len(r.ofKind(stalled)) > 0 || len(r.ofKind(looping)) > 0
 	for _, p := range r.ofKind(ruled) {
 		quoted = quoted || p.effect != besideWork
 	}
-	return lists.Filter(r.problems, func(p Problem) bool { return p.kind == invalid || p.kind == unhealthy && !quoted })
+	return lists.Filter(r.problems, func(p problem) bool { return p.kind == invalid || p.kind == unhealthy && !quoted })
 }
 
 // Headline names the pool's worst problem in one sentence, "" when it has none.
@@ -149,7 +149,7 @@ func (r *Report) Headline() string {
 		return r.Latent[0].Subject() + " has a problem that may block the next rollout."
 	}
 	if failing := r.unexplained(); len(failing) > 0 {
-		return failing[0].Subject() + " has been unhealthy for " + r.ago(failing[0].since) + "."
+		return subject(failing[0].Object) + " has been unhealthy for " + r.ago(failing[0].since) + "."
 	}
 	return ""
 }

@@ -88,9 +88,10 @@ type Report struct {
 	// Blockers hold the work that the pool has left. Latent ones hold nothing now, but would
 	// hold the next rollout.
 	Blockers, Latent []Blocker
+	deprecated
 
 	// problems are sorted by step.
-	problems []Problem
+	problems []problem
 	// evidence is what else is open in the pool and its cluster.
 	evidence []Link
 	moves    bool

@@ -31,7 +31,7 @@ func (a *assessor) machinesCome() {
 			a.machineConditions(m)
 		}
 	}
-	if gated && !slices.ContainsFunc(a.problems, func(p Problem) bool { return p.Step == gate.Step }) {
+	if gated && !slices.ContainsFunc(a.problems, func(p problem) bool { return p.Step == gate.Step }) {
 		a.poolAwaits(gate)
 	}
 }
@@ -39,14 +39,14 @@ func (a *assessor) machinesCome() {
 // poolBootstraps judges the one bootstrap config of a MachinePool, if no condition mirrors it.
 func (a *assessor) poolBootstraps() {
 	field := a.Pool.Get("status", "initialization", "bootstrapDataSecretCreated")
-	if field.Text() != "false" || a.underway || a.empty() || a.condition(a.Pool, "BootstrapConfigReady", "BootstrapReady").Type != "" {
+	if field.Text() != "false" || a.underway || a.Empty || a.condition(a.Pool, "BootstrapConfigReady", "BootstrapReady").Type != "" {
 		return
 	}
 	a.underway = true
 	config := a.owing(a.Pool, BootstrapData)
 	k := startClock(latest(created(a.Pool), a.clusterReady()))
 	a.observeAll(&k, config)
-	p := Problem{Step: BootstrapData, Object: a.Pool, kind: stalled, Condition: Condition{Reason: "NoProgress", Message: "it has no bootstrap data", Value: field}}
+	p := problem{Step: BootstrapData, Object: a.Pool, kind: stalled, Condition: Condition{Reason: "NoProgress", Message: "it has no bootstrap data", Value: field}}
 	if p.since, p.late = a.stepIsLate(k, recovery, Startup); p.late {
 		p.behind = a.quoteOwing(config, p.Condition, k.succeeded)
 		a.add(p)
@@ -65,7 +65,7 @@ func (a *assessor) poolJoins() {
 	since = latest(since, a.activity(a.owners()...))
 	if a.late(since, recovery) {
 		c := Condition{Reason: "NoProgress", Message: "no Node has joined for " + plural.Count(lacking, "instance"), Value: instances}
-		a.add(Problem{
+		a.add(problem{
 			Step: JoinNode, Object: a.Pool, Condition: c, kind: stalled, effect: provesWork, since: since, late: true,
 			Remedy: "check the instances' console and bootstrap logs; if their nodes have joined, compare spec.providerID of each with the pool's spec.providerIDList",
 		})
@@ -73,7 +73,7 @@ func (a *assessor) poolJoins() {
 }
 
 // addOfMachine records a problem of a machine that stays. An outdated one is replaced anyway.
-func (a *assessor) addOfMachine(p Problem) {
+func (a *assessor) addOfMachine(p problem) {
 	if !a.Current[p.Object] {
 		p.kind, p.effect = unhealthy, besideWork
 	}
@@ -88,7 +88,7 @@ func (a *assessor) terminalFailure(o *checks.Object) bool {
 	if !failed {
 		return false
 	}
-	p := Problem{Step: CreateInstance, Object: o, Condition: c, late: true, terminal: true}
+	p := problem{Step: CreateInstance, Object: o, Condition: c, late: true, terminal: true}
 	config, infra := a.partsOf(o)
 	if _, ofConfig := failureOf(config); ofConfig || strings.Contains(c.Message, "referenced resource bootstrap.") {
 		p.Step, infra = BootstrapData, config
@@ -118,7 +118,7 @@ func (a *assessor) machineIsIgnored(m *checks.Object) bool {
 	}
 	a.underway = a.underway || a.Current[m]
 	silence := a.silence(m)
-	a.addOfMachine(Problem{
+	a.addOfMachine(problem{
 		Step: CreateMachine, Object: m, Remedy: readLogs + a.logsOf(m), kind: stalled,
 		Condition: Condition{Reason: silence.Reason, Message: silence.Message, Value: m.Get("metadata", "creationTimestamp")},
 		since:     created(m), late: a.late(created(m), slowMachine),
@@ -128,13 +128,13 @@ func (a *assessor) machineIsIgnored(m *checks.Object) bool {
 
 // machineArrives judges the first of bootstrap data, instance and Node that a machine lacks.
 // It returns false if it has all three.
-func (a *assessor) machineArrives(m *checks.Object, gate Problem) bool {
+func (a *assessor) machineArrives(m *checks.Object, gate problem) bool {
 	step, c := a.firstUnmet(m)
 	if step == NoStep {
 		return false
 	}
 	a.underway = a.underway || a.Current[m]
-	p := Problem{Step: step, Object: m, Condition: c}
+	p := problem{Step: step, Object: m, Condition: c}
 	if c.Type == "" {
 		phase := m.Get("status", "phase")
 		p.kind, p.Condition = stalled, Condition{Reason: "NoProgress", Message: "it is in phase " + phase.Text() + " and has no node", Value: phase}
@@ -239,7 +239,7 @@ func (a *assessor) owing(m *checks.Object, step Step) *checks.Object {
 }
 
 // explainArrival adds what the objects behind a machine say.
-func (a *assessor) explainArrival(p *Problem, k stepClock) {
+func (a *assessor) explainArrival(p *problem, k stepClock) {
 	m := p.Object
 	owing := a.owing(m, p.Step)
 	if p.Step != JoinNode {
@@ -272,9 +272,9 @@ func (a *assessor) explainArrival(p *Problem, k stepClock) {
 // machineConditions judges the other conditions of a machine that has a healthy node, and
 // takes the one that says most.
 func (a *assessor) machineConditions(m *checks.Object) {
-	var found []Problem
+	var found []problem
 	for _, c := range a.open(m) {
-		p := Problem{Step: MachineConditions, Object: m, Condition: c, kind: unhealthy, since: latest(c.Changed, created(m))}
+		p := problem{Step: MachineConditions, Object: m, Condition: c, kind: unhealthy, since: latest(c.Changed, created(m))}
 		limit, judged := a.machineConditionLimit(m, c)
 		if !judged {
 			continue
@@ -293,8 +293,8 @@ func (a *assessor) machineConditions(m *checks.Object) {
 	if len(found) == 0 {
 		return
 	}
-	first := slices.MaxFunc(found, func(x, y Problem) int { return compareConditions(x.Condition, y.Condition) })
-	if slices.ContainsFunc(found, func(p Problem) bool { return p.kind == blocking }) {
+	first := slices.MaxFunc(found, func(x, y problem) int { return compareConditions(x.Condition, y.Condition) })
+	if slices.ContainsFunc(found, func(p problem) bool { return p.kind == blocking }) {
 		first.kind, first.effect = blocking, holdsWork // a control plane checks its outdated members too
 		a.add(first)
 		return
@@ -329,7 +329,7 @@ func unlistedLimit(c Condition) (limit time.Duration, judged bool) {
 
 // machineIsReplaced finds a remediation or an in-place update that does not proceed.
 func (a *assessor) machineIsReplaced(m *checks.Object) {
-	p := Problem{Object: m}
+	p := problem{Object: m}
 	remediated, updating := a.condition(m, "OwnerRemediated"), a.condition(m, "Updating")
 	switch {
 	case remediated.False():

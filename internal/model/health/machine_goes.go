@@ -81,7 +81,7 @@ func (a *assessor) machineGoes(m *checks.Object) {
 		s = stages[0]
 		c = Condition{Reason: s.reason, Message: "annotation " + held[0] + " must be removed before the node is drained", Value: m.Get("metadata", "annotations", held[0])}
 	}
-	p := Problem{Step: s.step, Object: m, Condition: c}
+	p := problem{Step: s.step, Object: m, Condition: c}
 	k, limit := startClock(a.stageStart(m, s)), deletionLimit(m.Find("spec"), s.step)
 	switch s.step {
 	case DeletionHooks:
@@ -124,7 +124,7 @@ func deletionLimit(machineSpec checks.Value, step Step) time.Duration {
 }
 
 // instanceGoes follows a deletion to the provider's objects.
-func (a *assessor) instanceGoes(p *Problem, k *stepClock) {
+func (a *assessor) instanceGoes(p *problem, k *stepClock) {
 	m := p.Object
 	config, owing := a.partsOf(m)
 	if p.Condition.Reason == "WaitingForBootstrapDeletion" {
@@ -188,7 +188,7 @@ func onlyProviderHooks(m *checks.Object, hooks []string) bool {
 
 // poolGoes finds what holds the deletion of a pool, beside its machines: a pause or a finalizer.
 func (a *assessor) poolGoes() {
-	if a.deletionPaused() || slices.ContainsFunc(a.problems, func(p Problem) bool { return p.late }) {
+	if a.deletionPaused() || slices.ContainsFunc(a.problems, func(p problem) bool { return p.late }) {
 		return
 	}
 	limit := recovery
@@ -215,7 +215,7 @@ func (a *assessor) poolGoes() {
 		if !deleting(o) {
 			continue
 		}
-		p := Problem{Step: RemoveFinalizers, Object: o, Condition: a.deletionCondition(o), kind: stalled, since: since, late: true}
+		p := problem{Step: RemoveFinalizers, Object: o, Condition: a.deletionCondition(o), kind: stalled, since: since, late: true}
 		if _, infra := a.partsOf(o); infra != nil && deleting(infra) {
 			p.behind = a.quote(infra, since)
 		} else if event, ok := a.warning(o, since); ok {
@@ -231,15 +231,15 @@ func (a *assessor) poolGoes() {
 // deletionPaused finds the pauses that hold a deletion. That is no wait by design.
 func (a *assessor) deletionPaused() bool {
 	since := a.deletionStart()
-	var found []Problem
+	var found []problem
 	if a.clusterPaused() {
 		c := Condition{Reason: "Paused", Message: "it is paused (spec.paused), so none of its machines is deleted", Value: a.Cluster.Get("spec", "paused")}
-		found = append(found, Problem{Object: a.Cluster, Condition: c, Remedy: "set spec.paused of Cluster " + a.Cluster.Name + " to false; the deletion then continues"})
+		found = append(found, problem{Object: a.Cluster, Condition: c, Remedy: "set spec.paused of Cluster " + a.Cluster.Name + " to false; the deletion then continues"})
 	}
 	for _, o := range slices.Concat(present(a.Cluster), a.owners(), lists.Filter(a.Machines, func(m *checks.Object) bool { return !deleting(m) })) {
 		if at := pauseOf(o); at.Present() {
 			c := Condition{Reason: "Paused", Message: "it is paused (annotation " + conditions.PausedAnnotation + "), which holds the deletion", Value: at}
-			found = append(found, Problem{Object: o, Condition: c})
+			found = append(found, problem{Object: o, Condition: c})
 		}
 	}
 	if len(found) == 0 || !a.late(since, grace) {

@@ -29,7 +29,7 @@ func (a *assessor) passStopsAt(c Condition) {
 		return // the pool was edited since, so the next reconcile may succeed
 	}
 	a.underway = true
-	p := Problem{Step: OperatorPass, Object: a.Pool, Condition: c, kind: ruled, effect: provesWork, since: c.Changed}
+	p := problem{Step: OperatorPass, Object: a.Pool, Condition: c, kind: ruled, effect: provesWork, since: c.Changed}
 	limit := grace
 	if c.AwaitsHostedCluster() {
 		limit, p.effect = recovery, holdsWork
@@ -49,7 +49,7 @@ func (a *assessor) passEndsSilently() {
 	if where == "" {
 		return
 	}
-	p := Problem{Step: OperatorPass, Object: a.Pool, kind: stalled, effect: provesWork, since: since}
+	p := problem{Step: OperatorPass, Object: a.Pool, kind: stalled, effect: provesWork, since: since}
 	p.Condition = Condition{Reason: "ReconcileIncomplete", Message: where, Value: a.Pool.Get("status", "conditions")}
 	limit := recovery
 	event, erring := a.warning(a.Pool, latest(since, a.Now.Add(-eventLifetime)))
@@ -93,7 +93,7 @@ func (a *assessor) passEnd() (where string, since time.Time) {
 	machines := a.condition(a.Pool, "AllMachinesReady")
 	started := a.Workload != nil || len(a.Machines) > 0 || a.condition(a.Pool, "Ready").Type != "" || a.Pool.Find("status", "version").Text() != ""
 	switch {
-	case started, a.empty(), a.availability() == available, machines.Type != "" && machines.Reason != "NotFound":
+	case started, a.Empty, a.availability() == available, machines.Type != "" && machines.Reason != "NotFound":
 		return "", since
 	case machines.Type == "" && a.condition(a.Pool, "UpdatingConfig").Type == "":
 		return "the operator's reconcile ends before it writes condition " + absent, a.activity(a.Pool)
@@ -108,14 +108,14 @@ func (a *assessor) passEnd() (where string, since time.Time) {
 func (a *assessor) ignition() {
 	c := a.condition(a.Pool, "ReachedIgnitionEndpoint")
 	generation, _ := a.Pool.Find("metadata", "generation").Int()
-	earlier := slices.ContainsFunc(a.problems, func(p Problem) bool { return p.Step == OperatorPass || p.Step == ServePayload })
-	if !c.False() || c.Reason != "ignitionNotReached" || !c.HasTime() || c.ObservedGeneration < generation || a.Paused || a.empty() || earlier {
+	earlier := slices.ContainsFunc(a.problems, func(p problem) bool { return p.Step == OperatorPass || p.Step == ServePayload })
+	if !c.False() || c.Reason != "ignitionNotReached" || !c.HasTime() || c.ObservedGeneration < generation || a.Paused || a.Empty || earlier {
 		return
 	}
 	booted, waits := a.firstBoot()
 	if since := latest(c.Changed, booted); waits && a.late(since, recovery) {
 		c.Message = cmp.Or(c.Message, "no new machine has reached the ignition server")
-		a.add(Problem{Step: FetchIgnition, Object: a.Pool, Condition: c, kind: ruled, since: since, late: true})
+		a.add(problem{Step: FetchIgnition, Object: a.Pool, Condition: c, kind: ruled, since: since, late: true})
 	}
 }
 

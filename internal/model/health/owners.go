@@ -28,10 +28,10 @@ func (a *assessor) ownerSteps() {
 			a.selector(set)
 		}
 	}
-	var rest []Problem
+	var rest []problem
 	for _, o := range active {
 		for _, c := range a.open(o) {
-			p := Problem{Object: o, Condition: c, since: c.Changed}
+			p := problem{Object: o, Condition: c, since: c.Changed}
 			if !a.ownerBlocks(p) && (o != a.Pool || !slices.Contains(a.Ignore, c.Type)) {
 				rest = append(rest, p)
 			}
@@ -43,7 +43,7 @@ func (a *assessor) ownerSteps() {
 }
 
 // ownerBlocks judges a condition with which an owner says that it does not go on.
-func (a *assessor) ownerBlocks(p Problem) bool {
+func (a *assessor) ownerBlocks(p problem) bool {
 	c := p.Condition
 	switch {
 	case c.Type == "RollingOut" && c.Reason == "RolloutBlocked":
@@ -59,7 +59,7 @@ func (a *assessor) ownerBlocks(p Problem) bool {
 		return false
 	case c.AwaitsMembers():
 		return a.awaitMembers(p)
-	case slices.ContainsFunc(a.problems, func(other Problem) bool { return other.Object == p.Object && other.Step <= CreateMachine }):
+	case slices.ContainsFunc(a.problems, func(other problem) bool { return other.Object == p.Object && other.Step <= CreateMachine }):
 		return true // both API versions say it
 	case c.AwaitsControlPlane():
 		a.awaitStablePlane(&p)
@@ -88,7 +88,7 @@ func (a *assessor) deletionIsLate(c Condition) bool {
 
 // awaitMembers judges a control plane that does one thing after the other. Its condition stays
 // True through all of them, so it counts only if no member is at a step.
-func (a *assessor) awaitMembers(p Problem) bool {
+func (a *assessor) awaitMembers(p problem) bool {
 	unhealthyMembers := slices.ContainsFunc(a.open(p.Object), func(c Condition) bool { return c.Role() == conditions.Preflight })
 	if a.underway || unhealthyMembers {
 		return true
@@ -120,7 +120,7 @@ func (a *assessor) machinesLimit() time.Duration {
 
 // awaitStablePlane judges the preflight check with which workers let their control plane go
 // first. That is by design for as long as the control plane advances.
-func (a *assessor) awaitStablePlane(p *Problem) {
+func (a *assessor) awaitStablePlane(p *problem) {
 	wait := a.awaitPlane(p.since)
 	p.Step, p.reason, p.Remedy = CreateMachine, ByPreflight, cmp.Or(wait.Remedy, preflightAdvice)
 	p.since, p.late, p.behind = wait.since, wait.late, wait.behind
@@ -134,7 +134,7 @@ func (a *assessor) awaitStablePlane(p *Problem) {
 }
 
 // ownerCondition judges any other open condition of an owner.
-func (a *assessor) ownerCondition(p Problem) {
+func (a *assessor) ownerCondition(p problem) {
 	c, o := p.Condition, p.Object
 	p.Step, p.kind, p.since = a.mirroredStep(o, c), unhealthy, latest(c.Changed, created(o))
 	if !c.HasTime() && !c.Fault() && c.Role() != conditions.Preflight {
@@ -165,7 +165,7 @@ func (a *assessor) ownerCondition(p Problem) {
 	if p.kind == unhealthy && len(p.behind) > 0 && p.behind[0].weight == silent {
 		p.kind = stalled
 	}
-	if p.kind == blocking && slices.ContainsFunc(a.problems, func(other Problem) bool { return other.kind == blocking && a.isOwner(other.Object) }) {
+	if p.kind == blocking && slices.ContainsFunc(a.problems, func(other problem) bool { return other.kind == blocking && a.isOwner(other.Object) }) {
 		p.kind = unhealthy // one blocker speaks for the pool
 	}
 	if p.late || p.kind == blocking && c.Role() != conditions.Preflight && c.Fault() {
@@ -173,7 +173,7 @@ func (a *assessor) ownerCondition(p Problem) {
 	}
 }
 
-func (a *assessor) invalidSetting(p *Problem) time.Duration {
+func (a *assessor) invalidSetting(p *problem) time.Duration {
 	c := p.Condition
 	p.kind = invalid
 	if c.Type != "ValidGeneratedPayload" && c.Type != "CertificatesAvailable" {
@@ -187,7 +187,7 @@ func (a *assessor) invalidSetting(p *Problem) time.Duration {
 
 // readinessLimit sets the clock of a condition that sums up machines. It can be open throughout
 // a healthy rollout, so it is late only if the machines have not changed either.
-func (a *assessor) readinessLimit(p *Problem) (limit time.Duration, judged bool) {
+func (a *assessor) readinessLimit(p *problem) (limit time.Duration, judged bool) {
 	c, o := p.Condition, p.Object
 	if !c.Fault() && a.availability() != available {
 		p.since = latest(p.since, a.clusterReady())
@@ -211,7 +211,7 @@ func (a *assessor) readinessLimit(p *Problem) (limit time.Duration, judged bool)
 			p.effect = besideWork
 		}
 		return unlistedLimit(c)
-	case a.underway, a.empty() && !c.Fault() && !c.NamesMachines():
+	case a.underway, a.Empty && !c.Fault() && !c.NamesMachines():
 		return 0, false
 	}
 	if _, updating := a.providerUpdates(); updating && !c.Fault() {
@@ -262,7 +262,7 @@ func (a *assessor) mirroredStep(o *checks.Object, c Condition) Step {
 }
 
 // poolWords finds what says more than the condition of a problem, among the owners and behind them.
-func (a *assessor) poolWords(p Problem) []Link {
+func (a *assessor) poolWords(p problem) []Link {
 	own := p.Condition
 	if p.Step == BootstrapData || p.Step == CreateInstance {
 		if p.Object == a.Infrastructure {
@@ -360,7 +360,7 @@ func (a *assessor) selector(set Set) {
 		return
 	}
 	message := fmt.Sprintf("selector %s does not match %d of the %d Machines that this MachineSet owns, such as %s", selector, len(missed), len(set.Machines), missed[0].Name)
-	a.add(Problem{
+	a.add(problem{
 		Step: CreateMachine, Object: set.Object, Condition: Condition{Reason: "SelectorMismatch", Message: message, Value: at},
 		Remedy: "the MachineSet keeps creating replacements for Machines that it does not select: restore their labels, and stop whatever changes them",
 		reason: BySelector, effect: provesWork, late: true,

@@ -20,7 +20,7 @@ func (a *assessor) pausedPart(o *checks.Object) bool {
 		return false
 	}
 	c := Condition{Reason: "Paused", Message: "annotation " + conditions.PausedAnnotation + " stops the reconciliation of this " + o.Kind, Value: at}
-	p := Problem{Step: Unpause, Object: o, Condition: c, effect: byDesign}
+	p := problem{Step: Unpause, Object: o, Condition: c, effect: byDesign}
 	switch {
 	case deleting(o):
 		p.effect, p.since = holdsWork, deleted(o)
@@ -42,7 +42,7 @@ func (a *assessor) pausedCluster() {
 	if a.Paused || !a.moves() {
 		return
 	}
-	p := Problem{Step: Unpause, effect: byDesign, Remedy: "end the pause of the HostedCluster (spec.pausedUntil), or of its Cluster if that was paused directly"}
+	p := problem{Step: Unpause, effect: byDesign, Remedy: "end the pause of the HostedCluster (spec.pausedUntil), or of its Cluster if that was paused directly"}
 	told := a.condition(a.Workload, "Paused")
 	switch {
 	case a.clusterPaused():
@@ -56,10 +56,10 @@ func (a *assessor) pausedCluster() {
 	a.add(p)
 }
 
-func (a *assessor) holdForPause(p Problem) {
+func (a *assessor) holdForPause(p problem) {
 	c := p.Condition
 	c.Reason = cmp.Or(c.Reason, "Paused")
-	a.Holds = append(a.Holds, Hold{Kind: HoldPaused, Object: p.Object, Condition: c, Until: "the pause of " + p.Subject() + " to end", Advice: a.advice(p)})
+	a.Holds = append(a.Holds, Hold{Kind: HoldPaused, Object: p.Object, Condition: c, Until: "the pause of " + subject(p.Object) + " to end", Advice: a.advice(p)})
 }
 
 // unpaused is when a Machine's controller last took it up again, zero if that is not recorded.

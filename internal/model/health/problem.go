@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// Problem is a step that is not done, and either is late or reports a fault.
-type Problem struct {
+// problem is a step that is not done, and either is late or reports a fault.
+type problem struct {
 	Step Step
 	// Object shows the problem: a Machine, the pool, or one of its parts.
 	Object *checks.Object
@@ -67,17 +67,8 @@ const (
 	byDesign
 )
 
-// Subject is "Kind/name".
-func (p Problem) Subject() string { return subject(p.Object) }
-
-// IsDrain reports whether a machine waits for its pods to go.
-func (p Problem) IsDrain() bool { return p.Step == Drain }
-
-// WaitsForVolumes reports whether a machine whose pods are gone waits for their volumes.
-func (p Problem) WaitsForVolumes() bool { return p.Step == DetachVolumes }
-
 // chain leads from the cause of the problem to its object.
-func (p Problem) chain() []Link {
+func (p problem) chain() []Link {
 	own := linkOf(p.Object, p.Condition)
 	own.since = p.since
 	if n := len(p.behind); n > 0 && p.behind[n-1].Object == p.Object && p.behind[n-1].Type == own.Type && own.Type != "" {
@@ -86,29 +77,57 @@ func (p Problem) chain() []Link {
 	return append(slices.Clone(p.behind), own)
 }
 
+// Problem is a problem as findings quote it.
+type Problem struct {
+	Step   Step
+	Object *checks.Object
+	// At is the place in Object.
+	At checks.Value
+	// Message is in the words of the controller, where it says anything.
+	Message   string
+	Condition Condition
+	// Since is when the step began or last advanced, zero when that is not recorded.
+	Since time.Time
+}
+
+func (p problem) quoted() Problem {
+	c := p.Condition
+	return Problem{Step: p.Step, Object: p.Object, At: c.Value, Message: conditions.Quote(c), Condition: c, Since: p.since}
+}
+
+// Subject is "Kind/name".
+func (p Problem) Subject() string { return subject(p.Object) }
+
+// Related turns the problem into a detail of a finding.
+func (p Problem) Related() checks.Related {
+	return checks.Related{Subject: p.Subject(), Message: p.Message, Position: p.Object.At(p.At)}
+}
+
 // Blocker is a problem as blockedBy lists it.
 type Blocker struct {
 	Problem
 	Reason string
-	// Message is in the words of the controller.
-	Message string
-	// At is the place in Object.
-	At checks.Value
+	// Remedy is "" where the advice of the step applies.
+	Remedy string
+
+	advice string
 }
 
-// Related turns the blocker into a detail of a finding.
-func (b Blocker) Related() checks.Related {
-	return checks.Related{Subject: b.Subject(), Message: b.Message, Position: b.Object.At(b.At)}
-}
+// IsDrain reports whether a machine waits for its pods to go.
+func (b Blocker) IsDrain() bool { return b.Step == Drain }
 
-func (a *assessor) blockerOf(p Problem) Blocker {
+// WaitsForVolumes reports whether a machine whose pods are gone waits for their volumes.
+func (b Blocker) WaitsForVolumes() bool { return b.Step == DetachVolumes }
+
+func (in *Input) blockerOf(p problem) Blocker {
 	c := p.Condition
-	b := Blocker{Problem: p, Reason: cmp.Or(p.reason, steps[p.Step].reason), Message: c.Summary(), At: c.Value}
+	b := Blocker{Problem: p.quoted(), Reason: cmp.Or(p.reason, steps[p.Step].reason), Remedy: p.Remedy, advice: in.advice(p)}
+	b.Message = c.Summary()
 	switch {
 	case p.Step == MachineConditions, p.Step == PoolConditions, p.Step == CountMachines:
 		b.Message = conditions.Quote(c)
 	case p.Step.ofDeletion():
-		if check := a.condition(p.Object, "HealthCheckSucceeded"); check.False() {
+		if check := conditions.Of(p.Object).Get("HealthCheckSucceeded"); check.False() {
 			b.Message += "; it goes because its health check failed: " + check.Summary()
 		}
 	case c.Type != "" && !c.Generic() && !strings.Contains(b.Message, c.Reason):

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // Rules lists the rules that apply to assessed pools of every kind. Blockers and stuck
@@ -55,12 +54,11 @@ func reportKind(kind problemKind) func(*Report, *checks.Sink) {
 		if len(problems) == 0 || r.Deleting() {
 			return
 		}
-		p := problems[0]
-		message := printable(conditions.Quote(p.Condition))
+		p := problems[0].quoted()
 		if kind == stalled && p.Object != r.Pool {
-			message = p.Subject() + ": " + message
+			p.Message = p.Subject() + ": " + p.Message
 		}
-		out.Report(r.withEvidence(r.finding(p, message), p))
+		out.Report(r.withEvidence(p))
 	}
 }
 
@@ -78,10 +76,10 @@ var unhealthyRule = checks.Rule[*Report]{Meta: checks.Meta{
 		return
 	}
 	first := problems[0]
-	alike := lists.Filter(problems, func(p Problem) bool { return p.resembles(first) && p.Condition.Message == first.Condition.Message })
-	words := conditions.Quote(first.Condition) + andMore(len(alike)-1)
-	f := r.finding(first, first.Subject()+" has been unhealthy for "+r.ago(first.since)+": "+words)
-	f.Related = r.details(alike...)
+	alike := lists.Filter(problems, func(p problem) bool { return p.resembles(first) && p.Condition.Message == first.Condition.Message })
+	p := first.quoted()
+	f := r.Finding(p, p.Subject()+" has been unhealthy for "+r.ago(p.Since)+": "+p.Message+andMore(len(alike)-1))
+	f.Related = r.details(lists.Map(alike, problem.quoted)...)
 	out.Report(f)
 }}
 

@@ -14,7 +14,7 @@ import (
 
 // explained reports whether a problem that has its own finding already says why the pool stands.
 func (a *assessor) explained() bool {
-	return slices.ContainsFunc(a.problems, func(p Problem) bool {
+	return slices.ContainsFunc(a.problems, func(p problem) bool {
 		return p.late && p.kind != unhealthy && p.effect != besideWork
 	})
 }
@@ -25,7 +25,7 @@ func (a *assessor) stall() {
 	if len(a.Holds) > 0 || a.explained() || !a.reported() || !a.pending() && !idleAndDown {
 		return
 	}
-	p := Problem{Step: CountMachines, Object: a.Pool, kind: stalled, late: true}
+	p := problem{Step: CountMachines, Object: a.Pool, kind: stalled, late: true}
 	p.since = latest(a.activity(a.owners()...), a.activity(a.Machines...), a.Requested, a.clusterReady())
 	for _, set := range a.Sets {
 		p.since = latest(p.since, a.activity(set.Object))
@@ -57,7 +57,7 @@ func (a *assessor) stall() {
 // editWaits judges an edit that a controller has not observed. Without its time, it may have been
 // made a moment ago or at the pool's last activity, so only a controller that is down makes it late.
 func (a *assessor) editWaits(unseen Link, lastActivity time.Time) {
-	p := Problem{Step: ObserveEdit, Object: unseen.Object, kind: stalled, since: latest(lastActivity, unseen.since)}
+	p := problem{Step: ObserveEdit, Object: unseen.Object, kind: stalled, since: latest(lastActivity, unseen.since)}
 	p.Condition = Condition{Reason: unseen.Reason, Message: unseen.Message, Value: unseen.Object.Get("status")}
 	if !unseen.since.IsZero() {
 		p.late = a.late(p.since, idle)
@@ -74,11 +74,11 @@ func (a *assessor) editWaits(unseen Link, lastActivity time.Time) {
 // blameOutdated lets outdated machines that are down count after all, once the rollout that
 // should replace them stands and only the pool's summaries say why.
 func (a *assessor) blameOutdated() {
-	sumsUp := func(p Problem) bool {
+	sumsUp := func(p problem) bool {
 		role := p.Condition.Role()
 		return a.isOwner(p.Object) && (p.Step == CountMachines || role == conditions.Summary || role == conditions.MachineSummary)
 	}
-	down := func(p Problem) bool {
+	down := func(p problem) bool {
 		return isMachine(p.Object) && p.late && p.effect == besideWork && p.Step <= JoinNode
 	}
 	stops := lists.Filter(a.problems, a.stops)
@@ -188,7 +188,7 @@ func (a *assessor) remediationLoop() {
 	if _, unseen := a.unseenEdit(); booting == nil || unseen || !a.AllMachines || !a.moves() || len(a.Holds) > 0 || a.explained() {
 		return
 	}
-	p := Problem{
+	p := problem{
 		Step: JoinNode, Object: booting, kind: looping, late: true,
 		Condition: Condition{Reason: "RemediationLoop", Value: booting.Get("metadata", "creationTimestamp")},
 		Remedy:    "read the console and bootstrap logs of the newest machine before it is deleted; if machines are merely slow, raise the health check's node startup timeout",
@@ -198,7 +198,7 @@ func (a *assessor) remediationLoop() {
 		p.behind = a.quote(a.Infrastructure, created(booting))
 	}
 	if n := remediationRetries(booting); n >= 2 {
-		p.Condition.Message = fmt.Sprintf("%s has no node yet, and is retry %d of a remediation: its predecessors failed their health checks too", p.Subject(), n)
+		p.Condition.Message = fmt.Sprintf("%s has no node yet, and is retry %d of a remediation: its predecessors failed their health checks too", subject(booting), n)
 		a.add(p)
 		return
 	}
@@ -212,7 +212,7 @@ func (a *assessor) remediationLoop() {
 		return
 	}
 	p.Condition.Message = fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not join are probably replaced again and again",
-		a.ago(p.since), p.Subject(), a.age(created(booting)))
+		a.ago(p.since), subject(booting), a.age(created(booting)))
 	a.add(p)
 }
 

@@ -19,7 +19,7 @@ func (a *assessor) moves() bool {
 	if a.Work != NoWork || slices.ContainsFunc(a.Machines, deleting) {
 		return true
 	}
-	return slices.ContainsFunc(a.problems, func(p Problem) bool {
+	return slices.ContainsFunc(a.problems, func(p problem) bool {
 		arriving := isMachine(p.Object) && !hasNode(p.Object)
 		return p.kind == blocking && (p.effect == provesWork || p.terminal || arriving)
 	})
@@ -37,7 +37,7 @@ func (a *assessor) pending() bool {
 		return true
 	case slices.ContainsFunc(a.Machines, deleting), len(a.running()) > 0:
 		return true
-	case slices.ContainsFunc(a.problems, func(p Problem) bool { return p.late && p.effect == provesWork }):
+	case slices.ContainsFunc(a.problems, func(p problem) bool { return p.late && p.effect == provesWork }):
 		return true
 	}
 	return a.provisioning()
@@ -152,7 +152,7 @@ func (a *assessor) availability() availability {
 	switch {
 	case c.Desired != nil && c.Available != nil:
 		return availableIf(*c.Available >= *c.Desired)
-	case a.empty():
+	case a.Empty:
 		return available
 	case provisions && !provisioned:
 		return unavailable // until then a MachinePool has no counters, and its Ready is True
