@@ -3,10 +3,8 @@ package nodepool
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
@@ -27,7 +25,7 @@ func (p *Pool) healthInput() health.Input {
 	in := health.Input{
 		Now: p.Now(), Clock: p.Params.Clock, Snapshot: p.Snapshot, Relations: p.relations, Pool: p.Object, Parent: p.HostedCluster,
 		AllMachines: p.hasAllMachines(), Manager: health.NoMachines, Work: p.work(), Paused: p.Paused(),
-		InputEdited: p.inputEdited(), Holds: p.holds(), Faults: p.operatorFaults(), Ignore: p.judgedConditions(),
+		InputEdited: p.inputEditedAt, Holds: p.holds(), Faults: p.operatorFaults(), Ignore: p.judgedConditions(),
 	}
 	if p.Automated {
 		in.Manager, in.Counts = health.MachineSets, p.counts()
@@ -167,29 +165,6 @@ func (p *Pool) counts() health.Counts {
 		c.Desired = new(max(*least, *c.Available))
 	}
 	return c
-}
-
-// inputEdited is when the HostedCluster or a ConfigMap was edited after the operator's last trace.
-func (p *Pool) inputEdited() time.Time {
-	if p.Pass.InputEdited == "" {
-		return time.Time{}
-	}
-	var inputs []*checks.Object
-	if p.HostedCluster != nil {
-		inputs = append(inputs, p.HostedCluster)
-	}
-	for _, ref := range slices.Concat(p.Object.Find("spec", "config").Items(), p.Object.Find("spec", "tuningConfig").Items()) {
-		if o, ok := p.Snapshot.Get(ConfigMapKind, p.Namespace, ref.Find("name").Text()); ok {
-			inputs = append(inputs, o)
-		}
-	}
-	var at time.Time
-	for _, entry := range lists.Concat(inputs, func(o *checks.Object) []checks.Value { return o.Find("metadata", "managedFields").Items() }) {
-		if t := entry.Find("time").Time(); entry.Find("subresource").Text() == "" && t.After(at) {
-			at = t
-		}
-	}
-	return at
 }
 
 func (p *Pool) holds() []health.Hold {

@@ -88,7 +88,7 @@ func (l *linker) Pool(o *checks.Object) *Pool {
 	l.linkSecrets(p)
 	l.setCompleteness(p)
 	l.leaveAlone(p)
-	p.Pass = readPass(p)
+	p.readPass()
 	return p
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // Pass is what the input shows of the operator's last pass over a pool. All
@@ -34,23 +35,20 @@ func (l Pass) when() string {
 	return " (last recorded activity " + l.At.Format(time.RFC3339) + ")"
 }
 
-func readPass(p *Pool) Pass {
-	l := Pass{At: lastTrace(p)}
-	if generation, seen, behind := unseen(p.Object, p.Conditions); behind {
-		l.PoolEdited = fmt.Sprintf("the NodePool was edited after the operator's last reconcile: it is at generation %d, but its conditions are for generation %d", generation, seen)
+func (p *Pool) readPass() {
+	p.Pass = Pass{At: lastTrace(p)}
+	if behind := unseen(p.Object); behind != "" {
+		p.Pass.PoolEdited = "the NodePool was edited after the operator's last reconcile: " + behind
 	}
-	l.InputEdited = editedInput(p, l.At)
-	return l
+	p.Pass.InputEdited, p.inputEditedAt = editedInput(p, p.Pass.At)
 }
 
-// unseen reports whether an object is at a later generation than any of its
-// conditions.
-func unseen(o *checks.Object, conditions Conditions) (generation, seen int, behind bool) {
-	for _, c := range conditions {
-		seen = max(seen, c.ObservedGeneration)
+// unseen says that an object is at a later generation than any of its conditions, or is "".
+func unseen(o *checks.Object) string {
+	if generation, seen := conditions.Generations(o, conditions.Of(o)); seen > 0 && generation > seen {
+		return fmt.Sprintf("it is at generation %d, but its conditions are for generation %d", generation, seen)
 	}
-	generation, ok := o.Get("metadata", "generation").Int()
-	return generation, seen, ok && seen > 0 && generation > seen
+	return ""
 }
 
 // lastTrace is the newest time at which a pass changed something: a condition,
@@ -93,25 +91,23 @@ func PayloadFields() []string {
 
 // editedInput finds an edit that the pool's generation does not show: of its
 // HostedCluster, of a ConfigMap that it names, or of its own annotation.
-func editedInput(p *Pool, since time.Time) string {
+func editedInput(p *Pool, since time.Time) (what string, at time.Time) {
 	const text = "%s was edited after the operator's last reconcile of the pool (%s)"
-	if hc := p.HostedCluster; hc != nil {
-		if generation, seen, behind := unseen(hc, ReadConditions(hc.Get("status", "conditions"))); behind {
-			return fmt.Sprintf(text, "HostedCluster "+hc.Name, fmt.Sprintf("it is at generation %d, but its conditions are for generation %d", generation, seen))
-		}
+	if hc := p.HostedCluster; hc != nil && unseen(hc) != "" {
+		return fmt.Sprintf(text, "HostedCluster "+hc.Name, unseen(hc)), conditions.Edited(hc, "spec")
 	}
 	if since.IsZero() {
-		return ""
+		return "", at
 	}
 	if hc := p.HostedCluster; hc != nil {
 		for _, field := range payloadFields {
-			if t := edited(hc, slices.Concat([]string{"spec"}, field)...); t.After(since) {
-				return fmt.Sprintf(text, "HostedCluster "+hc.Name, "spec."+strings.Join(field, ".")+" at "+t.Format(time.RFC3339))
+			if t := conditions.Edited(hc, slices.Concat([]string{"spec"}, field)...); t.After(since) {
+				return fmt.Sprintf(text, "HostedCluster "+hc.Name, "spec."+strings.Join(field, ".")+" at "+t.Format(time.RFC3339)), t
 			}
 		}
 	}
-	if t := edited(p.Object, "metadata", "annotations", AnnotationProxyImage); t.After(since) {
-		return fmt.Sprintf(text, "annotation "+AnnotationProxyImage, t.Format(time.RFC3339))
+	if t := conditions.Edited(p.Object, "metadata", "annotations", AnnotationProxyImage); t.After(since) {
+		return fmt.Sprintf(text, "annotation "+AnnotationProxyImage, t.Format(time.RFC3339)), t
 	}
 	for _, field := range []string{"config", "tuningConfig"} {
 		for _, ref := range p.Object.Get("spec", field).Items() {
@@ -119,26 +115,10 @@ func editedInput(p *Pool, since time.Time) string {
 			if !ok {
 				continue
 			}
-			if t := slices.MaxFunc([]time.Time{edited(o, "data"), o.Get("metadata", "creationTimestamp").Time()}, time.Time.Compare); t.After(since) {
-				return fmt.Sprintf(text, "ConfigMap "+o.Name, t.Format(time.RFC3339))
+			if t := slices.MaxFunc([]time.Time{conditions.Edited(o, "data"), o.Get("metadata", "creationTimestamp").Time()}, time.Time.Compare); t.After(since) {
+				return fmt.Sprintf(text, "ConfigMap "+o.Name, t.Format(time.RFC3339)), t
 			}
 		}
 	}
-	return ""
-}
-
-// edited is when someone who manages a field wrote the object last, zero when
-// managedFields do not tell.
-func edited(o *checks.Object, path ...string) time.Time {
-	var at time.Time
-	for _, e := range o.Get("metadata", "managedFields").Items() {
-		field := e.Get("fieldsV1")
-		for _, key := range path {
-			field = field.Get("f:" + key)
-		}
-		if t := e.Get("time").Time(); e.Get("subresource").Text() == "" && field.Present() && t.After(at) {
-			at = t
-		}
-	}
-	return at
+	return "", at
 }

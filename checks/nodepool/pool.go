@@ -71,6 +71,8 @@ type Pool struct {
 	// health is filled by Explain, except for a pool that cannot be read.
 	health    *health.Report
 	relations *health.Relations
+	// inputEditedAt is the time of Pass.InputEdited, zero if that is not recorded.
+	inputEditedAt time.Time
 
 	// Evidence and Explanation are filled by Explain.
 	Evidence

@@ -46,7 +46,7 @@ func (p *Pool) endless() (health.Condition, bool) {
 	var format string
 	generation, _ := p.Object.Get("metadata", "generation").Int()
 	// The margin covers a controller that acted on a cached copy of the previous spec.
-	switch edited := conditions.SpecEdited(p.Object); {
+	switch edited := conditions.Edited(p.Object, "spec"); {
 	case generation == 1, !edited.IsZero() && made(o).Sub(edited) > time.Minute:
 		format = "the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)"
 	case edited.IsZero() && p.replacedTwice():

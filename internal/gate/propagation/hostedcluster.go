@@ -60,7 +60,7 @@ func refuses(hc *checks.Object, c conditions.Condition) bool {
 		return c.Reason == "Blocked" && releasePending(hc)
 	case "ReconciliationSucceeded":
 		// Any step of a pass can fail, so only a failure that came with the edit counts.
-		after := c.Changed.Sub(conditions.SpecEdited(hc))
+		after := c.Changed.Sub(conditions.Edited(hc, "spec"))
 		return after >= -time.Second && after < backlogTime
 	}
 	return slices.Contains(validations, c.Type)

@@ -37,12 +37,15 @@ func Generations(o *checks.Object, list List) (spec, observed int) {
 	return spec, observed
 }
 
-// SpecEdited is when a manager of the spec last wrote an object, zero if not recorded.
-func SpecEdited(o *checks.Object) time.Time {
+// Edited is when a manager of a field last wrote an object, zero if not recorded.
+func Edited(o *checks.Object, path ...string) time.Time {
 	var at time.Time
-	for _, entry := range o.Get("metadata", "managedFields").Items() {
-		t := entry.Find("time").Time()
-		if entry.Find("subresource").Text() == "" && entry.Get("fieldsV1", "f:spec").Present() && t.After(at) {
+	for _, entry := range o.Find("metadata", "managedFields").Items() {
+		field := entry.Get("fieldsV1")
+		for _, key := range path {
+			field = field.Get("f:" + key)
+		}
+		if t := entry.Find("time").Time(); entry.Find("subresource").Text() == "" && field.Present() && t.After(at) {
 			at = t
 		}
 	}

@@ -188,7 +188,7 @@ func (a *assessor) lastSuccess(objects ...*checks.Object) time.Time {
 
 // edited is when the spec was last written, also by an autoscaler. It is zero if not recorded.
 func edited(o *checks.Object) time.Time {
-	at := conditions.SpecEdited(o)
+	at := conditions.Edited(o, "spec")
 	for _, entry := range o.Find("metadata", "managedFields").Items() {
 		if entry.Find("subresource").Text() == "scale" {
 			at = latest(at, entry.Find("time").Time())
