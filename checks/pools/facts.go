@@ -51,14 +51,17 @@ var counterNames = map[string][]string{
 // counter reads a counter of the status, nil when it is not there. The newer ones
 // stand in another place in the older API version.
 func counter(o *checks.Object, name string) *int {
+	unreadable := false
 	for _, path := range conditions.StatusPaths {
 		for _, field := range counterNames[name] {
-			if n, ok := o.Get(path...).Get(field).Int(); ok {
+			v := o.Get(path...).Get(field)
+			if n, ok := v.Int(); ok {
 				return &n
 			}
+			unreadable = unreadable || v.Exists()
 		}
 	}
-	if omitsZero(o, name) {
+	if !unreadable && omitsZero(o, name) {
 		return new(int)
 	}
 	return nil

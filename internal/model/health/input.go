@@ -180,4 +180,11 @@ func (in *Input) machineSpec() checks.Value {
 	return spec
 }
 
+// minReady is how long a machine must be ready before the pool counts it.
+func (in *Input) minReady() time.Duration {
+	newer, _ := in.machineSpec().Find("minReadySeconds").Int()
+	older, _ := in.Pool.Find("spec", "minReadySeconds").Int()
+	return time.Duration(max(newer, older)) * time.Second
+}
+
 func (in *Input) hosted() bool { return in.Pool.Kind == "NodePool" }

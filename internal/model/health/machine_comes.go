@@ -313,8 +313,7 @@ func (a *assessor) machineConditionLimit(m *checks.Object, c Condition) (limit t
 	case c.Role() == conditions.Progress:
 		return idle, true
 	case c.Role() == conditions.Summary:
-		settling, _ := m.Find("spec", "minReadySeconds").Int()
-		return recovery + time.Duration(settling)*time.Second, true
+		return recovery + a.minReady(), true
 	}
 	return a.machineLimit(m), true
 }

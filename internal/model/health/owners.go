@@ -113,9 +113,9 @@ func (a *assessor) membersLimit() time.Duration {
 // machinesLimit is for all steps of a machine together.
 func (a *assessor) machinesLimit() time.Duration {
 	if a.bareMetal() && !a.AllMachines && a.pending() {
-		return slowMachine + Startup
+		return slowMachine + Startup + a.minReady()
 	}
-	return recovery
+	return recovery + a.minReady()
 }
 
 // awaitStablePlane judges the preflight check with which workers let their control plane go

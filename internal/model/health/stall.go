@@ -128,7 +128,7 @@ func (a *assessor) stallLimit() (limit time.Duration, dated bool) {
 	case failing:
 		return max(slowMachine, a.machinesLimit()), true
 	case a.countersDisagree() != nil && a.Work != Rollout:
-		return recovery, true
+		return recovery + a.minReady(), true
 	case a.Owed != nil:
 		return idle, working || !a.Requested.IsZero() || !edited(a.Pool).IsZero()
 	case a.Work == Rollout && !a.progressShows():

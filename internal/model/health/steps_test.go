@@ -31,6 +31,8 @@ type world struct {
 
 func severe(c fields) fields { c["severity"] = "Error"; return c }
 
+func routine(c fields) fields { c["severity"] = "Info"; return c }
+
 func provided(group, kind, name string, age int, conditions []fields) fields {
 	o := object(kind, name, age, nil, fields{}, fields{"conditions": conditions})
 	o["apiVersion"] = group + ".cluster.x-k8s.io/v1beta1"
@@ -312,6 +314,15 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			return world{age: month, status: fields{"phase": "Running"}, machine: []fields{cond(n, "NodeHealthy True")}}.objects()
 		}},
 
+		"counted after minReadySeconds": {90, degraded, health.CountMachines, "MachineDeployment/workers", func(n int) []fields {
+			w := world{age: month, status: fields{"phase": "Running"}, machine: []fields{cond(n, "NodeHealthy True")}}
+			return withSpec(w.objects(), thePool, fields{"minReadySeconds": 3600})
+		}},
+		"pool alone, with minReadySeconds": {90, degraded, health.CountMachines, "MachineDeployment/workers", func(n int) []fields {
+			objects := world{pool: []fields{cond(n, "Available False NotAvailable")}}.objects()
+			return withSpec(objects, thePool, fields{"template": fields{"spec": fields{"minReadySeconds": 3600}}})[:theSet]
+		}},
+
 		"hook":            {2, stuck, health.DeletionHooks, "Machine/m", func(n int) []fields { return hooked(n, "backup").objects() }},
 		"provider's hook": {10, stuck, health.DeletionHooks, "Machine/m", func(n int) []fields { return hooked(n, "kcp-cleanup").objects() }},
 		"hook in which a provider releases its host": {60, stuck, health.DeletionHooks, "AgentMachine/m", func(n int) []fields {
@@ -374,9 +385,10 @@ func TestEachStepAndItsLimit(t *testing.T) {
 			return machinePool(n, false, []fields{cond(n, "InfrastructureReady False NotReady")}, nil)
 		}},
 		"MachinePool is updated by its provider": {120, stuck, health.CountMachines, "ExampleMachinePool/workers", func(n int) []fields {
-			updating := cond(n, "Ready False Odd it is updating")
-			updating["severity"] = "Info"
-			return machinePool(month, true, nil, []fields{updating})
+			return machinePool(month, true, nil, []fields{routine(cond(n, "Ready False Odd it is updating"))})
+		}},
+		"MachinePool alone mirrors that update": {120, stuck, health.CountMachines, "MachinePool/workers", func(n int) []fields {
+			return machinePool(month, true, []fields{routine(cond(n, "InfrastructureReady False Odd it is updating"))}, nil)[:1]
 		}},
 		"provider does not scale a MachinePool": {120, stuck, health.CountMachines, "ExampleMachinePool/workers", func(n int) []fields {
 			objects := withSpec(machinePool(month, true, nil, []fields{cond(month, "Ready True")}), 0, fields{"replicas": 2})
@@ -465,9 +477,20 @@ func TestWhatIsNotLate(t *testing.T) {
 func TestHostedPlaneThatNeverStartsIsStuck(t *testing.T) {
 	hosted := provided("controlplane", "KamajiControlPlane", "workers", 90, []fields{cond(90, "AddressReady False Pending no endpoint yet")})
 	objects := withSpec(newCluster(90, "ControlPlaneInitialized").objects()[:1], theCluster, fields{"controlPlaneRef": ref("controlplane", "KamajiControlPlane", "workers")})
-	a, _ := assess(t, health.Clock{}, append(objects, hosted)...)
-	assert.Equal(t, health.Stuck, a.Health)
-	assert.Equal(t, "AddressReady", a.Chain[0].Type)
+	for _, input := range [][]fields{append(objects, hosted), {hosted}} {
+		a, _ := assess(t, health.Clock{}, input...)
+		assert.Equal(t, health.Stuck, a.Health)
+		assert.Equal(t, "AddressReady", a.Chain[0].Type)
+	}
+}
+
+func TestUnreadableCounterIsNoZero(t *testing.T) {
+	pool := running(cond(month, "Available True")).objects()[thePool]
+	pool["apiVersion"] = "cluster.x-k8s.io/v1beta1"
+	pool["status"] = fields{"replicas": 1, "updatedReplicas": 1, "availableReplicas": "1", "conditions": []fields{cond(month, "Available True")}}
+	a, _ := assess(t, health.Clock{}, pool)
+	assert.Equal(t, health.Healthy, a.Health)
+	assert.Contains(t, a.Notes[0], "status.availableReplicas is not a number")
 }
 
 func TestBriefStopOfTheOperatorIsUnderway(t *testing.T) {

@@ -54,17 +54,20 @@ func (a *assessor) running() []Link {
 			}
 		}
 	}
-	if c, updating := a.providerUpdates(); updating {
-		out = append(out, linkOf(a.Infrastructure, c))
+	if update, ok := a.providerUpdates(); ok {
+		out = append(out, update)
 	}
 	return out
 }
 
 // providerUpdates finds the condition with which a provider calls its work on a MachinePool
 // routine, while no counter shows it.
-func (a *assessor) providerUpdates() (Condition, bool) {
-	c := a.condition(a.Infrastructure, "Ready")
-	return c, c.False() && c.Severity() == "Info" && a.availability() == available
+func (a *assessor) providerUpdates() (Link, bool) {
+	o, c := a.Infrastructure, a.condition(a.Infrastructure, "Ready")
+	if c.Type == "" && a.Manager == Provider {
+		o, c = a.Pool, a.condition(a.Pool, "InfrastructureReady")
+	}
+	return linkOf(o, c), c.False() && c.Severity() == "Info" && a.availability() == available
 }
 
 // provisioning reports whether a machine that the pool lacks has never had a healthy node.
@@ -74,7 +77,9 @@ func (a *assessor) provisioning() bool {
 		return false
 	case slices.ContainsFunc(a.Machines, a.neverHealthy):
 		return true
-	case a.AllMachines, a.availability() == notReported:
+	case a.availability() == notReported:
+		return a.Manager == NoMachines && !a.hosted() && a.neverAvailable()
+	case a.AllMachines:
 		return false
 	}
 	lost := false
