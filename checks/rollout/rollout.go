@@ -83,6 +83,8 @@ type Rollout struct {
 	// UnderWay is true where the base shows the rollout already, and the change neither
 	// causes it nor lets it go on.
 	UnderWay bool `json:"-"`
+	// New is true for a pool that the change creates, so that it has no machine to replace.
+	New bool `json:"-"`
 	// Beside is true for what a changed class does to a Cluster whose own change is refused.
 	Beside bool `json:"-"`
 	// Upgrade identifies the controller changes that may replace the machines, so that an

@@ -83,7 +83,7 @@ func (s *scope) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) checks.Po
 			best, most = checks.Position{File: file}, 0
 		}
 		for _, e := range s.tracer.editsOf(file) {
-			if score := 1 + e.score(cause, r) + clues.score(e); score > most {
+			if score := 1 + e.score(cause, r, clues); score > most {
 				best, most = e.Position, score
 			}
 		}
@@ -137,6 +137,8 @@ func (s *scope) ignoreFilesAbove(file string) []string {
 type clues struct {
 	// before and after are the whole values, also of a field that is never shown.
 	before, after string
+	// gained is how much more often a line is in the new value than in the old one.
+	gained map[string]int
 	// paths are the files of a deleted pool and of its units, which a dropped entry leads to.
 	paths []string
 	// moved is the file that an object now comes from, if that is another one than before.
@@ -144,9 +146,9 @@ type clues struct {
 }
 
 func (s *scope) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*apply.Outcome) clues {
-	var c clues
+	c := valueClues(cause.Path, outcomes)
 	if cause.Path == "" {
-		c.after = r.Why
+		c.after += r.Why
 	}
 	for _, o := range outcomes {
 		if r.How == rollout.Deleted && len(o.Base) > 0 {
@@ -158,10 +160,29 @@ func (s *scope) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*app
 		if len(o.Head) > 0 && len(o.Base) > 0 && o.Head[0].Origin.File != s.change.WithoutRevision(o.Base[0].Origin.File) {
 			c.moved = append(c.moved, o.Head[0].Origin.File)
 		}
-		c.before += valuesAt(o.Old, cause.Path)
-		c.after += valuesAt(o.Desired, cause.Path)
 	}
 	return c
+}
+
+func valueClues(field string, outcomes []*apply.Outcome) clues {
+	c := clues{gained: map[string]int{}}
+	for _, o := range outcomes {
+		c.before += valuesAt(o.Old, field)
+		c.after += valuesAt(o.Desired, field)
+	}
+	for line := range strings.Lines(c.before) {
+		c.gained[strings.TrimSpace(line)]--
+	}
+	for line := range strings.Lines(c.after) {
+		c.gained[strings.TrimSpace(line)]++
+	}
+	delete(c.gained, "")
+	return c
+}
+
+// inText reports whether an edit is a whole line that the value gains or loses.
+func (c clues) inText(e edit) bool {
+	return c.gained[strings.TrimSpace(e.added)] > 0 || c.gained[strings.TrimSpace(e.removed)] < 0
 }
 
 // valuesAt joins the texts at and below a path; without a path, those of whole objects.
@@ -196,7 +217,7 @@ func (c clues) score(e edit) int {
 	switch {
 	case leadsTo(c.paths, e.File, e.removed), leadsTo(c.moved, e.File, e.added):
 		return 5 * valueMatch
-	case len(c.paths) > 0 && slices.Contains(identityKeys, key):
+	case len(c.paths) > 0 && slices.Contains(identityKeys, key), c.inText(e):
 		return 3 * valueMatch
 	case onlyIn(e.added, c.after, c.before), onlyIn(e.removed, c.before, c.after):
 		return 2 * valueMatch

@@ -36,7 +36,7 @@ func (s *scope) applyDelivery() {
 		if p.IsNodePool() && p.Cluster == "" && own != nil {
 			p.Cluster = lastManifest(own).Find("spec", "clusterName").Text()
 		}
-		s.tracer.trace(p.Rollout, own, s.Outcomes())
+		s.trace(p.Rollout, own)
 		d.amend(p)
 	}
 	d.dropPlainClusters()

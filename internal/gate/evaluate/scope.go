@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/snapshot"
@@ -90,7 +91,10 @@ func judgeScope(change *pipeline.Change, of *pipeline.Scope, gaps []Gap, digests
 	s.applyDelivery()
 	s.applyControllerChanges()
 	s.countScaleDowns()
+	s.markNewPools()
 	s.pointAtEdits()
+	s.pointInsideTexts()
+	s.pointObjectFindingsAtEdits()
 	s.publish()
 	s.explainUnknownNodePools()
 	s.Merge(input)
@@ -124,4 +128,14 @@ func (s *scope) omits(ref *checks.ObjectRef, sides []*checks.Snapshot) bool {
 	}
 	o := find(ref.Reference(), sides...)
 	return o != nil && !s.reports(o)
+}
+
+// markNewPools tells the pools that are created from those that keep their machines.
+func (s *scope) markNewPools() {
+	for _, p := range s.judged {
+		if p.Rolls == rollout.No {
+			old := find(definitionOf(p.Rollout), s.base)
+			p.New = old == nil || p.Group == "" && p.Pool != "" && !s.entries.find(p.Rollout, old).Present()
+		}
+	}
 }

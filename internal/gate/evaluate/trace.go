@@ -24,11 +24,17 @@ import (
 // does not say where a value came from, so it looks for the value among the edited lines.
 type tracer struct {
 	files map[string]pipeline.ChangedFile
-	edits map[string][]edit
+	diffs map[string]*fileDiff
+}
+
+// fileDiff is a changed file as it is now, with its edits.
+type fileDiff struct {
+	lines []string
+	edits []edit
 }
 
 func newTracer(c *pipeline.Change) *tracer {
-	return &tracer{files: c.Files, edits: map[string][]edit{}}
+	return &tracer{files: c.Files, diffs: map[string]*fileDiff{}}
 }
 
 // edit is a line that a change adds, or the place of one that it removes.
@@ -37,12 +43,14 @@ type edit struct {
 	added, removed string
 	// context are the keys and names around the line.
 	context []string
+	// comment is also true for a blank line. Either has an effect only inside a text.
+	comment bool
 }
 
-func (t *tracer) trace(r *rollout.Rollout, pool *apply.Outcome, all []*apply.Outcome) {
+func (s *scope) trace(r *rollout.Rollout, pool *apply.Outcome) {
 	r.Because = slices.Clone(r.Because) // equal Clusters share it
 	for i, cause := range r.Because {
-		u := templating(cause, pool, all)
+		u := templating(cause, pool, s.Outcomes())
 		if u == nil {
 			continue
 		}
@@ -50,8 +58,9 @@ func (t *tracer) trace(r *rollout.Rollout, pool *apply.Outcome, all []*apply.Out
 		if cause.Line > 0 && !outside(u, cause) {
 			best, most = cause.Position, valueMatch-1
 		}
-		for _, e := range lists.Concat(sourcesOf(u.Unit), t.editsOf) {
-			if score := e.score(cause, r); score > most {
+		clues := valueClues(cause.Path, s.changedInputs(r))
+		for _, e := range lists.Concat(sourcesOf(u.Unit), s.tracer.editsOf) {
+			if score := e.score(cause, r, clues); score > most {
 				best, most = e.Position, score
 			}
 		}
@@ -116,7 +125,12 @@ func sourcesOf(u *render.Unit) []string {
 
 const valueMatch = 8
 
-func (e edit) score(cause rollout.Cause, r *rollout.Rollout) (score int) {
+// score is negative for an edit that cannot be the cause.
+func (e edit) score(cause rollout.Cause, r *rollout.Rollout, known clues) int {
+	if e.comment && !known.inText(e) {
+		return -1
+	}
+	score := known.score(e)
 	has := func(c rollout.Cause) bool { return mentions(e.added, c.To) || mentions(e.removed, c.From) }
 	if has(cause) {
 		score += 2 * valueMatch
@@ -153,11 +167,20 @@ const maxTracedLines = 20_000
 
 func (t *tracer) editsOf(name string) []edit {
 	f, changed := t.files[name]
-	if edits, done := t.edits[name]; done || !changed || revision.IsArchive(name) {
-		return edits
+	if !changed || revision.IsArchive(name) {
+		return nil
 	}
+	return t.diffOf(name, f).edits
+}
+
+func (t *tracer) diffOf(name string, f pipeline.ChangedFile) *fileDiff {
+	if diff := t.diffs[name]; diff != nil {
+		return diff
+	}
+	diff := &fileDiff{}
+	t.diffs[name] = diff
 	if f.IsChartTest() {
-		return nil // expected output has the new values, but did not cause them
+		return diff // expected output has the new values, but did not cause them
 	}
 	lines := func(text []byte) []string {
 		return strings.SplitN(strings.ReplaceAll(string(text), "\r\n", "\n"), "\n", maxTracedLines)
@@ -168,7 +191,7 @@ func (t *tracer) editsOf(name string) []edit {
 	if last > 0 && now[last] == "" { // what follows the final line break is no line
 		last--
 	}
-	var edits []edit
+	diff.lines = now[:last+1]
 	for _, op := range difflib.NewMatcher(before, now).GetOpCodes() {
 		for i := 0; op.Tag != 'e' && i < max(op.I2-op.I1, op.J2-op.J1); i++ {
 			at := min(op.J1+i, op.J2, last)
@@ -179,13 +202,12 @@ func (t *tracer) editsOf(name string) []edit {
 			if op.I1+i < op.I2 {
 				e.removed = before[op.I1+i]
 			}
-			if text := strings.TrimSpace(cmp.Or(e.removed, e.added)); text != "" && (text[0] != '#' || e.added != "" && e.removed != "") {
-				edits = append(edits, e)
-			}
+			text := strings.TrimSpace(cmp.Or(e.removed, e.added))
+			e.comment = text == "" || text[0] == '#' && (e.added == "" || e.removed == "")
+			diff.edits = append(diff.edits, e)
 		}
 	}
-	t.edits[name] = edits
-	return edits
+	return diff
 }
 
 func indent(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }

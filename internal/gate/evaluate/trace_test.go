@@ -22,10 +22,11 @@ func TestWhichEditedLineIsTheLikelierCause(t *testing.T) {
 		"the cause's own value before that":   {edit{added: "image: image-2"}, edit{added: "size: large"}},
 		"one below the name of the pool":      {edit{context: []string{"web"}}, edit{context: []string{"we"}}},
 		"one in the file of the cause":        {edit{Position: in("pool.yaml")}, edit{Position: in("values.yaml")}},
+		"any line before a comment":           {unrelated, edit{added: "# image-2", comment: true}},
 		"any file before Chart.yaml":          {edit{Position: in("shop/values.yaml")}, edit{Position: in("shop/Chart.yaml")}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			assert.Greater(t, c.likelier.score(cause, r), c.other.score(cause, r))
+			assert.Greater(t, c.likelier.score(cause, r, clues{}), c.other.score(cause, r, clues{}))
 		})
 	}
 }

@@ -1,0 +1,1 @@
+resources: [comment.yaml, folded.yaml, shorter.yaml]

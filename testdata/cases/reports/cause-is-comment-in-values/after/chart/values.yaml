@@ -1,0 +1,6 @@
+other: bb
+script: |
+  echo one
+  echo two
+  # new
+  echo four

@@ -1,0 +1,5 @@
+other: a
+script: |
+  echo one
+  echo two
+  echo four
