@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // pictureCommand is the report that the README shows.
@@ -63,21 +64,13 @@ func picture() (string, error) {
 	return svg.String(), nil
 }
 
-// fold breaks a line at spaces, as a report does on a terminal.
+// fold wraps a long line, as a report does on a terminal. The others keep their spacing.
 func fold(line string) []string {
-	text := strings.TrimLeft(line, " ")
-	indent := line[:len(line)-len(text)]
-	words := strings.Split(text, " ")
-	lines := []string{indent + words[0]}
-	for _, word := range words[1:] {
-		longer := lines[len(lines)-1] + " " + word
-		if utf8.RuneCountInString(sgrSequence.ReplaceAllString(longer, "")) > pictureColumns {
-			lines = append(lines, indent+word)
-			continue
-		}
-		lines[len(lines)-1] = longer
+	if utf8.RuneCountInString(sgrSequence.ReplaceAllString(line, "")) <= pictureColumns {
+		return []string{line}
 	}
-	return lines
+	indent := line[:len(line)-len(strings.TrimLeft(line, " "))]
+	return strings.Split(report.Style{Width: pictureColumns}.Wrap(line, indent, indent), "\n")
 }
 
 // spans converts a coloured line. It takes and returns the style in effect, which can outlast a folded line.

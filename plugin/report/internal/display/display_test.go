@@ -33,6 +33,8 @@ func TestWrap(t *testing.T) {
 	s := Style{Width: 20}
 	assert.Equal(t, "  one two three four\n    five", s.Wrap("one two three four five", "  ", "    "))
 	assert.Equal(t, "  a\n    aVeryLongWordThatStaysWhole\n    b", s.Wrap("a aVeryLongWordThatStaysWhole b", "  ", "    "))
+	red := Style{Color: true}.Red("one two three four")
+	assert.Equal(t, red+"\nfive", s.Wrap(red+" five", "", ""), "colours take no room")
 	assert.Equal(t, "one two three four five six", Style{}.Wrap("one two three four  five six", "", ""))
 }
 

@@ -73,7 +73,7 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 	b.WriteString(indent)
 	column, empty := utf8.RuneCountInString(indent), true
 	for _, word := range strings.Fields(text) {
-		n := utf8.RuneCountInString(word)
+		n := visibleWidth(word)
 		switch {
 		case empty:
 		case s.Width > 0 && column+1+n > width:
@@ -88,6 +88,15 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 		empty = false
 	}
 	return b.String()
+}
+
+// visibleWidth leaves out the sequences that set colours.
+func visibleWidth(text string) int {
+	width := utf8.RuneCountInString(text)
+	for i := range len(text) {
+		width -= sgrLen(text[i:])
+	}
+	return width
 }
 
 // Few is how many Clusters of one class are told one by one although the input does
