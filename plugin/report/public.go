@@ -65,7 +65,7 @@ type (
 	// Lint is the document of `lint`.
 	Lint = lint.Lint
 	// LintModule counts what was found in one module.
-	LintModule = lint.LintModule
+	LintModule = lint.Module
 	// Render is the document of `render-version check`, `diff` and `pin`.
 	Render = renderversion.Render
 	// RenderObject is the verdict for one object.
@@ -136,7 +136,20 @@ func YAML() *Template { return printer.YAML() }
 
 // Conceal hides secret values in every text of a document, before a format escapes or wraps
 // them. Secrets is called only if the document shows values: finding them reads the whole input.
-func Conceal(doc Document, secrets func() *mask.Secrets) { conceal.Conceal(doc, secrets) }
+func Conceal(doc Document, secrets func() *mask.Secrets) {
+	roots, quotesValues := []any{doc}, false
+	switch d := doc.(type) {
+	case *Explain:
+		roots = append(roots, explain.Assessments(d), explain.RowLines(d))
+	case *Check:
+		quotesValues = len(d.Result.Findings) > 0
+	}
+	texts := conceal.Find(roots...)
+	texts.Replace(mask.Message)
+	if quotesValues || texts.ShowValues() {
+		texts.Redact(secrets())
+	}
+}
 
 // MaskOutput passes a finished report through hide; of JSON, only the string values.
 func MaskOutput(output []byte, hide func(string) string) string {

@@ -31,10 +31,13 @@ var notAllowed = Rule{Meta: checks.Meta{
 		if in.RequireApproval {
 			message = outcome(r) + " without a valid approval"
 		}
-		if cause := r.Summary(); cause != "" {
-			message += ": " + cause
+		cause := r.Summary()
+		if cause != "" {
+			cause = ": " + cause
 		}
-		out.Report(in.refuse(r, message, "revert the change"))
+		f := in.refuse(r, message+cause, "revert the change")
+		f.Cause = cause
+		out.Report(f)
 	}
 }}
 

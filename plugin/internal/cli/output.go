@@ -211,7 +211,12 @@ func (o *OutputOptions) summarize(doc report.Document) {
 	if ok && slices.ContainsFunc(o.Targets, func(t Target) bool {
 		return t.File == "-" && slices.Contains([]string{"table", "wide", "github"}, t.Format.Name)
 	}) {
-		fmt.Fprintln(o.ErrOut, o.Variables.Mask(s.SummaryLine()))
+		summary := o.Variables.Mask(s.SummaryLine())
+		if isTerminal(o.Out) && isTerminal(o.ErrOut) {
+			lines := lists.Map(strings.Split(summary, "\n"), func(line string) string { return o.Style().Wrap(line, "", "  ") })
+			summary = strings.Join(lines, "\n")
+		}
+		fmt.Fprintln(o.ErrOut, summary)
 	}
 }
 

@@ -27,7 +27,7 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	if o.idle > 0 {
 		noPools = "the revision changes no pool"
 	}
-	s.Verdict = clean(cmp.Or(strings.TrimPrefix(doc.Verdict(), "not allowed: "), noPools))
+	s.Verdict = clean(cmp.Or(doc.Effect(), noPools))
 	code := o.check.ExitCode(doc)
 	if code == cli.ExitOK {
 		s.Status = "PASSED"

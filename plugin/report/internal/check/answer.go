@@ -4,10 +4,12 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -24,7 +26,7 @@ func explained(n nodepools.Change) []string {
 func NodePoolFate(n nodepools.Change, proviso string) string {
 	switch {
 	case AnswerOf(*verdict.OfNodePool(n).Rollout) == Deleted:
-		return "is deleted with " + Machines([]rollout.Rollout{*verdict.OfNodePool(n).Rollout})
+		return "is deleted with " + machines([]rollout.Rollout{*verdict.OfNodePool(n).Rollout})
 	case n.How == gate.NewNodesOnly:
 		return "does not roll" + proviso + ": only new nodes get the new template"
 	case n.Change == nodepools.Removed && n.Rolls != nodepool.No:
@@ -35,21 +37,54 @@ func NodePoolFate(n nodepools.Change, proviso string) string {
 			size = display.Count(*n.Machines, "machine")
 		}
 		return "rolls " + size + " (" + n.How + ")"
+	case n.Rolls == nodepool.No && n.Change == "create":
+		return "is created"
 	case n.Rolls == nodepool.No:
 		return "does not roll" + proviso
 	}
 	return "may roll (" + n.How + ")"
 }
 
-// Order numbers the steps of the change, the first that rolls first.
-func (s Outlook) Order() []string {
+// Steps are those of the Cluster's change, the first that rolls first.
+func (s Outlook) Steps() []string {
 	if s.Change == nil {
 		return nil
 	}
-	var out []string
 	at := s.Change.Present()
-	for i, step := range s.Change.Steps() {
-		out = append(out, strconv.Itoa(i+1)+". "+StepText(step, &at))
+	return lists.Map(s.Change.Steps(), func(step plan.Step) string { return stepText(step, &at) })
+}
+
+// Order numbers the steps.
+func (s Outlook) Order() []string {
+	steps := s.Steps()
+	for i := range steps {
+		steps[i] = strconv.Itoa(i+1) + ". " + steps[i]
+	}
+	return steps
+}
+
+// Remarks name the pools that do not follow the Cluster's change, and where it stops.
+func (s Outlook) Remarks() []string {
+	if s.Change.Refused {
+		return nil
+	}
+	out := lists.Map(s.Change.Stays, stayText)
+	if s.Change.Stalled != "" {
+		out = append(out, "then it stops: "+display.Clean(s.Change.Stalled))
 	}
 	return out
+}
+
+// NextEdits are what to do instead of a refused change of the Cluster.
+func (s Outlook) NextEdits() []string { return s.Change.nextEdits() }
+
+// OtherReasons are those of a NodePool that the section about its cause does not give.
+func OtherReasons(n nodepools.Change) []string {
+	switch {
+	case AnswerOf(*verdict.OfNodePool(n).Rollout) == rollout.No:
+		return explained(n)
+	case n.Cause == "": // the section has them all
+		return nil
+	}
+	return lists.Pick(n.Reasons, func(reason string) (string, bool) { return "also: " + reason, reason != n.Cause })
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -13,41 +12,6 @@ import (
 // unaccounted lists the changed objects and files that no rule evaluated.
 func (d *Check) unaccounted() []evaluate.Change {
 	return lists.Filter(d.Changes, evaluate.Change.NeedsApproval)
-}
-
-// caveats are what a verdict leaves out although the change passes the gate.
-func (d *Check) caveats() []string {
-	var parts []string
-	scaled := 0
-	for i := range d.Rollouts {
-		scaled += d.Rollouts[i].ScaledDown
-	}
-	for i := range d.NodePools {
-		scaled += d.NodePools[i].ScaledDown
-	}
-	if scaled > 0 {
-		parts = append(parts, "scales down by "+display.Count(scaled, "machine"))
-	}
-	if names := advisory.Changed(d.Result.Findings); len(names) == 1 {
-		parts = append(parts, "the controller "+names[0]+" changes")
-	} else if len(names) > 1 {
-		parts = append(parts, "the controllers "+lists.Few(names, 2)+" change")
-	}
-	if pools := d.restingOnPins(); len(pools) == 1 {
-		parts = append(parts, "assumes that Cluster API honors the pin of "+pools[0])
-	} else if len(pools) > 1 {
-		parts = append(parts, "assumes that Cluster API honors the pins of "+display.Count(len(pools), "pool"))
-	}
-	if list := d.disposed(evaluate.NotCovered); len(list) > 0 {
-		parts = append(parts, "not covered: "+display.SomeOf(list, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))
-	}
-	if list := d.disposed(evaluate.Excluded); len(list) > 0 {
-		parts = append(parts, display.Count(len(list), "change")+" excluded")
-	}
-	if d.deletionsUnchecked {
-		parts = append(parts, "deletions were not checked")
-	}
-	return parts
 }
 
 // restingOnPins names the pools that a pin keeps from an upgrade, or upgrades by itself. No

@@ -3,8 +3,8 @@ package check
 
 import (
 	"encoding/json"
-	"slices"
 	"strings"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/conceal"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -54,6 +55,10 @@ type Check struct {
 	deletionsUnchecked bool
 	// decided is set once every Cluster was.
 	decided bool
+	// gated is true if a limit such as --no-rollout is set.
+	gated bool
+	// verdict is nil until the document is sealed.
+	verdict func() *Verdict
 }
 
 // CheckedCluster is one Cluster with the answer about it.
@@ -71,7 +76,7 @@ func New(profile string, clusters []CheckedCluster, found checks.Result) *Check 
 
 // Of makes the document of an evaluation, whose verdicts are final.
 func Of(profile string, r *evaluate.Result) *Check {
-	d := &Check{Base: document.Base{Name: "check"}, Profile: profile, Changes: r.Changes, Notes: r.Notes, decided: true}
+	d := &Check{Base: document.Base{Name: "check"}, Profile: profile, Changes: r.Changes, Notes: r.Notes, decided: true, gated: len(r.Gate.Targets) > 0}
 	d.setVerdicts(&r.Verdicts)
 	d.Summary.Objects, d.deletionsUnchecked = r.Objects, r.DeletionsUnchecked
 	if f := r.Files; f != nil {
@@ -96,7 +101,7 @@ func (d *Check) Join(other *Check, folder string, several func(checks.Reference)
 	v := d.verdictsSoFar()
 	v.Join(other.verdictsSoFar(), folder, several)
 	d.setVerdicts(v)
-	d.decided = other.decided
+	d.decided, d.gated, d.verdict = other.decided, other.gated, nil
 }
 
 // Seal counts. A document that a program put together from the rules is decided first.
@@ -105,7 +110,15 @@ func (d *Check) Seal() {
 	if !d.decided {
 		d.Decide()
 	}
+	d.verdict = sync.OnceValue(d.judge) // formats for programs never ask for it
 }
+
+// Verdict says in one line what the change does to machines, and whether the gate refuses
+// it. It is empty when the input has no pools.
+func (d *Check) Verdict() string { return VerdictOf(d).String() }
+
+// Effect is the Verdict without the gate's answer, for a caller that gives its own.
+func (d *Check) Effect() string { return VerdictOf(d).summary(Extent) }
 
 // Decide tells the changes that the findings so far refuse, and gives everything
 // that owns machines one verdict. The commands of this module do not need it.
@@ -113,24 +126,27 @@ func (d *Check) Decide() {
 	v := d.verdictsSoFar()
 	v.Decide()
 	d.setVerdicts(v)
-	d.decided = true
+	d.decided, d.verdict = true, nil
 }
 
 // SummaryLine says what rolls, and on a line of its own what was looked at and found.
 func (d *Check) SummaryLine() string {
-	groups := lists.Map(RuleGroups(d), func(g RuleGroup) []*checks.Finding { return g })
+	groups := lists.Map(byRule(d.Findings()), func(g RuleGroup) []*checks.Finding { return g })
 	line := document.SummaryLine(&d.Base, groups)
 	if len(d.Rollouts) > 0 {
 		line += "; evaluated with Cluster API " + rollout.ClusterAPI
 	}
-	if text := d.answer(); text != "" && !d.VerdictShown {
+	if text := VerdictOf(d).lastLine(); text != "" && !d.VerdictShown {
 		return display.Clean(text) + "\n" + line
 	}
 	return line
 }
 
 // Merge adds what other rules said about the same input.
-func (d *Check) Merge(r checks.Result) { d.Result.Merge(r) }
+func (d *Check) Merge(r checks.Result) {
+	d.Result.Merge(r)
+	d.verdict = nil
+}
 
 type clusterJSON struct {
 	Namespace   string        `json:"namespace"`
@@ -154,8 +170,8 @@ func JSONView(d *Check) any {
 	clusters := lists.Map(d.reported(), func(c CheckedCluster) clusterJSON {
 		return clusterJSON{
 			Namespace: c.New.Namespace, Name: c.New.Name, Folder: c.Folder, Change: c.Kind, Paused: c.Paused(),
-			Plan: document.NonNil(c.Steps()), Held: document.NonNil(c.Held), Headroom: c.Headroom, NextEdits: document.NonNil(NextEditsOf(c)),
-			Stalled: StalledBy(c), Conditional: c.conditional(),
+			Plan: document.NonNil(c.Steps()), Held: document.NonNil(c.Held), Headroom: c.Headroom, NextEdits: document.NonNil(c.nextEdits()),
+			Stalled: c.stalled(), Conditional: c.conditional(),
 		}
 	})
 	return struct {
@@ -190,16 +206,14 @@ func (c CheckedCluster) fate() string {
 
 func (c CheckedCluster) conditional() bool { return c.Conditional && !c.Refused }
 
-// StalledBy says why an accepted upgrade stops, "" if it does not.
-func StalledBy(c CheckedCluster) string {
+func (c CheckedCluster) stalled() string {
 	if c.Refused {
 		return ""
 	}
 	return c.Stalled
 }
 
-// NextEditsOf lists what to do instead of a refused change.
-func NextEditsOf(c CheckedCluster) []string {
+func (c CheckedCluster) nextEdits() []string {
 	if !c.Refused {
 		return nil
 	}
@@ -231,45 +245,11 @@ func (d *Check) Names() []string {
 	return out
 }
 
-// Mask passes the texts that may quote a value through conceal. It runs before a format
+// Mask passes the texts that may quote a value through hide. It runs before a format
 // escapes or wraps them, after which a secret would no longer be found.
-func (d *Check) Mask(conceal func(string) string) {
-	apply := func(texts ...*string) {
-		for _, text := range texts {
-			*text = conceal(*text)
-		}
+func (d *Check) Mask(hide func(string) string) {
+	conceal.Find(&d.Result, &d.Rollouts, &d.NodePools, &d.Units, &d.Changes, &d.Notes).Replace(hide)
+	if d.verdict != nil {
+		d.verdict = sync.OnceValue(d.judge) // it has copies of the texts
 	}
-	for _, f := range d.Findings() {
-		if apply(&f.Message); f.Fix != nil {
-			f.Fix = &checks.Fix{Description: conceal(f.Fix.Description), Edits: f.Fix.Edits}
-		}
-	}
-	for i := range d.Result.NotEvaluated {
-		apply(&d.Result.NotEvaluated[i].Because, &d.Result.NotEvaluated[i].How)
-	}
-	for i := range d.Rollouts {
-		r := &d.Rollouts[i]
-		apply(&r.Why)
-		r.Because, r.TemplateChanges = slices.Clone(r.Because), slices.Clone(r.TemplateChanges) // equal Clusters share them
-		for k := range r.Because {
-			apply(&r.Because[k].Path, &r.Because[k].Field, &r.Because[k].From, &r.Because[k].To)
-		}
-		for k := range r.TemplateChanges {
-			apply(&r.TemplateChanges[k].Path, &r.TemplateChanges[k].From, &r.TemplateChanges[k].To)
-		}
-	}
-	for i := range d.NodePools {
-		n := &d.NodePools[i]
-		apply(&n.Cause)
-		for k := range n.Reasons {
-			apply(&n.Reasons[k])
-		}
-	}
-	for i := range d.Units {
-		apply(&d.Units[i].Reason)
-	}
-	for i := range d.Changes {
-		apply(&d.Changes[i].Reason)
-	}
-	d.Notes = lists.Map(d.Notes, conceal)
 }

@@ -16,14 +16,28 @@ import (
 // so a report shows an example of each cause.
 type RuleGroup []*checks.Finding
 
-// RuleGroups has the findings by rule, the most severe first.
-func RuleGroups(d *Check) []RuleGroup {
+// RuleGroups are the findings by rule, for a report that gives the cause of each rollout elsewhere.
+func RuleGroups(d *Check) []RuleGroup { return byRule(d.withoutCauses()) }
+
+// withoutCauses takes the cause out of the gate's findings about pools.
+func (d *Check) withoutCauses() []*checks.Finding {
+	return lists.Map(d.Findings(), func(f *checks.Finding) *checks.Finding {
+		if f.Cause == "" {
+			return f
+		}
+		short := *f
+		short.Message = strings.Replace(f.Message, f.Cause, "", 1)
+		return &short
+	})
+}
+
+func byRule(findings []*checks.Finding) []RuleGroup {
 	type key struct {
 		rule       string
 		severity   checks.Severity
 		suppressed bool
 	}
-	groups := lists.Groups(RuleGroup(d.Findings()), func(f *checks.Finding) key { return key{f.Rule, f.Severity, f.Suppressed != nil} })
+	groups := lists.Groups(RuleGroup(findings), func(f *checks.Finding) key { return key{f.Rule, f.Severity, f.Suppressed != nil} })
 	slices.SortStableFunc(groups, func(a, b RuleGroup) int { return a[0].Severity.Rank() - b[0].Severity.Rank() })
 	return groups
 }

@@ -59,7 +59,7 @@ func (g group) answer() string {
 	text := display.Count(len(g.outlooks), "Cluster")
 	switch {
 	case len(pools) > 0:
-		text += ", " + Machines(pools) + " in " + display.Count(len(pools), "pool") + " roll"
+		text += ", " + machines(pools) + " in " + display.Count(len(pools), "pool") + " roll"
 	case len(planes) > 0:
 		text += ", no pool rolls"
 	case len(timed)+len(unknown)+len(refused) == 0:
@@ -72,7 +72,7 @@ func (g group) answer() string {
 		}
 	}
 	if len(timed) > 0 {
-		text += ", " + Machines(timed) + " later"
+		text += ", " + machines(timed) + " later"
 	}
 	if len(unknown) > 0 {
 		text += ", not known of " + display.Thousands(len(unknown))

@@ -37,8 +37,7 @@ func Heading(r rollout.Rollout) string {
 	return Outcomes[Rank(r)].heading
 }
 
-// ImpactOf sorts the pools by their answer, and leaves out those that do not roll.
-func ImpactOf(d *Check) Impact {
+func (d *Check) impact() Impact {
 	found := map[rollout.Answer][]*rollout.Rollout{}
 	for _, p := range verdict.Join(d.Rollouts, d.NodePools) {
 		if answer := AnswerOf(*p.Rollout); answer != rollout.No {
@@ -57,9 +56,19 @@ func OwnerName(r rollout.Rollout) string {
 	return display.Joined(" in ", r.Namespace+"/"+cmp.Or(r.Cluster, r.Name), r.Folder)
 }
 
-// extent is "8,315 machines in 528 pools of 100 Clusters".
-func extent(list []rollout.Rollout) string {
-	counts, clusters := map[string]int{}, map[string]bool{}
+// Extent is "8,315 machines in 528 pools of 100 Clusters".
+func Extent(list []rollout.Rollout) string {
+	text := machines(list) + " in " + Pools(list)
+	standsAlone := func(r rollout.Rollout) bool { return r.Kind == document.NodePoolKind || r.Kind == "Cluster" }
+	if clusters := len(groupPools(list, OwnerName)); clusters > 1 && !slices.ContainsFunc(list, standsAlone) {
+		text += " of " + display.Count(clusters, "Cluster")
+	}
+	return text
+}
+
+// Pools is "1 control plane and 2 pools".
+func Pools(list []rollout.Rollout) string {
+	counts := map[string]int{}
 	for _, r := range list {
 		noun := "pool"
 		switch {
@@ -71,16 +80,11 @@ func extent(list []rollout.Rollout) string {
 			noun = "control plane"
 		}
 		counts[noun]++
-		clusters[OwnerName(r)] = true
 	}
 	parts := lists.Pick([]string{"whole Cluster", "control plane", "pool", document.NodePoolKind}, func(noun string) (string, bool) {
 		return display.Count(counts[noun], noun), counts[noun] > 0
 	})
-	text := Machines(list) + " in " + strings.Join(parts, " and ")
-	if len(clusters) > 1 && counts[document.NodePoolKind]+counts["whole Cluster"] == 0 {
-		text += " of " + display.Count(len(clusters), "Cluster")
-	}
-	return text
+	return strings.Join(parts, " and ")
 }
 
 // Section is the pools to which one cause does the same.
@@ -157,8 +161,8 @@ func isRemoval(r rollout.Rollout, c rollout.Cause) bool {
 	return r.How == rollout.Deleted && c.Path == "metadata.name" && len(c.Via) > 0
 }
 
-// DescribeCause says what changed, and what carries that to the machines.
-func DescribeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
+// describeCause says what changed, and what carries that to the machines.
+func describeCause(r rollout.Rollout, c rollout.Cause) (text, via string) {
 	if via = strings.Join(c.Via, ", "); isRemoval(r, c) {
 		return via, ""
 	}
@@ -173,10 +177,10 @@ func furtherInside(r rollout.Rollout) []rollout.Cause {
 	})
 }
 
-func (s Section) reasons() []reason { return Reasons(s.Pools) }
+func (s Section) reasons() []reason { return reasons(s.Pools) }
 
-// Title says what happens to how many machines and pools.
-func (s Section) Title() string { return s.heading + ": " + extent(s.Pools) + Extended(s.Pools) }
+// Title says what happens to how many machines.
+func (s Section) Title() string { return s.heading + ": " + Extent(s.Pools) + Extended(s.Pools) }
 
 // Fact is a labelled line of a section.
 type Fact struct{ Label, Text string }
@@ -194,7 +198,7 @@ func (s Section) Facts(c document.Context) []Fact {
 		}
 		for _, cause := range append(r.Edits(), furtherInside(r)...) {
 			cause.File = document.Relative(c, cause.File)
-			text, via := DescribeCause(r, cause)
+			text, via := describeCause(r, cause)
 			text += document.Placed(cause.Position)
 			if cause.Inside {
 				effects = append(effects, effect{cause.Path, via + " " + text})
@@ -202,7 +206,7 @@ func (s Section) Facts(c document.Context) []Fact {
 				vias = append(vias, via)
 			}
 		}
-		effects = append(effects, TemplateEffects(r)...)
+		effects = append(effects, templateEffects(r)...)
 	}
 	var out []Fact
 	add := func(label string, texts []string) {
@@ -212,21 +216,20 @@ func (s Section) Facts(c document.Context) []Fact {
 	}
 	add("cause", edits)
 	add("through", vias)
-	add("template", EffectTexts(effects))
-	add("allowed", s.Permissions())
+	add("template", effectTexts(effects))
+	add("allowed", s.permissions())
 	return append(out, Fact{"where", s.where(c.Style.Limit)})
 }
 
 // effect is a changed field of a machine template.
 type effect struct{ field, text string }
 
-// TemplateEffects are the changes of a pool's templates.
-func TemplateEffects(r rollout.Rollout) []effect {
+func templateEffects(r rollout.Rollout) []effect {
 	return lists.Map(r.TemplateChanges, func(c rollout.TemplateChange) effect { return effect{c.Kind + c.Path, c.String()} })
 }
 
-// EffectTexts has one example for each field.
-func EffectTexts(effects []effect) []string {
+// effectTexts has one example for each field.
+func effectTexts(effects []effect) []string {
 	return lists.Map(lists.Groups(lists.Distinct(effects), func(e effect) string { return e.field }), func(same []effect) string {
 		if len(same) == 1 {
 			return same[0].text
@@ -235,8 +238,8 @@ func EffectTexts(effects []effect) []string {
 	})
 }
 
-// Permissions are the reasons given, with their share where they do not cover all pools.
-func (s Section) Permissions() []string {
+// permissions are the reasons given, with their share where they do not cover all pools.
+func (s Section) permissions() []string {
 	return lists.Pick(groupPools(s.Pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
 		text := same[0].Allowed
 		if len(same) < len(s.Pools) {
@@ -253,7 +256,7 @@ func (s Section) where(limit int) string {
 		case len(pools) == 1 && (r.Cluster == "" || r.Kind == "Cluster"):
 			return r.Kind + " " + display.Joined(" in ", r.Namespace+"/"+sized(r), r.Folder)
 		case len(s.Pools) > longLane && limit > 0:
-			return OwnerName(r) + " (" + Machines(pools) + ")"
+			return OwnerName(r) + " (" + machines(pools) + ")"
 		default:
 			return strings.Join(lists.Map(pools, sized), ", ") + " of " + OwnerName(r)
 		}

@@ -47,9 +47,14 @@ func (g *planGraph) cluster(s Outlook) {
 		g.steps(*s.Change)
 	}
 	for _, why := range s.reasons() {
-		if !s.planned(why) {
-			g.node("roll "+PoolList(why.Rollouts, false)+": "+why.Text, nil, "")
+		if s.planned(why) {
+			continue
 		}
+		verb := "roll "
+		if AnswerOf(why.Rollouts[0]) == Deleted {
+			verb = "delete "
+		}
+		g.node(verb+PoolList(why.Rollouts, false)+": "+why.Text, nil, "")
 	}
 	if unknown := s.Which(rollout.Unknown); len(unknown) > 0 {
 		g.node("not known whether it rolls: "+PoolList(unknown, false), nil, ":::held")
@@ -74,7 +79,7 @@ func (g *planGraph) steps(c CheckedCluster) {
 			starts, ends = ends, nil
 		}
 		if s.Target == plan.ControlPlane {
-			ends = append(ends, g.node(StepText(s, &at), starts, ""))
+			ends = append(ends, g.node(stepText(s, &at), starts, ""))
 			continue
 		}
 		verb, to := actionText(s)
@@ -84,8 +89,8 @@ func (g *planGraph) steps(c CheckedCluster) {
 			}
 		}
 	}
-	if StalledBy(c) != "" {
-		g.node("stops: "+StalledBy(c), ends, ":::held")
+	if c.stalled() != "" {
+		g.node("stops: "+c.stalled(), ends, ":::held")
 	}
 }
 

@@ -29,7 +29,7 @@ type Outlook struct {
 func Outlooks(d *Check) []Outlook {
 	type key struct{ namespace, name, folder string }
 	at, out := map[key]int{}, []Outlook(nil)
-	proviso := Proviso(d)
+	proviso := VerdictOf(d).Proviso()
 	add := func(namespace, name, folder string) *Outlook {
 		k := key{namespace, name, folder}
 		if _, seen := at[k]; !seen {
@@ -141,11 +141,10 @@ type reason struct {
 
 // reasons groups what rolls by its first cause, first what rolls now.
 func (s Outlook) reasons() []reason {
-	return slices.Concat(Reasons(s.Which(Deleted)), Reasons(s.Which(rollout.Yes)), Reasons(s.Which(Later)))
+	return slices.Concat(reasons(s.Which(Deleted)), reasons(s.Which(rollout.Yes)), reasons(s.Which(Later)))
 }
 
-// Reasons groups pools by the cause of their rollout.
-func Reasons(list []rollout.Rollout) []reason {
+func reasons(list []rollout.Rollout) []reason {
 	type key struct {
 		text, via string
 		at        checks.Position
@@ -155,7 +154,7 @@ func Reasons(list []rollout.Rollout) []reason {
 		if len(edits) == 0 {
 			return key{text: r.Summary()}
 		}
-		text, via := DescribeCause(r, edits[0])
+		text, via := describeCause(r, edits[0])
 		if !isRemoval(r, edits[0]) {
 			text = r.Summary()
 		}
@@ -210,9 +209,9 @@ func (s Outlook) planned(why reason) bool {
 // unknownSize stands for the number of machines where no size is known.
 const unknownSize = "an unknown number of machines"
 
-// Machines counts those of verdicts: "6 machines", "at least 6 machines" where the
+// machines counts those of verdicts: "6 machines", "at least 6 machines" where the
 // size of a pool is not known.
-func Machines(list []rollout.Rollout) string {
+func machines(list []rollout.Rollout) string {
 	n, open := 0, false
 	for _, r := range list {
 		if r.Machines == nil {
@@ -231,12 +230,14 @@ func Machines(list []rollout.Rollout) string {
 }
 
 // sized is the label of a verdict with its number of machines: "md-0 (3)".
-func sized(r rollout.Rollout) string {
+func sized(r rollout.Rollout) string { return r.Label() + sizeNote(r) }
+
+func sizeNote(r rollout.Rollout) string {
 	var notes []string
 	if r.Machines != nil {
 		notes = append(notes, display.Thousands(*r.Machines))
 	}
-	if r.Replaces() && !slices.Contains([]string{"", rollout.Replace, rollout.ReplaceUnlessUpdated}, r.How) {
+	if r.Replaces() && !slices.Contains([]string{"", rollout.Replace, rollout.ReplaceUnlessUpdated, rollout.Deleted}, r.How) {
 		notes = append(notes, r.How)
 	}
 	if at := r.Due.Format(time.RFC3339); AnswerOf(r) == Later {
@@ -248,9 +249,9 @@ func sized(r rollout.Rollout) string {
 		notes = append(notes, "stuck")
 	}
 	if len(notes) == 0 {
-		return r.Label()
+		return ""
 	}
-	return r.Label() + " (" + strings.Join(notes, ", ") + ")"
+	return " (" + strings.Join(notes, ", ") + ")"
 }
 
 // Extended says, once for many, that an extension may update machines in place.
@@ -265,13 +266,13 @@ func Extended(list []rollout.Rollout) string {
 func summed(list []rollout.Rollout) string {
 	var parts []string
 	for i, r := range list {
-		text := sized(r)
+		text := r.Label()
 		if r.Kind == document.NodePoolKind || r.Kind == "Cluster" {
 			text = r.Kind + " " + r.Namespace + "/" + text
 		} else if i == 0 || list[i-1].Cluster != r.Cluster || list[i-1].Namespace != r.Namespace || list[i-1].Folder != r.Folder {
-			text = strings.Replace(text, r.Label(), r.Label()+" of "+owner(r, list), 1)
+			text += " of " + owner(r, list)
 		}
-		parts = append(parts, text)
+		parts = append(parts, text+sizeNote(r))
 	}
 	return strings.Join(parts, ", ")
 }

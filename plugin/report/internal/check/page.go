@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -37,12 +36,12 @@ func (d *Check) Text(style display.Style) string {
 		return len(blocks) < ScreenLines && strings.Count(d.page(unwrapped, byCluster, findings), "\n") <= ScreenLines
 	}
 	if !style.Wide && untouched > 0 && (untouched > display.Few || !fits(inFull)) {
-		blocks, idle = touched, "Not affected"+Proviso(d)+": "+d.owners(untouched)+" (-o wide lists them)."
+		blocks, idle = touched, "Not affected"+VerdictOf(d).Proviso()+": "+d.owners(untouched)+" (-o wide lists them)."
 	}
 	switch {
 	case style.Wide || !d.repeatsCause(style.Limit) && fits(inFull):
 		return d.page(style, byCluster, inFull)
-	case len(blocks) <= 1 && len(lists.Concat(ImpactOf(d).sections(), Section.reasons)) <= shownExamples || fits(inBrief):
+	case len(blocks) <= 1 && len(lists.Concat(VerdictOf(d).Impact.sections(), Section.reasons)) <= shownExamples || fits(inBrief):
 		return d.page(style, byCluster, inBrief)
 	}
 	return d.page(style, func(p *display.Page) { writeSections(p, d) }, inBrief)
@@ -101,24 +100,6 @@ func writeFullFindings(p *display.Page, d *Check) {
 	}
 }
 
-// withoutCauses are the findings for a page that has named the cause of each rollout.
-func (d *Check) withoutCauses() []*checks.Finding {
-	summaries := map[string]string{}
-	for _, pools := range ImpactOf(d) {
-		for _, r := range pools {
-			summaries[r.Cause()] = ": " + r.Summary()
-		}
-	}
-	return lists.Map(d.Findings(), func(f *checks.Finding) *checks.Finding {
-		if summary, ok := summaries[f.About]; ok && f.About != "" && gate.Approvable(f.Rule) {
-			short := *f
-			short.Message = strings.Replace(f.Message, summary, "", 1)
-			return &short
-		}
-		return f
-	})
-}
-
 // block is the paragraph about one Cluster or NodePool.
 type block struct {
 	// rank is the index of its first outcome.
@@ -148,7 +129,7 @@ func (d *Check) blocks() []block {
 		r := Rank(s.Rollouts...)
 		blocks = append(blocks, block{r, r == len(Outcomes) && (s.Change == nil || !s.changed()), func(p *display.Page) { writeOutlook(p, s) }})
 	}
-	proviso := Proviso(d)
+	proviso := VerdictOf(d).Proviso()
 	for _, n := range d.NodePools {
 		r := Rank(*verdict.OfNodePool(n).Rollout)
 		blocks = append(blocks, block{r, r == len(Outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0, func(p *display.Page) { writeNodePool(p, n, proviso) }})
@@ -170,7 +151,7 @@ func (d *Check) owners(n int) string {
 
 // writeSections writes one paragraph for each cause.
 func writeSections(p *display.Page, d *Check) {
-	sections, rest := ImpactOf(d).Limited(p.Limit)
+	sections, rest := VerdictOf(d).Impact.Limited(p.Limit)
 	for _, s := range sections {
 		p.Gap()
 		p.Line(p.Yellow(p.Wrap(s.Title(), "", "  ")))
@@ -178,7 +159,7 @@ func writeSections(p *display.Page, d *Check) {
 			p.Labelled(f.Label, f.Text)
 		}
 	}
-	writeParagraph(p, append(rest, Created(d), "-o wide shows each Cluster and NodePool, with the order of the steps.")...)
+	writeParagraph(p, slices.Concat(rest, Created(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
 }
 
 // Limited keeps the largest causes of each outcome, and sums up the others.
@@ -186,7 +167,7 @@ func (m Impact) Limited(limit int) (shown []Section, rest []string) {
 	for _, same := range lists.Groups(m.sections(), func(s Section) string { return s.heading }) {
 		if limit > 0 && len(same) > limit+1 {
 			pools := lists.Concat(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
-			rest = append(rest, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+extent(pools)+" (--limit 0 names all).")
+			rest = append(rest, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+Extent(pools)+" (--limit 0 names all).")
 			same = same[:limit]
 		}
 		shown = append(shown, same...)
@@ -194,16 +175,26 @@ func (m Impact) Limited(limit int) (shown []Section, rest []string) {
 	return shown, rest
 }
 
-// Created names the new Clusters that are accepted, "" without any.
-func Created(d *Check) string {
-	var list []*CheckedCluster
-	for i := range d.Clusters {
-		if c := &d.Clusters[i]; c.Kind == topology.Create && !c.Refused {
-			list = append(list, c)
+// Created names the new Clusters that are accepted, and the new pools of the others.
+func Created(d *Check) []string {
+	var clusters, pools []string
+	for _, s := range Outlooks(d) {
+		switch {
+		case s.refused():
+		case s.creates():
+			clusters = append(clusters, s.namespace+"/"+s.name)
+		default:
+			for _, r := range lists.Filter(s.Rollouts, isNew) {
+				pools = append(pools, sized(r)+" of "+OwnerName(r))
+			}
 		}
 	}
-	if len(list) == 0 {
-		return ""
+	var out []string
+	if len(clusters) > 0 {
+		out = append(out, "New Clusters: "+display.Some(clusters, shownExamples)+".")
 	}
-	return "New Clusters: " + display.SomeOf(list, shownExamples, func(c *CheckedCluster) string { return document.Qualified(c.New.Ref()) }) + "."
+	if len(pools) > 0 {
+		out = append(out, "New pools: "+display.Some(pools, shownExamples)+".")
+	}
+	return out
 }

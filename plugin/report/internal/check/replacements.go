@@ -3,22 +3,18 @@ package check
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// replacements is ", with 60 replacements" if a chained upgrade replaces machines more than once.
-func (d *Check) replacements(rolling []rollout.Rollout) string {
+// replacements is 0 unless a chained upgrade replaces machines more than once.
+func (d *Check) replacements(rolling []rollout.Rollout) int {
 	upgrades := d.chainedUpgrades()
-	total, repeated, atLeast := 0, false, ""
+	total, repeated := 0, false
 	for _, r := range rolling {
 		if r.Machines == nil {
-			atLeast = "at least "
 			continue
 		}
 		key := topologyPart{namespace: r.Namespace, cluster: r.Cluster, folder: r.Folder}
@@ -33,9 +29,9 @@ func (d *Check) replacements(rolling []rollout.Rollout) string {
 		repeated = repeated || times > 1 && *r.Machines > 0
 	}
 	if !repeated {
-		return ""
+		return 0
 	}
-	return ", with " + atLeast + display.Count(total, "replacement")
+	return total
 }
 
 // topologyPart is a pool of a Cluster, or without kind and pool its control plane.
@@ -63,14 +59,4 @@ func (d *Check) chainedUpgrades() map[topologyPart]int {
 		}
 	}
 	return out
-}
-
-// startFailure warns in the verdict that a rollout would not get past its first machine.
-func (d *Check) startFailure() string {
-	for _, f := range d.Result.Findings {
-		if f.Rule == kubeflags.Rule && f.Severity == checks.Error && f.Suppressed == nil {
-			return "new machines would not start"
-		}
-	}
-	return ""
 }

@@ -46,16 +46,13 @@ func writeCourse(p *display.Page, s Outlook) {
 		}
 		p.Line(p.Wrap(step, "    ", "       "))
 	}
-	for _, text := range StaysOf(c) {
+	for _, text := range s.Remarks() {
 		p.Line(p.Wrap(text, "  ", "    "))
-	}
-	if stalled := StalledBy(c); stalled != "" {
-		p.Line(p.Wrap("then it stops: "+display.Clean(stalled), "  ", "    "))
 	}
 	if c.conditional() && len(c.Steps()) > 0 {
 		p.Line(p.Wrap(p.Yellow("conditional")+": what could not be evaluated (below) may change these steps", "  ", "    "))
 	}
-	writeEdits(p, NextEditsOf(c))
+	writeEdits(p, c.nextEdits())
 }
 
 // writeVerdicts says which machines are replaced, how many and why, then which are not.
@@ -66,6 +63,7 @@ func writeVerdicts(p *display.Page, s Outlook) {
 	yes, timed, unknown := s.Which(rollout.Yes), s.Which(Later), s.Which(rollout.Unknown)
 	if Rank(s.Rollouts...) == len(Outcomes) {
 		p.Line("  nothing rolls" + s.Proviso)
+		writeRest(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
 	}
 	writeReplaced(p, "deletes ", s.Which(Deleted))
@@ -74,19 +72,23 @@ func writeVerdicts(p *display.Page, s Outlook) {
 	writeReplaced(p, "rolls later ", timed)
 	writeRest(p, "refused", s.Which(rollout.Refused))
 	writeRest(p, "not known whether it rolls", slices.DeleteFunc(unknown, mayBeDeleted))
-	writeRest(p, "does not roll"+s.Proviso, s.Which(rollout.No))
+	idle := s.Which(rollout.No)
+	writeRest(p, "creates", lists.Filter(idle, isNew))
+	writeRest(p, "does not roll"+s.Proviso, slices.DeleteFunc(idle, isNew))
 }
+
+func isNew(r rollout.Rollout) bool { return r.New }
 
 // writeReplaced counts what rolls, and says why.
 func writeReplaced(p *display.Page, label string, list []rollout.Rollout) {
 	if len(list) == 0 {
 		return
 	}
-	p.Line("  " + p.Yellow(label+Machines(list)) + Extended(list))
-	for _, why := range Reasons(list) {
+	p.Line("  " + p.Yellow(label+machines(list)) + Extended(list))
+	for _, why := range reasons(list) {
 		writeReason(p, PoolList(why.Rollouts, p.Wide), why)
 	}
-	for _, text := range Allowed(list) {
+	for _, text := range allowances(list) {
 		p.Line(p.Wrap(display.Clean(text), "  ", "    "))
 	}
 }
@@ -106,7 +108,7 @@ func writeReason(p *display.Page, what string, why reason) {
 			p.Line(p.Wrap(display.Clean(text), "      ", "        "))
 		}
 	}
-	effects := EffectTexts(lists.Concat(why.Rollouts, TemplateEffects))
+	effects := effectTexts(lists.Concat(why.Rollouts, templateEffects))
 	if !p.Wide {
 		effects = display.FirstFew(effects, shownExamples)
 	}
@@ -118,8 +120,8 @@ func writeReason(p *display.Page, what string, why reason) {
 	}
 }
 
-// Allowed says for which reasons machines may roll where that needs one.
-func Allowed(list []rollout.Rollout) []string {
+// allowances says for which reasons machines may roll where that needs one.
+func allowances(list []rollout.Rollout) []string {
 	with := lists.Filter(list, func(r rollout.Rollout) bool { return r.Allowed != "" })
 	return lists.Distinct(lists.Map(with, func(r rollout.Rollout) string { return "allowed: " + r.Allowed }))
 }
@@ -178,8 +180,8 @@ func writeForecast(p *display.Page, f *nodepool.Forecast) {
 	}
 }
 
-// StepText is a step as a sentence; at is where the control plane is before it.
-func StepText(s plan.Step, at *version.Version) string {
+// stepText is a step as a sentence; at is where the control plane is before it.
+func stepText(s plan.Step, at *version.Version) string {
 	var text string
 	switch {
 	case s.Target != plan.ControlPlane:
@@ -251,14 +253,6 @@ func batchText(names []string) string {
 		return strings.Join(names, " + ")
 	}
 	return strings.Join(names[:longLane], " + ") + fmt.Sprintf(" + %d more", len(names)-longLane)
-}
-
-// StaysOf lists the pools that do not follow.
-func StaysOf(c CheckedCluster) []string {
-	if c.Refused {
-		return nil
-	}
-	return lists.Map(c.Stays, stayText)
 }
 
 func stayText(s topology.Stay) string {

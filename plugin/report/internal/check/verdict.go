@@ -1,167 +1,189 @@
 package check
 
 import (
-	"cmp"
-	"slices"
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// Verdict says in one line what the change does to machines, and whether the gate refuses
-// it. It is empty when the input has no pools.
-func (d *Check) Verdict() string {
-	m := ImpactOf(d)
-	text := d.summary(m, extent)
-	if slices.ContainsFunc(d.Result.Findings, func(f checks.Finding) bool { return f.Suppressed == nil && gate.Enforces(f.Rule) }) {
-		return display.Joined(": ", "not allowed", text)
-	}
-	return text
+// Verdict is what a change does to machines, and what becomes of the run. Formats only word it.
+type Verdict struct {
+	// Impact holds the affected pools.
+	Impact   Impact
+	standing standing
+	// failing counts the findings of the worst severity that fails the run.
+	failing  int
+	severity checks.Severity
+
+	// refusedClusters are those whose pools the change does not reach, since admission rejects it.
+	refusedClusters int
+	// refusedObjects are the other objects that it rejects.
+	refusedObjects []checks.ObjectRef
+	// replacements is 0 unless a chained upgrade replaces machines more than once.
+	replacements int
+	cannotStart  bool
+
+	// unknown and unknownEmpty are the pools without an answer. The latter have no machine to lose.
+	unknown, unknownEmpty []rollout.Rollout
+	unrendered            int
+	unaccounted           []evaluate.Change
+	// lacksEvidence is true if a side lacks what any answer may rest on, and gateLacksEvidence
+	// if the gate misses anything.
+	lacksEvidence, gateLacksEvidence bool
+	// unreadParts counts the parts of the input that could not be read.
+	unreadParts int
+	basis       basis
+
+	// These are left out although the change may pass the gate.
+	scaledDown          int
+	controllers, pinned []string
+	notCovered          []evaluate.Change
+	excluded            int
+	deletionsUnchecked  bool
 }
 
-// answer is the last line of a run. It names the pools while they are few: "rolls 6
-// machines: control plane of shop (3), md-0 (3)".
-func (d *Check) answer() string {
-	return d.summary(ImpactOf(d), func(list []rollout.Rollout) string {
-		if len(list) > longLane {
-			return extent(list)
-		}
-		return Machines(list) + ": " + summed(list)
-	})
+// standing is what becomes of the run.
+type standing int
+
+const (
+	ungated    standing = iota // it passes, and no limit is set
+	allowed                    // it passes the limits
+	incomplete                 // --require-complete fails it
+	failed                     // a finding fails it
+	blocked                    // the gate fails it
+)
+
+// basis is what a claim that nothing rolls rests on.
+type basis int
+
+const (
+	compared basis = iota
+	noPools
+	nothingExists
+)
+
+// VerdictOf is computed once for a sealed document.
+func VerdictOf(d *Check) *Verdict {
+	if d.verdict != nil {
+		return d.verdict()
+	}
+	return d.judge()
 }
 
-// summary begins with what makes the run fail, so that it never reads as an all-clear then.
-func (d *Check) summary(m Impact, describe func([]rollout.Rollout) string) string {
-	parts := append([]string{d.effects(m, describe)}, d.caveats()...)
-	refusal := ""
-	if refused := m[rollout.Refused]; len(refused) > 0 {
-		refusal = "the change would be refused for " + display.Count(len(lists.Groups(refused, OwnerName)), "Cluster")
+func (d *Check) judge() *Verdict {
+	v := &Verdict{
+		Impact:             d.impact(),
+		unrendered:         len(d.unrendered(true)),
+		unaccounted:        d.unaccounted(),
+		lacksEvidence:      d.noted("live-read", "empty-input", "snapshot-fields", "snapshot-checksums") > 0,
+		unreadParts:        d.noted("unreadable-file", "repository", "patched"),
+		controllers:        advisory.Changed(d.Result.Findings),
+		pinned:             d.restingOnPins(),
+		notCovered:         d.disposed(evaluate.NotCovered),
+		excluded:           len(d.disposed(evaluate.Excluded)),
+		deletionsUnchecked: d.deletionsUnchecked,
 	}
-	if strings.HasPrefix(parts[0], "nothing rolls") {
-		return display.Joined("; ", append([]string{cmp.Or(refusal, d.failure())}, parts...)...)
+	v.replacements = d.replacements(v.Impact[rollout.Yes])
+	v.unknown = lists.Filter(v.Impact[rollout.Unknown], func(r rollout.Rollout) bool { return !r.Empty() })
+	v.unknownEmpty = lists.Filter(v.Impact[rollout.Unknown], rollout.Rollout.Empty)
+	for i := range d.Rollouts {
+		v.scaledDown += d.Rollouts[i].ScaledDown
 	}
-	return display.Joined("; ", append(parts, refusal)...)
+	for i := range d.NodePools {
+		v.scaledDown += d.NodePools[i].ScaledDown
+	}
+	switch {
+	case len(d.Rollouts)+len(d.NodePools) == 0 && d.Files == nil:
+		v.basis = noPools
+	case v.unreadParts == 0 && d.noted("input") > 0 && d.Empty():
+		v.basis = noPools
+	case d.New:
+		v.basis = nothingExists
+	}
+	v.findStanding(d)
+	v.findRefusals(d)
+	v.readFindings(d.Findings())
+	return v
 }
 
-// failure is empty if the run passes.
-func (d *Check) failure() string {
+func (v *Verdict) findStanding(d *Check) {
 	errors, warnings, infos := checks.Count(d.Result.Findings)
 	switch {
 	case errors > 0:
-		return "the change has " + display.Count(errors, "error")
+		v.standing, v.failing, v.severity = failed, errors, checks.Error
 	case warnings > 0 && (d.FailOn == "warning" || d.FailOn == "info"):
-		return "the change has " + display.Count(warnings, "warning")
+		v.standing, v.failing, v.severity = failed, warnings, checks.Warning
 	case infos > 0 && d.FailOn == "info":
-		return "the change has " + display.Count(infos, "info")
+		v.standing, v.failing, v.severity = failed, infos, checks.Info
 	case d.RequireComplete && len(d.Result.NotEvaluated) > 0:
-		return "not everything was evaluated"
+		v.standing = incomplete
+	case d.gated:
+		v.standing = allowed
 	}
-	return ""
 }
 
-func (d *Check) effects(m Impact, describe func([]rollout.Rollout) string) string {
-	var parts []string
-	add := func(verb string, answer rollout.Answer) {
-		if list := m[answer]; len(list) > 0 {
-			parts = append(parts, verb+describe(list))
+// findRefusals counts Clusters apart from their pools, which a changed class may roll all the same.
+func (v *Verdict) findRefusals(d *Check) {
+	clusters := map[string]bool{}
+	named := map[checks.ObjectRef]bool{}
+	addCluster := func(r rollout.Rollout) {
+		clusters[OwnerName(r)] = true
+		named[checks.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
+	}
+	for _, r := range v.Impact[rollout.Refused] {
+		addCluster(r)
+		named[checks.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
+	}
+	for _, c := range d.Clusters {
+		if c.Refused && c.Stuck == "" {
+			addCluster(rollout.Rollout{Namespace: c.New.Namespace, Cluster: c.New.Name, Folder: c.Folder})
 		}
 	}
-	add("deletes ", Deleted)
-	if rolling := m[rollout.Yes]; len(rolling) > 0 {
-		parts = append(parts, display.Joined(", but ", "rolls "+describe(rolling)+d.replacements(rolling), d.startFailure()))
+	v.refusedClusters = len(clusters)
+	for _, f := range d.Findings() {
+		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
+			continue
+		}
+		ref := checks.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}
+		if !named[ref] {
+			named[ref] = true
+			v.refusedObjects = append(v.refusedObjects, ref)
+		}
 	}
-	unknown := d.unknowns(m)
-	if len(parts) == 0 && unknown == "" && len(m[Later]) > 0 {
-		parts = append(parts, "nothing rolls now")
+}
+
+func (v *Verdict) readFindings(findings []*checks.Finding) {
+	for _, f := range findings {
+		if f.Rule == "rollout/not-known" {
+			v.gateLacksEvidence = true
+			// One that is about no pool and no unit is about a change that could not be read.
+			v.lacksEvidence = v.lacksEvidence || f.Object == nil && f.Subject == ""
+		}
+		switch {
+		case f.Suppressed != nil:
+		case gate.Enforces(f.Rule):
+			v.standing = blocked
+		case f.Rule == kubeflags.Rule && f.Severity == checks.Error:
+			v.cannotStart = true
+		}
 	}
-	add("rolls later ", Later)
-	switch {
-	case len(parts) == 0 && unknown == "":
-		return d.allClear()
-	case len(parts) == 0:
-		return "not known whether anything rolls: " + unknown
-	}
-	return display.Joined("; ", append(parts, unknown)...)
+}
+
+// mayReachAnyPool is true after a change that was not evaluated: the rules cannot tell which
+// pools it reaches.
+func (v *Verdict) mayReachAnyPool() bool {
+	return len(v.unaccounted)+v.unrendered > 0 || v.lacksEvidence
+}
+
+// mayRoll reports whether machines may roll beside those that are known to.
+func (v *Verdict) mayRoll() bool {
+	return len(v.unknown) > 0 || v.mayReachAnyPool() || v.gateLacksEvidence
 }
 
 func mayBeDeleted(r rollout.Rollout) bool {
 	return r.Rolls == rollout.Unknown && r.How == rollout.Deleted
-}
-
-// unknowns says what keeps the verdict from being complete.
-func (d *Check) unknowns(m Impact) string {
-	var parts []string
-	for _, same := range lists.Groups(m[rollout.Unknown], func(r rollout.Rollout) [3]bool { return [3]bool{mayBeDeleted(r), r.Kind == "Cluster", r.Empty()} }) {
-		r, text := same[0], display.Count(len(same), "pool")
-		if r.Kind == "Cluster" {
-			text = display.Count(len(same), "Cluster")
-		}
-		if r.Empty() {
-			text += " without machines"
-		}
-		if mayBeDeleted(r) {
-			parts = slices.Insert(parts, 0, text+" may be deleted")
-		} else {
-			parts = append(parts, text+" could not be evaluated")
-		}
-	}
-	if n := len(d.unrendered(true)); n > 0 {
-		parts = append(parts, display.Count(n, "changed unit")+" could not be rendered")
-	}
-	if list := d.unaccounted(); len(list) > 0 {
-		parts = append(parts, display.SomeOf(list, 1, evaluate.Change.Title)+" could not be evaluated")
-	}
-	gateLacksEvidence := func(f checks.Finding) bool { return f.Rule == "rollout/not-known" }
-	if len(parts) == 0 && (d.lacksEvidence() || slices.ContainsFunc(d.Result.Findings, gateLacksEvidence)) {
-		return "evidence is missing"
-	}
-	return strings.Join(parts, ", ")
-}
-
-// lacksEvidence reports whether a side lacks objects or fields that any verdict may rest on.
-func (d *Check) lacksEvidence() bool {
-	if d.noted("live-read", "empty-input", "snapshot-fields", "snapshot-checksums") > 0 {
-		return true
-	}
-	return slices.ContainsFunc(d.Result.Findings, isUnreadChange)
-}
-
-// isUnreadChange tells the gate's finding about a change that could not be read from those
-// about a pool or unit.
-func isUnreadChange(f checks.Finding) bool {
-	return f.Rule == "rollout/not-known" && f.Object == nil && f.Subject == ""
-}
-
-const asFarAsKnown = " as far as is known"
-
-// Proviso follows each statement that a Cluster or NodePool keeps its machines. The rules
-// cannot tell which pools a change reaches that they did not evaluate.
-func Proviso(d *Check) string {
-	if len(d.unaccounted())+len(d.unrendered(true)) > 0 || d.lacksEvidence() {
-		return asFarAsKnown
-	}
-	return ""
-}
-
-// allClear says that nothing rolls, with the limits of that claim.
-func (d *Check) allClear() string {
-	switch unread := d.noted("unreadable-file", "repository", "patched"); {
-	case len(d.Rollouts)+len(d.NodePools) == 0 && d.Files == nil:
-		return ""
-	case unread > 0:
-		return "nothing rolls in what could be read; " + display.Count(unread, "part") + " of the input could not"
-	case d.noted("input") > 0 && d.Empty():
-		return ""
-	case len(advisory.Changed(d.Result.Findings)) > 0:
-		return "nothing rolls" + asFarAsKnown
-	case d.New:
-		return "nothing rolls, since --base none says that nothing exists yet"
-	}
-	return "nothing rolls"
 }

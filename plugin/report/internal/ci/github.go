@@ -39,11 +39,7 @@ func GitHub(w io.Writer, doc document.Document, c document.Context) error {
 	findings := lists.Map(open, func(f *checks.Finding) annotation {
 		return annotation{githubLevel(f.Severity), githubPlace(doc, f, c), f.Rule, githubText(f)}
 	})
-	missing := lists.Map(document.Notes(doc.NotEvaluated(), c.Style), func(n document.Note) annotation {
-		text := display.Joined(": ", document.About(n.Object, "")+n.Places.String(), display.Clean(n.Because))
-		return annotation{"notice", nil, "not evaluated: " + n.ID, display.Joined("\n", text, display.Clean(n.How))}
-	})
-	for _, a := range within(findings, missing) {
+	for _, a := range within(findings, document.Notes(doc.NotEvaluated(), c.Style)) {
 		properties := slices.Concat(a.place, []string{"title=" + githubProperty.Replace(display.Clean(a.title))})
 		if _, err := fmt.Fprintf(w, "::%s %s::%s\n", a.level, strings.Join(properties, ","), githubData.Replace(a.text)); err != nil {
 			return err
@@ -54,15 +50,15 @@ func GitHub(w io.Writer, doc document.Document, c document.Context) error {
 
 // within keeps what GitHub shows. Where it is too much, one annotation names all that
 // could not be evaluated, and one says how many findings are left out.
-func within(findings, missing []annotation) []annotation {
-	room := map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(missing)}
+func within(findings []annotation, notes []document.Note) []annotation {
+	room := map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(notes)}
 	for _, a := range findings {
 		room[a.level]--
 	}
 	if min(room["error"], room["warning"], room["notice"]) >= 0 {
-		return append(findings, missing...)
+		return append(findings, lists.Map(notes, noteAnnotation)...)
 	}
-	missing = inOne(missing)
+	missing := inOne(notes)
 	room = map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(missing) - 1}
 	var out []annotation
 	left := map[string]int{}
@@ -82,12 +78,17 @@ func within(findings, missing []annotation) []annotation {
 	return append(out, annotation{"notice", nil, "more findings", text})
 }
 
+func noteAnnotation(n document.Note) annotation {
+	text := display.Joined(": ", document.About(n.Object, "")+n.Places.String(), display.Clean(n.Because))
+	return annotation{"notice", nil, "not evaluated: " + n.ID, display.Joined("\n", text, display.Clean(n.How))}
+}
+
 // inOne names all missing evidence in one annotation.
-func inOne(missing []annotation) []annotation {
+func inOne(missing []document.Note) []annotation {
 	if len(missing) < 2 {
-		return missing
+		return lists.Map(missing, noteAnnotation)
 	}
-	ids := lists.Map(missing, func(a annotation) string { return strings.TrimPrefix(a.title, "not evaluated: ") })
+	ids := lists.Map(missing, func(n document.Note) string { return n.ID })
 	text := display.Clean(strings.Join(lists.Set(ids), ", ")) + "\nthe other formats say why, and how to get it"
 	return []annotation{{"notice", nil, "not evaluated: " + display.Count(len(missing), "note"), text}}
 }

@@ -28,11 +28,12 @@ const (
 
 // check writes the body of a pull request comment.
 func (m *markdown) check(d *check.Check) {
-	if verdict := d.Verdict(); verdict != "" {
-		m.printf("**Verdict: %s**\n\n", escapeMarkdown(verdict))
+	v := check.VerdictOf(d)
+	if line := v.String(); line != "" {
+		m.printf("**Verdict: %s**\n\n", escapeMarkdown(line))
 	}
-	sections, rest := check.ImpactOf(d).Limited(m.Style.Limit)
-	m.within(causesBudget, append(lists.Map(sections, m.section), paragraphs(append(rest, check.Created(d)))...))
+	sections, rest := v.Impact.Limited(m.Style.Limit)
+	m.within(causesBudget, append(lists.Map(sections, m.section), paragraphs(append(rest, check.Created(d)...))...))
 
 	var errors, others, suppressed []string
 	for _, g := range check.RuleGroups(d) {
@@ -72,7 +73,7 @@ func (m *markdown) section(s check.Section) string {
 
 func (m *markdown) findingRows(g check.RuleGroup) []string {
 	shown := g.Examples(m.Style.Limit)
-	rows := make([]string, len(shown))
+	rows, lastFix := make([]string, len(shown)), ""
 	for i, f := range shown {
 		where, what := m.where(f.Object, f.Subject, f.Position), clipped(f.Message)
 		if more := len(g) - len(shown); more > 0 && i == len(shown)-1 {
@@ -80,7 +81,8 @@ func (m *markdown) findingRows(g check.RuleGroup) []string {
 		}
 		if f.Suppressed != nil {
 			what += "<br>**Suppressed** " + clipped(document.SuppressedText(f.Suppressed))
-		} else if f.Fix != nil {
+		} else if f.Fix != nil && f.Fix.Description != lastFix {
+			lastFix = f.Fix.Description
 			what += "<br>**Fix:** " + clipped(f.Fix.Description)
 		}
 		rows[i] = tableRow(markdownSeverity(f.Severity), m.link(f.Rule), where, what)
@@ -107,7 +109,7 @@ func clusterRows(d *check.Check) []string {
 	}
 	for _, n := range d.NodePools {
 		if check.AnswerOf(*verdict.OfNodePool(n).Rollout) != rollout.No {
-			rows = append(rows, tableRow(clipped("NodePool "+n.Namespace+"/"+n.Name), clipped(check.NodePoolFate(n, "")+": "+strings.Join(n.Reasons, "; "))))
+			rows = append(rows, tableRow(clipped("NodePool "+n.Namespace+"/"+n.Name), clipped(display.Joined("; ", check.NodePoolFate(n, ""), strings.Join(check.OtherReasons(n), "; ")))))
 		}
 	}
 	return rows

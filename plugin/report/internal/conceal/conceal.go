@@ -6,49 +6,61 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
 
 // identityFields identify a finding or an object. Fingerprints are made of them.
 var identityFields = []string{"About", "APIVersion", "File", "Kind", "Name", "Namespace", "Rule", "Subject"}
 
+// keyFields are those of some types by which a report groups and decides.
+var keyFields = map[reflect.Type][]string{
+	reflect.TypeFor[checks.Finding]():      {"Field"},
+	reflect.TypeFor[checks.NotEvaluated](): {"ID"},
+	reflect.TypeFor[rollout.Rollout]():     {"Cluster", "Folder", "Group", "How", "Pool"},
+	reflect.TypeFor[nodepools.Change]():    {"Change", "How"},
+}
+
 // inputTypes are what a document points at, and does not print.
 var inputTypes = []reflect.Type{reflect.TypeFor[checks.Object](), reflect.TypeFor[checks.Snapshot](), reflect.TypeFor[checks.Value]()}
 
-// Conceal hides secret values in every text of a document, before a format escapes or wraps
-// them. It goes by reflection, so that a new field or document cannot be forgotten.
-// Secrets is called only if the document shows values: finding them reads the whole input.
-func Conceal(doc document.Document, secrets func() *mask.Secrets) {
-	texts := &textFields{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
-	texts.walk(reflect.ValueOf(doc))
-	if d, ok := doc.(*explain.Explain); ok {
-		texts.walk(reflect.ValueOf(explain.Assessments(d)))
-		texts.walk(reflect.ValueOf(explain.RowLines(d)))
+// Find collects the texts behind pointers. It goes by reflection, so that a new field or
+// document cannot be forgotten.
+func Find(roots ...any) *Texts {
+	t := &Texts{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
+	for _, root := range roots {
+		t.walk(reflect.ValueOf(root))
 	}
-	masked := map[string]string{} // a fleet repeats its messages
-	for _, text := range texts.all {
-		message, done := masked[*text]
-		if !done {
-			message = mask.Message(*text)
-			masked[*text] = message
-		}
-		*text = message
-	}
+	return t
+}
 
-	_, isCheck := doc.(*check.Check)
-	hasMessages := isCheck && len(doc.Findings()) > 0
-	if !hasMessages && len(texts.changes) == 0 {
-		return
+// Replace passes each text through hide.
+func (t *Texts) Replace(hide func(string) string) {
+	hidden := map[string]string{} // a fleet repeats its messages
+	// All are read before any is written, since equal Clusters share their texts.
+	replacements := lists.Map(t.all, func(text *string) string {
+		if _, done := hidden[*text]; !done {
+			hidden[*text] = hide(*text)
+		}
+		return hidden[*text]
+	})
+	for i, text := range t.all {
+		*text = replacements[i]
 	}
-	s := secrets()
+}
+
+// ShowValues reports whether any text is a side of a change.
+func (t *Texts) ShowValues() bool { return len(t.changes) > 0 }
+
+// Redact hides secret values, and both sides of a change that has one.
+func (t *Texts) Redact(s *mask.Secrets) {
 	if s.Empty() {
 		return
 	}
-	for _, change := range texts.changes {
+	for _, change := range t.changes {
 		if !s.Hides(*change[0]) && !s.Hides(*change[1]) {
 			continue
 		}
@@ -58,13 +70,11 @@ func Conceal(doc document.Document, secrets func() *mask.Secrets) {
 			}
 		}
 	}
-	for _, text := range texts.all {
-		*text = s.Redact(*text)
-	}
+	t.Replace(s.Redact)
 }
 
-// textFields collects the exported strings of a document.
-type textFields struct {
+// Texts are the exported strings of a document.
+type Texts struct {
 	all []*string
 	// changes are the fields From and To of one struct, if they show a value.
 	changes [][2]*string
@@ -89,7 +99,7 @@ func printedFields(of reflect.Type) []printedField {
 		if !field.IsExported() && !field.Anonymous {
 			continue
 		}
-		if slices.Contains(identityFields, field.Name) || field.Name == "Field" && of == reflect.TypeFor[checks.Finding]() {
+		if slices.Contains(identityFields, field.Name) || slices.Contains(keyFields[of], field.Name) {
 			continue
 		}
 		if mayHoldText(field.Type) {
@@ -115,7 +125,7 @@ type visited struct {
 	of      reflect.Type
 }
 
-func (t *textFields) walk(v reflect.Value) {
+func (t *Texts) walk(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Pointer:
 		if v.IsNil() {
@@ -141,7 +151,7 @@ func (t *textFields) walk(v reflect.Value) {
 	}
 }
 
-func (t *textFields) walkStruct(v reflect.Value) {
+func (t *Texts) walkStruct(v reflect.Value) {
 	fields, known := t.printed[v.Type()]
 	if !known {
 		fields = printedFields(v.Type())

@@ -43,7 +43,9 @@ func WriteFinding(p *display.Page, e Entry) {
 	if len(e.Places) > 0 {
 		head += "  " + e.Places.String()
 	}
-	if at := Place(f.Position); at != "" {
+	if at := Place(f.Position); at != "" && p.Width > 0 && len(f.Severity)+len(f.Rule)+len(at)+len("    ") > p.Width {
+		head += "\n" + p.Wrap(at, "  ", "  ")
+	} else if at != "" {
 		head += "  " + at
 	}
 	p.Line(head)

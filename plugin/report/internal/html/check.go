@@ -2,9 +2,7 @@ package html
 
 import (
 	"cmp"
-	"crypto/sha256"
 	_ "embed"
-	"encoding/base64"
 	"fmt"
 	"html/template"
 	"slices"
@@ -22,7 +20,6 @@ import (
 // checkPage is what the page shows of a check.
 type checkPage struct {
 	*check.Check
-	// proviso is that of the check, found once.
 	proviso string
 	Version string
 	Style   template.CSS
@@ -66,22 +63,19 @@ type checkCard struct {
 // checkRow is one verdict.
 type checkRow struct {
 	Name, Kind, Machines, Answer, Tone string
-	Causes                             []string
 }
 
 func newCheckPage(d *check.Check, c document.Context) *checkPage {
-	m := check.ImpactOf(d)
-	sections, rest := m.Limited(c.Style.Limit)
+	v := check.VerdictOf(d)
+	sections, rest := v.Impact.Limited(c.Style.Limit)
 	p := &checkPage{
-		proviso: check.Proviso(d),
-		Check:   d, Version: c.Version, Style: htmlStyle + checkStyle, Rolled: cmp.Or(d.Verdict(), "the input has no pools"),
+		proviso: v.Proviso(),
+		Check:   d, Version: c.Version, Style: htmlStyle + checkStyle, Rolled: cmp.Or(v.String(), "the input has no pools"),
 		Causes:   lists.Map(sections, func(s check.Section) checkCause { return checkCause{s.Title(), s.Facts(c)} }),
-		Affected: affectedRows(m), Remarks: append(rest, check.CoverageOf(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
+		Affected: affectedRows(v.Impact), Remarks: append(rest, check.CoverageOf(d, c.Style)...), Missing: check.BriefNotes(d, c.Style),
 	}
 	if len(p.Affected) > 1 {
-		script := strings.TrimSpace(checkScript)
-		hash := sha256.Sum256([]byte(script))
-		p.Script, p.Hash = template.JS(script), base64.StdEncoding.EncodeToString(hash[:])
+		p.Script, p.Hash = hashed(checkScript)
 	}
 	for _, g := range check.RuleGroups(d) {
 		if same := document.Entries(g, c.Style); len(same) == 1 && len(g) > 1 {
@@ -109,50 +103,59 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 }
 
 // Fate says what happens to a NodePool.
-func (p *checkPage) Fate(n nodepools.Change) string { return check.NodePoolFate(n, p.proviso) }
+func (p *checkPage) Fate(n nodepools.Change) string {
+	return check.NodePoolFate(n, p.proviso)
+}
+
+// Reasons are those of a NodePool that the causes do not give.
+func (p *checkPage) Reasons(n nodepools.Change) []string { return check.OtherReasons(n) }
 
 // tones are the colours of the answers, worst first.
 var tones = []struct {
 	answer     rollout.Answer
 	tone, text string
 }{
-	{check.Deleted, "alert", "deleted"}, {rollout.Refused, "alert", "refused"}, {rollout.Yes, "move", "rolls"}, {check.Later, "move", "rolls later"}, {rollout.Unknown, "alert", "not known"}, {rollout.No, "rest", "stays"},
+	{check.Deleted, "alert", "deletes"}, {rollout.Refused, "alert", "refused"}, {rollout.Yes, "move", "rolls"}, {check.Later, "move", "rolls later"}, {rollout.Unknown, "alert", "not known"}, {rollout.No, "rest", "stays"},
 }
 
 func newCheckCard(i int, s check.Outlook) checkCard {
-	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.Title(), About: s.About(), Answer: "nothing rolls" + s.Proviso, Tone: "rest"}
+	c := checkCard{Anchor: fmt.Sprintf("cluster-%d", i), Title: s.Title(), About: s.About(), Tone: "rest"}
+	var answers []string
 	for _, t := range tones {
 		list := s.Which(t.answer)
+		if len(list) == 0 {
+			continue
+		}
+		if len(answers) == 0 {
+			c.Tone = t.tone
+		}
+		if t.answer == rollout.No {
+			t.text += s.Proviso
+		} else {
+			answers = append(answers, t.text+": "+check.Extent(list))
+		}
 		for _, r := range list {
 			c.Rows = append(c.Rows, newCheckRow(r, t.tone, t.text))
 		}
-		if len(list) > 0 && c.Tone == "rest" {
-			c.Tone = t.tone
-			if t.answer != rollout.No {
-				c.Answer = t.text + ": " + check.Machines(list)
-			}
-		}
 	}
+	c.Answer = cmp.Or(strings.Join(answers, "; "), "nothing rolls"+s.Proviso)
 	if s.Change == nil {
 		return c
 	}
 	if fate := s.Fate(); fate != "" {
 		c.Answer = fate
 	}
-	at := s.Change.Present()
-	for _, step := range s.Change.Steps() {
-		c.Steps = append(c.Steps, check.StepText(step, &at))
-	}
-	c.Notes = check.StaysOf(*s.Change)
-	if stalled := check.StalledBy(*s.Change); stalled != "" {
-		c.Notes = append(c.Notes, "then it stops: "+stalled)
-	}
-	c.Edits = check.NextEditsOf(*s.Change)
+	c.Steps, c.Notes, c.Edits = s.Steps(), s.Remarks(), s.NextEdits()
 	return c
 }
 
 func newCheckRow(r rollout.Rollout, tone, answer string) checkRow {
 	row := checkRow{Name: r.Label(), Kind: r.Kind, Machines: "?", Answer: answer, Tone: tone}
+	if r.New {
+		row.Answer = "new"
+	} else if check.AnswerOf(r) == check.Deleted {
+		row.Answer = "deleted"
+	}
 	if r.Machines != nil {
 		row.Machines = display.Thousands(*r.Machines)
 	}
@@ -166,12 +169,5 @@ func newCheckRow(r rollout.Rollout, tone, answer string) checkRow {
 		row.Answer += " when they are deleted"
 	}
 	row.Answer += check.Extended([]rollout.Rollout{r})
-	for _, c := range r.Because {
-		text, via := check.DescribeCause(r, c)
-		text = display.Joined(", through ", text, via)
-		row.Causes = append(row.Causes, text+document.Placed(c.Position))
-	}
-	row.Causes = append(row.Causes, check.EffectTexts(check.TemplateEffects(r))...)
-	row.Causes = append(row.Causes, check.Allowed([]rollout.Rollout{r})...)
 	return row
 }

@@ -9,11 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // affectedRow is a Cluster or a NodePool in the sortable table.
 type affectedRow struct {
-	Name, Outcome, Tone, Cause, Allowed string
+	Name, Outcome, Tone string
 	// Counts are the pools, and the deleted, replaced and unknown machines.
 	Counts []tableCount
 }
@@ -32,8 +33,7 @@ func affectedRows(m check.Impact) []affectedRow {
 	return lists.Map(lists.Groups(pools, check.OwnerName), func(pools []rollout.Rollout) affectedRow {
 		first := check.Outcomes[check.Rank(pools...)]
 		row := affectedRow{
-			Name: check.OwnerName(pools[0]), Outcome: check.Heading(pools[0]), Tone: "alert", Cause: check.Reasons(pools[:1])[0].Text,
-			Allowed: strings.Join(check.Section{Pools: pools}.Permissions(), "; "),
+			Name: check.OwnerName(pools[0]), Outcome: outcome(pools), Tone: "alert",
 			Counts: []tableCount{
 				{display.Thousands(len(pools)), len(pools)}, machineCount(pools, check.Deleted), machineCount(pools, rollout.Yes, check.Later), machineCount(pools, rollout.Unknown),
 			},
@@ -46,6 +46,16 @@ func affectedRows(m check.Impact) []affectedRow {
 		}
 		return row
 	})
+}
+
+// outcome names the pools, unless what happens is true of the Cluster or NodePool itself.
+func outcome(pools []rollout.Rollout) string {
+	if r := pools[0]; r.Kind == "Cluster" || r.Kind == document.NodePoolKind {
+		return check.Heading(r)
+	}
+	return strings.Join(lists.Map(lists.Groups(pools, check.Heading), func(same []rollout.Rollout) string {
+		return check.Pools(same) + " " + strings.ToLower(check.Heading(same[0]))
+	}), ", ")
 }
 
 // machineCount is "6", or "6+" where the size of a pool is not known.

@@ -2,8 +2,6 @@ package html
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/base64"
 	"html/template"
 	"slices"
 	"strings"
@@ -63,11 +61,8 @@ type fleetRow struct {
 }
 
 func newFleetPage(d *explain.Explain, c document.Context) *fleetPage {
-	script := strings.TrimSpace(htmlScript)
-	hash := sha256.Sum256([]byte(script))
-	p := &fleetPage{
-		Explain: d, Version: c.Version, Style: htmlStyle, Script: template.JS(script), Hash: base64.StdEncoding.EncodeToString(hash[:]),
-	}
+	p := &fleetPage{Explain: d, Version: c.Version, Style: htmlStyle}
+	p.Script, p.Hash = hashed(htmlScript)
 	lines, healths := explain.Views(d), map[health.Health]int{}
 	b := &fleetBuilder{texts: map[string]int{}, blocks: map[string]int{}}
 	for _, l := range lines {

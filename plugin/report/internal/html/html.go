@@ -3,7 +3,10 @@ package html
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"embed"
+	"encoding/base64"
+	"errors"
 	"fmt"
 	"html/template"
 	"io"
@@ -88,7 +91,7 @@ func Write(w io.Writer, doc document.Document, c document.Context) error {
 	case *check.Check:
 		name, page = "check.html", newCheckPage(d, c)
 	default:
-		return fmt.Errorf("%s has no page", doc.Command())
+		return errors.New("only the reports of explain --shard merge to a page: use -o markdown for others")
 	}
 	t, err := template.New(name).Funcs(htmlFuncs(c.Style)).ParseFS(htmlFiles, "assets/*.html")
 	if err != nil {
@@ -221,4 +224,11 @@ var healthMeaning = map[health.Health]string{
 	health.Stuck: "work is pending and does not advance", health.Degraded: "machines or conditions have failed",
 	health.Unknown: "the input has too little status", health.Suspended: "waits by design", health.Deleting: "being deleted",
 	health.Progressing: "machines are changing", health.Healthy: "up to date and available",
+}
+
+// hashed gives a script the hash by which the page's security policy lets it run.
+func hashed(script string) (template.JS, string) {
+	script = strings.TrimSpace(script)
+	hash := sha256.Sum256([]byte(script))
+	return template.JS(script), base64.StdEncoding.EncodeToString(hash[:])
 }

@@ -17,7 +17,7 @@ import (
 // Lint is the report of the command lint: modules, and manifests beside them.
 type Lint struct {
 	document.Base
-	Modules []LintModule
+	Modules []Module
 	// Planned is what plans say, nil without them.
 	Planned *planned.Answer
 	// Contract and Role are what the modules were checked against.
@@ -26,8 +26,8 @@ type Lint struct {
 	ShowUnknown bool
 }
 
-// LintModule counts what was found in one module.
-type LintModule struct {
+// Module counts what was found in one module.
+type Module struct {
 	Dir      string `json:"dir"`
 	Runtime  string `json:"runtime"`
 	Errors   int    `json:"errors"`
@@ -40,7 +40,7 @@ type LintModule struct {
 // Seal sorts the findings and counts them for each module.
 func (d *Lint) Seal() {
 	d.Base.Seal()
-	modules := map[string]*LintModule{}
+	modules := map[string]*Module{}
 	for i := range d.Modules {
 		m := &d.Modules[i]
 		m.Errors, m.Warnings, m.Infos = 0, 0, 0
@@ -65,7 +65,7 @@ func (d *Lint) Seal() {
 
 // moduleOf finds the module that a finding lies in, by directory: the nearest one,
 // as one module can lie below another.
-func moduleOf(f *checks.Finding, modules map[string]*LintModule) *LintModule {
+func moduleOf(f *checks.Finding, modules map[string]*Module) *Module {
 	if f.Object != nil {
 		return nil
 	}
@@ -80,7 +80,7 @@ func moduleOf(f *checks.Finding, modules map[string]*LintModule) *LintModule {
 func (d *Lint) MarshalJSON() ([]byte, error) {
 	return json.Marshal(struct {
 		document.Head
-		Modules []LintModule    `json:"modules"`
+		Modules []Module        `json:"modules"`
 		Planned *planned.Answer `json:"planned,omitempty"`
 		document.Tail
 	}{document.HeadOf(&d.Base), document.NonNil(d.Modules), d.Planned, document.TailOf(&d.Base)})
@@ -157,5 +157,5 @@ func (d *Lint) SummaryLine() string {
 
 // Names lists the modules.
 func (d *Lint) Names() []string {
-	return lists.Map(d.Modules, func(m LintModule) string { return "module/" + m.Dir })
+	return lists.Map(d.Modules, func(m Module) string { return "module/" + m.Dir })
 }

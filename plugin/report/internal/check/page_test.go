@@ -1,0 +1,47 @@
+package check_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
+)
+
+func TestPage(t *testing.T) {
+	for name, style := range map[string]display.Style{"blocked-80.txt": {Width: 80, Limit: 5}, "blocked-wide.txt": {Wide: true}} {
+		page := reporttest.Blocked().Text(style)
+		golden.Equal(t, name, []byte(page))
+		reporttest.StatesCausesOnce(t, strings.Join(strings.Fields(page), " "))
+	}
+}
+
+func TestPageOfManyClusters(t *testing.T) {
+	d := reporttest.Blocked()
+	for i := range check.ScreenLines {
+		d.Rollouts = append(d.Rollouts, reporttest.Pool("web", rollout.Unknown))
+		d.Rollouts[len(d.Rollouts)-1].Cluster = fmt.Sprintf("shop-%02d", i)
+	}
+	d.Seal()
+	page := d.Text(display.Style{Limit: 3})
+	golden.Equal(t, "many.txt", []byte(page))
+	reporttest.StatesCausesOnce(t, page)
+}
+
+func TestMask(t *testing.T) {
+	d := reporttest.Blocked()
+	require.NotEmpty(t, d.Verdict())
+	d.Mask(strings.NewReplacer("cx33", "${SIZE}", "Deleted", "${WORD}").Replace)
+	page := d.Text(display.Style{})
+	assert.NotContains(t, page, "cx33")
+	assert.Contains(t, page, "cx23 -> ${SIZE}")
+	assert.Contains(t, page, "deletes 3 machines", "a secret changes no verdict")
+	reporttest.StatesCausesOnce(t, page)
+}

@@ -1,0 +1,80 @@
+package check_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
+)
+
+func TestVerdict(t *testing.T) {
+	pool := func(rolls rollout.Answer) []rollout.Rollout { return []rollout.Rollout{reporttest.Pool("web", rolls)} }
+	finding := func(rule, kind, name string) checks.Finding {
+		return checks.Finding{Rule: rule, Severity: checks.Error, Object: reporttest.Object(kind, "prod", name)}
+	}
+	refusal := finding("admission/refused", "DockerMachineTemplate", "db")
+	explained := finding("rollout/selector", "DockerMachineTemplate", "db")
+	explained.Related = []checks.Related{{Rule: "admission/refused"}}
+	accepted := refusal
+	accepted.Suppressed = &checks.Suppression{By: "config"}
+	notKnown := finding("rollout/not-known", "MachineDeployment", "web")
+	empty := pool(rollout.Unknown)
+	empty[0].Machines = new(0)
+	deleted := pool(rollout.Yes)
+	deleted[0].How = rollout.Deleted
+	const refused, rolls = "the change would be refused for DockerMachineTemplate prod/db", "rolls 3 machines in 1 pool"
+
+	for _, c := range []struct {
+		name     string
+		pools    []rollout.Rollout
+		findings []checks.Finding
+		gated    bool
+		want     string
+	}{
+		{name: "no pools"},
+		{name: "nothing", pools: pool(rollout.No), want: "nothing rolls"},
+		{name: "error", pools: pool(rollout.No), findings: []checks.Finding{finding("a/b", "Secret", "s")}, want: "the change has 1 error; nothing rolls"},
+		{name: "refusal", pools: pool(rollout.No), findings: []checks.Finding{refusal}, want: refused + "; nothing rolls"},
+		{name: "refusal and rollout", pools: pool(rollout.Yes), findings: []checks.Finding{refusal}, want: refused + "; " + rolls},
+		{name: "refusal that a rule explains", pools: pool(rollout.Yes), findings: []checks.Finding{explained}, want: refused + "; " + rolls},
+		{
+			name: "refusal by an operator", pools: pool(rollout.Yes), findings: []checks.Finding{finding("pin/nodepool-release-refused", "NodePool", "db")},
+			want: "the change would be refused for NodePool prod/db; " + rolls,
+		},
+		{
+			name: "everything at once", pools: slices.Concat(pool(rollout.Unknown), pool(rollout.Yes), deleted, pool(rollout.Refused)),
+			findings: []checks.Finding{refusal, notKnown}, gated: true,
+			want: "not allowed: the change would be refused for 1 Cluster and DockerMachineTemplate prod/db; deletes 3 machines in 1 pool; " +
+				rolls + "; 1 pool could not be evaluated",
+		},
+		{name: "suppressed refusal", pools: pool(rollout.Yes), findings: []checks.Finding{accepted}, want: rolls},
+		{
+			name: "refused pool", pools: pool(rollout.Refused), findings: []checks.Finding{finding("admission/refused", "MachineDeployment", "web")},
+			want: "the change would be refused for 1 Cluster; nothing rolls",
+		},
+		{
+			name: "refusal and unknown", pools: pool(rollout.Unknown), findings: []checks.Finding{refusal, notKnown}, gated: true,
+			want: "not allowed: " + refused + "; not known whether anything rolls: 1 pool could not be evaluated",
+		},
+		{name: "unknown passes the gate", pools: pool(rollout.Unknown), gated: true, want: "machines may roll, which is allowed: 1 pool could not be evaluated"},
+		{name: "unknown without a gate", pools: pool(rollout.Unknown), want: "machines may roll, and no gate is set: 1 pool could not be evaluated"},
+		{name: "unknown without machines", pools: empty, gated: true, want: "nothing rolls; 1 pool without machines could not be evaluated"},
+	} {
+		var result evaluate.Result
+		result.Rollouts, result.Findings = c.pools, c.findings
+		if c.gated {
+			result.Gate.Targets = []*approval.Matcher{{}}
+		}
+		d := check.Of("", &result)
+		d.Seal()
+		assert.Equal(t, c.want, d.Verdict(), c.name)
+		assert.Same(t, check.VerdictOf(d), check.VerdictOf(d), c.name)
+	}
+}

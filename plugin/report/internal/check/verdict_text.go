@@ -1,0 +1,191 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// String is the verdict in one line. It is empty when the input has no pools.
+func (v *Verdict) String() string {
+	if v.standing == blocked {
+		return display.Joined(": ", "not allowed", v.summary(Extent))
+	}
+	return v.summary(Extent)
+}
+
+// lastLine names the pools while they are few: "rolls 6 machines: control plane of shop (3), md-0 (3)".
+func (v *Verdict) lastLine() string {
+	return v.summary(func(list []rollout.Rollout) string {
+		if len(list) > longLane {
+			return Extent(list)
+		}
+		return machines(list) + ": " + summed(list)
+	})
+}
+
+// summary begins with a refusal, which no approval lifts. An all-clear begins with whatever
+// else fails the run.
+func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
+	var now []string
+	if list := v.Impact[Deleted]; len(list) > 0 {
+		now = append(now, "deletes "+describe(list))
+	}
+	if list := v.Impact[rollout.Yes]; len(list) > 0 {
+		now = append(now, "rolls "+describe(list)+v.courseText())
+	}
+	later := ""
+	if list := v.Impact[Later]; len(list) > 0 {
+		later = "rolls later " + describe(list)
+	}
+	parts := []string{v.refusalText()}
+	switch {
+	case len(now) > 0, later != "" && v.mayRoll():
+		parts = slices.Concat(parts, now, []string{later, v.unknownText()})
+	case v.mayRoll():
+		parts = append(parts, mayRollTexts[v.standing]+": "+v.unknownText())
+	case later != "":
+		parts = []string{cmp.Or(v.refusalText(), v.failureText()), "nothing rolls now", later}
+	case v.basis != noPools:
+		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.allClear()}
+	}
+	return display.Joined("; ", append(parts, v.caveats()...)...)
+}
+
+// mayRollTexts say why a run passes although the answer is not known.
+var mayRollTexts = map[standing]string{
+	ungated:    "machines may roll, and no gate is set",
+	allowed:    "machines may roll, which is allowed",
+	incomplete: notKnown,
+	failed:     notKnown,
+	blocked:    notKnown,
+}
+
+const (
+	notKnown     = "not known whether anything rolls"
+	asFarAsKnown = " as far as is known"
+)
+
+func (v *Verdict) refusalText() string {
+	clusters := ""
+	if v.refusedClusters > 0 {
+		clusters = display.Count(v.refusedClusters, "Cluster")
+	}
+	objects := display.SomeOf(v.refusedObjects, 1, func(o checks.ObjectRef) string { return document.About(&o, "") })
+	if clusters+objects == "" {
+		return ""
+	}
+	return "the change would be refused for " + display.Joined(" and ", clusters, objects)
+}
+
+func (v *Verdict) failureText() string {
+	switch {
+	case v.failing > 0:
+		return "the change has " + display.Count(v.failing, string(v.severity))
+	case v.standing == incomplete:
+		return "not everything was evaluated"
+	}
+	return ""
+}
+
+// courseText says how the rollout would go, where that is a surprise.
+func (v *Verdict) courseText() string {
+	text := ""
+	if v.replacements > 0 {
+		text = ", with "
+		if slices.ContainsFunc(v.Impact[rollout.Yes], func(r rollout.Rollout) bool { return r.Machines == nil }) {
+			text += "at least "
+		}
+		text += display.Count(v.replacements, "replacement")
+	}
+	if v.cannotStart {
+		text += ", but new machines would not start"
+	}
+	return text
+}
+
+// unknownText says what keeps the verdict from being complete.
+func (v *Verdict) unknownText() string {
+	parts := unknownPools(v.unknown, "")
+	if v.unrendered > 0 {
+		parts = append(parts, display.Count(v.unrendered, "changed unit")+" could not be rendered")
+	}
+	if len(v.unaccounted) > 0 {
+		parts = append(parts, display.SomeOf(v.unaccounted, 1, evaluate.Change.Title)+" could not be evaluated")
+	}
+	if len(parts) == 0 && v.mayRoll() {
+		return "evidence is missing"
+	}
+	return strings.Join(parts, ", ")
+}
+
+func unknownPools(list []rollout.Rollout, attribute string) []string {
+	var parts []string
+	for _, same := range lists.Groups(list, func(r rollout.Rollout) [2]bool { return [2]bool{mayBeDeleted(r), r.Kind == "Cluster"} }) {
+		noun := "pool"
+		if same[0].Kind == "Cluster" {
+			noun = "Cluster"
+		}
+		if text := display.Count(len(same), noun) + attribute; mayBeDeleted(same[0]) {
+			parts = slices.Insert(parts, 0, text+" may be deleted")
+		} else {
+			parts = append(parts, text+" could not be evaluated")
+		}
+	}
+	return parts
+}
+
+// allClear says that nothing rolls, with the limits of that claim.
+func (v *Verdict) allClear() string {
+	switch {
+	case v.unreadParts > 0:
+		return "nothing rolls in what could be read; " + display.Count(v.unreadParts, "part") + " of the input could not"
+	case len(v.controllers) > 0:
+		return "nothing rolls" + asFarAsKnown
+	case v.basis == nothingExists:
+		return "nothing rolls, since --base none says that nothing exists yet"
+	}
+	return "nothing rolls"
+}
+
+// Proviso follows each statement that a Cluster or NodePool keeps its machines.
+func (v *Verdict) Proviso() string {
+	if v.mayReachAnyPool() {
+		return asFarAsKnown
+	}
+	return ""
+}
+
+func (v *Verdict) caveats() []string {
+	parts := unknownPools(v.unknownEmpty, " without machines")
+	if v.scaledDown > 0 {
+		parts = append(parts, "scales down by "+display.Count(v.scaledDown, "machine"))
+	}
+	if len(v.controllers) == 1 {
+		parts = append(parts, "the controller "+v.controllers[0]+" changes")
+	} else if len(v.controllers) > 1 {
+		parts = append(parts, "the controllers "+lists.Few(v.controllers, 2)+" change")
+	}
+	if len(v.pinned) == 1 {
+		parts = append(parts, "assumes that Cluster API honors the pin of "+v.pinned[0])
+	} else if len(v.pinned) > 1 {
+		parts = append(parts, "assumes that Cluster API honors the pins of "+display.Count(len(v.pinned), "pool"))
+	}
+	if len(v.notCovered) > 0 {
+		parts = append(parts, "not covered: "+display.SomeOf(v.notCovered, 2, func(c evaluate.Change) string { return c.Kind + " " + c.Name }))
+	}
+	if v.excluded > 0 {
+		parts = append(parts, display.Count(v.excluded, "change")+" excluded")
+	}
+	if v.deletionsUnchecked {
+		parts = append(parts, "deletions were not checked")
+	}
+	return parts
+}

@@ -1,0 +1,28 @@
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata: {name: db, namespace: prod}
+spec:
+  clusterName: shop
+  replicas: 3
+  selector: {}
+  template:
+    spec:
+      clusterName: shop
+      version: v1.33.1
+      bootstrap: {dataSecretName: join}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: worker}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata: {name: web, namespace: prod}
+spec:
+  clusterName: shop
+  replicas: 3
+  selector: {}
+  template:
+    spec:
+      clusterName: shop
+      version: v1.33.1
+      bootstrap: {dataSecretName: join}
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: worker}
