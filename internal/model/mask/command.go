@@ -11,12 +11,15 @@ import (
 // argument is one word of a command line. Its quotes may be escaped or cut off.
 const argument = `(\\+"(?:[^"\\]|\\+[^"\\])*|"[^"\n]*|'[^'\n]*|[^\s"'\\;|&]+)`
 
+// between separates two words. Python and JSON print a command as a list of quoted ones.
+const between = `(?:\\*["'],\s*\\*["']|\s+)`
+
 // inCommand is a character of a command. A separator of the shell ends it, unless it is inside a word,
 // is an escaped line end, or begins a parameter of a header such as "; charset=".
 const inCommand = `(?:\\\n|; [\w-]+=|[^\n;|&]|[;|&][^\s;|&])`
 
 // sameCommand is the text between a program and one of its options.
-const sameCommand = `(?:` + inCommand + `*?\s)?`
+const sameCommand = between + `(?:` + inCommand + `*?` + between + `)?`
 
 // secretOptions end with the argument of an option that is a credential for that program.
 var secretOptions = []struct {
@@ -24,19 +27,19 @@ var secretOptions = []struct {
 	hint    string
 	pattern *regexp.Regexp
 }{
-	{"key", regexp.MustCompile(`(?i)(?:^|[\s"'\[])--?(?:certificate|activation|auth|setup|encryption)[_-]?key(?:=|\s+)` + argument)},
+	{"key", regexp.MustCompile(`(?i)(?:^|[\s"'\[])--?(?:certificate|activation|auth|setup|encryption)[_-]?key(?:=|` + between + `)` + argument)},
 	// A word that ends in a colon shows a sentence: "login failed: ssh -p 22".
-	{"login", regexp.MustCompile(`\blogin\s+(?:[^\s;|&]*[^\s;|&:]\s+)*?-p(?:=|\s*)` + argument)},
-	{"ipmi", regexp.MustCompile(`\bipmitool\s` + sameCommand + `-P\s*` + argument)},
-	{"sshpass", regexp.MustCompile(`\bsshpass\s+-p\s*` + argument)},
-	{"rhc", regexp.MustCompile(`\brhc\s+connect\s` + sameCommand + `-[ap]\s+` + argument)},
-	{"mysql", regexp.MustCompile(`\bmysql\w*\s` + sameCommand + `-p` + argument)},
+	{"login", regexp.MustCompile(`\blogin` + between + `(?:[^\s;|&]*[^\s;|&:]` + between + `)*?-p(?:=|` + between + `)?` + argument)},
+	{"ipmi", regexp.MustCompile(`\bipmitool` + sameCommand + `-P` + between + `?` + argument)},
+	{"sshpass", regexp.MustCompile(`\bsshpass` + between + `-p` + between + `?` + argument)},
+	{"rhc", regexp.MustCompile(`\brhc` + between + `connect` + sameCommand + `-[ap]` + between + argument)},
+	{"mysql", regexp.MustCompile(`\bmysql\w*` + sameCommand + `-p` + argument)},
 }
 
 var (
 	// userCommand takes "user:password" in a userOption.
-	userCommand = regexp.MustCompile(`\b(?:curl|etcdctl)\s` + inCommand + `*`)
-	userOption  = regexp.MustCompile(`\s(?:-[a-zA-Z]*[uU]\s*|--(?:proxy-)?user(?:=|\s+))` + argument)
+	userCommand = regexp.MustCompile(`\b(?:curl|etcdctl)` + between + inCommand + `*`)
+	userOption  = regexp.MustCompile(between + `(?:-[a-zA-Z]*[uU]` + between + `?|--(?:proxy-)?user(?:=|` + between + `))` + argument)
 	// bareUserinfo is user:password@host without a scheme.
 	bareUserinfo = regexp.MustCompile(`(?:^|[\s"'=(\[,])[\w.%+-]+:([^\s"'\\/][^\s"'\\]*)@[\w\[][\w.-]*(:?)`)
 	// secretElement is an element of XML, as in the SOAP requests of vSphere. JSON may have escaped it.
