@@ -50,6 +50,8 @@ func TestFleetDelivery(t *testing.T) {
 		"its interval changes":             {before, before.edited(repo, "branch: main", "branch: main\n  pollingInterval: 1m"), true},
 		"it drops an add-on":               {before, before.edited(repo, "  - addons\n", ""), true},
 		"a pool is ignored":                {before, before.with("clusters/shop/.fleetignore", "batch.yaml\n"), false},
+		"a path ignores a pool":            {byPath, byPath.with("clusters/shop/.fleetignore", "batch.yaml\n"), false},
+		"a path ignores an add-on":         {byPath, byPath.with("addons/.fleetignore", "cm.yaml\n"), true},
 		"an add-on is ignored":             {before, before.with("addons/.fleetignore", "cm.yaml\n"), true},
 		"an overlay is removed":            {before, before.without("clusters/shop/overlays/prod/web_patch.yaml"), false},
 		"an overlay goes to other targets": {before, before.moved("clusters/shop/overlays/prod", "clusters/shop/overlays/test"), false},

@@ -82,6 +82,12 @@ func ignoreFiles(g *render.Graph, dir string) []string {
 	return lists.Filter(g.Tree.Files(dir), func(name string) bool { return path.Base(name) == ".fleetignore" })
 }
 
+// ignoreFilesWithoutBundle lists those that no fleet.yaml owns. A path of a GitRepo is a bundle without one, too.
+func ignoreFilesWithoutBundle(g *render.Graph, dir string) []string {
+	bundles := lists.Map(lists.Filter(g.Tree.Files(dir), isFleetFile), path.Dir)
+	return lists.Filter(ignoreFiles(g, dir), func(name string) bool { return !revision.WithinAny(name, bundles) })
+}
+
 // bundleContent is what the files below a folder deliver.
 type bundleContent struct {
 	// machines is true if that may be machine-related.
@@ -154,9 +160,11 @@ func gitRepo(r *render.Recipe) {
 			held.machines = held.machines || inside.machines || mayInstallMachines(g, dir)
 			held.links = append(held.links, inside.links...)
 			if options := entry.Find("options").Text(); options != "" {
-				gap.OwnsFiles, gap.Named = true, append(gap.Named, path.Join(dir, options))
+				gap.Named = append(gap.Named, path.Join(dir, options))
 			}
+			gap.Named = append(gap.Named, ignoreFilesWithoutBundle(g, dir)...)
 		}
+		gap.OwnsFiles = len(gap.Named) > 0
 		if held.machines {
 			gap.Uses = clusterInputs([]string{settings})
 		} else {
