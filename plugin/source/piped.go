@@ -4,8 +4,12 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // recording keeps what came from a pipe, which cannot be read twice: manifests in case their
@@ -48,6 +52,27 @@ func (all recordings) replayable() bool {
 		}
 	}
 	return len(all) > 0
+}
+
+// withTrackedObject adds one object of a dropped kind, if only its tracking labels can name the
+// unit that was piped. Otherwise a unit with nothing left but workloads would lose its last pool unseen.
+func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Streamed) pipeline.Streamed {
+	mayBeMarked := func(gk checks.GroupKind) bool { return gk != manifest.CRD } // Argo CD does not mark CRDs
+	if slices.ContainsFunc(streamed.Objects.Kinds(), mayBeMarked) {
+		return streamed
+	}
+	o.Kinds = nil
+	whole, err := loadOnce(ctx, o)
+	if err != nil {
+		return streamed // dropped kinds are not checked for errors
+	}
+	for _, tracked := range whole.Objects.Every() {
+		if inventory.MayNameUnit([]*checks.Object{tracked}) {
+			whole.Objects = whole.Objects.Without(func(other *checks.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD })
+			return whole
+		}
+	}
+	return streamed
 }
 
 // pipe reads standard input or a named pipe, or its recording if it was read before.

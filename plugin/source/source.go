@@ -74,10 +74,15 @@ func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 	}
 	o.Variables, o.recordings = o.Variables.forStream(), recordings{}
 	streamed, err := loadOnce(ctx, o)
-	if err != nil || !o.recordings.replayable() || !o.Variables.assume(streamed.Objects) {
+	switch {
+	case err != nil, !o.recordings.replayable():
 		return streamed, err
+	case o.Variables.assume(streamed.Objects):
+		return loadOnce(ctx, o)
+	case o.Follow:
+		return o.withTrackedObject(ctx, streamed), nil
 	}
-	return loadOnce(ctx, o)
+	return streamed, nil
 }
 
 func loadOnce(ctx context.Context, o Options) (pipeline.Streamed, error) {
