@@ -5,6 +5,9 @@ sources:
   files: [pkg/cloud/services/ec2/launchtemplate.go, pkg/cloud/services/eks/nodegroup.go,
     pkg/cloud/services/autoscaling, exp/controllers, controlplane/rosa/controllers, webhooks, exp/webhooks, controlplane/eks/webhooks, config/crd]
 since: v1beta1
+imageNames:
+  AWSMachineTemplate: [imageLookupFormat]
+  AWSMachinePool: [awsLaunchTemplate.imageLookupFormat]
 kinds:
 - kind: AWSMachinePool
   group: infrastructure
