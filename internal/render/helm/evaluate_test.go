@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 const encryptedText = "ENC[AES256_GCM,data:b25l,iv:aXY=,tag:dGFn,type:str]"
@@ -55,6 +56,40 @@ func TestEvaluatorAgreesWithTheEngine(t *testing.T) {
 		}
 	}
 	assert.Positive(t, compared)
+}
+
+func TestSkippingTheEngineChangesNoResult(t *testing.T) {
+	const asks = "kind: A\nversion: {{ .Capabilities.KubeVersion.Minor }}\n"
+	with := func(name, text string) files {
+		return files{"Chart.yaml": chartYAML("c"), "templates/asks.yaml": asks, name: text}
+	}
+	charts := map[string]files{
+		"an undefined function": with("templates/a.yaml", "{{ if false }}{{ nothing }}{{ end }}"),
+		"a syntax error":        with("templates/a.yaml", "{{ if }}"),
+		"a failure":             with("templates/a.yaml", `{{ fail "no" }}`),
+		"a failure in a branch": with("templates/a.yaml", `{{ if .Capabilities.KubeVersion.Minor }}{{ fail "no" }}{{ end }}`),
+		"a random value":        with("templates/a.yaml", "kind: {{ randAlpha 5 }}"),
+		"a schema":              with("values.schema.json", `{"required": ["absent"]}`),
+	}
+	for seed := range uint64(20) {
+		f := generator{rand.New(rand.NewPCG(seed, 0))}.chart("c")
+		f["templates/asks.yaml"] = asks
+		charts[fmt.Sprint("seed ", seed)] = f
+	}
+	release, skipped := Release{UnknownKubeVersion: true}, 0
+	for name, f := range charts {
+		c := load(t, f)
+		if r, _ := c.render(t.Context(), release, scenario{maySkipEngine: true}); r.skippedEngine {
+			skipped++
+		}
+		got, err := c.Render(t.Context(), release)
+		shortcut.Without(func() {
+			want, wantErr := c.Render(t.Context(), release)
+			assert.Equal(t, wantErr, err, name)
+			assert.Equal(t, want, got, name)
+		})
+	}
+	assert.Greater(t, skipped, len(charts)/2)
 }
 
 func TestOnlyTheFieldThatUsesALookupIsUncertain(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // Release is what a chart is rendered with. Render does not modify it.
@@ -108,7 +109,11 @@ type Manifest struct {
 }
 
 // scenario selects the results of the functions that depend on the environment.
-type scenario struct{ otherRandom bool }
+type scenario struct {
+	otherRandom bool
+	// maySkipEngine ends a run after the validation of the values, if the evaluator can replace it.
+	maySkipEngine bool
+}
 
 // rendering is the result of one run of the engine.
 type rendering struct {
@@ -121,6 +126,8 @@ type rendering struct {
 	randomCalls map[string]int
 	// failedToExecute is true if the templates parse, and one of them fails.
 	failedToExecute bool
+	// skippedEngine is true if the values are valid, and no template has been run.
+	skippedEngine bool
 	// lacksAnswer is true if the engine met a `lookup` without a complete answer.
 	lacksAnswer bool
 	unanswered  []partial.Call
@@ -135,12 +142,18 @@ func (c *Chart) newRendering() *rendering {
 // Render renders a release. Its error is a fault (see AsFault) or that of ctx.
 //
 // Helm's engine gives the result unless an input is unknown. Package partial then evaluates
-// the templates again, to find what depends on it.
+// the templates, to find what depends on it.
 func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 	out, run := &Output{}, c.render
-	first, err := run(ctx, release, scenario{})
+	evaluate := sync.OnceValues(func() (*rendering, error) { return c.evaluate(ctx, release, scenario{}) })
+	first, err := run(ctx, release, scenario{maySkipEngine: shortcut.Allowed()})
+	if first.skippedEngine {
+		if _, failure := evaluate(); failure != nil {
+			first, err = run(ctx, release, scenario{})
+		}
+	}
 	if first.needsEvaluation(release, err) {
-		evaluated, failure := c.evaluate(ctx, release, scenario{})
+		evaluated, failure := evaluate()
 		failed, isFault := AsFault(failure)
 		switch {
 		case failure == nil:
@@ -210,6 +223,25 @@ func (r *rendering) needsEvaluation(release Release, err error) bool {
 	// A value can hold a template.
 	asks := r.mentions("Capabilities") || r.mentions("tpl") && strings.Contains(fmt.Sprint(release.Values, r.chart.Values), ".Capabilities")
 	return asks && (release.UnknownKubeVersion || release.OtherAPIs != NotServed)
+}
+
+// evaluatorReplacesEngine lists when a run of the engine adds nothing to an evaluation that succeeds.
+// Only the engine refuses an undefined function in a branch that is not taken, and a `lookup` is recorded.
+func (r *rendering) evaluatorReplacesEngine(release Release) bool {
+	if release.Lookup != nil || !r.needsEvaluation(release, nil) {
+		return false
+	}
+	for _, file := range r.templates {
+		if file.program == nil {
+			return false
+		}
+		for name := range file.program.Functions {
+			if !partial.Knows(name) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // manifest compares a template's output with that of the variant, which is nil if it failed.
@@ -324,6 +356,10 @@ func (c *Chart) render(ctx context.Context, release Release, s scenario) (*rende
 			}
 		}
 		c.walkTemplates(r.chart, func(name string, file *sourceFile) { r.templates[name] = file })
+		if s.maySkipEngine && r.evaluatorReplacesEngine(release) {
+			r.skippedEngine = true
+			return nil
+		}
 		r.texts, err = engine.Engine{CustomTemplateFuncs: r.functions(b, release, s)}.RenderWithContext(ctx, r.chart, values)
 		if err != nil {
 			r.failedToExecute = !strings.HasPrefix(err.Error(), "parse error")

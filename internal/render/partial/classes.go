@@ -50,6 +50,9 @@ var classes = classify(map[class]string{
 		compact mustCompact slice mustSlice chunk mustChunk`,
 })
 
+// Knows reports whether a function has a class. Helm defines all of those.
+func Knows(function string) bool { return classes[function] != unclassified }
+
 func classify(names map[class]string) map[string]class {
 	out := map[string]class{}
 	for c, list := range names {
