@@ -46,6 +46,8 @@ func renderShared(g *render.Graph, c *helm.Chart, options helm.Release) result {
 	return renderOwn()
 }
 
+// sameRelease is the list of what is safe: every option is equal. A function in a new option makes
+// releases differ, unless it is left out here.
 func sameRelease(a, b helm.Release) bool {
 	a.Serves, b.Serves = nil, nil // setCapabilities sets the same function, together with OtherAPIs
 	return reflect.DeepEqual(a, b)

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
@@ -44,6 +45,26 @@ func TestSharedWorkGivesEachReleaseItsOwnResult(t *testing.T) {
 			assert.Equal(t, want, everythingRendered(t, files))
 		})
 	}
+}
+
+// Flux edits what a chart gives, so the objects of a large output must not pass from one release to the next.
+func TestSharedOutputKeepsNoEditOfAnotherRelease(t *testing.T) {
+	files := pipelinetest.Chart("pool", object("cluster.x-k8s.io/v1beta2", "MachineDeployment", "web", "spec:\n  replicas: 1\n  text: "+strings.Repeat("a", 20_000)))
+	for i, edit := range []string{
+		"targetNamespace: first",
+		"targetNamespace: second, commonMetadata: {labels: {edited: 'yes'}}",
+		`postRenderers: [{kustomize: {patches: [{target: {name: web}, patch: '[{"op": "replace", "path": "/spec/replicas", "value": "patched"}]'}]}}]`,
+		"interval: 1m",
+	} {
+		spec := "chart: {spec: {chart: ./pool}}, " + edit
+		files += file(fmt.Sprint(i, ".yaml"), pipelinetest.Object(manifest.HelmRelease, fmt.Sprint("name: u", i), spec))
+	}
+	var want []string
+	shortcut.Without(func() { want = everythingRendered(t, files) })
+	pools := lists.Filter(want, func(line string) bool { return strings.Contains(line, "aaaa") })
+	require.Len(t, pools, 4)
+	require.Equal(t, 1, strings.Count(strings.Join(pools, ""), "patched"))
+	assert.Equal(t, want, everythingRendered(t, files))
 }
 
 func everythingRendered(t *testing.T, files string) (lines []string) {
