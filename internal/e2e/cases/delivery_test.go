@@ -147,6 +147,35 @@ spec: {clusterName: shop, replicas: 2, config: [{name: tuning}], release: {image
 	)
 }
 
+func TestSetThatDeliversANamespace(t *testing.T) {
+	const template, site = "charts/web/templates/all.yaml", "sites/east/web.yaml"
+	files := func(name, helm, values string) string {
+		return "-- pools/a.yaml --\n" + deliveredPool("a", "old") +
+			deliveredChart("charts/web", "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: "+name+"\n---\n"+addOn) +
+			"-- charts/web/values.yaml --\nweb: {space: web}\n" +
+			"-- " + site + " --\nimage: old\n" + values + "\n" +
+			argoSet("{clusters: {}}", `path: charts/web, helm: {valueFiles: ["/sites/{{name}}/web.yaml"]`+helm+"}", "")
+	}
+	const plain = "{{ .Values.web.space }}"
+	testEdits(t, files(plain, "", "web: {space: web}"),
+		deliveryEdit{"a value beside a name that no pool has", site, "old", "new", ""},
+		deliveryEdit{"a template beside it", template, "old", "new", ""},
+		deliveryEdit{"the name becomes that of a pool", site, "space: web", "space: fleet", setUnknown},
+	)
+	testEdits(t, files(plain, "", "web: {space: fleet}"), deliveryEdit{"the name was that of a pool", site, "space: fleet", "space: web", setUnknown})
+	for name, text := range map[string]string{
+		"another cluster gives a pool's": files(plain, "", "web: {space: web}") + "-- sites/west/web.yaml --\nweb: {space: fleet}\n",
+		"a parameter sets it":            files(plain, ", parameters: [{name: web.space, value: fleet}]", "web: {space: web}"),
+		"outside data may set it":        files(plain, `, values: "{{metadata.annotations.values}}"`, "web: {space: web}"),
+		"it is encrypted":                files(plain, "", "web: {space: 'ENC[AES256_GCM,data:YQ==,iv:YQ==,tag:YQ==,type:str]'}"),
+		"it has a default":               files(`{{ .Values.web.space | default "fleet" }}`, "", "web: {space: web}"),
+		"it is the release's":            files("{{ .Release.Name }}", "", ""),
+		"a template modifies it":         files(plain+"\n{{ $_ := set .Values.web `space` `fleet` }}", "", "web: {space: web}"),
+	} {
+		testEdits(t, text, deliveryEdit{name, site, "old", "new", "may deliver the Namespace fleet"})
+	}
+}
+
 func TestSetWithSomeClusters(t *testing.T) {
 	const secret = `-- argo/east.yaml --
 apiVersion: v1

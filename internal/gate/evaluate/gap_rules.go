@@ -163,6 +163,23 @@ func (f *gapFinder) holdsInUse(u *target.Unit, holds []kinds.Link) bool {
 	return false
 }
 
+// namespaceInUse names a Namespace of pools that an add-on may hold.
+func (f *gapFinder) namespaceInUse(gap render.Gap) (name string, holds bool) {
+	if gap.Extent != render.OnlyListed {
+		return "", false
+	}
+	var names []string
+	for _, link := range gap.Holds {
+		if link.Kind == manifest.Namespace.Kind {
+			names = append(names, lists.Pick(f.inUse(), func(ref checks.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
+		}
+	}
+	if len(names) == 0 {
+		return "", false
+	}
+	return slices.Min(names), true
+}
+
 // brokenWithoutMachines reports whether a kustomization or folder does not build, although all
 // its files are at hand on both sides and hold nothing machine-related and no changed unit.
 func (f *gapFinder) brokenWithoutMachines(g Gap) bool {

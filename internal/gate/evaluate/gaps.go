@@ -170,6 +170,9 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 func (f *gapFinder) add(g Gap) {
 	g.Disposition, g.Why = f.facts(g).disposition()
 	g.Excluded = g.Disposition == Excluded
+	if name, holds := f.namespaceInUse(g.Gap); holds && g.Disposition == Unaccounted {
+		g.Message += "; it may deliver the Namespace " + name + ", and deleting that deletes its pools"
+	}
 	f.found = append(f.found, g)
 }
 

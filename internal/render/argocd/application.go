@@ -94,8 +94,9 @@ type sourceBuild struct {
 	env buildEnv
 	// usesRevision and hasRepeats say whether revision and repeatValues can matter.
 	usesRevision, hasRepeats bool
-	// values are the texts of the Helm options and values files.
-	values []string
+	// helmOptions and valuesFiles are the texts that give a chart its values.
+	helmOptions string
+	valuesFiles []string
 	// hidesValues is true if those texts are not all values of a chart.
 	hidesValues bool
 }

@@ -29,9 +29,9 @@ func (r *sourceBuild) planHelm(from checks.Value, rel *chart.Release, dir string
 		// Approvals hold the variables of the first source.
 		r.Record(render.InApproval, newBuildEnv(def, sourcesOf(def.Find("spec"))[0], "").expand(manifest.Canonical(options)))
 	}
-	r.values = append(r.values, manifest.Canonical(options))
+	r.helmOptions += manifest.Canonical(options)
 	for _, f := range files {
-		r.values = append(r.values, string(f.Text))
+		r.valuesFiles = append(r.valuesFiles, string(f.Text))
 	}
 	r.hasRepeats = r.hasRepeats || len(withoutRepeats(files, false)) != len(withoutRepeats(files, true))
 	env := r.env

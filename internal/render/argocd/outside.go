@@ -322,5 +322,9 @@ func (c candidate) boundChart(gap render.Gap) render.Gap {
 	if err != nil {
 		return gap
 	}
-	return chart.Bound(c.sourceBuild.Recipe, gap, loaded, c.hidesValues, c.values...)
+	gap = chart.Bound(c.sourceBuild.Recipe, gap, loaded, c.hidesValues, append([]string{c.helmOptions}, c.valuesFiles...)...)
+	if c.hidesValues {
+		return gap
+	}
+	return chart.NameNamespaces(gap, loaded, c.helmOptions, c.valuesFiles)
 }

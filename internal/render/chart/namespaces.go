@@ -1,0 +1,116 @@
+package chart
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// A chart that is not rendered may give a Namespace any name, and so that of a pool. This file
+// lists when the names are known all the same: each is literal or one plain value, no template
+// modifies values, and all values are at hand.
+
+var (
+	// namedNamespace matches the literal name, or the last key of the value.
+	namedNamespace = regexp.MustCompile(`(?m)^kind: *Namespace *\nmetadata: *\n +name: *["']?` +
+		`(?:([a-z0-9-]+)|\{\{ *\$?\.Values(?:\.\w+)*\.(\w+) *(?:\| *quote *)?\}\})["']? *$`)
+	// makesValues matches what can modify values, or put others in their place.
+	makesValues   = regexp.MustCompile(`\b(?:set|\w*[mM]erge\w*)\s+[$.(]|\bValues["'\x60:]`)
+	namespaceName = regexp.MustCompile(`^[a-z0-9-]+$`)
+)
+
+// NameNamespaces narrows what Bound says of Namespaces. Files are all values files that a release
+// may take, and options the text of whatever else sets values.
+func NameNamespaces(gap render.Gap, c *helm.Chart, options string, files []string) render.Gap {
+	anyName := kinds.Link{Kind: manifest.Namespace.Kind}
+	if !slices.Contains(gap.Holds, anyName) {
+		return gap
+	}
+	names, known := namespacesOf(c, options, files)
+	if !known {
+		return gap
+	}
+	gap.Holds = lists.Filter(gap.Holds, func(link kinds.Link) bool { return link != anyName })
+	for _, name := range lists.Set(names) {
+		gap.Holds = append(gap.Holds, kinds.Link{Kind: anyName.Kind, Name: name})
+	}
+	return gap
+}
+
+func namespacesOf(c *helm.Chart, options string, files []string) (names []string, known bool) {
+	values := slices.Clone(files)
+	for _, data := range c.Data() {
+		values = append(values, string(data))
+	}
+	texts := append(slices.Clone(values), options)
+	for _, data := range c.Templates() {
+		texts = append(texts, string(data))
+	}
+	var keys []string
+	for _, text := range texts {
+		named := namedNamespace.FindAllStringSubmatch(text, -1)
+		all := lists.Filter(kindLine.FindAllStringSubmatch(text, -1), func(m []string) bool { return m[1] == manifest.Namespace.Kind })
+		if len(named) != len(all) || makesValues.MatchString(text) {
+			return nil, false
+		}
+		for _, m := range named {
+			if m[1] != "" {
+				names = append(names, m[1])
+			} else {
+				keys = append(keys, m[2])
+			}
+		}
+	}
+	for _, key := range lists.Set(keys) {
+		given, ok := namesGivenTo(key, values)
+		if !ok || strings.Contains(options, key) {
+			return nil, false
+		}
+		names = append(names, given...)
+	}
+	return names, true
+}
+
+// namesGivenTo lists the values of a key at any depth, since subcharts and imports move whole maps.
+func namesGivenTo(key string, files []string) (names []string, ok bool) {
+	for _, text := range files {
+		if !strings.Contains(text, key) {
+			continue
+		}
+		values, err := helm.ParseValues([]byte(text))
+		if err != nil {
+			return nil, false
+		}
+		for _, value := range valuesOfKey(key, values) {
+			name, _ := value.(string)
+			if !namespaceName.MatchString(name) {
+				return nil, false
+			}
+			names = append(names, name)
+		}
+	}
+	return names, true
+}
+
+func valuesOfKey(key string, tree any) (found []any) {
+	switch tree := tree.(type) {
+	case []any:
+		for _, item := range tree {
+			found = append(found, valuesOfKey(key, item)...)
+		}
+	case Values:
+		for name, value := range tree {
+			if name == key && value != nil && value != "" {
+				found = append(found, value)
+			}
+			found = append(found, valuesOfKey(key, value)...)
+		}
+	}
+	return found
+}
