@@ -12,21 +12,6 @@ import (
 // Programs reach a Report through Pool.Health of packages pools and nodepool. This file keeps
 // what earlier releases gave them. It follows from the assessment, and nothing here uses it.
 
-type deprecated struct {
-	// Expect says whether a lack of progress is a stall.
-	//
-	// Deprecated: Read Assessment.Pending and Assessment.Due.
-	Expect expectation
-	// Stuck describes a deletion that does not end, a remediation loop or a stall.
-	//
-	// Deprecated: Read Assessment.Chain.
-	Stuck diagnosis
-	// Overdue are the conditions that have been open for longer than their limit.
-	//
-	// Deprecated: Read Assessment.Chain and Assessment.Also.
-	Overdue []Problem
-}
-
 type expectation int
 
 const (
@@ -52,26 +37,25 @@ type diagnosis struct {
 }
 
 func (a *assessor) fillDeprecated(r *Report) {
-	d := deprecated{Expect: a.expectation(r)}
+	r.Expect = a.expectation(r)
 	for _, p := range r.problems {
 		if p.late && p.Condition.Type != "" {
-			d.Overdue = append(d.Overdue, p.quoted())
+			r.Overdue = append(r.Overdue, p.quoted())
 		}
 	}
 	switch loops, stalls := r.ofKind(looping), r.ofKind(stalled); {
 	case r.Deleting() && r.Assessment.Health == Stuck:
-		d.Stuck = diagnosis{Ailment: inDeletion, Problem: r.deletion()}
+		r.Stuck = diagnosis{Ailment: inDeletion, Problem: r.deletion()}
 	case len(loops) > 0:
-		d.Stuck = diagnosis{Ailment: inLoop, Problem: loops[0].quoted()}
+		r.Stuck = diagnosis{Ailment: inLoop, Problem: loops[0].quoted()}
 	case len(stalls) > 0:
-		d.Stuck = diagnosis{Ailment: inStall, Problem: stalls[0].quoted()}
+		r.Stuck = diagnosis{Ailment: inStall, Problem: stalls[0].quoted()}
 	}
-	if d.Stuck.Ailment != 0 {
-		d.Stuck.Evidence = append(slices.Clone(d.Overdue), lists.Map(r.evidence, func(l Link) Problem {
+	if r.Stuck.Ailment != 0 {
+		r.Stuck.Evidence = append(slices.Clone(r.Overdue), lists.Map(r.evidence, func(l Link) Problem {
 			return Problem{Object: l.Object, At: l.at, Message: l.Text(), Condition: a.condition(l.Object, l.Type)}
 		})...)
 	}
-	r.deprecated = d
 }
 
 func (a *assessor) expectation(r *Report) expectation {

@@ -88,7 +88,19 @@ type Report struct {
 	// Blockers hold the work that the pool has left. Latent ones hold nothing now, but would
 	// hold the next rollout.
 	Blockers, Latent []Blocker
-	deprecated
+
+	// Expect says whether a lack of progress is a stall.
+	//
+	// Deprecated: Read Assessment.Pending and Assessment.Due.
+	Expect expectation
+	// Stuck describes a deletion that does not end, a remediation loop or a stall.
+	//
+	// Deprecated: Read Assessment.Chain.
+	Stuck diagnosis
+	// Overdue are the conditions that have been open for longer than their limit.
+	//
+	// Deprecated: Read Assessment.Chain and Assessment.Also.
+	Overdue []Problem
 
 	// problems are sorted by step.
 	problems []problem
