@@ -28,9 +28,7 @@ var (
 )
 
 // file writes one file in txtar format.
-func file(name string, content ...string) string {
-	return "-- " + name + " --\n" + strings.Join(content, "") + "\n"
-}
+var file = pipelinetest.File
 
 // kustomized writes a folder with a kustomization of some objects.
 func kustomized(folder string, objects ...string) string {

@@ -2,7 +2,6 @@ package render_test
 
 import (
 	"context"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -36,9 +35,7 @@ var (
 	probe = fluxUnit("probe", "")
 )
 
-func file(name string, content ...string) string {
-	return "-- " + name + " --\n" + strings.Join(content, "") + "\n"
-}
+var file = pipelinetest.File
 
 // core writes an object of the core API. Metadata and fields are the content of flow mappings.
 func core(kind, metadata, fields string) string {

@@ -86,6 +86,32 @@ func Unit(t testing.TB, options pipeline.Options, text, name string) *render.Uni
 	return units[0]
 }
 
+// UnitIn is Unit for an input with settings. The text has its files, unless it has a tree.
+func UnitIn(t testing.TB, options pipeline.Options, in render.Input, text, name string) *render.Unit {
+	t.Helper()
+	in.Paths = []string{"."}
+	if in.Tree == nil {
+		in.Tree = Tree(text)
+	}
+	g, err := options.Renderer().Graph(t.Context(), in)
+	require.NoError(t, err)
+	require.NoError(t, g.Complete(g.Units()))
+	units := lists.Filter(g.Units(), func(u *render.Unit) bool { return u.Name == name })
+	require.Len(t, units, 1, "units named %s", name)
+	return units[0]
+}
+
+// Delivered lists the names of the objects of a unit, and then the reasons of its gaps.
+func Delivered(u *render.Unit) []string {
+	names := lists.Map(u.Objects, func(o *render.Object) string { return o.Name })
+	return append(names, lists.Map(u.Gaps, func(gap render.Gap) string { return gap.Reason })...)
+}
+
+// File is one file of a repository in txtar format.
+func File(name string, content ...string) string {
+	return "-- " + name + " --\n" + strings.Join(content, "") + "\n"
+}
+
 // Effect is what an edit does to the digests of a unit.
 type Effect string
 

@@ -36,9 +36,7 @@ var (
 	addOn       = delivered(manifest.ConfigMap, "name: settings", "")
 )
 
-func file(name string, manifests ...string) string {
-	return "-- " + name + " --\n" + strings.Join(manifests, "")
-}
+var file = pipelinetest.File
 
 func unit(gk checks.GroupKind, metadata, spec string) string {
 	return folders + file("units/u.yaml", pipelinetest.Object(gk, metadata, spec))

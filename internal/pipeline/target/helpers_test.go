@@ -14,9 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-func file(name string, manifests ...string) string {
-	return "-- " + name + " --\n" + strings.Join(manifests, "")
-}
+var file = pipelinetest.File
 
 // pool is the pool a in a folder. Its image tells the copies apart.
 func pool(dir, image string) string { return namedPool(dir, "a", image) }

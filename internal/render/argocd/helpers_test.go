@@ -1,12 +1,8 @@
 package argocd_test
 
 import (
-	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/require"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -22,9 +18,7 @@ const (
 	printsSize = "apiVersion: cluster.x-k8s.io/v1beta2\nkind: MachineDeployment\nmetadata:\n  name: a\nspec:\n  size: {{ .Values.size | default \"none\" }}"
 )
 
-func file(name string, content ...string) string {
-	return "-- " + name + " --\n" + strings.Join(content, "") + "\n"
-}
+var file = pipelinetest.File
 
 func withSpec(spec string) string {
 	return file("app.yaml", pipelinetest.Object(manifest.Application, "name: u", "destination: {namespace: team}, "+spec))
@@ -40,23 +34,12 @@ func unitOf(t *testing.T, files string) *render.Unit {
 	return pipelinetest.Unit(t, pipelinetest.Options(), files, "u")
 }
 
-// unitIn renders the unit "u" of an input, with files in txtar format.
 func unitIn(t *testing.T, options pipeline.Options, in render.Input, files string) *render.Unit {
 	t.Helper()
-	in.Paths, in.Tree = []string{"."}, pipelinetest.Tree(files)
-	g, err := options.Renderer().Graph(t.Context(), in)
-	require.NoError(t, err)
-	require.NoError(t, g.Complete(g.Units()))
-	found := lists.Filter(g.Units(), func(u *render.Unit) bool { return u.Name == "u" })
-	require.Len(t, found, 1)
-	return found[0]
+	return pipelinetest.UnitIn(t, options, in, files, "u")
 }
 
-// delivered lists the names of the objects of a unit, and then the reasons of its gaps.
-func delivered(u *render.Unit) []string {
-	names := lists.Map(u.Objects, func(o *render.Object) string { return o.Name })
-	return append(names, lists.Map(u.Gaps, func(gap render.Gap) string { return gap.Reason })...)
-}
+var delivered = pipelinetest.Delivered
 
 // spec is the outline of the pool "a" of an Application.
 func spec(fields string) []string { return []string{"team/a {" + fields + "}"} }

@@ -1,7 +1,6 @@
 package chart_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,9 +17,7 @@ const (
 	workload   = "---\napiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n"
 )
 
-func file(name string, content ...string) string {
-	return "-- " + name + " --\n" + strings.Join(content, "") + "\n"
-}
+var file = pipelinetest.File
 
 // object writes a template of one object, in the block style that charts use.
 func object(apiVersion, kind, name, body string) string {
