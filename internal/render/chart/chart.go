@@ -41,7 +41,7 @@ type Chart struct {
 	// remote is true if a dependency has to be downloaded.
 	remote     bool
 	usesLookup bool
-	// keys are the top-level values that the templates use.
+	// keys are the top-level values that have a default, or that a template names.
 	keys map[string]bool
 	// readsFiles is true if a template may read any file of the chart.
 	readsFiles bool
@@ -130,6 +130,9 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	c.Digest, c.exact = manifest.Hash(digest...), manifest.Hash(exact...)
 	return render.OncePerRenderer(g, chartKey(c.exact), func() *Chart {
 		c.keys = map[string]bool{}
+		for key := range g.Store().File(t, path.Join(dir, "values.yaml")).Document().Fields() {
+			c.keys[key] = true
+		}
 		for _, name := range c.files {
 			text, _ := t.ReadFile(name) // loading the chart reports it
 			c.content |= contentOf(name, text, 0)
@@ -196,7 +199,7 @@ func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string,
 }
 
 var (
-	valuesKey  = regexp.MustCompile(`\.Values\.(\w+)`)
+	valuesKey  = regexp.MustCompile(`\.Values(?:\.| +")([\w-]+)`) // also as an argument of index or get
 	lookupCall = newLineSearch(`(?m:^|[ \t\r({])lookup\s+["($.]`, "lookup")
 )
 

@@ -23,6 +23,14 @@ func TestValuesOfAChartThatNoUnitNames(t *testing.T) {
 		"not one with half of them":           {Files: sized + file("prod/values.yaml", "{size: a, other: c}"), Want: []string{defaults}},
 		"not another file in ci":              {Files: sized + file("pool/ci/a.yaml", "size: a"), Want: []string{defaults}},
 		"none matters for an add-on":          {Files: pipelinetest.Chart("web", service) + file("web/values-prod.yaml", "size: a")},
+		"a template may read a key with index": {
+			Files: pipelinetest.Chart("pool", pool(`size: {{ index .Values "node-size" | default "default" }}`)) + file("prod/values.yaml", "node-size: a"),
+			Want:  []string{defaults, unused},
+		},
+		"or through a variable": {
+			Files: pipelinetest.Chart("pool", pool("size: {{ $v := .Values }}{{ $v.size }}")) + file("pool/values.yaml", "size: default") + file("prod/values.yaml", "size: a"),
+			Want:  []string{defaults, unused},
+		},
 		"such a file is reported once": {
 			Files: sized + file("pool/values-prod.yaml", "size: c") + file("pool/ci/a-values.yaml", "size: a") + file("pool/ci/b-values.yaml", "size: b"),
 			Want:  []string{"default/workers {size:a}", unused, "default/workers {size:b}"},
