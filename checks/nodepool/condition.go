@@ -48,11 +48,7 @@ type Conditions []Condition
 
 // ReadConditions reads a list of conditions, as found below status.
 func ReadConditions(list checks.Value) Conditions {
-	var out Conditions
-	for _, c := range conditions.Read(list) {
-		out = append(out, Condition(c))
-	}
-	return out
+	return lists.Map(conditions.Read(list), func(c health.Condition) Condition { return Condition(c) })
 }
 
 // Get finds a condition by type.

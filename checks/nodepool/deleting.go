@@ -4,7 +4,6 @@ package nodepool
 // cluster: there is no rollout state any more, only clean-up.
 func explainDeleting(p *Pool) {
 	p.settle(Deleting)
-	p.Verdicts = []Verdict{}
 	for _, s := range p.Secrets {
 		p.Verdicts = append(p.Verdicts, deletingVerdict(p, s))
 	}
@@ -43,6 +42,3 @@ func orphaned(p *Pool, s *Secret, why string) fate {
 	}
 	return fate{Expiring, "", why + ": secret cleanup sets it to expire in 2 h when it next runs"}
 }
-
-// explainUnsupported answers for an architecture that this program does not know.
-func explainUnsupported(p *Pool) { p.settle(Unsupported) }

@@ -20,7 +20,7 @@ func (p *Pool) ExplainWith(complete func(*Pool, *health.Input)) {
 	p.Rollout = readRollout(p)
 	switch {
 	case p.Operator.Value == GenerationUnsupported:
-		explainUnsupported(p)
+		p.settle(Unsupported)
 	case p.Deleting():
 		explainDeleting(p)
 	case unread(p.Object):

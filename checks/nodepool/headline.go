@@ -108,15 +108,15 @@ func (p *Pool) rolloutSentence() string {
 		return "A change was requested; the platform has no machines, so the next reconcile only records it."
 	case p.State == SupersededRollout:
 		return fmt.Sprintf("A newer change supersedes the rollout to %s: the next reconcile switches to payload %s.", p.Hashes.Deployed.Value, target)
-	case willWrite(p) && p.Hashes.Deployed.Is(p.EffectiveHash):
+	case p.WillWrite() == Yes && p.Hashes.Deployed.Is(p.EffectiveHash):
 		return fmt.Sprintf("The rollout to %s continues with its payload; the next reconcile only writes the version on the workload.", target)
 	case p.State == WillRoll && p.Hashes.Completed.Set() && p.WorkloadExists == No:
 		return fmt.Sprintf("The workload is missing: the next reconcile recreates it with payload %s.", target)
-	case p.State == WillRoll && p.Outdated == No && willWrite(p):
+	case p.State == WillRoll && p.Outdated == No && p.WillWrite() == Yes:
 		return fmt.Sprintf("A change was reverted: the workload references payload %s, and the next reconcile rolls the nodes back to the completed one, %s.", hashText(p.Hashes.Deployed.Value), target)
-	case p.Gates.PlatformTemplate == Yes && !willWrite(p):
+	case p.Gates.PlatformTemplate == Yes && p.WillWrite() != Yes:
 		return "The machine template changes: the next reconcile switches it and the nodes roll; their payload stays " + target + "."
-	case willWrite(p):
+	case p.WillWrite() == Yes:
 		return fmt.Sprintf("A change was requested%s: the next reconcile creates payload %s and the nodes roll to it.", p.changeText(), target)
 	case p.WillWrite() == Unknown:
 		return "A change was requested, but the input does not show the rollout's progress."

@@ -188,26 +188,53 @@ func (p *Pool) holds() []health.Hold {
 	return out
 }
 
-// operatorFaults are the failures of the operator that no condition of its pass shows.
+// operatorFaults say where the operator's reconcile ends, and that an in-place upgrade has failed.
 func (p *Pool) operatorFaults() []health.Fault {
 	var out []health.Fault
-	add := func(step health.Step, c Condition, remedy string) {
-		out = append(out, health.Fault{Step: step, Object: p.Object, Condition: health.Condition(c), Remedy: remedy})
-	}
-	missing := Condition{Reason: "HostedClusterNotFound", Message: "HostedCluster " + p.ClusterName + " does not exist"}
 	if p.ClusterMissing() {
-		add(health.OperatorPass, missing, "create the HostedCluster, or delete the NodePool")
+		missing := "HostedCluster " + p.ClusterName + " does not exist"
+		out = append(out, health.Fault{
+			Step: health.OperatorPass, Object: p.Object, Remedy: "create the HostedCluster, or delete the NodePool",
+			Condition: health.Condition{Reason: "HostedClusterNotFound", Message: missing},
+			Quoted:    &health.Problem{Object: p.Object, At: p.Object.Get("spec", "clusterName"), Message: missing + ", so every reconcile fails"},
+		})
 	}
-	if b, _ := p.Blocked(); b.Ahead {
-		add(health.OperatorPass, Condition{Reason: b.Reason, Message: "the operator will refuse its release: " + b.Message}, "revert spec.release.image")
+	if b, ok := p.Blocked(); ok {
+		out = append(out, b.fault(p.Object))
 	}
-	c, failed := p.InPlaceFailure()
-	if !failed && p.Workload != nil {
-		text, _ := p.Workload.Object.Annotation(AnnotationInPlaceFailed)
-		c, failed = Condition{Reason: InPlaceFailed, Message: "the in-place upgrade failed: " + text}, text != ""
-	}
-	if failed {
-		add(health.UpdateMachines, c, "fix the error that the upgrader reports; it retries when the node is healthy")
+	if f, ok := p.inPlaceFault(); ok && p.UpgradeType == "InPlace" {
+		out = append(out, f)
 	}
 	return out
+}
+
+func (b Block) fault(pool *checks.Object) health.Fault {
+	c := health.Condition(b.Condition)
+	f := health.Fault{Step: health.OperatorPass, Object: pool, Condition: c}
+	then := "later conditions are stale"
+	switch {
+	case b.Over:
+		then, f.Advisory = "the pool was edited since", true // the next reconcile may succeed
+	case b.Ahead:
+		then, f.Remedy = "the pool is not reconciled until the release is reverted", "revert spec.release.image"
+		f.Condition = health.Condition{Reason: b.Reason, Message: "the operator will refuse its release: " + b.Message}
+	}
+	f.Quoted = &health.Problem{Object: pool, At: b.Value, Condition: c, Message: b.String() + ": " + then}
+	return f
+}
+
+// inPlaceFault takes its time from the pool's condition, and its words from the upgrader's own annotation.
+func (p *Pool) inPlaceFault() (health.Fault, bool) {
+	f := health.Fault{Step: health.UpdateMachines, Object: p.Object, Remedy: "fix the error that the upgrader reports; it retries when the node is healthy"}
+	if w := p.Workload; w != nil {
+		if v := w.Object.Get("metadata", "annotations", AnnotationInPlaceFailed); v.Text() != "" {
+			f.Condition = health.Condition{Reason: InPlaceFailed, Message: "the in-place upgrade failed: " + v.Text()}
+			f.Quoted = &health.Problem{Object: w.Object, At: v, Message: v.Text()}
+		}
+	}
+	if c, failed := p.InPlaceFailure(); failed {
+		f.Condition = health.Condition(c)
+		f.Quoted = cmp.Or(f.Quoted, &health.Problem{Object: p.Object, At: c.Value, Message: cmp.Or(c.Message, c.Reason)})
+	}
+	return f, f.Quoted != nil
 }

@@ -145,8 +145,6 @@ func rolloutActions(p *Pool) []string {
 	return append(out, "On completion, the version and hashes are recorded on the NodePool.")
 }
 
-func willWrite(p *Pool) bool { return p.WillWrite() == Yes }
-
 // WillWrite tells whether the next pass points the workload to another payload
 // or version.
 func (p *Pool) WillWrite() Answer {

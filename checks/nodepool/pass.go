@@ -54,24 +54,19 @@ func unseen(o *checks.Object) string {
 // lastTrace is the newest time at which a pass changed something: a condition,
 // the status, or a secret that it made.
 func lastTrace(p *Pool) time.Time {
-	var at time.Time
-	later := func(t time.Time) {
-		if t.After(at) {
-			at = t
-		}
-	}
+	times := []time.Time{{}}
 	for _, c := range p.Conditions {
-		later(c.Changed)
+		times = append(times, c.Changed)
 	}
 	for _, e := range p.Object.Get("metadata", "managedFields").Items() {
 		if e.Get("subresource").Text() == "status" {
-			later(e.Get("time").Time())
+			times = append(times, e.Get("time").Time())
 		}
 	}
 	for _, s := range p.Secrets {
-		later(s.Created)
+		times = append(times, s.Created)
 	}
-	return at
+	return slices.MaxFunc(times, time.Time.Compare)
 }
 
 // payloadFields are the fields of a HostedCluster that a payload is made of.

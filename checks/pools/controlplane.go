@@ -133,7 +133,7 @@ func (p *Pool) configOf(machine *checks.Object) *checks.Object {
 func (p *Pool) compare(o *checks.Object) (differ []engine.Difference, whole, there bool) {
 	config := p.configOf(o)
 	ref := o.Get("spec", "infrastructureRef")
-	infra, _ := p.fleet.Get(checks.RefKind(ref), p.Namespace, ref.Get("name").Text())
+	infra := p.referenced(ref)
 	plane, err := data(p.Object)
 	if err != nil {
 		return nil, false, false

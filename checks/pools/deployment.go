@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 )
 
@@ -127,26 +128,28 @@ func (p *Pool) count(sets engine.Sets) {
 
 // newestOld is the newest MachineSet that has machines and not what is wanted.
 func (p *Pool) newestOld(sets engine.Sets) *checks.Object {
-	var out *checks.Object
-	for _, set := range p.sets {
-		if _, old := sets.Old[set.Name]; old && p.sizeOf(set) > 0 && (out == nil || made(set).After(made(out))) {
-			out = set
-		}
-	}
-	return out
+	return latest(lists.Filter(p.sets, func(set *checks.Object) bool {
+		_, old := sets.Old[set.Name]
+		return old && p.sizeOf(set) > 0
+	}))
 }
 
 // history lists the MachineSets, the oldest first.
 func (p *Pool) history() {
 	for _, set := range p.sets {
-		text, _ := set.Annotation(revisionAnnotation)
-		revision, _ := strconv.Atoi(text)
 		p.History = append(p.History, Revision{
-			Revision: revision, At: set.Get("metadata", "creationTimestamp").Text(), Object: "MachineSet/" + set.Name,
+			Revision: revisionOf(set), At: set.Get("metadata", "creationTimestamp").Text(), Object: "MachineSet/" + set.Name,
 			Version: set.Get("spec", "template", "spec", "version").Text(), Replicas: p.sizeOf(set),
 		})
 	}
 	sortHistory(p.History)
+}
+
+// revisionOf is 0 when a MachineSet does not record it.
+func revisionOf(set *checks.Object) int {
+	text, _ := set.Annotation(revisionAnnotation)
+	revision, _ := strconv.Atoi(text)
+	return revision
 }
 
 func sortHistory(list []Revision) {

@@ -4,6 +4,7 @@ import (
 	"regexp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
@@ -11,9 +12,7 @@ import (
 
 // Machines are the names of the pool's Machines, and whether these are all.
 func (p *Pool) Machines() (names []string, all bool) {
-	for _, m := range p.machines {
-		names = append(names, m.Name)
-	}
+	names = lists.Map(p.machines, func(m *checks.Object) string { return m.Name })
 	return names, p.fleet.Complete(machineKind, p.Namespace) || p.seen && len(p.machines) >= p.total
 }
 

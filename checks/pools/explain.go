@@ -94,13 +94,9 @@ func (p *Pool) paused() (by place, ok bool) {
 	if v := p.Object.Get("metadata", "annotations", pausedAnnotation); v.Present() {
 		return place{p.Object, v}, true
 	}
-	objects := []*checks.Object{p.Object}
-	if p.owner != nil {
-		objects = append(objects, p.owner)
-	}
-	for _, o := range objects {
-		if v := o.Get("spec", "paused"); v.Text() == "true" {
-			return place{o, v}, true
+	for _, o := range []*checks.Object{p.Object, p.owner} {
+		if o != nil && o.Get("spec", "paused").Text() == "true" {
+			return place{o, o.Get("spec", "paused")}, true
 		}
 	}
 	if c := conditions.Of(p.Object).Get("Paused"); p.owner == nil && c.True() {
@@ -108,10 +104,6 @@ func (p *Pool) paused() (by place, ok bool) {
 	}
 	return place{}, false
 }
-
-// moves reports whether anything shows that machines are out of date, too few, too
-// many or not available.
-func (p *Pool) moves() bool { return p.health.Moves() }
 
 func (p *Pool) old() int { return deref(p.Rollout.Old) }
 
@@ -127,10 +119,10 @@ func (p *Pool) candidates() []State {
 		return []State{Blocked}
 	case !p.counted:
 		return p.open()
-	case !p.moves() && p.Rollout.Available == nil && p.managed == "":
+	case !p.health.Moves() && p.Rollout.Available == nil && p.managed == "":
 		p.lackMachines("neither the status nor the Machines in the input say how many machines are available")
 		return []State{Settled, Scaling}
-	case !p.moves():
+	case !p.health.Moves():
 		return []State{Settled}
 	}
 	s := p.moving()
@@ -165,7 +157,7 @@ func (p *Pool) open() []State {
 	switch {
 	case p.changes():
 		return moving
-	case p.moves():
+	case p.health.Moves():
 		return append([]State{Scaling}, moving...)
 	}
 	return slices.Concat([]State{Settled, Scaling}, moving)
@@ -194,7 +186,7 @@ func (p *Pool) complete() nodepool.Answer {
 		return nodepool.Yes
 	case !p.counted || p.Rollout.Desired == nil || p.Rollout.Available == nil && p.old() == 0:
 		return nodepool.Unknown
-	case p.moves():
+	case p.health.Moves():
 		return nodepool.No
 	}
 	return nodepool.Yes

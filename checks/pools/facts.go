@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
@@ -132,15 +133,7 @@ func updating(m *checks.Object) bool {
 	return c.False() && c.Reason == "Updating" && !dying(m)
 }
 
-func howMany(list []*checks.Object, which func(*checks.Object) bool) int {
-	n := 0
-	for _, o := range list {
-		if which(o) {
-			n++
-		}
-	}
-	return n
-}
+func howMany[E any](list []E, which func(E) bool) int { return len(lists.Filter(list, which)) }
 
 func deref(n *int) int {
 	if n == nil {

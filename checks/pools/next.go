@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -26,7 +27,7 @@ func (p *Pool) next() []string {
 	case Blocked:
 		return p.health.Advice()
 	case Waiting:
-		return p.await()
+		return lists.Map(p.WaitingFor, p.awaited)
 	case WillRoll:
 		if p.old() == 0 {
 			return []string{"the topology controller upgrades the pool to " + p.pending.To + ", and its machines are replaced"}
@@ -78,18 +79,10 @@ func (p *Pool) later() []string {
 	return []string{}
 }
 
-func (p *Pool) await() []string {
-	out := []string{}
-	for _, reason := range p.WaitingFor {
-		out = append(out, p.awaited(reason))
-	}
-	return out
-}
-
 // awaited says what ends a wait.
 func (p *Pool) awaited(reason string) string {
 	return map[string]string{
-		ForDeletion:     fmt.Sprintf("each old machine is replaced when you delete it: kubectl delete machine -n %s NAME", p.Namespace),
+		ForDeletion:     health.OnDeleteHold(p.Object, p.Namespace).Advice,
 		ForHold:         "the pool upgrades when the hold-upgrade-sequence annotation is removed from the topology",
 		ForDefer:        "the pool upgrades when the defer-upgrade annotation is removed from the topology",
 		ForConcurrency:  "the pool upgrades when another pool of the Cluster has finished upgrading",

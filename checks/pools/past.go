@@ -1,16 +1,18 @@
 package pools
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 // Past is what is left of the rollouts of a pool. Cluster API keeps no history: it
@@ -59,7 +61,7 @@ func (p *Pool) Past() Past {
 	case len(p.machines) == 0:
 		return Past{Rollouts: []Event{}, Gaps: []string{"the pool's rollouts, because the input has no Machines"}}
 	default:
-		out = pastOf(p.Object, batches(p.machines, p.fleet))
+		out = pastOf(p.Object, p.batches())
 	}
 	if n := len(out.Rollouts); n > 0 && out.Rollouts[n-1].Until == "" && p.old() > 0 && p.leadsTo(out.Rollouts[n-1]) {
 		out.Rollouts[n-1].Running = true // releases without the condition
@@ -82,9 +84,7 @@ func PastOf(owner *checks.Object, sets, machines []*checks.Object) Past {
 	}
 	var list []generation
 	for _, set := range sets {
-		text, _ := set.Annotation(revisionAnnotation)
-		g := generation{object: set, count: size(set)}
-		g.revision, _ = strconv.Atoi(text)
+		g := generation{object: set, revision: revisionOf(set), count: size(set)}
 		g.differ = func(before generation) ([]engine.Difference, error) {
 			from, err := data(before.object)
 			if err != nil {
@@ -104,10 +104,7 @@ func PastOf(owner *checks.Object, sets, machines []*checks.Object) Past {
 		list = append(list, g)
 	}
 	slices.SortStableFunc(list, func(a, b generation) int {
-		if a.revision != b.revision {
-			return a.revision - b.revision
-		}
-		return made(a.object).Compare(made(b.object))
+		return cmp.Or(cmp.Compare(a.revision, b.revision), made(a.object).Compare(made(b.object)))
 	})
 	return pastOf(owner, list)
 }
@@ -123,7 +120,7 @@ func pastOf(owner *checks.Object, list []generation) Past {
 		} else {
 			last := list[i-1]
 			if missing := g.revision - last.revision - 1; missing > 0 {
-				out.Gaps = append(out.Gaps, fmt.Sprintf("%s between revision %d and %d: their MachineSets were deleted", rollouts(missing), last.revision, g.revision))
+				out.Gaps = append(out.Gaps, fmt.Sprintf("%s between revision %d and %d: their MachineSets were deleted", plural.Count(missing, "rollout"), last.revision, g.revision))
 			}
 			if began.Before(made(last.object)) { // it was taken up again by going back
 				out.Gaps = append(out.Gaps, fmt.Sprintf("when %s was reused: it was created at %s for an earlier revision", e.Object, stamp(began)))
@@ -160,14 +157,7 @@ func earlier(first generation) []string {
 	case first.revision == 1:
 		return nil
 	}
-	return []string{fmt.Sprintf("%s before revision %d, and the cause of that revision: Cluster API deletes old MachineSets", rollouts(first.revision-1), first.revision)}
-}
-
-func rollouts(n int) string {
-	if n == 1 {
-		return "1 rollout"
-	}
-	return fmt.Sprintf("%d rollouts", n)
+	return []string{fmt.Sprintf("%s before revision %d, and the cause of that revision: Cluster API deletes old MachineSets", plural.Count(first.revision-1, "rollout"), first.revision)}
 }
 
 // causes compares two generations. Who edited the field counts where the edit lies
@@ -207,26 +197,26 @@ func (e *Event) end(owner *checks.Object) {
 const sameRollout = 24 * time.Hour
 
 // batches groups the Machines of a control plane by what they were made from.
-func batches(machines []*checks.Object, f *fleet) []generation {
-	machines = slices.Clone(machines)
+func (p *Pool) batches() []generation {
+	machines := slices.Clone(p.machines)
 	slices.SortStableFunc(machines, func(a, b *checks.Object) int { return made(a).Compare(made(b)) })
 	var out []generation
 	for _, m := range machines {
-		if n := len(out) - 1; n >= 0 && len(originDifferences(out[n].machines[0], m, f)) == 0 && made(m).Sub(newest(out[n].machines)) < sameRollout {
+		if n := len(out) - 1; n >= 0 && len(p.originDifferences(out[n].machines[0], m)) == 0 && made(m).Sub(newest(out[n].machines)) < sameRollout {
 			out[n].machines, out[n].count = append(out[n].machines, m), out[n].count+1
 			continue
 		}
 		out = append(out, generation{object: m, machines: []*checks.Object{m}, count: 1, differ: func(before generation) ([]engine.Difference, error) {
-			return originDifferences(before.object, m, f), nil
+			return p.originDifferences(before.object, m), nil
 		}})
 	}
 	return out
 }
 
 // originDifferences compares what two Machines of a control plane were made from.
-func originDifferences(from, to *checks.Object, f *fleet) []engine.Difference {
+func (p *Pool) originDifferences(from, to *checks.Object) []engine.Difference {
 	out := engine.Differences("spec.version", from.Get("spec", "version").Text(), to.Get("spec", "version").Text())
-	old, wanted := clonedFrom(from, f), clonedFrom(to, f)
+	old, wanted := p.clonedFrom(from), p.clonedFrom(to)
 	if old != "" && wanted != "" {
 		out = append(out, engine.Differences("spec.machineTemplate.spec.infrastructureRef.name", old, wanted)...)
 	}
@@ -234,10 +224,9 @@ func originDifferences(from, to *checks.Object, f *fleet) []engine.Difference {
 }
 
 // clonedFrom is the template of a Machine's infrastructure, "" when not known.
-func clonedFrom(m *checks.Object, f *fleet) string {
-	ref := m.Get("spec", "infrastructureRef")
-	infra, ok := f.Get(checks.RefKind(ref), m.Namespace, ref.Get("name").Text())
-	if !ok {
+func (p *Pool) clonedFrom(m *checks.Object) string {
+	infra := p.referenced(m.Get("spec", "infrastructureRef"))
+	if infra == nil {
 		return ""
 	}
 	name, _ := infra.Annotation("cluster.x-k8s.io/cloned-from-name")
@@ -245,13 +234,10 @@ func clonedFrom(m *checks.Object, f *fleet) string {
 }
 
 func newest(machines []*checks.Object) time.Time {
-	var out time.Time
-	for _, m := range machines {
-		if made(m).After(out) {
-			out = made(m)
-		}
+	if m := latest(machines); m != nil {
+		return made(m)
 	}
-	return out
+	return time.Time{}
 }
 
 // stamp writes a time, "" for the zero time.
@@ -275,13 +261,8 @@ func PastOfNodePool(p *nodepool.Pool) Past {
 	if gap != "" {
 		return Past{Rollouts: []Event{}, Gaps: []string{gap}}
 	}
-	var sets, machines []*checks.Object
-	for _, r := range p.Revisions {
-		sets = append(sets, r.Object)
-	}
-	for _, m := range p.Machines {
-		machines = append(machines, m.Object)
-	}
+	sets := lists.Map(p.Revisions, func(r *nodepool.Workload) *checks.Object { return r.Object })
+	machines := lists.Map(p.Machines, func(m *nodepool.Machine) *checks.Object { return m.Object })
 	out := PastOf(p.Workload.Object, sets, machines)
 	if n := len(out.Rollouts); n > 0 && p.Rollout.Active == nodepool.Yes {
 		last := &out.Rollouts[n-1]

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -23,17 +24,11 @@ var blocked = checks.Rule[*Pool]{Meta: checks.Meta{
 	if !p.is(Blocked) && !stuckInPause {
 		return
 	}
-	count := map[string]int{}
 	var reasons []string
-	for _, b := range p.BlockedBy {
-		if count[b.Reason]++; count[b.Reason] == 1 {
-			reasons = append(reasons, b.Reason)
-		}
+	for _, group := range lists.Groups(p.BlockedBy, func(b Block) string { return b.Reason }) {
+		reasons = append(reasons, fmt.Sprintf("%s (%d)", group[0].Reason, len(group)))
 	}
 	slices.Sort(reasons)
-	for i, r := range reasons {
-		reasons[i] = fmt.Sprintf("%s (%d)", r, count[r])
-	}
 	what := "the rollout"
 	if !p.changes() {
 		what = "the pool"

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
@@ -21,27 +20,20 @@ var endless = checks.Rule[*Pool]{Meta: checks.Meta{
 	Fails:  example(samplePlane, "generation: 2}", "generation: 1}", "2026-03-01T08", "2026-09-20T10", "upToDateReplicas: 1", "upToDateReplicas: 0", "{certificatesDir: /etc/pki}}", "{certificatesDir: /pki}}"),
 	Passes: example(samplePlane),
 }, Check: func(p *Pool, out *checks.Sink) {
-	if c, found := p.endless(); found {
-		out.Report(p.finding(place{p.Object, c.Value}, c.Message))
+	for _, problem := range p.health.Ruled(health.UpdateMachines) {
+		out.Report(p.health.Finding(problem, problem.Message))
 	}
 }}
 
 const endlessFix = "Pause the pool. Then make the spec match what new machines get, or stop whatever changes them."
 
-// endlessFaults make such a pool Stuck, although it advances all the time.
+// endlessFaults find a field in which even the newest machine is out of date. That makes the
+// pool Stuck, although it advances all the time.
 func (p *Pool) endlessFaults() []health.Fault {
-	if c, found := p.endless(); found {
-		return []health.Fault{{Step: health.UpdateMachines, Object: p.Object, Condition: c, Remedy: endlessFix}}
-	}
-	return nil
-}
-
-// endless finds a field in which even the newest machine is out of date.
-func (p *Pool) endless() (health.Condition, bool) {
 	o := p.outdatedNewest
 	i := slices.IndexFunc(p.Why, func(c Cause) bool { return !scheduled(c.Path) && !strings.HasPrefix(c.Path, "spec.topology") })
 	if o == nil || i < 0 || !p.createdByThisRollout(o) || updating(o) || p.deleting() || !current(p.Object) {
-		return health.Condition{}, false
+		return nil
 	}
 	var format string
 	generation, _ := p.Object.Get("metadata", "generation").Int()
@@ -52,17 +44,18 @@ func (p *Pool) endless() (health.Condition, bool) {
 	case edited.IsZero() && p.replacedTwice():
 		format = "the rollout will not end, unless the spec has just changed again: %s was created during this rollout and is already out of date (%s); add --show-managed-fields to kubectl get to see when the spec changed"
 	default:
-		return health.Condition{}, false
+		return nil
 	}
 	path := p.Why[i].Path
-	return health.Condition{Reason: "EndlessRollout", Message: fmt.Sprintf(format, o.Kind+"/"+o.Name, path), Value: follow(p.Object, path)}, true
+	c := health.Condition{Reason: "EndlessRollout", Message: fmt.Sprintf(format, o.Kind+"/"+o.Name, path), Value: follow(p.Object, path)}
+	return []health.Fault{{Step: health.UpdateMachines, Object: p.Object, Condition: c, Remedy: endlessFix}}
 }
 
 // createdByThisRollout excludes an old machine that became outdated without an edit, as
 // after an upgrade of the controllers: its replacement will match.
 func (p *Pool) createdByThisRollout(o *checks.Object) bool {
 	if began := p.rolloutBegan(); !began.IsZero() {
-		return began.Sub(made(o)) < nodepool.Startup
+		return began.Sub(made(o)) < health.Startup
 	}
 	return p.now.Sub(made(o)) < sameRollout
 }

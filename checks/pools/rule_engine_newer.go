@@ -3,11 +3,12 @@ package pools
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 var engineNewer = checks.Rule[*Pool]{Meta: checks.Meta{
@@ -22,17 +23,12 @@ var engineNewer = checks.Rule[*Pool]{Meta: checks.Meta{
 	if len(p.unasked) == 0 || p.is(Deleting) || p.Controllers.is(Newer) {
 		return
 	}
-	fields := slices.Clone(p.unasked)
-	slices.Sort(fields)
-	fields = slices.Compact(fields)
+	fields := lists.Set(p.unasked)
 	from := ""
 	if p.Controllers != nil && p.Controllers.Version != "" {
 		from = " from " + p.Controllers.Version
 	}
-	machines := fmt.Sprintf("%d control plane machines", p.spared)
-	if p.spared == 1 {
-		machines = "1 control plane machine"
-	}
+	machines := plural.Count(p.spared, "control plane machine")
 	out.Report(p.finding(place{p.Object, p.Object.Follow(fields[0])}, fmt.Sprintf(
 		"an upgrade of Cluster API%s to %s would roll %s of %s that the running controllers consider up to date: KubeadmConfig differs in %s",
 		from, engine.Version, machines, cmp.Or(p.Cluster, p.Name), strings.Join(fields, ", "))))

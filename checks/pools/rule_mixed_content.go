@@ -19,15 +19,17 @@ var mixedContent = checks.Rule[*Pool]{Meta: checks.Meta{
 	for _, set := range p.sets {
 		spec := set.Get("spec", "template", "spec")
 		for _, ref := range []checks.Value{spec.Get("bootstrap", "configRef"), spec.Get("infrastructureRef")} {
-			template, ok := p.fleet.Get(checks.RefKind(ref), set.Namespace, ref.Get("name").Text())
-			if !ok {
+			template := p.referenced(ref)
+			if template == nil {
 				continue
 			}
 			e := editor(template, "spec")
 			if generation, _ := template.Get("metadata", "generation").Int(); e == nil || generation < 2 {
 				continue // edits of labels leave the first generation
 			}
-			if before, after := p.around(set, parseTime(e.At)); before > 0 && after > 0 {
+			machines := p.fleet.children(machineKind, set)
+			before := howMany(machines, func(m *checks.Object) bool { return made(m).Before(parseTime(e.At)) })
+			if after := len(machines) - before; before > 0 && after > 0 {
 				f := p.finding(place{template, template.Get("spec")}, fmt.Sprintf(
 					"%s %s was last edited in place at %s by %s: MachineSet %s has %d machines with the old content and %d with the new",
 					template.Kind, template.Name, e.At, e.Manager, set.Name, before, after))
@@ -36,18 +38,6 @@ var mixedContent = checks.Rule[*Pool]{Meta: checks.Meta{
 		}
 	}
 }}
-
-// around counts the Machines of a set that were made before and after a time.
-func (p *Pool) around(set *checks.Object, at time.Time) (before, after int) {
-	for _, m := range p.fleet.children(machineKind, set) {
-		if made(m).Before(at) {
-			before++
-		} else {
-			after++
-		}
-	}
-	return before, after
-}
 
 func parseTime(text string) time.Time {
 	t, _ := time.Parse(time.RFC3339, text)

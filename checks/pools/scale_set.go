@@ -58,11 +58,5 @@ func (p *Pool) oldModel(m *checks.Object) bool {
 }
 
 func oldInstances(infra *checks.Object) int {
-	n := 0
-	for _, instance := range infra.Get("status", "instances").Items() {
-		if instance.Get("latestModelApplied").Text() == "false" {
-			n++
-		}
-	}
-	return n
+	return howMany(infra.Get("status", "instances").Items(), func(v checks.Value) bool { return v.Get("latestModelApplied").Text() == "false" })
 }

@@ -149,11 +149,7 @@ func (p *Pool) behindPlane() []string {
 	return nil
 }
 
-func (p *Pool) plane() *checks.Object {
-	ref := p.owner.Get("spec", "controlPlaneRef")
-	o, _ := p.fleet.Get(checks.RefKind(ref), p.owner.Namespace, ref.Get("name").Text())
-	return o
-}
+func (p *Pool) plane() *checks.Object { return p.referenced(p.owner.Get("spec", "controlPlaneRef")) }
 
 // workers are the MachineDeployments of the Cluster.
 func (p *Pool) workers() []*checks.Object {

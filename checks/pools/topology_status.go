@@ -68,17 +68,18 @@ func (p *Pool) waitsForTopology() {
 func (p *Pool) topologyFaults() []health.Fault {
 	c, status := p.topologyCondition()
 	fault := health.Fault{Step: health.ApplyClass, Object: p.owner, Condition: c}
+	itsTurn := p.onlyInCluster() && len(p.WaitingFor) == 0
 	switch {
 	case status == topologyFails && p.onlyInCluster():
 		fault.Blocks = ByTopology
 	case status == topologyFails:
 		fault.Limit = health.Startup
-	case !p.onlyInCluster(), len(p.WaitingFor) > 0:
-		return nil // it is not this pool's turn anyway
-	case status == topologyPaused && current(p.owner):
+	case status == topologyPaused && itsTurn && current(p.owner):
 		fault.Step, fault.Blocks = health.Unpause, ByPause
-	case status == topologyHooked:
+	case status == topologyHooked && itsTurn:
 		fault.Step, fault.Blocks = health.LifecycleHooks, ByHook
+	case status == topologyHooked && p.lasting(c):
+		fault.Step, fault.Advisory = health.LifecycleHooks, true
 	default:
 		return nil
 	}
@@ -100,7 +101,7 @@ var topologyNotReconciled = checks.Rule[*Pool]{Meta: checks.Meta{
 			return // reported as rollout/blocked
 		}
 	}
-	if c, status := p.topologyCondition(); !p.is(Deleting) && (status == topologyFails || status == topologyHooked && p.lasting(c)) {
-		out.Report(p.finding(place{p.owner, c.Value}, "changes to Cluster "+p.Cluster+" may not have reached this pool: "+conditions.Quote(c)))
+	for _, problem := range p.health.Ruled(health.ApplyClass, health.LifecycleHooks) {
+		out.Report(p.health.Finding(problem, "changes to Cluster "+p.Cluster+" may not have reached this pool: "+problem.Message))
 	}
 }}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 )
@@ -31,12 +30,9 @@ func templateOf(path string) (ref string, ok bool) {
 }
 
 func (p *Pool) cause(d engine.Difference) Cause {
-	at := follow(p.Object, d.Path)
-	return Cause{
-		Cause:   rollout.Cause{Path: d.Path, From: d.From, To: d.To, Position: p.Object.At(at)},
-		By:      editor(p.Object, d.Path),
-		AskedBy: p.askedBy(d.Path),
-	}
+	c := causeAt(p.Object, d.Path)
+	c.From, c.To, c.AskedBy = d.From, d.To, p.askedBy(d.Path)
+	return c
 }
 
 // askedBy is who wrote a version to the Cluster whose topology the pool is part of; nil

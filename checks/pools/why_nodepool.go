@@ -39,7 +39,7 @@ func WhyOfNodePool(p *nodepool.Pool) []Cause {
 }
 
 func causeAt(o *checks.Object, path string) Cause {
-	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(o.Follow(path))}, By: editor(o, path)}
+	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(follow(o, path))}, By: editor(o, path)}
 }
 
 // templateCause compares the completed machine template with the one that the operator wants.

@@ -3,35 +3,30 @@ package hazards
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var blocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	ID: "nodepool/blocked", Severity: checks.Error,
 	Title:  "A failing condition stops the operator from reconciling the pool",
-	Why:    "Reconciliation stops at this condition, so no secrets are maintained and nothing rolls. Conditions that the operator evaluates later are stale.",
+	Why:    "Reconciliation stops at this condition, so no secrets are maintained and nothing rolls. Conditions that the operator evaluates later are stale. A HostedCluster that does not exist has the same effect, and gives a warning.",
 	Fix:    "Fix the cause given in the condition's reason and message.",
 	Source: "HyperShift NodePool conditions that end the reconcile",
 	Fails: example("", samplePool, "  conditions:\n", "  conditions:\n"+
 		condition("ValidReleaseImage", "False", "ValidationFailed", "failed to look up release image")),
 	Passes: example("", samplePool),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
-	b, ok := p.Blocked()
-	if p.Ended() || !ok {
-		return
-	}
-	then := "later conditions are stale"
-	switch {
-	case b.Over:
-		then = "the pool was edited since"
-	case b.Ahead:
-		then = "the pool is not reconciled until the release is reverted"
-	}
-	f := finding(p, p.Object, b.Value, b.String()+": "+then)
-	f.Subject = b.Type
-	for _, later := range p.Conditions.Blocking() {
-		if later.Type != b.Type {
-			f.Related = append(f.Related, related(p.Object, later.Value, later.Type, "is False as well, but may be stale: "+later.Summary()))
+}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+	for _, stop := range p.Health().Ruled(health.OperatorPass) {
+		f := p.Health().Finding(stop, stop.Message)
+		f.Subject = stop.Condition.Type
+		if f.Subject == "" {
+			f.Severity = checks.Warning // the operator has not said so: it follows from what the input lacks
 		}
+		for _, later := range p.Conditions.Blocking() {
+			if later.Type != f.Subject {
+				f.Related = append(f.Related, related(p.Object, later.Value, later.Type, "is False as well, but may be stale: "+later.Summary()))
+			}
+		}
+		out.Report(f)
 	}
-	out.Report(f)
-}}
+})}

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -25,23 +26,11 @@ var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	if !p.Automated || p.State == nodepool.Unsupported {
 		return
 	}
-	var names []string
-	f := checks.Finding{}
-	var budgets []string
-	for _, b := range p.Health().Blockers {
-		if !b.IsDrain() {
-			continue
-		}
-		if len(names) == 0 {
-			f = finding(p, b.Object, b.At, "")
-		}
-		names = append(names, b.Object.Name)
-		f.Related = append(f.Related, b.Related())
-		budgets = append(budgets, budgetNames(b.Message)...)
-	}
-	if len(names) > 0 {
-		f.Message = plural.Count(len(names), "machine") + " still draining: " + strings.Join(names, ", ") + blamed(budgets)
-		f.Related = append(f.Related, p.Health().Symptoms()...)
+	if drains := lists.Filter(p.Health().Blockers, health.Blocker.IsDrain); len(drains) > 0 {
+		names := lists.Map(drains, func(b health.Blocker) string { return b.Object.Name })
+		budgets := lists.Concat(drains, func(b health.Blocker) []string { return budgetNames(b.Message) })
+		f := p.Health().Finding(drains[0].Problem, plural.Count(len(names), "machine")+" still draining: "+strings.Join(names, ", ")+blamed(budgets))
+		f.Related = append(lists.Map(drains, health.Blocker.Related), p.Health().Symptoms()...)
 		out.Report(f)
 		return
 	}

@@ -1,10 +1,9 @@
 package hazards
 
 import (
-	"cmp"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 var inPlaceFailure = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -16,25 +15,14 @@ var inPlaceFailure = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", samplePool+sampleWorkload, "kind: MachineDeployment", "kind: MachineSet", "  platform: {type: Azure}", "  platform: {type: Azure}\n  management: {upgradeType: InPlace}",
 		"nodePoolTargetRolloutConfig: 9db67280", "nodePoolUpgradeInProgressFalse: 'node worker-1: disk full'"),
 	Passes: example("", samplePool+sampleWorkload, "kind: MachineDeployment", "kind: MachineSet", "  platform: {type: Azure}", "  platform: {type: Azure}\n  management: {upgradeType: InPlace}"),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
-	if p.Ended() || p.UpgradeType != "InPlace" {
-		return
-	}
-	if w := p.Workload; w != nil {
-		if v := w.Object.Get("metadata", "annotations", nodepool.AnnotationInPlaceFailed); v.Text() != "" {
-			f := finding(p, w.Object, v, "the in-place upgrade failed: "+nodepool.Quoted(v.Text()))
-			f.Subject = p.WorkloadName()
-			out.Report(f)
-			return
-		}
-	}
-	if c, ok := p.InPlaceFailure(); ok {
-		f := finding(p, p.Object, c.Value, "the in-place upgrade failed: "+nodepool.Quoted(cmp.Or(c.Message, c.Reason)))
+}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+	failures := p.Health().Ruled(health.UpdateMachines)
+	for _, failure := range failures {
+		f := p.Health().Finding(failure, "the in-place upgrade failed: "+nodepool.Quoted(failure.Message))
 		f.Subject = p.WorkloadName()
 		out.Report(f)
-		return
 	}
-	if p.Workload == nil && !p.Has.Workload {
+	if len(failures) == 0 && p.UpgradeType == "InPlace" && p.Workload == nil && !p.Has.Workload {
 		out.Skip(lackWorkload(p))
 	}
-}}
+})}

@@ -40,7 +40,7 @@ var ignitionNotReached = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		"  - {type: ReachedIgnitionEndpoint, status: \"False\", reason: ignitionNotReached, lastTransitionTime: \"2026-09-20T07:00:00Z\", observedGeneration: 4}\n"),
 	Passes: example("", samplePool),
 }, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
-	if problem, late := p.Health().Late(health.FetchIgnition); late {
+	for _, problem := range p.Health().Ruled(health.FetchIgnition) {
 		out.Report(finding(p, p.Object, problem.At, "no new machine has reached the ignition server for "+span(p.Now().Sub(problem.Since))+
 			" (ReachedIgnitionEndpoint is False): check the instances' console logs and their network path to the ignition endpoint"))
 	}

@@ -15,6 +15,8 @@ type assessor struct {
 	Input
 
 	problems []problem
+	// ruled are the problems that the caller's rules report, late or not.
+	ruled []Problem
 	// underway is true if a step that the pool needs is not done, late or not. The pool's
 	// summaries then say nothing new.
 	underway bool
@@ -39,7 +41,7 @@ func Assess(in Input) *Report {
 	a := &assessor{Input: in, read: map[*checks.Object]conditions.List{}}
 	a.findProblems()
 	a.sortProblems()
-	r := &Report{problems: a.problems, moves: a.moves()}
+	r := &Report{problems: a.problems, ruled: a.ruled, moves: a.moves()}
 	r.Blockers, r.Latent = a.blockers(r.moves)
 	_, unseen := a.unseenEdit()
 	r.Assessment = Assessment{Health: a.decide(), Counts: a.Counts, Pending: a.pending(), Rolling: a.Work == Rollout, Unseen: unseen, Underway: a.stopped}
@@ -71,7 +73,7 @@ func (a *assessor) findProblems() {
 	a.poolBootstraps()
 	a.poolJoins()
 	a.faults()
-	a.operatorPass()
+	a.passEndsSilently()
 	a.ignition()
 	a.ownerSteps()
 	a.remediationLoop()
@@ -86,6 +88,16 @@ func (a *assessor) add(p problem) { a.problems = append(a.problems, p) }
 func (a *assessor) faults() {
 	for _, f := range a.Faults {
 		p := problem{Step: f.Step, Object: f.Object, Condition: f.Condition, Remedy: f.Remedy, kind: ruled, since: f.Condition.Changed}
+		quoted := *cmp.Or(f.Quoted, new(p.quoted()))
+		quoted.Step = f.Step
+		a.ruled = append(a.ruled, quoted)
+		if f.Advisory {
+			continue
+		}
+		if f.Condition.EndsPass() {
+			a.passStops(p)
+			continue
+		}
 		p.late = a.late(p.since, max(f.Limit, grace))
 		switch {
 		case f.Step == Unpause:

@@ -136,7 +136,7 @@ func (a *assessor) evidence() []Link {
 			if c.Role() == conditions.Progress && !noProgress && c.Type != "Deleting" {
 				continue
 			}
-			ignored := o == a.Pool && slices.Contains(a.Ignore, c.Type) && !c.EndsPass()
+			ignored := a.ignored(o, c) && !c.EndsPass()
 			if !ignored && a.Now.Sub(c.Changed) >= Startup {
 				out = append(out, linkOf(o, c))
 			}

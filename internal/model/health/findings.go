@@ -26,12 +26,10 @@ func (r *Report) ofKind(kind problemKind) []problem {
 	return lists.Filter(r.problems, func(p problem) bool { return p.kind == kind })
 }
 
-// Late finds the problem of a step that has passed its limit.
-func (r *Report) Late(step Step) (Problem, bool) {
-	if i := slices.IndexFunc(r.problems, func(p problem) bool { return p.late && p.Step == step }); i >= 0 {
-		return r.problems[i].quoted(), true
-	}
-	return Problem{}, false
+// Ruled lists the problems of some steps that have a rule of the caller. Those that began as
+// a Fault are listed at once, although they change the health only after their limit.
+func (r *Report) Ruled(steps ...Step) []Problem {
+	return lists.Filter(r.ruled, func(p Problem) bool { return slices.Contains(steps, p.Step) })
 }
 
 // BlockerFinding names the first blocker in the message. The others, and what fails along

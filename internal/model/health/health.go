@@ -104,6 +104,7 @@ type Report struct {
 
 	// problems are sorted by step.
 	problems []problem
+	ruled    []Problem
 	// evidence is what else is open in the pool and its cluster.
 	evidence []Link
 	moves    bool

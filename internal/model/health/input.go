@@ -120,6 +120,11 @@ type Fault struct {
 	// Blocks is the reason under which it is listed as a blocker. It is "" for a fault that
 	// one of the caller's own rules reports.
 	Blocks string
+	// Advisory is true for a fault that changes no health, because it may be over or holds
+	// only other pools. The caller's rule still reports it.
+	Advisory bool
+	// Quoted is what that rule reports, where it is not Condition of Object.
+	Quoted *Problem
 }
 
 // HoldKind is a reason for which a pool waits by design.
@@ -185,6 +190,11 @@ func (in *Input) minReady() time.Duration {
 	newer, _ := in.machineSpec().Find("minReadySeconds").Int()
 	older, _ := in.Pool.Find("spec", "minReadySeconds").Int()
 	return time.Duration(max(newer, older)) * time.Second
+}
+
+// ignored reports whether the caller judges a condition.
+func (in *Input) ignored(o *checks.Object, c Condition) bool {
+	return o == in.Pool && slices.Contains(in.Ignore, c.Type)
 }
 
 func (in *Input) hosted() bool { return in.Pool.Kind == "NodePool" }

@@ -8,28 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// operatorPass finds where HyperShift's reconcile of a NodePool ends.
-func (a *assessor) operatorPass() {
-	if !a.hosted() {
-		return
-	}
-	for _, typ := range conditions.StopsPass {
-		if c := a.condition(a.Pool, typ); c.EndsPass() {
-			a.passStopsAt(c)
-			return
-		}
-	}
-	if !a.Paused {
-		a.passEndsSilently()
-	}
-}
-
-func (a *assessor) passStopsAt(c Condition) {
-	if generation, _ := a.Pool.Find("metadata", "generation").Int(); c.ObservedGeneration < generation {
-		return // the pool was edited since, so the next reconcile may succeed
-	}
-	a.underway = true
-	p := problem{Step: OperatorPass, Object: a.Pool, Condition: c, kind: ruled, effect: provesWork, since: c.Changed}
+// passStops judges a condition at which HyperShift's reconcile of a NodePool ends.
+func (a *assessor) passStops(p problem) {
+	c := p.Condition
+	a.underway, p.effect = true, provesWork
 	limit := grace
 	if c.AwaitsHostedCluster() {
 		limit, p.effect = recovery, holdsWork
@@ -45,6 +27,9 @@ func (a *assessor) passStopsAt(c Condition) {
 // passEndsSilently finds an error that sets no condition. The conditions show where the pass
 // ended, and the ReconcileError Event says why.
 func (a *assessor) passEndsSilently() {
+	if !a.hosted() || a.Paused || slices.ContainsFunc(a.of(a.Pool), Condition.EndsPass) {
+		return
+	}
 	where, since := a.passEnd()
 	if where == "" {
 		return
@@ -115,7 +100,9 @@ func (a *assessor) ignition() {
 	booted, waits := a.firstBoot()
 	if since := latest(c.Changed, booted); waits && a.late(since, recovery) {
 		c.Message = cmp.Or(c.Message, "no new machine has reached the ignition server")
-		a.add(problem{Step: FetchIgnition, Object: a.Pool, Condition: c, kind: ruled, since: since, late: true})
+		p := problem{Step: FetchIgnition, Object: a.Pool, Condition: c, kind: ruled, since: since, late: true}
+		a.add(p)
+		a.ruled = append(a.ruled, p.quoted())
 	}
 }
 

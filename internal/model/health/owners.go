@@ -32,7 +32,7 @@ func (a *assessor) ownerSteps() {
 	for _, o := range active {
 		for _, c := range a.open(o) {
 			p := problem{Object: o, Condition: c, since: c.Changed}
-			if !a.ownerBlocks(p) && (o != a.Pool || !slices.Contains(a.Ignore, c.Type)) {
+			if !a.ownerBlocks(p) && !a.ignored(o, c) {
 				rest = append(rest, p)
 			}
 		}
@@ -304,9 +304,8 @@ func (a *assessor) ownerWords(o *checks.Object, since time.Time) []Link {
 		chain = a.quoteBehind(o, since, 0)
 	}
 	open := lists.Filter(a.open(o), func(c Condition) bool {
-		ignored := o == a.Pool && slices.Contains(a.Ignore, c.Type)
 		repeats := c.Role() == conditions.Summary && c.Generic() || c.Role() == conditions.MachineSummary && a.AllMachines
-		return !ignored && !repeats && c.Role() != conditions.Progress && !a.beforeLastJoin(c.Changed)
+		return !a.ignored(o, c) && !repeats && c.Role() != conditions.Progress && !a.beforeLastJoin(c.Changed)
 	})
 	if len(open) > 0 {
 		return append(chain, a.withWarning(linkOf(o, slices.MaxFunc(open, compareConditions))))

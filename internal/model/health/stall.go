@@ -113,7 +113,7 @@ func (a *assessor) stallLimit() (limit time.Duration, dated bool) {
 	for _, o := range slices.Concat(a.owners(), a.Machines) {
 		for _, c := range a.open(o) {
 			switch {
-			case !c.HasTime(), c.Type == "UpToDate", o == a.Pool && slices.Contains(a.Ignore, c.Type):
+			case !c.HasTime(), c.Type == "UpToDate", a.ignored(o, c):
 			case c.Activity(), c.Severity() == "Info" && a.Manager != MachineSets:
 				working = true
 			case c.Role() != conditions.Validity && c.Role() != conditions.ClusterValidity:

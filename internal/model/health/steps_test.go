@@ -500,6 +500,43 @@ func TestBriefStopOfTheOperatorIsUnderway(t *testing.T) {
 	assert.Equal(t, "ValidReleaseImage", a.Underway.Type)
 }
 
+// A fault has its finding at once, whatever the health says yet.
+func TestRulesReportTheProblems(t *testing.T) {
+	edited := nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(hour, "ValidReleaseImage False ValidationFailed"))
+	edited["metadata"].(fields)["generation"] = 2
+	inPlace := func(n int) []fields {
+		spec := fields{"replicas": 2, "management": fields{"upgradeType": "InPlace"}}
+		return []fields{nodePool("aaaaaaaa", spec, 2, cond(n, "UpdatingConfig False InplaceUpgradeFailed disk full"))}
+	}
+	const blocked, failed, notReconciled = "nodepool/blocked", "nodepool/inplace-failed", "rollout/topology-not-reconciled"
+	for name, test := range map[string]struct {
+		objects    []fields
+		health     health.Health
+		rule, says string
+	}{
+		"the operator has just stopped": {stoppedOperator(1, "ValidReleaseImage False ValidationFailed"), health.Progressing, blocked, "later conditions are stale"},
+		"the pool was edited since":     {[]fields{edited}, health.Progressing, blocked, "the pool was edited since"},
+		"the HostedCluster does not exist": {
+			[]fields{nodePool("aaaaaaaa", fields{"replicas": 2}, 2), {"apiVersion": "hypershift.openshift.io/v1beta1", "kind": "HostedClusterList", "items": []fields{
+				{"metadata": fields{"name": "other", "namespace": "clusters"}},
+			}}},
+			health.Stuck, blocked, "HostedCluster demo does not exist",
+		},
+		"an upgrade has just failed":  {inPlace(1), health.Progressing, failed, "disk full"},
+		"an upgrade failed long ago":  {inPlace(hour), health.Stuck, failed, "disk full"},
+		"a topology has just failed":  {topology(1, "v1.33.1", "ReconcileFailed"), health.Healthy, notReconciled, "ReconcileFailed"},
+		"a hook holds another's turn": {topology(day, "v1.33.1", "LifecycleHookBlocking"), health.Healthy, notReconciled, "LifecycleHookBlocking"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a, result := assess(t, health.Clock{}, test.objects...)
+			assert.Equal(t, test.health, a.Health)
+			rules, text := warnings(t, result)
+			assert.Equal(t, []string{test.rule}, rules)
+			assert.Contains(t, text, test.says)
+		})
+	}
+}
+
 func TestTerminalFailureCountsAtOnce(t *testing.T) {
 	w := lacksInstance(0)
 	w.status = fields{"failureMessage": "no such image"}
