@@ -15,6 +15,8 @@ type Verdict struct {
 	// Impact holds the affected pools.
 	Impact   Impact
 	standing standing
+	// waived is true if the run passes only because of --fail-on never.
+	waived bool
 	// failing counts the findings of the worst severity that fails the run.
 	failing  int
 	severity checks.Severity
@@ -107,6 +109,7 @@ func (d *Check) judge() *Verdict {
 	v.findStanding(d)
 	v.findRefusals(d)
 	v.readFindings(d.Findings())
+	v.waived = d.FailOn == "never" && v.standing >= failed && !d.failsAsIncomplete()
 	return v
 }
 
@@ -119,12 +122,14 @@ func (v *Verdict) findStanding(d *Check) {
 		v.standing, v.failing, v.severity = failed, warnings, checks.Warning
 	case infos > 0 && d.FailOn == "info":
 		v.standing, v.failing, v.severity = failed, infos, checks.Info
-	case d.RequireComplete && len(d.Result.NotEvaluated) > 0:
+	case d.failsAsIncomplete():
 		v.standing = incomplete
 	case d.gated:
 		v.standing = allowed
 	}
 }
+
+func (d *Check) failsAsIncomplete() bool { return d.RequireComplete && len(d.Result.NotEvaluated) > 0 }
 
 // findRefusals counts Clusters apart from their pools, which a changed class may roll all the same.
 func (v *Verdict) findRefusals(d *Check) {

@@ -36,6 +36,7 @@ func TestVerdict(t *testing.T) {
 		pools    []rollout.Rollout
 		findings []checks.Finding
 		gated    bool
+		failOn   string
 		want     string
 	}{
 		{name: "no pools"},
@@ -63,6 +64,11 @@ func TestVerdict(t *testing.T) {
 			name: "refusal and unknown", pools: pool(rollout.Unknown), findings: []checks.Finding{refusal, notKnown}, gated: true,
 			want: "not allowed: " + refused + "; not known whether anything rolls: 1 pool could not be evaluated",
 		},
+		{
+			name: "unknown that cannot fail", pools: pool(rollout.Unknown), findings: []checks.Finding{notKnown}, gated: true, failOn: "never",
+			want: "not allowed: machines may roll: 1 pool could not be evaluated; passes only because of --fail-on never",
+		},
+		{name: "nothing that could fail", pools: pool(rollout.Yes), gated: true, failOn: "never", want: rolls},
 		{name: "unknown passes the gate", pools: pool(rollout.Unknown), gated: true, want: "machines may roll, which is allowed: 1 pool could not be evaluated"},
 		{name: "unknown without a gate", pools: pool(rollout.Unknown), want: "machines may roll, and no gate is set: 1 pool could not be evaluated"},
 		{name: "unknown without machines", pools: empty, gated: true, want: "nothing rolls; 1 pool without machines could not be evaluated"},
@@ -73,6 +79,7 @@ func TestVerdict(t *testing.T) {
 			result.Gate.Targets = []*approval.Matcher{{}}
 		}
 		d := check.Of("", &result)
+		d.FailOn = c.failOn
 		d.Seal()
 		assert.Equal(t, c.want, d.Verdict(), c.name)
 		assert.Same(t, check.VerdictOf(d), check.VerdictOf(d), c.name)

@@ -15,10 +15,14 @@ import (
 
 // String is the verdict in one line. It is empty when the input has no pools.
 func (v *Verdict) String() string {
+	text := v.summary(Extent)
 	if v.standing == blocked {
-		return display.Joined(": ", "not allowed", v.summary(Extent))
+		text = display.Joined(": ", "not allowed", text)
 	}
-	return v.summary(Extent)
+	if v.waived && text != "" {
+		text += "; passes only because of --fail-on never"
+	}
+	return text
 }
 
 // lastLine names the pools while they are few: "rolls 6 machines: control plane of shop (3), md-0 (3)".
@@ -50,7 +54,7 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 	case len(now) > 0, later != "" && v.mayRoll():
 		parts = slices.Concat(parts, now, []string{later, v.unknownText()})
 	case v.mayRoll():
-		parts = append(parts, mayRollTexts[v.standing]+": "+v.unknownText())
+		parts = append(parts, v.mayRollText()+": "+v.unknownText())
 	case later != "":
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), "nothing rolls now", later}
 	case v.basis != noPools:
@@ -59,19 +63,20 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 	return display.Joined("; ", append(parts, v.caveats()...)...)
 }
 
-// mayRollTexts say why a run passes although the answer is not known.
-var mayRollTexts = map[standing]string{
-	ungated:    "machines may roll, and no gate is set",
-	allowed:    "machines may roll, which is allowed",
-	incomplete: notKnown,
-	failed:     notKnown,
-	blocked:    notKnown,
+// mayRollText warns of a rollout where the run passes although the answer is not known.
+func (v *Verdict) mayRollText() string {
+	switch {
+	case v.standing == ungated:
+		return "machines may roll, and no gate is set"
+	case v.standing == allowed:
+		return "machines may roll, which is allowed"
+	case v.waived:
+		return "machines may roll"
+	}
+	return "not known whether anything rolls"
 }
 
-const (
-	notKnown     = "not known whether anything rolls"
-	asFarAsKnown = " as far as is known"
-)
+const asFarAsKnown = " as far as is known"
 
 func (v *Verdict) refusalText() string {
 	clusters := ""
