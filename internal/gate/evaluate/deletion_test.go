@@ -27,6 +27,10 @@ func TestWhatDeletesTheMachinesOfAPool(t *testing.T) {
 		"without pruning, the pool is kept with a note": {
 			change: removing(with(reconciled(service, ""), "prune: true", "prune: false"), web), says: "note: MachineDeployment fleet/web is kept: ... It would still be deleted by",
 		},
+		"a kept pool that goes with its Cluster gets no note": {
+			change:  removing(reconciled(service, ""), file("pools/shop.yaml", plainCluster+with(web, "annotations: {}", "annotations: {kustomize.toolkit.fluxcd.io/prune: disabled}"))),
+			blocked: notAllowed, says: deleted, omits: "is kept",
+		},
 		"other kept objects get no note": {change: removing(with(reconciled(web, ""), "prune: true", "prune: false"), banner), omits: "note:"},
 	})
 }

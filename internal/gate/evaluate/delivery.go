@@ -39,7 +39,26 @@ func (s *scope) applyDelivery() {
 		s.trace(p.Rollout, own)
 		d.amend(p)
 	}
+	d.noteKeptPools()
 	d.dropPlainClusters()
+}
+
+// noteKeptPools tells of the pools that stay without a manifest, unless they go with their owner.
+func (d deliveries) noteKeptPools() {
+	deleted := map[checks.Reference]bool{}
+	for _, p := range d.judged {
+		if p.How == rollout.Deleted {
+			deleted[definitionOf(p.Rollout)] = true
+		}
+	}
+	for _, o := range d.Outcomes() {
+		if o.Action != apply.Keep || !kinds.HasVerdict(o.GroupKind) || deleted[o.Reference] {
+			continue
+		}
+		if object := lastManifest(o); object != nil && d.reports(object) {
+			d.notes = append(d.notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+". It would still be deleted by "+o.DeletedLaterBy()+".")
+		}
+	}
 }
 
 type deliveries struct {
@@ -73,7 +92,7 @@ func (d deliveries) note(o *apply.Outcome) {
 			d.doubts[user] = cmp.Or(d.doubts[user], o)
 		}
 	}
-	if o.Action < apply.Keep && o.Unstable == nil {
+	if o.Action < apply.MayDelete && o.Unstable == nil {
 		return
 	}
 	object := lastManifest(o)
@@ -84,8 +103,6 @@ func (d deliveries) note(o *apply.Outcome) {
 		d.Findings = append(d.Findings, delivery.Unstable(object, o.Unstable.Field, o.Unstable.Reason))
 	}
 	switch {
-	case o.Action == apply.Keep && kinds.HasVerdict(o.GroupKind):
-		d.notes = append(d.notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+". It would still be deleted by "+o.DeletedLaterBy()+".")
 	case o.Action < apply.MayDelete:
 	case o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
 		removed := nodepools.Change{Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed}
