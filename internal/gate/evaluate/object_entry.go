@@ -22,7 +22,7 @@ func (a *accountant) entry(s *scope, c *objectChange) Change {
 	}
 	how := reviewIt
 	if c.action == updated && c.rollsUsers() && !c.versioned {
-		how = "use --base live, or add the folder with its users with --filename; or " + reviewIt
+		how = "use --base live, or add the Clusters or pools that reference it with --filename; or " + reviewIt
 	}
 	out.Reason += s.classElsewhere(o)
 	if a.approvedWithUnits[s.key(o.Reference())] {

@@ -166,7 +166,7 @@ func (c *objectChange) withVerdict() (Disposition, string) {
 func (c *objectChange) creation() (Disposition, string) {
 	switch {
 	case c.coverage == verdictInput:
-		return Evaluated, "the verdicts of its users rest on it"
+		return Evaluated, "it is evaluated with the pools that reference it"
 	case c.doubt != "" && c.role != kinds.Unrelated && c.role != kinds.Template:
 		return Unaccounted, c.doubt
 	case kinds.HasVerdict(c.object().GroupKind()) && c.role != kinds.Cluster:
@@ -185,11 +185,11 @@ func (c *objectChange) creation() (Disposition, string) {
 func (c *objectChange) deletion() (Disposition, string) {
 	switch {
 	case c.role == kinds.Template && c.coverage == verdictInput:
-		return Evaluated, "the verdicts of its users rest on it"
+		return Evaluated, "it is evaluated with the pools that reference it"
 	case c.users == formerUsers:
 		return Evaluated, "the pools that used it are deleted, or no longer use it"
 	case c.users == excludedUsers:
-		return Excluded, "its users are outside the selection"
+		return Excluded, "the pools that reference it are outside the selection"
 	case c.role == kinds.Template:
 		return NoEffect, "deleting a template replaces no machines"
 	case c.role == kinds.Class:
@@ -215,15 +215,15 @@ func (c *objectChange) update() (Disposition, string) {
 	case c.role == kinds.InfrastructurePool && slices.ContainsFunc(c.fields, field.resumes):
 		return Unaccounted, "its pause ends, which applies the edits that were made during it"
 	case c.coverage == verdictInput:
-		return Evaluated, "the verdicts of its users rest on it"
+		return Evaluated, "it is evaluated with the pools that reference it"
 	case c.doubt == "" && c.harmless():
 		return NoEffect, "none of the changed fields replaces machines"
 	case c.users == excludedUsers:
-		return Excluded, "its users are outside the selection"
+		return Excluded, "the pools that reference it are outside the selection"
 	case c.role == kinds.BootstrapConfig:
 		return NoEffect, "existing machines keep the data that they booted with"
 	case c.role == kinds.Template && !c.ofClass:
-		return NoEffect, "no ClusterClass uses it, and other users compare only its name"
+		return NoEffect, "no ClusterClass uses it, and pools roll only when its name changes"
 	case c.rollsUsers():
 		return c.withoutUsers()
 	case c.doubt != "":

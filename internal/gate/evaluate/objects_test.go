@@ -9,7 +9,7 @@ func TestTheUsersOfAChangedObject(t *testing.T) {
 		"their verdicts cover it":    {change: larger(machinePool + instances), blocked: notAllowed, says: "evaluated: AWSMachinePool fleet/instances"},
 		"without any, it blocks":     {change: larger(instances), blocked: noUsers},
 		"a new one does not count":   {change: sides{synced(instances, ""), larger(machinePool + instances).after}, blocked: noUsers},
-		"unselected ones exclude it": {change: larger(machinePool + instances), option: leavingOut("spot"), says: "excluded: AWSMachinePool fleet/instances: its users are outside the selection"},
+		"unselected ones exclude it": {change: larger(machinePool + instances), option: leavingOut("spot"), says: "excluded: AWSMachinePool fleet/instances: the pools that reference it are outside the selection"},
 		"it is unselected itself":    {change: larger(instances), option: leavingOut("instances"), says: "excluded: AWSMachinePool fleet/instances: it is outside the selection"},
 		"a template of a class needs them": {
 			change:  replacing(synced(clusterClass+object(infrastructure, "DockerClusterTemplate", "network-1", "spec: {template: {spec: {loadBalancer: {imageTag: one}}}}"), ""), "imageTag: one", "imageTag: two"),
