@@ -159,3 +159,10 @@ func TestSummaryNamesOnlyKindsThatAreThere(t *testing.T) {
 	assert.Regexp(t, "^1 NodePool:", demo(t, "gpu").SummaryLine())
 	assert.Regexp(t, "^2 pools:", demo(t, "gpu", "md/shop-web").SummaryLine())
 }
+
+func TestAViewSaysBlockedOnce(t *testing.T) {
+	v := explain.Views(demo(t, "md/shop-web"))[0]
+	assert.Equal(t, []string{"Blocked", "3/4 up to date", ""}, []string{v.State, v.Progress(), v.Worst()})
+	v = explain.Views(demo(t, "drained"))[0]
+	assert.Equal(t, []string{"NewRollout", "blocked 1/3", "drain-blocked"}, []string{v.State, v.Progress(), v.Worst()})
+}

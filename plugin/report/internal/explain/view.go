@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -29,8 +31,27 @@ func (v View) Findings() []checks.Finding { return v.findings }
 // Issues counts the findings of the worst severity.
 func (v View) Issues() string { return issuesText(checks.Count(v.findings)) }
 
-// Worst is the rule of the worst finding.
-func (v View) Worst() string { return worstRule(v.findings) }
+// Worst is the rule of the worst finding, empty if that only repeats the state.
+func (v View) Worst() string {
+	i := slices.IndexFunc(v.findings, func(f checks.Finding) bool { return f.Suppressed == nil })
+	if v.blocked() && i >= 0 && v.findings[i].Rule == "rollout/blocked" {
+		return ""
+	}
+	return worstRule(v.findings)
+}
+
+// Progress is what the rollout adds to the state.
+func (v View) Progress() string {
+	switch {
+	case !v.blocked():
+		return v.Rollout
+	case v.UpToDate == nil:
+		return ""
+	}
+	return countText(v.UpToDate) + "/" + countText(v.Desired) + " up to date"
+}
+
+func (v View) blocked() bool { return v.State == string(pools.Blocked) }
 
 // BriefCause is the cause for a table.
 func (v View) BriefCause() string { return display.WithoutEnd(v.briefCause(), causeWidth) }

@@ -86,7 +86,7 @@ func (b *fleetBuilder) add(l explain.View) {
 	row := fleetRow{
 		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.State,
 		Health: string(l.Health), Tone: healthTone(l.Health), Cause: l.BriefCause(),
-		Rollout: l.Rollout, Issues: l.Issues(), Ink: issueTone(errors, warnings), Worst: l.Worst(),
+		Rollout: l.Progress(), Issues: l.Issues(), Ink: issueTone(errors, warnings), Worst: l.Worst(),
 		Payload: l.Payload, Release: l.Release,
 	}
 	for _, text := range []*string{&row.Names[0], &row.Names[1], &row.Names[2], &row.Context, &row.Cause, &row.Rollout, &row.Worst, &row.Payload, &row.Release} {
