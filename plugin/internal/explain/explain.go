@@ -246,7 +246,11 @@ func (o *Options) first(ctx context.Context) (*view, error) {
 }
 
 func (o *Options) showProgress() {
-	o.progress = cli.NewProgress(o.InputOptions.ErrOut, "reading cluster "+cmp.Or(cli.ContextName(o.InputOptions.Config), "(no context)"))
+	text := "reading files"
+	if o.live() {
+		text = "reading cluster " + cmp.Or(cli.ContextName(o.InputOptions.Config), "(no context)")
+	}
+	o.progress = cli.NewProgress(o.InputOptions.ErrOut, text)
 }
 
 // read reads files.
