@@ -32,8 +32,8 @@ type carried struct {
 	// first is the value before the loop, and placeholder the one before any iteration.
 	first       any
 	placeholder *unknown
-	// start is the digest of the first value, and step that of what one iteration puts there.
-	start, step *unknown
+	// initial is the digest of the first value, and step that of what one iteration puts there.
+	initial, step *unknown
 	// bit is set in the causes of what depends on the placeholder.
 	bit uint64
 }
@@ -163,7 +163,7 @@ func (c *carrier) finish(pass *branch) loopEffect {
 	effect := changesNothing
 	for _, p := range c.places {
 		effect = max(effect, changesState)
-		p.start = c.summarize(p.first)
+		p.initial = c.summarize(p.first)
 		if p.log != nil {
 			p.step = p.log.digest
 			continue
@@ -238,7 +238,7 @@ func (c *carrier) history(causes Causes) *unknown {
 	var parts []any
 	for _, p := range c.places {
 		if all&p.bit != 0 {
-			parts = append(parts, p.placeholder.id, p.start, p.step)
+			parts = append(parts, p.placeholder.id, p.initial, p.step)
 		}
 	}
 	c.histories[used] = c.summarize(parts)
