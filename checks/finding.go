@@ -119,6 +119,8 @@ type NotEvaluated struct {
 	How string `json:"how,omitempty"`
 	// Object is what it concerns, when it is one object.
 	Object *ObjectRef `json:"object,omitempty"`
+	// InvalidBase is true where the base has the evidence, but with an invalid value.
+	InvalidBase bool `json:"invalidBase,omitempty"`
 }
 
 // InternalError is the NotEvaluated id of a rule that panicked. A report that

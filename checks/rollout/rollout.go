@@ -80,6 +80,8 @@ type Rollout struct {
 	Group string `json:"-"`
 	// Why says in words what no written line is the cause of.
 	Why string `json:"-"`
+	// Field is the edited field that Why tells of, if any.
+	Field string `json:"-"`
 	// UnderWay is true where the base shows the rollout already, and the change neither
 	// causes it nor lets it go on.
 	UnderWay bool `json:"-"`

@@ -91,8 +91,10 @@ func (c *Change) skipVersions(out *checks.Sink) {
 		unread = append([]string{"spec.topology.version"}, unread...)
 	}
 	if len(unread) > 0 {
-		out.Skip(c.lacks(notObservedBase, "correct the base, or use --base live",
-			"%s in the base is not a valid version, so it cannot be compared", names(unread)))
+		note := c.lacks(notObservedBase, "correct the base, or use --base live",
+			"%s in the base is not a valid version, so it cannot be compared", names(unread))
+		note.InvalidBase = true
+		out.Skip(note)
 	}
 }
 

@@ -108,17 +108,17 @@ func (c *cluster) compare() {
 	before, now := c.old.Get("spec"), c.object.Get("spec")
 	for _, path := range rolling {
 		if a, b := before.Get(path...), now.Get(path...); !maps.Equal(flatten(a), flatten(b)) {
-			c.effects = append(c.effects, effect{rolls: flatten(a).verdict(flatten(b)), reason: c.reason(a, b)})
+			c.effects = append(c.effects, c.edited(flatten(a).verdict(flatten(b)), a, b))
 		}
 	}
 	c.compareNetwork()
 	// FIPS is immutable only once it is set.
 	if a, b := before.Get("fips"), now.Get("fips"); (a.Text() == "true") != (b.Text() == "true") {
-		c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: c.reason(a, b)})
+		c.effects = append(c.effects, c.edited(nodepool.Yes, a, b))
 	}
 	for _, key := range keys(before, now) {
 		if !slices.Contains(clusterFields, key) && !same(before.Get(key), now.Get(key)) {
-			c.effects = append(c.effects, effect{rolls: nodepool.Unknown, reason: "HostedCluster " + c.object.Name + ": spec." + key + unknownEffect})
+			c.effects = append(c.effects, effect{rolls: nodepool.Unknown, field: "spec." + key, reason: "HostedCluster " + c.object.Name + ": spec." + key + unknownEffect})
 		}
 	}
 	if c.upgrades() {
@@ -129,7 +129,7 @@ func (c *cluster) compare() {
 		c.effects = append(c.effects, effect{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.release.image changes, which upgrades " + upgraded})
 	}
 	if a, b := before.Get(tlsProfile...), now.Get(tlsProfile...); !same(a, b) {
-		c.from423 = append(c.from423, effect{rolls: nodepool.Yes, reason: c.reason(a, b)})
+		c.from423 = append(c.from423, c.edited(nodepool.Yes, a, b))
 	}
 }
 
@@ -150,7 +150,7 @@ func (c *cluster) compareNetwork() {
 	before, now := c.sides()
 	rollsIf := func(changed bool, path ...string) {
 		if changed {
-			c.effects = append(c.effects, effect{rolls: nodepool.Yes, reason: c.reason(before.Get("spec").Get(path...), now.Get("spec").Get(path...))})
+			c.effects = append(c.effects, c.edited(nodepool.Yes, before.Get("spec").Get(path...), now.Get("spec").Get(path...)))
 		}
 	}
 	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), apiPort...)
@@ -180,8 +180,9 @@ func (c *cluster) tunesNodes() bool {
 	return !slices.ContainsFunc(now.Follow("spec.capabilities.disabled").Items(), func(v checks.Value) bool { return v.Text() == "NodeTuning" })
 }
 
-func (c *cluster) reason(a, b checks.Value) string {
-	return fmt.Sprintf("HostedCluster %s: %s", c.object.Name, differs(b.Path(), a, b))
+// edited is the effect of a field of the HostedCluster that goes from a to b.
+func (c *cluster) edited(rolls nodepool.Answer, a, b checks.Value) effect {
+	return effect{rolls: rolls, field: b.Path(), reason: fmt.Sprintf("HostedCluster %s: %s", c.object.Name, differs(b.Path(), a, b))}
 }
 
 // upgrades reports whether the release image of the control plane changes.

@@ -59,11 +59,11 @@ func (p *pool) listEffects(list configList, verdict func() nodepool.Answer, harm
 		case rolls == nodepool.No:
 			note = ", but " + harmless
 		}
-		out = lists.Map(edited, func(what string) effect { return effect{rolls: rolls, reason: what + note} })
+		out = lists.Map(edited, func(what string) effect { return effect{rolls: rolls, field: field, reason: what + note} })
 	} else if !same(p.old.Follow(field), p.object.Follow(field)) {
 		out = append(out, effect{rolls: nodepool.No, reason: field + " is only reordered"})
 	}
-	return append(out, lists.Map(unseen, func(why string) effect { return effect{rolls: nodepool.Unknown, reason: why} })...)
+	return append(out, lists.Map(unseen, func(why string) effect { return effect{rolls: nodepool.Unknown, field: field, reason: why} })...)
 }
 
 func encrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }

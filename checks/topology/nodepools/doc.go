@@ -53,6 +53,8 @@ type Change struct {
 	Reasons []string `json:"reasons"`
 	// Cause is the first of the reasons that decides, empty when nothing rolls.
 	Cause string `json:"-"`
+	// Field is the edited field behind Cause, empty where no single field is.
+	Field string `json:"-"`
 	// Allowed is the reason that somebody gave for it where rollouts need one.
 	Allowed string `json:"allowed,omitempty"`
 	// Upgrade identifies the controller changes that may roll the pool: see rollout.Rollout.

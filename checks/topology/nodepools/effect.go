@@ -20,6 +20,8 @@ type effect struct {
 	// release, management and resume tell the release of the pool, content of the
 	// operator's side and the end of a pause from what else is asked for.
 	release, management, resume bool
+	// field is the edited one, where it may make nodes roll. Reports group pools by it.
+	field string
 	// reason is part of baseline fingerprints when nodes roll or may: keep that wording.
 	reason string
 }
@@ -47,7 +49,7 @@ func (p *pool) change() Change {
 		}
 		if e.rolls == nodepool.Yes || (e.rolls == nodepool.Unknown && out.Rolls == nodepool.No) {
 			if e.rolls != out.Rolls {
-				out.Cause = e.reason
+				out.Cause, out.Field = e.reason, e.field
 			}
 			out.Rolls = e.rolls
 		}
@@ -233,9 +235,9 @@ func (p *pool) releaseEffects() []effect {
 	case p.before.Known && p.version.Known && p.before.Value == p.version.Value:
 		return []effect{{rolls: nodepool.No, reason: "spec.release.image changes, but the version stays " + p.version.Value}}
 	case p.before.Known && p.version.Known:
-		return []effect{{rolls: nodepool.Yes, release: true, reason: fmt.Sprintf("spec.release.image: version %s becomes %s", p.before.Value, p.version.Value)}}
+		return []effect{{rolls: nodepool.Yes, release: true, field: "spec.release.image", reason: fmt.Sprintf("spec.release.image: version %s becomes %s", p.before.Value, p.version.Value)}}
 	}
-	return []effect{{rolls: nodepool.Unknown, reason: "spec.release.image changes, and whether that is another version is not known"}}
+	return []effect{{rolls: nodepool.Unknown, field: "spec.release.image", reason: "spec.release.image changes, and whether that is another version is not known"}}
 }
 
 // silent are the fields that never roll nodes; the others have a function of
@@ -259,7 +261,7 @@ func (p *pool) otherEffects() []effect {
 		case slices.Contains(silent, name):
 			out = append(out, effect{rolls: nodepool.No, reason: "spec." + name + " changes, which does not roll nodes"})
 		default:
-			out = append(out, effect{rolls: nodepool.Unknown, reason: "spec." + name + unknownEffect})
+			out = append(out, effect{rolls: nodepool.Unknown, field: "spec." + name, reason: "spec." + name + unknownEffect})
 		}
 	}
 	return out

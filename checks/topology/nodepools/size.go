@@ -24,6 +24,7 @@ func (p *pool) deleteUnsized(c *Change) {
 		return
 	}
 	c.Rolls, c.How, c.Machines, c.Forecast = nodepool.Yes, "Deleted", had, nil
+	c.Field = "spec.replicas"
 	c.Cause = "neither spec.replicas nor spec.autoScaling is set any more, which scales the pool to zero"
 	c.Reasons = append([]string{c.Cause}, slices.DeleteFunc(c.Reasons, aboutSize)...)
 }

@@ -28,7 +28,7 @@ func (r *reader) sshEffects(c *cluster) []effect {
 	if old != nil && fresh != nil && content(old, sshKey) != "" && content(old, sshKey) == content(fresh, sshKey) {
 		return []effect{{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.sshKey names another Secret with the same key"}}
 	}
-	return []effect{{rolls: nodepool.Yes, reason: c.reason(c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}}
+	return []effect{c.edited(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
 }
 
 // sshContent is the effect of a Secret that stays the one that is named.

@@ -21,7 +21,7 @@ func (p *pool) streamEffects() []effect {
 	if before.Text() == now.Text() {
 		return nil
 	}
-	out := effect{rolls: nodepool.Yes, reason: differs("spec.osImageStream.name", before, now)}
+	out := effect{rolls: nodepool.Yes, field: "spec.osImageStream.name", reason: differs("spec.osImageStream.name", before, now)}
 	running := p.old.Find("status", "osImageStream", "name").Text()
 	switch def := p.defaultStream(); {
 	case def == "" && (before.Text() == "" || now.Text() == ""):

@@ -131,18 +131,19 @@ func (p *pool) templateEffects(name string, before, now checks.Value) []effect {
 		between := pl.template(before, newCluster)
 		if changed := between.changed(is); len(changed) > 0 {
 			paths := lists.Map(changed, func(path string) string { return root + "." + path })
-			out = append(out, effect{rolls: between.verdict(is), template: true, reason: templateCause(root, before, now, paths)})
+			field, cause := templateCause(root, before, now, paths)
+			out = append(out, effect{rolls: between.verdict(is), template: true, field: field, reason: cause})
 		}
 		if changed := was.changed(between); len(changed) > 0 {
-			cause := templateCause("spec", oldCluster.Get("spec"), newCluster.Get("spec"), changed)
-			out = append(out, effect{rolls: was.verdict(between), template: true, reason: "HostedCluster " + p.cluster.object.Name + ": " + cause})
+			field, cause := templateCause("spec", oldCluster.Get("spec"), newCluster.Get("spec"), changed)
+			out = append(out, effect{rolls: was.verdict(between), template: true, field: field, reason: "HostedCluster " + p.cluster.object.Name + ": " + cause})
 		}
 	}
 	for _, key := range keys(before, now) {
 		switch {
 		case same(before.Get(key), now.Get(key)):
 		case !slices.Contains(pl.fields, key):
-			out = append(out, effect{rolls: nodepool.Unknown, template: true, reason: root + "." + key + unknownEffect})
+			out = append(out, effect{rolls: nodepool.Unknown, template: true, field: root + "." + key, reason: root + "." + key + unknownEffect})
 		case maps.Equal(was, is):
 			out = append(out, effect{rolls: nodepool.No, reason: root + "." + key + " changes, but the hash of the machine template does not"})
 		}
@@ -150,13 +151,15 @@ func (p *pool) templateEffects(name string, before, now checks.Value) []effect {
 	return out
 }
 
-// templateCause names the edited fields behind the changed settings.
-func templateCause(root string, before, now checks.Value, changed []string) string {
-	causes := lists.Pick(edits(root, before, now), func(e edit) (string, bool) {
-		return differs(e.path, e.before, e.now), slices.ContainsFunc(changed, func(path string) bool { return below(path, e.path) })
+// templateCause names the edited fields behind the changed settings, and returns the first of them.
+func templateCause(root string, before, now checks.Value, changed []string) (field, cause string) {
+	const consequence = ", and with it the machine template"
+	behind := lists.Filter(edits(root, before, now), func(e edit) bool {
+		return slices.ContainsFunc(changed, func(path string) bool { return below(path, e.path) })
 	})
-	if len(causes) == 0 {
-		causes = []string{root + " changes"}
+	if len(behind) == 0 {
+		return root, root + " changes" + consequence
 	}
-	return strings.Join(causes, ", ") + ", and with it the machine template"
+	causes := lists.Map(behind, func(e edit) string { return differs(e.path, e.before, e.now) })
+	return behind[0].path, strings.Join(causes, ", ") + consequence
 }

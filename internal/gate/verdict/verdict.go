@@ -30,7 +30,7 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 func OfNodePool(n nodepools.Change, sides ...*checks.Snapshot) Pool {
 	r := &rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
-		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")),
+		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Field: n.Field,
 		Machines: n.Machines, ScaledDown: n.ScaledDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
 	}
 	for _, side := range sides {
@@ -71,7 +71,7 @@ func (p Pool) Revise(to Revision) {
 	}
 	p.Rolls, p.How = to.Rolls, to.How
 	if to.Rolls == rollout.Yes && to.How == rollout.Deleted {
-		p.Why = to.Reason
+		p.Why, p.Field = to.Reason, ""
 		p.UnderWay, p.Due, p.Stuck = false, time.Time{}, false
 	}
 }
@@ -80,7 +80,7 @@ func (p Pool) Revise(to Revision) {
 func (p Pool) recordReason(to Revision) {
 	n := p.nodePool
 	if !to.Additional {
-		n.Cause, n.Reasons = to.Reason, slices.Concat([]string{to.Reason}, n.Reasons)
+		n.Cause, n.Field, n.Reasons = to.Reason, "", slices.Concat([]string{to.Reason}, n.Reasons)
 		return
 	}
 	if p.Rolls == rollout.No {

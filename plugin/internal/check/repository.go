@@ -18,6 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -138,20 +139,19 @@ func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.Fi
 	return files, nil
 }
 
-// resolutions says what version ranges and branches stood for.
-func (o *RepositoryOptions) resolutions() []string {
+// noteDownloads says what version ranges and branches stood for.
+func (o *RepositoryOptions) noteDownloads(doc *report.Check) {
 	if o.Client == nil {
-		return nil
+		return
 	}
-	notes := lists.Map(o.Client.Resolved(), func(r fetch.Resolution) string {
+	doc.AddNotes(lists.Map(o.Client.Resolved(), func(r fetch.Resolution) string {
 		note := fmt.Sprintf("%s %s was resolved to %s for both sides", r.Source, r.Requested, r.Resolved)
 		if r.Cached {
 			note += ", by an earlier run"
 		}
 		return note + "."
-	})
+	}))
 	if hosts := o.Client.Refused(); len(hosts) > 0 {
-		notes = append(notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
+		doc.Notes = append(doc.Notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
 	}
-	return notes
 }

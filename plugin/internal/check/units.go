@@ -46,7 +46,7 @@ func (o *Options) reportUnits(doc *report.Check, change *pipeline.Change) {
 		group[0].Changed = slices.ContainsFunc(group, func(u report.Unit) bool { return u.Changed })
 		return group[0]
 	})
-	doc.Notes = append(doc.Notes, o.Repository.resolutions()...)
+	o.Repository.noteDownloads(doc)
 }
 
 // notesGap reports whether a gap is listed as not evaluated.

@@ -42,6 +42,8 @@ type Check struct {
 	Files *ChangedFiles
 	// Notes are sentences about how the input was read, such as a resolved version range.
 	Notes []string
+	// series maps the index of a note to that of the first in its series.
+	series map[int]int
 	// BaseRef is the git revision of the base. Its files are named "BaseRef:path".
 	BaseRef string
 	// Approve are alternative command lines that approve what the gate refuses.
@@ -76,8 +78,9 @@ func New(profile string, clusters []CheckedCluster, found checks.Result) *Check 
 
 // Of makes the document of an evaluation, whose verdicts are final.
 func Of(profile string, r *evaluate.Result) *Check {
-	d := &Check{Base: document.Base{Name: "check"}, Profile: profile, Changes: r.Changes, Notes: r.Notes, decided: true, gated: len(r.Gate.Targets) > 0}
+	d := &Check{Base: document.Base{Name: "check"}, Profile: profile, Changes: r.Changes, decided: true, gated: len(r.Gate.Targets) > 0}
 	d.setVerdicts(&r.Verdicts)
+	d.AddNotes(r.Notes)
 	d.Summary.Objects, d.deletionsUnchecked = r.Objects, r.DeletionsUnchecked
 	if f := r.Files; f != nil {
 		d.Files = &ChangedFiles{Changed: f.Changed, Unread: f.Unread, Excluded: f.Excluded}

@@ -125,10 +125,7 @@ func groupPools(list []rollout.Rollout, key func(rollout.Rollout) string) [][]ro
 	return out
 }
 
-var (
-	listIndex = regexp.MustCompile(`\[\d+\]`)
-	fieldPath = regexp.MustCompile(`\b(spec|metadata)\.[\w.]+`)
-)
+var listIndex = regexp.MustCompile(`\[\d+\]`)
 
 // byCause groups pools by the line that reaches several Clusters, or else by the field
 // that each Cluster edits for itself.
@@ -143,7 +140,7 @@ func byCause(list []rollout.Rollout) [][]rollout.Rollout {
 	}
 	return groupPools(list, func(r rollout.Rollout) string {
 		if len(r.Because) == 0 {
-			return fieldPath.FindString(r.Why)
+			return listIndex.ReplaceAllString(r.Field, "")
 		}
 		c := r.Because[0]
 		if isRemoval(r, c) { // each has a reason with its own name in it

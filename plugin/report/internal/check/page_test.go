@@ -35,6 +35,30 @@ func TestPageOfManyClusters(t *testing.T) {
 	reporttest.StatesCausesOnce(t, page)
 }
 
+func TestOnlyASeriesOfNotesIsCut(t *testing.T) {
+	d := reporttest.Blocked()
+	d.AddNotes([]string{"Web is kept.", "Jobs is kept.", "Batch is kept."})
+	d.AddNotes([]string{"A chart was resolved."})
+	d.Notes = append(d.Notes, "Downloads were refused.")
+	want := []string{"Web is kept.", "And 2 more like these (--limit 0 names all).", "A chart was resolved.", "Downloads were refused."}
+	assert.Equal(t, want, check.CoverageOf(d, display.Style{Limit: 1}))
+	assert.Equal(t, d.Notes, check.CoverageOf(d, display.Style{}))
+}
+
+func TestNodePoolsAreGroupedByTheEditedField(t *testing.T) {
+	d := reporttest.Blocked()
+	workers := d.NodePools[0]
+	d.Rollouts, d.NodePools = nil, nil
+	for i, field := range []string{"spec.release.image", "spec.config", "spec.release.image"} {
+		workers.Name, workers.Field = fmt.Sprint("workers-", i), field
+		d.NodePools = append(d.NodePools, workers)
+	}
+	d.Seal()
+	sections, _ := check.VerdictOf(d).Impact.Limited(0)
+	require.Len(t, sections, 2)
+	assert.Len(t, sections[0].Pools, 2)
+}
+
 func TestMask(t *testing.T) {
 	d := reporttest.Blocked()
 	require.NotEmpty(t, d.Verdict())

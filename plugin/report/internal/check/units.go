@@ -1,7 +1,6 @@
 package check
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -69,7 +68,7 @@ func CoverageOf(d *Check, style display.Style) []string {
 		}
 		out = append(out, display.Count(f.Changed, "changed file")+": "+strings.Join(parts, ", ")+".")
 	}
-	for _, same := range lists.Groups(d.Notes, wording) {
+	for _, same := range d.notesBySeries() {
 		if more := len(same) - style.Limit; more > 1 && style.Limit > 0 && !style.Wide {
 			same = append(same[:style.Limit:style.Limit], "And "+display.Thousands(more)+" more like these (--limit 0 names all).")
 		}
@@ -78,7 +77,27 @@ func CoverageOf(d *Check, style display.Style) []string {
 	return out
 }
 
-var nameOrVersion = regexp.MustCompile(`\S*[/\d]\S*`)
+// AddNotes adds a series of notes that say the same of different objects. Reports for people
+// show only the first few of a series.
+func (d *Check) AddNotes(series []string) {
+	if d.series == nil {
+		d.series = map[int]int{}
+	}
+	first := len(d.Notes)
+	for i := range series {
+		d.series[first+i] = first
+	}
+	d.Notes = append(d.Notes, series...)
+}
 
-// wording is what the notes about different objects have in common.
-func wording(note string) string { return nameOrVersion.ReplaceAllString(note, "") }
+// notesBySeries gives a note that is in no series a group of its own.
+func (d *Check) notesBySeries() [][]string {
+	var out [][]string
+	for i, note := range d.Notes {
+		if first, inSeries := d.series[i]; !inSeries || first == i {
+			out = append(out, nil)
+		}
+		out[len(out)-1] = append(out[len(out)-1], note)
+	}
+	return out
+}

@@ -73,7 +73,7 @@ func TestManifestsInOneNote(t *testing.T) {
 	assert.Len(t, Notes(list, display.Style{Complete: true}), 4)
 	assert.Len(t, Notes(list, display.Style{Wide: true}), 7)
 	for i := range list {
-		list[i].How = "correct the base, or use --base live"
+		list[i].InvalidBase = true
 	}
 	assert.Len(t, Notes(list, display.Style{}), 4)
 	assert.Len(t, Notes(list[1:3], display.Style{}), 2, "observed in part: told apart")

@@ -47,7 +47,7 @@ func briefly(list []checks.NotEvaluated) []checks.NotEvaluated {
 
 // known reports whether the cluster answers it. A base that is wrong is another matter.
 func known(n checks.NotEvaluated) bool {
-	return n.Object != nil && !strings.HasPrefix(n.How, "correct ") &&
+	return n.Object != nil && !n.InvalidBase &&
 		slices.ContainsFunc(clusterKnows, func(k question) bool { return k.id == n.ID })
 }
 
