@@ -31,8 +31,11 @@ spec:
 	}
 	require.Len(t, clusters, 3)
 	pools := []rollout.Rollout{
-		{Kind: "KubeadmControlPlane"}, {Kind: "MachinePool", Pool: "web"},
-		{Kind: "MachineDeployment", Pool: "web"}, {Kind: "MachineDeployment", Pool: "db"}, {Kind: "MachineDeployment", Pool: "absent"},
+		{Kind: "KubeadmControlPlane"},
+		{Kind: "MachinePool", Pool: "web"},
+		{Kind: "MachineDeployment", Pool: "web"},
+		{Kind: "MachineDeployment", Pool: "db"},
+		{Kind: "MachineDeployment", Pool: "absent"},
 	}
 	var entries topologyEntries
 	for _, i := range []int{0, 1, 0, 2, 1, 0} {
