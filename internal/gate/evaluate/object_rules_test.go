@@ -90,7 +90,7 @@ func TestObjectDispositions(t *testing.T) {
 		"machine set unsized":       {"MachineSet" + core + "spec: {replicas: 3}", "MachineSet" + core + "spec: {}", objectChange{}, Unaccounted, "replicas"},
 		"refused":                   {"Host" + infra + one, "Host" + infra + two, objectChange{refused: true}, Evaluated, "refuses"},
 
-		"class with users":         {class + one, class + two, objectChange{coverage: verdictInput}, Evaluated, "users"},
+		"class with users":         {class + one, class + two, objectChange{coverage: verdictInput}, Evaluated, "pools that reference it"},
 		"class without users":      {class + one, class + two, objectChange{}, Unaccounted, "no Cluster"},
 		"class, users filtered":    {class + one, class + two, objectChange{users: excludedUsers}, Excluded, "selection"},
 		"class unused in cluster":  {class + one, class + two, objectChange{base: clusterBase}, NoEffect, "no pool"},
@@ -145,11 +145,11 @@ func TestObjectDispositions(t *testing.T) {
 		},
 		"machine set scaled": {"MachineSet" + core + "spec: {replicas: 1}", "MachineSet" + core + "spec: {replicas: 2}", objectChange{}, NoEffect, "none of"},
 
-		"new, and read by a verdict":       {"", asg + one, objectChange{coverage: verdictInput}, Evaluated, "verdicts"},
+		"new, and read by a verdict":       {"", asg + one, objectChange{coverage: verdictInput}, Evaluated, "pools that reference it"},
 		"new, with a hidden value":         {"", asg + one, objectChange{doubt: "it is encrypted"}, Unaccounted, "encrypted"},
 		"new template with a hidden value": {"", template + one, objectChange{doubt: "it is encrypted"}, NoEffect, "new"},
 		"new node configuration":           {"", "ConfigMap v1 data: {a: b}", objectChange{relation: configuresNodes, doubt: "it is encrypted"}, NoEffect, "new"},
-		"template deleted under a verdict": {template + one, "", objectChange{coverage: verdictInput}, Evaluated, "verdicts"},
+		"template deleted under a verdict": {template + one, "", objectChange{coverage: verdictInput}, Evaluated, "pools that reference it"},
 		"deleted, users filtered":          {asg + one, "", objectChange{users: excludedUsers}, Excluded, "selection"},
 		"unused bootstrap config deleted":  {config + one, "", objectChange{}, NoEffect, "no pool"},
 		"tags without pools in a cluster": {
