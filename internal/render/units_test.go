@@ -50,7 +50,6 @@ func pools(t *testing.T, options pipeline.Options, text string) (out []string) {
 func TestValuesPrecedence(t *testing.T) {
 	const values = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: v}, data: {values.yaml: '{c: from, d: from}'}}\n"
 	for want, unit := range map[string]string{
-		"default/release-name {a:chart,b:chart,c:chart,d:chart}": "",
 		"team/team-u {b:file,c:from,d:inline}": values + pipelinetest.Object(manifest.HelmRelease, "name: u",
 			"targetNamespace: team, chart: {spec: {chart: charts/pool, valuesFiles: [file.yaml]}}, valuesFrom: [{kind: ConfigMap, name: v}], values: {d: inline}"),
 		"default/u {a:patched,c:chart,d:chart}": pipelinetest.Object(manifest.HelmRelease, "name: u", `chart: {spec: {chart: charts/pool}}, values: {b: null},
@@ -60,6 +59,11 @@ func TestValuesPrecedence(t *testing.T) {
 	} {
 		assert.Equal(t, []string{want}, pools(t, pipelinetest.Options(), chart+"-- unit.yaml --\n"+unit))
 	}
+	// Without a unit the defaults count, and a script may pass file.yaml.
+	assert.Equal(t, []string{
+		"default/release-name {a:chart,b:chart,c:chart,d:chart}",
+		"this file looks like values for it, but no HelmRelease or Application uses them",
+	}, pools(t, pipelinetest.Options(), chart))
 }
 
 func TestHelmChartsEqualKustomize(t *testing.T) {
