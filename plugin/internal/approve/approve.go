@@ -233,7 +233,7 @@ func (o *approveOptions) judge(ctx context.Context) (*judged, error) {
 	if err != nil {
 		return nil, err
 	}
-	req.OwnApprovalsOnly = true
+	req.Policy = req.Policy.ForApproving()
 
 	if !needsChange {
 		approvals, err := checkrun.ReadApprovals(ctx, &req)

@@ -34,9 +34,19 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 		return a, err
 	}
 
+	if a.OnlyLedger || p.approving {
+		return a, nil
+	}
+
+	if p.inputApprovalsDir != "" {
+		if err := p.addFolder(ctx, a.Ledger, p.inputApprovalsDir); err != nil {
+			return a, err
+		}
+	}
+
 	// Earlier releases wrote to the repository of the working directory, wherever the input was.
 	own, _ := workdir.RepositoryRoot()
-	if own == p.Repository() || a.OnlyLedger || req.OwnApprovalsOnly {
+	if own == p.Repository() {
 		return a, nil
 	}
 	return a, p.addFolder(ctx, a.Ledger, filepath.Join(own, DefaultApprovalsDir))

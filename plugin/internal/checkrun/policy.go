@@ -86,6 +86,10 @@ type Policy struct {
 	deferred []deferredSetting
 	// trust is nil unless the settings come with the change.
 	trust *baseTrust
+	// inputApprovalsDir is the setting approvalsDir of another repository that holds the input.
+	inputApprovalsDir string
+	// approving leaves out the approvals that the gate of that repository would not read.
+	approving bool
 }
 
 // NewPolicy returns the policy of a gate, which a change cannot weaken by its own settings. Under
@@ -107,7 +111,29 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 	if p.trust != nil {
 		p.trust.baseline = baselineAt(ctx, baseRef, p.base)
 	}
+	p.inputApprovalsDir = p.findInputApprovalsDir(ctx)
 	return p, nil
+}
+
+// findInputApprovalsDir yields to the settings in use: an input must not add a folder to a gate
+// that accepts approvals from only one.
+func (p Policy) findInputApprovalsDir(ctx context.Context) string {
+	own, _ := workdir.RepositoryRoot()
+	root := p.Repository()
+	switch {
+	case !p.Gates(), root == own:
+		return ""
+	case p.revisions.Named, p.OnlyApprovalsDir() != "":
+		return ""
+	}
+	return settings.ApprovalsDirOf(ctx, root, p.options.Inputs, p.baseRef)
+}
+
+// ForApproving returns the policy by which approvals are written. If the input is in another
+// repository, only those count that its own gate reads.
+func (p Policy) ForApproving() Policy {
+	p.approving = true
+	return p
 }
 
 // NewUngatedPolicy is for a command that lets no change pass or fail. Even there, a change cannot
@@ -142,6 +168,9 @@ func (p Policy) Gates() bool { return p.options.Limits.Active() }
 
 // OnlyApprovalsDir is the setting approvalsDir: if it is set, approvals in other folders do not count.
 func (p Policy) OnlyApprovalsDir() string {
+	if p.approving && p.inputApprovalsDir != "" {
+		return p.inputApprovalsDir
+	}
 	current := p.revisions.Current
 	return cmp.Or(p.base.Path(p.base.ApprovalsDir), current.Path(current.ApprovalsDir))
 }

@@ -46,10 +46,6 @@ type Request struct {
 	// and input that was not read is an error.
 	VerdictsOnly bool
 
-	// OwnApprovalsOnly leaves out the approvals of the working directory if the input is in another
-	// repository, whose own gate would not see them.
-	OwnApprovalsOnly bool
-
 	// Now is the time of the controllers. NowGiven is true if the user chose it.
 	Now      time.Time
 	NowGiven bool
