@@ -1,7 +1,10 @@
 package topology
 
 import (
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 )
 
@@ -48,12 +51,16 @@ func (p *Pool) catchUp(minor string) string {
 	return "raise the pin to at least " + minor
 }
 
-// howToSkip says how a preflight check is switched off for a held pool. The topology
+// howToSkip says how preflight checks are switched off for a held pool. The topology
 // controller does not update a deferred MachineDeployment, not even its annotations.
-func (p *Pool) howToSkip(check string) string {
-	annotation := skipPreflight + ": " + check
+func (c *Change) howToSkip(p *Pool, names ...string) string {
+	// The annotation holds one list, so a value without the checks that are off would switch them on.
+	off := strings.Fields(strings.ReplaceAll(c.skipped(p), ",", " "))
+	value := strings.Join(lists.Distinct(append(off, names...)), ",")
+
+	how := "set `" + skipPreflight + ": " + value + "` in metadata.annotations of the pool's entry in the Cluster"
 	if p.keptBack() {
-		return "annotate the entry with " + annotation + " in a change before the upgrade, or the MachineDeployment itself once it is deferred"
+		return how + " in a change before the upgrade, or on the MachineDeployment itself once it is deferred"
 	}
-	return "annotate the entry with " + annotation
+	return how
 }

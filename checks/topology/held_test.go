@@ -46,6 +46,27 @@ func TestDeferredPoolsGetTheWarningsOfPins(t *testing.T) {
 	}
 }
 
+func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
+	annotated := func(version string) string {
+		text := cluster(version, "md-0@v1.31.4+"+skipPreflight).manifest()
+		return strings.Replace(text, skipPreflight+`: ""`, skipPreflight+": ControlPlaneIsStable", 1)
+	}
+	_, got := evaluate(t, Settings{Profile: CAEP}, []string{annotated("v1.32.1")}, annotated("v1.31.4"), classYAML(sampleClass))
+	fixes := map[string]string{}
+	for _, f := range got.Findings {
+		if f.Fix != nil {
+			fixes[f.Rule] = f.Fix.Description
+		}
+	}
+
+	for rule, value := range map[string]string{
+		preflightBlocksScale.ID: "ControlPlaneIsStable,ControlPlaneVersionSkew",
+		kubeadmJoin.ID:          "ControlPlaneIsStable,ControlPlaneVersionSkew,KubeadmVersionSkew",
+	} {
+		assert.Contains(t, fixes[rule], "`"+skipPreflight+": "+value+"` in metadata.annotations of the pool's entry", rule)
+	}
+}
+
 func TestMaxMinorSkewLimitsDeferrals(t *testing.T) {
 	for limit, refused := range []bool{true, false} {
 		input := cluster("v1.32.1", "md-0+"+deferAnnotation).manifest()

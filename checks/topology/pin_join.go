@@ -40,10 +40,19 @@ func (c *Change) cannotJoin(p *Pool) checks.Finding {
 		until = "no preflight check stops instances that lack it"
 	}
 	f := c.findHeld(p, "new nodes of %s at %s need the kubeadm of the control plane at %s to join: %s", p, c.heldAt(p), c.To().MinorString(), until)
+	return fix(f, "%s", c.howToJoin(p))
+}
+
+func (c *Change) howToJoin(p *Pool) string {
+	how := "install the kubeadm of the control plane at bootstrap"
 	if p.keptBack() {
-		return fix(f, "keep the deferral short; or, in a change before the upgrade, install the kubeadm of the control plane at bootstrap and skip the preflight check KubeadmVersionSkew for this pool")
+		how = "keep the deferral short; or, before the upgrade, " + how
 	}
-	return fix(f, "install the kubeadm of the control plane at bootstrap, and skip the preflight check KubeadmVersionSkew for this pool")
+	if p.Lane == MachinePool {
+		return how + ", then suppress this warning"
+	}
+	// Another minor fails both checks.
+	return how + ", and have Cluster API skip its version checks: " + c.howToSkip(p, "ControlPlaneVersionSkew", "KubeadmVersionSkew")
 }
 
 // bootstrapKind is the kind of template that Machines of a pool are made with,
@@ -113,7 +122,7 @@ var preflightBlocksScale = Rule{Meta: checks.Meta{
 		what = "the rollout to this pin stops as well, and so do scaling up and remediation"
 	}
 	f := c.findHeld(p, "with a control plane at %s the preflight check ControlPlaneVersionSkew stops new Machines of %s at %s: %s", c.To(), p, c.heldAt(p), what)
-	out.Report(fix(f, "%s", p.howToSkip("ControlPlaneVersionSkew")))
+	out.Report(fix(f, "before the pool scales, or rolls to any version below the control plane's, have Cluster API skip that check: %s", c.howToSkip(p, "ControlPlaneVersionSkew")))
 })}
 
 var machinePoolNoPreflight = Rule{Meta: checks.Meta{
