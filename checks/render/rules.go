@@ -31,7 +31,8 @@ var rules = []checks.Rule[*Comparison]{
 		Check: func(c *Comparison, out *checks.Sink) {
 			for _, side := range []*Side{c.Base, c.Head} {
 				if side != nil && side.VersionErr != nil {
-					out.Report(c.finding("the render version cannot be read: " + side.VersionErr.Error()))
+					f := c.finding("the render version cannot be read: " + side.VersionErr.Error())
+					out.Report(withFix(f, "write one integer or semantic version there, or name the place that has it"))
 					return
 				}
 			}
@@ -49,7 +50,8 @@ var rules = []checks.Rule[*Comparison]{
 		},
 		Check: func(c *Comparison, out *checks.Sink) {
 			if names := c.Unequal(); len(names) > 0 {
-				out.Report(c.finding("only some renders have " + strings.Join(names, ", ")))
+				f := c.finding("only some renders have " + strings.Join(names, ", "))
+				out.Report(withFix(f, "render them again from the same inputs, so that only the secrets differ"))
 			}
 		},
 	},
@@ -112,10 +114,7 @@ var rules = []checks.Rule[*Comparison]{
 			Fails:  diffExample("3", "4", "hostname: pool-a"),
 			Passes: diffExample("3", "3", "hostname: pool-a"),
 		},
-		Check: onVerdict(NeedlessBump, func(c *Comparison) string {
-			base, what := c.before()
-			return fmt.Sprintf("the version was raised from %s to %s but the output equals that of %s", base.Version.Text(), c.Head.Version.Text(), what)
-		}),
+		Check: checkNeedlessBump,
 	},
 	{
 		Meta: checks.Meta{
@@ -184,6 +183,12 @@ func (c *Comparison) finding(message string) checks.Finding {
 	return checks.Finding{Message: message, Object: c.Object, Position: c.Where}
 }
 
+// withFix is for a finding whose message does not say what to do.
+func withFix(f checks.Finding, action string) checks.Finding {
+	f.Fix = &checks.Fix{Description: action}
+	return f
+}
+
 // before describes the state whose comparison with the head decided.
 func (c *Comparison) before() (base *Side, what string) {
 	if c.Base != nil && c.againstBase() == c.Verdict() {
@@ -238,6 +243,16 @@ func skipDropped(c *Comparison, out *checks.Sink) {
 	}
 }
 
+func checkNeedlessBump(c *Comparison, out *checks.Sink) {
+	if c.Verdict() != NeedlessBump {
+		return
+	}
+
+	base, what := c.before()
+	f := c.finding(fmt.Sprintf("the version was raised from %s to %s but the output equals that of %s", base.Version.Text(), c.Head.Version.Text(), what))
+	out.Report(withFix(f, "revert the bump, unless it is for a change that this output does not show"))
+}
+
 func checkSingleBundle(c *Comparison, out *checks.Sink) {
 	reported := map[string]bool{}
 	for _, side := range []*Side{c.Head, c.Base} {
@@ -250,8 +265,20 @@ func checkSingleBundle(c *Comparison, out *checks.Sink) {
 			}
 			reported[o.Case] = true
 			f := c.finding("there is only one render, so secrets cannot be detected and are part of the fingerprint")
-			f.Subject, f.Order = o.Case, i
-			out.Report(f)
+			f.Subject = o.Case
+			f.Order = i
+			out.Report(withFix(f, c.singleRenderAction(side, o)))
 		}
 	}
+}
+
+// singleRenderAction depends on where the render comes from: only a case can have a second one.
+func (c *Comparison) singleRenderAction(side *Side, o Output) string {
+	switch {
+	case side != c.Head:
+		return "none is needed: only the base lacks a second render"
+	case c.HasPin, o.Case != "":
+		return "render the case again with other secrets, and add the result to its renders in the pin"
+	}
+	return "if the output has secrets, leave each out with --ignore-path, such as --ignore-path /data/token; otherwise ignore this warning"
 }
