@@ -15,6 +15,16 @@ run() { # run EXIT_CODE ARGUMENT...
   [ "$status" = "$1" ]
 }
 
+# The function's standard output is for kustomize, and repeats as YAML what it tells the user.
+run_function() { # run_function EXIT_CODE INPUT OUTPUT
+  local status=0
+  mkdir -p "$(dirname "$3")"
+  printf '\n$ kubectl rollout-pin fn < %s > %s\n' "$2" "$3"
+  { "$binary" fn <"$2" >"$3"; } 2>&1 || status=$?
+  printf '\n(exit code %d)\n' "$status"
+  [ "$status" = "$1" ]
+}
+
 heading "Management drift: a NodePool keeps its Secrets, and no node rolls"
 run 0 explain --demo np/gpu
 
@@ -36,8 +46,8 @@ run 0 explain --demo md/shop-web
 heading "A rollout that would hang on a PodDisruptionBudget of the workload cluster"
 run 1 check -f examples/drain/new.yaml --base examples/drain/base.yaml --workload shop=examples/drain/workload.yaml
 
-heading "The KRM function, given examples/function.yaml on standard input"
-run 1 fn <examples/function.yaml
+heading "The KRM function, which stops a kustomize build"
+run_function 1 examples/function.yaml bin/demo-results.yaml
 
 heading "A pull request against a Flux repository whose clusters come from a Helm chart"
 hack/demo-repository.sh
