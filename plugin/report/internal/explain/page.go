@@ -2,7 +2,6 @@ package explain
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -191,8 +190,9 @@ func (p poolPage) whatToDo() []string {
 		return advice
 	}
 
-	command := fmt.Sprintf("kubectl rollout-pin explain %s/%s -n %s --workload %s=context:NAME", shortKind(p.Kind), p.Name, p.Namespace, cmp.Or(p.Cluster, "CLUSTER"))
-	return append(advice, "The workload cluster can tell more: "+command)
+	// Only the user's own command reads the same input, which may be a pipe or need credentials.
+	flag := "--workload " + cmp.Or(p.Cluster, "CLUSTER") + "=context:NAME"
+	return append(advice, "The workload cluster can tell more: add "+flag+" to your command.")
 }
 
 func (p poolPage) whatNext() []string {
