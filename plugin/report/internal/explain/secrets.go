@@ -26,6 +26,9 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		entries:    plainParagraphs(3, display.Sentence(summary.Meaning())),
 		keep:       keepSecrets,
 	}
+	if change := waitingChange(p, s.Wide); change != "" {
+		out.entries = append(out.entries, paragraph{text: change, lines: 4})
+	}
 	if hint := stateHint(p, s.Wide); hint != "" {
 		out.entries = append(out.entries, paragraph{text: hint, lines: 4})
 	}
@@ -54,6 +57,24 @@ func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 		out.entries = append(out.entries, paragraph{text: "The input has no Secrets of this pool.", lines: 1})
 	}
 	return out
+}
+
+// waitingChange says what is known of a change that the operator defers, "" without one. That is
+// at most its hash: the operator writes the payload to a Secret only when it rolls out.
+func waitingChange(p *nodepool.Pool, wide bool) string {
+	if p.State != nodepool.ManagementDrift && p.State != nodepool.ContinuedRollout {
+		return ""
+	}
+
+	payload := "the new payload"
+	if p.Hashes.Current.Set() {
+		payload += " " + p.Hashes.Current.Value
+	}
+	what := "What differs in " + payload + " is unknown; usually it is the HAProxy image, after an operator upgrade."
+	if wide {
+		return what // the details say when it rolls out
+	}
+	return what + " Nodes get it with your next edit of the pool's configuration or release."
 }
 
 // stateHint asks for the input that tells the possible states apart.
