@@ -137,9 +137,12 @@ func UnavailableGap(err error) Gap {
 		return Gap{Reason: err.Error(), How: RenderIt, MayBeUnrelated: true}
 	}
 	how := "check its URL, version and credentials, or give a local copy with --source"
+	dependency, lacksDependency := errors.AsType[*fetch.DependencyError](remote.Err)
 	switch {
 	case remote.How != "":
 		how = remote.How
+	case lacksDependency && errors.Is(remote.Err, fetch.ErrDisabled):
+		how = "give a copy of that dependency with --source " + dependency.Repository + "=PATH, or run with --fetch"
 	case errors.Is(remote.Err, fetch.ErrNotInCopy) && errors.Is(remote.Err, fetch.ErrDisabled):
 		how = "add that version to the folder of --source or fetch the tags of that clone, or run with --fetch"
 	case errors.Is(remote.Err, fetch.ErrDisabled):

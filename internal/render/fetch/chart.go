@@ -39,6 +39,10 @@ func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 			return data, err
 		}
 		data, remoteErr := c.remoteChart(ctx, ref)
+		if errors.Is(remoteErr, ErrDisabled) {
+			// Its text would recommend --source, which the user has given.
+			return nil, &sourceError{err.Error(), errors.Join(err, remoteErr)}
+		}
 		if remoteErr != nil {
 			return nil, fmt.Errorf("%w; %w", err, remoteErr)
 		}

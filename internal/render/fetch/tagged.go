@@ -302,9 +302,6 @@ func stampsAppVersion(written *chart.Metadata) bool {
 	return err != nil || written.AppVersion == written.Version || isZeroVersion(written.AppVersion)
 }
 
-// packaging is the key of the charts whose dependencies a context is loading.
-type packaging struct{}
-
 // packageTag does what the publisher did: it adds the dependencies, and sets the version.
 func (c *Client) packageTag(ctx context.Context, folder string, tagged taggedChart) ([]byte, error) {
 	ctx, done := context.WithCancel(ctx) // ends the git process
@@ -314,15 +311,13 @@ func (c *Client) packageTag(ctx context.Context, folder string, tagged taggedCha
 		return nil, fmt.Errorf("--source: %w", err)
 	}
 
-	parents, _ := ctx.Value(packaging{}).([]string)
-	parents = append(slices.Clip(parents), tagged.written.Name)
 	dependency := func(ctx context.Context, d helm.Dependency) ([]byte, error) {
-		if slices.Contains(parents, d.Name) {
-			return nil, errors.New("it depends on itself")
-		}
-		return c.Chart(context.WithValue(ctx, packaging{}, parents), d.Repository, d.Name, d.Version)
+		return c.dependencyOfTag(ctx, tagged.written.Name, d)
 	}
 	loaded, err := helm.Load(ctx, files, tagged.dir, dependency)
+	if missing, ok := errors.AsType[*DependencyError](err); ok {
+		return nil, missing
+	}
 	if err != nil {
 		// The published archive may still be in the cache, and has its dependencies.
 		return nil, fmt.Errorf("%w %s, whose tag %s cannot be packaged: %s", ErrNotInCopy, folder, tagged.tag, err.Error())

@@ -100,6 +100,23 @@ func TestDependenciesOfATaggedChart(t *testing.T) {
 	assertFromTag(t, cloneClient(u.dir), "1.1.0", "1.1.0", "1.1.0")
 }
 
+func TestAMissingDependencyOfATagIsNamedOnce(t *testing.T) {
+	u := newUpstream(t)
+	write(t, u.dir+"/sub/Chart.yaml", "apiVersion: v2\nname: sub\nversion: 3.0.0\n"+
+		"dependencies: [{name: cache, version: 4.0.0, repository: 'https://user:hunter2@other.example/charts'}]")
+	u.release("1.1.0", "pool", "version: 1.1.0\ndependencies: [{name: sub, version: 3.0.0, repository: '"+taggedURL+"'}]")
+	bare := t.TempDir()
+	u.git("clone", "--bare", ".", bare)
+
+	err := chartError(t, cloneClient(bare), taggedURL, "1.1.0")
+	assert.EqualError(t, err, "chart "+taggedURL+"/pool 1.1.0: its tag in the local copy needs the chart cache 4.0.0")
+	assert.ErrorIs(t, err, ErrDisabled)
+
+	var missing *DependencyError
+	require.ErrorAs(t, err, &missing)
+	assert.Equal(t, "https://other.example/charts", missing.Repository)
+}
+
 func TestACloneWithoutTagsSaysSo(t *testing.T) {
 	u := newUpstream(t)
 	u.release("main-only", "pool", "version: 0.1.0")
