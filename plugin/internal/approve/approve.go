@@ -233,7 +233,7 @@ func (o *approveOptions) judge(ctx context.Context) (*judged, error) {
 	if err != nil {
 		return nil, err
 	}
-	req.Policy = req.Policy.ForApproving()
+	req.Policy = req.Policy.ForApproving(o.dir)
 
 	if !needsChange {
 		approvals, err := checkrun.ReadApprovals(ctx, &req)

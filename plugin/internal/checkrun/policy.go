@@ -130,9 +130,13 @@ func (p Policy) findInputApprovalsDir(ctx context.Context) string {
 }
 
 // ForApproving returns the policy by which approvals are written. If the input is in another
-// repository, only those count that its own gate reads.
-func (p Policy) ForApproving() Policy {
+// repository, only those count that its own gate reads. A folder that the user chose takes
+// precedence over that repository's setting.
+func (p Policy) ForApproving(chosenDir string) Policy {
 	p.approving = true
+	if chosenDir != "" {
+		p.inputApprovalsDir = ""
+	}
 	return p
 }
 
