@@ -2,7 +2,6 @@ package mask
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -115,9 +114,7 @@ func spaceForSeparator(r rune) rune {
 }
 
 // mayBeIn takes the result of plainWords.
-func (p place) mayBeIn(words string) bool {
-	return slices.ContainsFunc(p.hints, func(hint string) bool { return strings.Contains(words, hint) })
-}
+func (p place) mayBeIn(words string) bool { return hasHint(words, p.hints, strings.Contains) }
 
 // An item of a list is one argument, also if it has spaces.
 var (

@@ -25,7 +25,9 @@ func endingIn(pattern string, hints ...string) hinted {
 
 func (h hinted) matches(text string) bool { return h.mayMatch(text) && h.pattern.MatchString(text) }
 
-func (h hinted) mayMatch(text string) bool {
-	lower := strings.ToLower(text)
-	return slices.ContainsFunc(h.hints, func(hint string) bool { return h.has(lower, hint) })
+func (h hinted) mayMatch(text string) bool { return hasHint(strings.ToLower(text), h.hints, h.has) }
+
+// hasHint takes a text in lower case.
+func hasHint(lower string, hints []string, has func(text, hint string) bool) bool {
+	return slices.ContainsFunc(hints, func(hint string) bool { return has(lower, hint) })
 }

@@ -2,7 +2,6 @@ package mask
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -64,8 +63,7 @@ var nameHints = []string{
 }
 
 func mayHaveClass(name string) bool {
-	lower := strings.ToLower(name)
-	return slices.ContainsFunc(nameHints, func(hint string) bool { return strings.Contains(lower, hint) })
+	return hasHint(strings.ToLower(name), nameHints, strings.Contains)
 }
 
 // classOf takes the name of a field, a flag, a header or a variable, in any style.
