@@ -95,6 +95,8 @@ func checkTalosSupport(change *compare.Change, out *checks.Sink) {
 		}
 		return newMachine(spec).TalosRelease()
 	})
+	imageOf := oncePerSpec(readImage)
+	changesImage := func(p compare.Pool) bool { return imageOf(p.Before()).fixed != imageOf(p.After()).fixed }
 
 	for p := range change.AffectedPools() {
 		after := releaseOf(p.After())
@@ -119,10 +121,6 @@ func talosRelease(r provider.TalosRelease) productRelease {
 		title = "Talos " + r.Version.MinorString() + " (according to " + r.Basis + "; the machines may run a later one)"
 	}
 	return productRelease{Support: provider.Talos.Supports(r.Version), product: provider.Talos, title: title}
-}
-
-func changesImage(p compare.Pool) bool {
-	return readImage(p.Before()).fixed != readImage(p.After()).fixed
 }
 
 // leavesRange reports whether the change takes a pool out of the range, or further out.
