@@ -26,12 +26,17 @@ var statusKinds = []string{"Node", "Machine", "MachineSet", "CustomResourceDefin
 // refusedReads lists the refused live reads that a verdict depends on. The snapshot is
 // that of the base, and may be nil.
 func refusedReads(desired, live *checks.Snapshot, machineKinds []kinds.Link) []checks.Problem {
-	if live == nil {
+	if live == nil || len(live.Problems()) == 0 {
 		return nil
 	}
+
+	ofOwnGroup := kindsOfOwnGroups(desired, live)
 	var out []checks.Problem
 	for _, p := range live.Problems() {
-		if p.Kind.Kind != "" && verdictNeeds(p, desired, live, machineKinds) {
+		if ofOwnGroup[p.Kind] && !kinds.AnyHasKind(machineKinds, p.Kind) {
+			continue // no role that we ship can name its group, so the refusal is only listed
+		}
+		if p.Kind.Kind != "" && verdictNeeds(p, desired, live) {
 			out = append(out, checks.Problem{
 				Kind: p.Kind, Evidence: "live-read", How: p.How,
 				Message: "the change was not compared with the live " + p.Kind.Kind + " objects, which could not be read",
@@ -41,12 +46,10 @@ func refusedReads(desired, live *checks.Snapshot, machineKinds []kinds.Link) []c
 	return lists.Distinct(out)
 }
 
-func verdictNeeds(p checks.Problem, desired, live *checks.Snapshot, machineKinds []kinds.Link) bool {
+func verdictNeeds(p checks.Problem, desired, live *checks.Snapshot) bool {
 	switch {
 	case slices.Contains(statusKinds, p.Kind.Kind), p.Evidence == capacity.Evidence:
 		return false
-	case ofOwnGroup(p.Kind, desired, live) && !kinds.AnyHasKind(machineKinds, p.Kind):
-		return false // no role that we ship can name its group, so the refusal is only listed
 	case len(desired.List(p.Kind, "")) > 0:
 		return true
 	case p.Kind.Kind == "ClusterClass":

@@ -61,16 +61,17 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 	return ""
 }
 
-// ofOwnGroup reports whether a kind is that of a part in a provider's own API group.
-func ofOwnGroup(gk checks.GroupKind, sides ...*checks.Snapshot) bool {
+// kindsOfOwnGroups finds the kinds of the parts that are in a provider's own API group.
+func kindsOfOwnGroups(sides ...*checks.Snapshot) map[checks.GroupKind]bool {
+	found := map[checks.GroupKind]bool{}
 	for _, o := range kinds.Referrers(sides...) {
 		for _, part := range kinds.Parts(o) {
-			if part.GroupKind == gk && part.OwnGroup() {
-				return true
+			if part.OwnGroup() {
+				found[part.GroupKind] = true
 			}
 		}
 	}
-	return false
+	return found
 }
 
 // unreadParts lists the kinds of parts that the input was not searched for.
