@@ -3,6 +3,7 @@ package pipeline
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -52,6 +53,8 @@ type Change struct {
 	// revisions is true if both sides are revisions of the same paths.
 	revisions bool
 	outcomes  []*apply.Outcome
+	// supplies are those of the outcomes. They are found when first needed.
+	supplies func() supplies
 	// outdated keeps the results of renderOutdated between the rounds of a comparison.
 	outdated map[string]*render.Unit
 }
@@ -75,7 +78,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		if err := c.findDropped(); err != nil {
 			return nil, err
 		}
-		c.outcomes = apply.All(c.Units, options)
+		c.setOutcomes(apply.All(c.Units, options))
 
 		more, err := r.renderNext(c)
 		if err != nil {
@@ -87,6 +90,11 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 			return c, nil
 		}
 	}
+}
+
+func (c *Change) setOutcomes(outcomes []*apply.Outcome) {
+	c.outcomes = outcomes
+	c.supplies = sync.OnceValue(func() supplies { return findSupplies(outcomes) })
 }
 
 // renderNext renders what a comparison turns out to need, and reports whether there was anything.
@@ -163,7 +171,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	if err := c.findDropped(); err != nil {
 		return nil, err
 	}
-	c.outcomes = apply.All(c.Units, options)
+	c.setOutcomes(apply.All(c.Units, options))
 	c.finish()
 	return c, nil
 }

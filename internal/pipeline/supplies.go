@@ -45,14 +45,14 @@ func (s supplies) kinds() []string {
 	return lists.Set(names)
 }
 
-// supplies lists those of the pools that the rendered changes reach.
-func (c *Change) supplies() supplies {
-	search := newSupplySearch(c.outcomes)
-	changed := lists.Pick(c.outcomes, func(o *apply.Outcome) (checks.Reference, bool) { return o.Reference, o.Changes() })
+// findSupplies lists those of the pools that the rendered changes reach.
+func findSupplies(outcomes []*apply.Outcome) supplies {
+	search := newSupplySearch(outcomes)
+	changed := lists.Pick(outcomes, func(o *apply.Outcome) (checks.Reference, bool) { return o.Reference, o.Changes() })
 	reached := search.dependencies.Users(changed...)
-	reachesAll := slices.ContainsFunc(c.outcomes, changesController)
+	reachesAll := slices.ContainsFunc(outcomes, changesController)
 
-	for _, o := range c.outcomes {
+	for _, o := range outcomes {
 		if !kinds.HasVerdict(o.GroupKind) || len(o.Desired) == 0 {
 			continue
 		}
