@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -24,11 +23,10 @@ type supplies struct {
 	contested bool
 }
 
-// stockKinds are the hosts of Metal3 and Tinkerbell, and the IP pools outside of the API groups of Cluster API.
-var stockKinds = []string{capacity.HostKind.Kind, capacity.HardwareKind.Kind, capacity.Metal3PoolKind.Kind}
-
-// addressKinds are the IP pools that several Clusters can share.
-var addressKinds = []checks.GroupKind{capacity.PoolKind, capacity.GlobalPoolKind, capacity.Metal3PoolKind}
+// stockKinds are the hosts and IP pools outside of the API groups of Cluster API.
+var stockKinds = lists.Pick(slices.Concat(capacity.HostKinds, capacity.AddressKinds), func(gk checks.GroupKind) (string, bool) {
+	return gk.Kind, !kinds.InAPI(gk.Group)
+})
 
 // kinds lists the kinds of the manifests that may give a supply.
 func (s supplies) kinds() []string {
@@ -88,7 +86,7 @@ func newSupplySearch(outcomes []*apply.Outcome) *supplySearch {
 	for _, o := range outcomes {
 		switch {
 		case len(o.Desired) == 0:
-		case slices.Contains(addressKinds, o.GroupKind):
+		case slices.Contains(capacity.AddressKinds, o.GroupKind):
 			s.hasAddresses = true
 		case slices.Contains(kinds.DataHolders, o.GroupKind):
 			name := kinds.SecretOf(o.Desired[0])
@@ -145,11 +143,7 @@ func (s *supplySearch) contentOf(o *checks.Object) []provider.ContentReference {
 		s.addKinds(provider.ContentKindsIn(manifest.Canonical(o.Find("spec", "topology"))))
 	}
 
-	read := func(path ...string) any {
-		data, _ := o.Find(path...).Plain() // admission reports what cannot be read
-		return data
-	}
-	s.content[o] = provider.ContentReferences(o.Kind, read)
+	s.content[o] = provider.ContentReferencesOf(o)
 	return s.content[o]
 }
 
@@ -160,7 +154,7 @@ func (s *supplySearch) addContent(pool *apply.Outcome, ref provider.ContentRefer
 		return
 	}
 
-	name := checks.Reference{GroupKind: checks.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, pool.Namespace), Name: ref.Name}
+	name := ref.Holder(pool.Namespace)
 	for _, holder := range s.holders[name] {
 		keys, _ := kinds.DataKeys(holder.Desired[0])
 		if holder.Target == pool.Target && slices.Contains(keys, ref.Key) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -113,11 +114,19 @@ func writtenSupplies(s *pipeline.Scope) supplies {
 		case len(o.Desired) == 0, !o.Changes():
 		case slices.Contains(kinds.DataHolders, o.GroupKind):
 			written.content[kinds.SecretOf(o.Desired[0])] = true
-		case kinds.IsHost(o.GroupKind), o.Group == "tinkerbell.org" && o.Kind == "Hardware", strings.HasSuffix(o.Kind, "IPPool"):
+		case isStock(o.GroupKind):
 			written.stock = append(written.stock, o.Reference)
 		}
 	}
 	return written
+}
+
+// isStock is also true for the hosts and IP pools that no rule counts: they can free a rollout too.
+func isStock(gk checks.GroupKind) bool {
+	if capacity.Counts(gk) {
+		return true
+	}
+	return kinds.IsHost(gk) || strings.HasSuffix(gk.Kind, "IPPool")
 }
 
 // reads reports whether the pool's new machines need one of some Secrets or ConfigMaps.
@@ -131,29 +140,15 @@ func (u unrolled) reads(content map[checks.Reference]bool) bool {
 			return true
 		}
 		o, found := u.scope.Desired.Get(input.GroupKind, input.Namespace, input.Name)
-		if found && slices.ContainsFunc(contentOf(o), func(ref checks.Reference) bool { return content[ref] }) {
+		if !found {
+			continue
+		}
+		isWritten := func(ref provider.ContentReference) bool { return content[ref.Holder(o.Namespace)] }
+		if slices.ContainsFunc(provider.ContentReferencesOf(o), isWritten) {
 			return true
 		}
 	}
 	return false
-}
-
-// contentOf lists what the bootstrap data of an object is made from.
-func contentOf(o *checks.Object) []checks.Reference {
-	read := func(path ...string) any {
-		data, _ := o.Find(path...).Plain() // admission reports what cannot be read
-		return data
-	}
-
-	var refs []checks.Reference
-	for _, content := range provider.ContentReferences(o.Kind, read) {
-		ref := checks.Reference{GroupKind: checks.GroupKind{Kind: content.Kind}, Namespace: content.Namespace, Name: content.Name}
-		if ref.Namespace == "" {
-			ref.Namespace = o.Namespace
-		}
-		refs = append(refs, ref)
-	}
-	return refs
 }
 
 // takesFrom reports whether the pool's machines may take one of some hosts, or addresses of some IP pools.

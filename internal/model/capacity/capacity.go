@@ -1,7 +1,11 @@
 // Package capacity counts the hosts and the addresses of IP pools that machines can take.
 package capacity
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
 
 // Evidence is the id of what is not evaluated if these objects cannot be read.
 const Evidence = "capacity"
@@ -15,7 +19,13 @@ var (
 	GlobalPoolKind = checks.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "GlobalInClusterIPPool"}
 )
 
+// The same kinds, by what a machine takes from them.
+var (
+	HostKinds    = []checks.GroupKind{HostKind, HardwareKind}
+	AddressKinds = []checks.GroupKind{Metal3PoolKind, PoolKind, GlobalPoolKind}
+)
+
 // Counts reports whether objects of a kind are hosts or IP pools.
 func Counts(gk checks.GroupKind) bool {
-	return gk == HostKind || gk == HardwareKind || gk == Metal3PoolKind || gk == PoolKind || gk == GlobalPoolKind
+	return slices.Contains(HostKinds, gk) || slices.Contains(AddressKinds, gk)
 }

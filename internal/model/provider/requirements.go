@@ -1,6 +1,7 @@
 package provider
 
 import (
+	"cmp"
 	_ "embed" // for requirements.yaml
 	"fmt"
 	"maps"
@@ -10,6 +11,8 @@ import (
 	"sync"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 )
 
 // Reader returns a part of an object by its path, nil if it is absent.
@@ -118,6 +121,19 @@ func ContentReferences(kind string, read Reader) []ContentReference {
 		}
 	}
 	return out
+}
+
+// ContentReferencesOf is ContentReferences for a manifest.
+func ContentReferencesOf(o *checks.Object) []ContentReference {
+	return ContentReferences(o.Kind, func(path ...string) any {
+		data, _ := o.Find(path...).Plain() // admission reports what cannot be read
+		return data
+	})
+}
+
+// Holder names the Secret or ConfigMap for a pool in a namespace.
+func (r ContentReference) Holder(namespace string) checks.Reference {
+	return checks.Reference{GroupKind: checks.GroupKind{Kind: r.Kind}, Namespace: cmp.Or(r.Namespace, namespace), Name: r.Name}
 }
 
 // SurgeOf describes the rollout of a control plane.
