@@ -78,3 +78,30 @@ func TestNoOutputHasAValueThatItsPlaceMarks(t *testing.T) {
 		})
 	}
 }
+
+func TestNoOutputHasACredentialUnderAHarmlessKey(t *testing.T) {
+	for name, value := range map[string]string{
+		"openssl":         "openssl enc -d -k madeup",
+		"webhook":         "https://hooks.slack.com/services/T0/B0/madeup",
+		"percent-encoded": "user%3Da%26password%3Dmadeup",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			side := func(name, value string) string {
+				machines := strings.ReplaceAll(machineWith("AWSMachineTemplate", "{notify: '"+value+"'}"), "SIDE", name)
+				return fmt.Sprintf("-- %s/all.yaml --\n%s-- %[1]s.yaml --\nnotify: '%[3]s'\n", name, machines, value)
+			}
+			fixture.Unpack(t, ".", side("old", "nobody")+side("new", value))
+
+			lines := []string{"snapshot -f new", "render-version diff old.yaml new.yaml", "render-version diff old.yaml new.yaml -o json"}
+			for _, format := range program.FormatNames("check") {
+				lines = append(lines, "check -f new --base old --require-approval -o "+format)
+			}
+			for _, line := range lines {
+				got := program.RunPiped(t, "", line)
+				assert.NotEqual(t, program.ExitFailed, got.Code, "%s\n%s", line, got.Stderr)
+				assert.NotContains(t, got.Stdout+got.Stderr, "madeup", line)
+			}
+		})
+	}
+}

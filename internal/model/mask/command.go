@@ -27,6 +27,9 @@ const sameCommand = between + `(?:` + inCommand + `*?` + between + `)?`
 // readsCredential is a word of a command or a file that gets a credential as its input.
 const readsCredential = `(?:passw|passphrase|token|secret|\blogin\b|\bkinit\b|\bcryptsetup\b|\brealm join\b|\bsudo -S\b)`
 
+// opensslCipher is a command of openssl that takes a key: enc, or the name of a cipher.
+const opensslCipher = `(?:enc|aes|aria|bf|camellia|cast|chacha|des|idea|rc[245]|seed|sm4)[\w-]*`
+
 // place is where a text has a credential.
 type place struct {
 	// hints are as plainWords writes them. Every match has one of them.
@@ -49,6 +52,21 @@ func matching(pattern string, secret func(string) span, hints ...string) place {
 
 // passwordOptions are the hints of -p and -w, before a space or an escaped quote.
 var passwordOptions = []string{" -p ", " -w ", ` -p\`, ` -w\`}
+
+// webhookPaths precede the part of an address that lets anybody post to it.
+var webhookPaths = []string{
+	`hooks\.slack(?:-gov)?\.com/(?:services|workflows|triggers|commands|actions)/`,
+	`discord(?:app)?\.com/api/(?:v\d+/)?webhooks/`,
+	`\.office(?:365)?\.com/webhook(?:b2)?/`,
+	`hooks\.zapier\.com/hooks/catch/`,
+	`api\.telegram\.org/bot\d+:`,
+}
+
+// webhook allows for the escaped slashes of JSON.
+var webhook = matching(`(?:`+strings.ReplaceAll(strings.Join(webhookPaths, "|"), "/", `\\*/`)+`)([\w@-]+(?:\\*/[\w@-]+)*)`, all, "hook", "telegram")
+
+// hostedWebhook is that of Mattermost or Rocket.Chat, on any host. Only its length tells it from a name.
+var hostedWebhook = matching(`://[^\s/]+/hooks/([a-z0-9]{26}|[A-Za-z0-9]{17,24}/[A-Za-z0-9]{48})\b`, all, "/hooks/")
 
 var places = []place{
 	// What stands beside a user is the password, for any program.
@@ -78,6 +96,10 @@ var places = []place{
 	matching(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+argument, unlessPlainWord, "vault", "attach"),
 	matching(`\b(?:htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+anyArgument+` `+argument, wholeArgument, "pass"),
 	matching(`(?i)\b(?:identified by|ConvertTo-SecureString(?: -String)?) (\\*["'][^"'\\\n]*)`, wholeArgument, "identified by", "securestring"),
+	matching(`\bopenssl`+between+opensslCipher+sameCommand+`--?[kK](?:=|`+between+`)`+argument, wholeArgument, "openssl"),
+	matching(`\bopenssl`+sameCommand+`-(?:hmac|srppass)`+between+argument, wholeArgument, "openssl"),
+	matching(`-(?:mac|kdf|pkey)opt`+between+`["']?(?:hex)?(?:key|pass|secret):`+argument, wholeArgument, "-macopt", "-kdfopt", "-pkeyopt"),
+	matching(`\bopenssl`+between+`passwd(?:`+between+`(?:-salt`+between+anyArgument+`|-(?:[156]|apr1|aixmd5|crypt)))+`+between+argument, unlessOption, "openssl"),
 
 	// Files: .netrc, and the list of cloud-init's chpasswd.
 	matching(`\bmachine \S+\s+login \S+\s+password `+argument, wholeArgument, "login"),
@@ -89,6 +111,8 @@ var places = []place{
 	matching(`\b[\w.+-]+@[\w.-]+\.[A-Za-z]+:([^\s"'\\/]+)@[\w.-]+`, all, "@"),
 	// Parameters that are credentials only in a URL.
 	matching(`(?i)(?:[?&]|\\u0026|&amp;)(?:sig|key|code|hmac)=([\w%+/=.~!*$@-]+)`, all, "sig=", "key=", "code=", "hmac="),
+	webhook,
+	hostedWebhook,
 	// An element of XML, as in the SOAP requests of vSphere. JSON may have escaped it.
 	matching(`(?i)(?:<|\\u003c|&lt;)(?:\w+:)?\w*(?:password|passwd|passphrase|secret|token|apikey)(?:\s[^<>]*)?(?:>|\\u003e|&gt;)`+
 		`\s*((?:<!\[CDATA\[.*?\]\]>)|[^<\n]+?)\s*(?:</|\\u003c/|&lt;/)`, all, "</", `\u003c/`, "&lt;/"),
@@ -158,6 +182,14 @@ var ports = regexp.MustCompile(`^\d{1,5}(?::\d{1,5})?$`)
 func unlessPortOrPath(word string) span {
 	value := unquoted(word)
 	if len(value) < minValue || ports.MatchString(value) || filePath.MatchString(value) || flagWithoutValue.MatchString(value) {
+		return span{}
+	}
+	return wholeArgument(word)
+}
+
+// unlessOption is for an argument that a command may lack.
+func unlessOption(word string) span {
+	if strings.ContainsAny(word[:1], "-<>") {
 		return span{}
 	}
 	return wholeArgument(word)

@@ -27,6 +27,14 @@ func TestMessageHidesTheCredentialsOfCommands(t *testing.T) {
 		`az login --service-principal -u id -p=% --tenant t`,
 		`oc login -p'%'`,
 		`ipmitool -I lanplus -p 623 -U admin -P % power on`,
+		`openssl enc -d -aes-256-cbc -k % -in a.enc`,
+		`openssl aes-256-cbc -K '%' -iv 00`,
+		`["openssl","enc","-d","-k","%"]`,
+		`openssl enc -d -pass % -in a.enc`,
+		`openssl pkcs12 -passin % -passout %`,
+		`openssl dgst -sha256 -hmac % a.txt`,
+		`openssl mac -macopt hexkey:% HMAC`,
+		`openssl passwd -6 -salt abc %`,
 		`sshpass -p % ssh -p 22 node`,
 		`Command: ['kubeadm', 'join', '--certificate-key', '%', '--v=5']`,
 		`["tailscale","up","--authkey","%"]`,
@@ -57,10 +65,45 @@ func TestMessageKeepsTheRestOfCommands(t *testing.T) {
 		`curl -u deploy:${PASSWORD} https://example.com/a`,
 		`docker login --password-stdin; mkdir -p /etc/a`,
 		`login failed: ssh -p 22 root@node`,
+		`openssl enc -d -kfile /etc/a -in a.enc`,
+		`openssl enc -d -k "$PHRASE" | curl -k https://example.com/a`,
+		`openssl req -new -key tls.key -keyout new.key`,
+		`openssl passwd -6 -stdin`,
+		`openssl is missing, so curl -k https://example.com/a failed`,
 		`ipmitool -p 623 power status`,
 		`set the flag to <user>:<password>@<host>`,
 		`give a <password> or a <token>`,
 	} {
 		assert.Equal(t, text, Message(text))
+	}
+}
+
+func TestReportHidesThePathOfAWebhook(t *testing.T) {
+	for _, marked := range []string{
+		`Post "https://hooks.slack.com/services/«T0/B0/fake»": timeout`,
+		`{"url":"https:\/\/hooks.slack.com\/workflows\/«T0\/A0\/1\/fake»"}`,
+		`https://discord.com/api/webhooks/«1/fake»?wait=true`,
+		`https://example.webhook.office.com/webhookb2/«0@0/IncomingWebhook/fake/0»`,
+		`https://api.telegram.org/bot1:«fake/sendMessage»`,
+		`https://chat.example.com/hooks/«fakefakefakefakefakefake00»`,
+	} {
+		assertHidesMarked(t, marked)
+	}
+
+	for _, text := range []string{
+		`https://hooks.slack.com/services/${HOOK}`,
+		`https://api.slack.com/messaging/webhooks`,
+		`https://example.com/hooks/before-cluster-upgrade`,
+		`https://capi-webhook-service.capi-system.svc:443/mutate-cluster-x-k8s-io-v1beta2-cluster`,
+	} {
+		assert.Equal(t, text, Report(text))
+	}
+}
+
+// The fingerprints of baselines hold the values that causes show, so only the report may hide these.
+func TestCausesKeepWhatOnlyTheReportHides(t *testing.T) {
+	for _, text := range []string{"https://hooks.slack.com/services/T0/B0/fake", "password%3Dfake"} {
+		assert.True(t, Printable("spec.notify", text), text)
+		assert.True(t, Field{Path: []string{"spec", "notify"}, Text: text}.Private(), text)
 	}
 }

@@ -12,7 +12,7 @@
 // In free text, the place of a value decides before its looks do. A name has a class (names.go),
 // and the text joins a value to it in some form (mention.go). The more certain these two are, the
 // less the looks count: password=x is always hidden, "token x" only if x is no word or name.
-// command.go lists the places that have no name.
+// command.go lists the places that have no name, and percent.go looks through percent-encoding.
 package mask
 
 import (

@@ -40,6 +40,11 @@ func redactSpans(text string, spans []span) string {
 // markedSpans finds the values that a name, an option or the syntax around them marks as
 // credentials, whatever they look like. They may overlap.
 func markedSpans(text string) []span {
+	return append(literalSpans(text), escapedSpans(text, maxDepth)...)
+}
+
+// literalSpans is markedSpans for the text as it is written.
+func literalSpans(text string) []span {
 	spans := namedSpans(text)
 	words := plainWords(text)
 	for _, p := range places {

@@ -1,0 +1,99 @@
+package mask
+
+import (
+	"encoding/hex"
+	"strings"
+)
+
+// A URL that is a parameter of another, or the body of a form, is percent-encoded. That hides the
+// signs by which a credential is recognized: password%3Dx.
+
+// endsEscaped are the characters that no percent-encoded word has.
+const endsEscaped = " \t\r\n\"'`<>\\&"
+
+// escapedSpans finds the credentials in the words of a text that are percent-encoded, up to depth times.
+func escapedSpans(text string, depth int) []span {
+	if depth == 0 {
+		return nil
+	}
+
+	var spans []span
+	for at := 0; ; {
+		word, found := nextEscaped(text, at)
+		if !found {
+			return spans
+		}
+		at = word.end
+
+		plain, origins := unescape(text, word)
+		if len(plain) == word.end-word.start {
+			continue
+		}
+		for _, value := range unescapedSpans(plain, depth-1) {
+			spans = append(spans, span{origins[value.start], origins[value.end]})
+		}
+	}
+}
+
+// nextEscaped finds the next word that has a percent sign.
+func nextEscaped(text string, from int) (word span, found bool) {
+	before, after, found := strings.Cut(text[from:], "%")
+	if !found {
+		return span{}, false
+	}
+
+	word = span{from + strings.LastIndexAny(before, endsEscaped) + 1, len(text)}
+	if length := strings.IndexAny(after, endsEscaped); length >= 0 {
+		word.end -= len(after) - length
+	}
+	return word, true
+}
+
+// unescape decodes a word. Origins has the place in the text of each byte, and of the end.
+// Unlike net/url, it accepts a stray percent sign, as in a message that is cut off.
+func unescape(text string, word span) (plain string, origins []int) {
+	const escapeLength = len("%3D")
+
+	var out strings.Builder
+	for at := word.start; at < word.end; {
+		origins = append(origins, at)
+		if text[at] == '%' && at+escapeLength <= word.end {
+			if decoded, err := hex.DecodeString(text[at+1 : at+escapeLength]); err == nil {
+				out.Write(decoded)
+				at += escapeLength
+				continue
+			}
+		}
+		out.WriteByte(text[at])
+		at++
+	}
+	return out.String(), append(origins, word.end)
+}
+
+// unescapedSpans finds all that Report would hide in a decoded word.
+func unescapedSpans(plain string, depth int) []span {
+	spans := escapedSpans(plain, depth)
+	for _, value := range literalSpans(plain) {
+		spans = append(spans, wholeParameter(plain, value))
+	}
+
+	// Text gives no places, but keeps all before its first replacement and after its last.
+	if redacted := Text(plain); redacted != plain {
+		kept := len(redacted) - strings.LastIndex(redacted, Redacted) - len(Redacted)
+		spans = append(spans, span{strings.Index(redacted, Redacted), len(plain) - kept})
+	}
+	return spans
+}
+
+// wholeParameter extends an assigned value over its spaces, which need no quotes once they are encoded.
+func wholeParameter(plain string, value span) span {
+	rest := plain[value.end:min(len(plain), value.end+longestBare)]
+	if !strings.HasSuffix(plain[:value.start], "=") || !strings.HasPrefix(rest, " ") {
+		return value
+	}
+
+	if length := strings.IndexAny(rest, "&\n"); length >= 0 {
+		rest = rest[:length]
+	}
+	return span{value.start, value.end + len(rest)}
+}
