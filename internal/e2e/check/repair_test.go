@@ -280,6 +280,36 @@ func TestRepairWithoutALastBuildStaysUnknown(t *testing.T) {
 	}
 }
 
+func TestRepairInACloneThatLacksADeletedFile(t *testing.T) {
+	both := edits{"pools/kustomization.yaml": listing("pool.yaml", "viewer.yaml"), "pools/viewer.yaml": account}
+	onlyAccount := both.and(edits{"pools/kustomization.yaml": listing("viewer.yaml")})
+	deleted := edits{"pools/pool.yaml": ""}
+	otherPool := edits{"other/pool.yaml": poolAt("v1.32.0")}
+
+	for name, test := range map[string]struct{ built, broken, repair edits }{
+		"its entry is dropped":        {fluxFleet, deleted, onlyAccount},
+		"no controller is known":      {plainFleet, deleted, onlyAccount},
+		"it returns without the pool": {fluxFleet, deleted, edits{"pools/pool.yaml": strings.ReplaceAll(account, "viewer", "other")}},
+		"its unit is removed":         {fluxFleet, deleted, edits{"pools": "", "hub/pools.yaml": "", "hub/kustomization.yaml": listing("flux-system")}},
+	} {
+		for _, flag := range []string{"--depth=1", "--filter=blob:none"} {
+			t.Run(name+" with "+flag, func(t *testing.T) {
+				enterHistory(t, test.built.and(both), test.broken)
+				enterClone(t, flag)
+				test.repair.write(t)
+				assert.Contains(t, gateBothWays(t, 1, notEvaluated), "this clone lacks the last commit that did")
+			})
+		}
+	}
+
+	t.Run("an add-on whose files are all at hand passes", func(t *testing.T) {
+		enterHistory(t, onlyAccount.and(otherPool), edits{"pools/viewer.yaml": invalidYAML})
+		enterClone(t, "--depth=1")
+		onlyAccount.write(t)
+		gateBothWays(t, 0, nothingRolls)
+	})
+}
+
 func enterClone(t *testing.T, flag string) {
 	t.Helper()
 	runGit(t, "config", "uploadpack.allowFilter", "true")

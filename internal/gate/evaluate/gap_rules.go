@@ -240,6 +240,9 @@ func (f *gapFinder) withoutMachines(u *target.Unit) bool {
 	if u.Pending || u.Content.Has(manifest.Clusters|manifest.Machines) {
 		return false
 	}
+	if f.mayHaveLostFile(u) {
+		return false
+	}
 	for _, gap := range u.Gaps {
 		if !gap.Cause.FailsForReal() && !f.lackedByBoth(u, gap) {
 			return false // something is not at hand
@@ -254,4 +257,15 @@ func (f *gapFinder) withoutMachines(u *target.Unit) bool {
 		}
 	}
 	return true
+}
+
+// mayHaveLostFile reports whether a repaired unit lacks a file that its last build, which the clone
+// lacks, may have had. The repair would then prune or replace what that file held.
+func (f *gapFinder) mayHaveLostFile(u *target.Unit) bool {
+	for _, repair := range f.Repairs {
+		if repair.Search == pipeline.CloneEnds && render.SameUnit(repair.Unit.Unit, u.Unit) {
+			return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return render.LacksFile(u.Unit, gap) })
+		}
+	}
+	return false
 }
