@@ -83,3 +83,11 @@ func AffectsSpec(field []string) bool {
 	}
 	return true
 }
+
+// IsReplicas reports whether a field is the size of a pool or control plane, also in a topology.
+func IsReplicas(field []string) bool {
+	if len(field) == 0 || field[0] != "spec" {
+		return false
+	}
+	return field[len(field)-1] == "replicas" && !AffectsSpec(field)
+}

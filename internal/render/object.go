@@ -51,7 +51,16 @@ type Opaque struct {
 	Unanswered bool
 	// Guard is true if the token stands for the conditions under which the object exists.
 	Guard bool
+
+	// conditional has functions instead of methods, since released API exposes this type.
+	conditional bool
 }
+
+// MarkConditional records that a branch on an encrypted value writes a field.
+func MarkConditional(field *Opaque) { field.conditional = true }
+
+// IsConditional reports whether such a branch writes a field, which may thus be absent.
+func IsConditional(field Opaque) bool { return field.conditional }
 
 // Relabel returns a copy of the object with other file names in its positions.
 func (o *Object) Relabel(name func(string) string) *Object {

@@ -36,3 +36,12 @@ func ScaleDown(o *checks.Object, at checks.Value, r *rollout.Rollout, why string
 	}
 	return *f
 }
+
+// HiddenSize reports a size that may change to any number, such as an encrypted one.
+func HiddenSize(o *checks.Object, field string) checks.Finding {
+	f := scaleDown.Finding(o.Kind + " " + o.Name + ": " + field + " is a hidden value that may have changed, even to zero")
+	f.Object = o.Ref()
+	f.Field = field
+	f.Position = o.At(o.Follow(field))
+	return *f
+}

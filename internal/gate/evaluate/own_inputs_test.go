@@ -3,6 +3,11 @@ package evaluate_test
 import (
 	"strconv"
 	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 func TestAPathThatIsComputedFromARelease(t *testing.T) {
@@ -123,4 +128,44 @@ func TestAnEncryptedValueChangesWithItsOwnCiphertext(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestAnEncryptedSize(t *testing.T) {
+	const (
+		size    = "ENC[AES256_GCM,data:Mw==,iv:YQ==,tag:YQ==,type:int]"
+		newSize = "ENC[AES256_GCM,data:MA==,iv:YQ==,tag:YQ==,type:int]"
+		warning = "warning rollout/scale-down...even to zero"
+	)
+	charted := func(pool, replicas string) string {
+		return released(with(pool, "replicas: 3", replicas), "values: {size: '"+size+"', token: '"+ciphertext+"'}")
+	}
+	resizing := func(files string) sides { return replacing(files, size, newSize) }
+	const written = "replicas: {{ .Values.size }}"
+	const unlessZero = "{{- if .Values.size }}\n  " + written + "\n  {{- end }}"
+	manifest := synced(with(web, "replicas: 3", "replicas: '"+size+"'"), "")
+
+	testScenarios(t, revisions, map[string]scenario{
+		"warns in a chart":     {change: resizing(charted(web, written)), says: warning},
+		"warns with a default": {change: resizing(charted(web, "replicas: {{ .Values.size | default 2 }}")), says: warning},
+		"warns in a manifest":  {change: resizing(manifest), says: warning},
+		"warns in a topology": {
+			change: resizing(charted(with(topologyCluster, "{replicas: 3}", "\n      replicas: 3"), written)), says: warning,
+		},
+		"is silent if another value changes": {change: replacing(charted(web, written), ciphertext, newCiphertext), omits: warning},
+
+		"blocks if a zero drops the field":   {change: resizing(charted(web, unlessZero)), blocked: notKnown, says: "may be dropped"},
+		"but not if another value changes":   {change: replacing(charted(web, unlessZero), ciphertext, newCiphertext)},
+		"nor for the replicas of a workload": {change: resizing(charted(object("apps/v1", "Deployment", "shop", "spec:\n  replicas: 3")+web, unlessZero))},
+	})
+
+	changedOnly := func(t *testing.T, s sides) *pipeline.Change {
+		t.Helper()
+		change, err := pipelinetest.Revisions(t, s.before, s.after).Compare(pipeline.Mode{ChangedOnly: true})
+		require.NoError(t, err)
+		return change
+	}
+	testScenarios(t, changedOnly, map[string]scenario{
+		"warns with --changed-only":  {change: resizing(charted(web, written)), says: warning},
+		"blocks with --changed-only": {change: resizing(charted(web, unlessZero)), blocked: notKnown},
+	})
 }

@@ -57,6 +57,8 @@ type Outcome struct {
 	Doubt string
 	// Remedy, if set, says how the user can remove the doubt.
 	Remedy string
+	// HiddenSizes are the replicas fields that may change to a number that cannot be seen.
+	HiddenSizes []string
 	// Forced, if set, says why a refused update deletes the object.
 	Forced string
 	// Uninstalls, if set, says why the object is deleted if any object of its unit is refused.

@@ -35,10 +35,26 @@ func (o *Outcome) compareOpaque(againstCluster bool) {
 			o.Doubt = cmp.Or(o.Doubt, field.Field+" "+field.Reason+", and may have changed")
 			o.Remedy = cmp.Or(o.Remedy, field.Remedy)
 		}
+		// Against a cluster every hidden value differs, edited or not.
+		if !againstCluster && render.IsReplicas(keys) {
+			o.addHiddenSize(field)
+		}
 	}
 
 	o.Desired[0] = restore(o.Desired[0], o.Old[0], masked)
 	o.Desired[0] = withStoredFields(o.Desired[0], o.Old[0], unanswered)
+}
+
+// addHiddenSize records a size that may change. Any number passes the gate, but a size that is
+// dropped does not, and `if .Values.replicas` drops a zero.
+func (o *Outcome) addHiddenSize(field render.Opaque) {
+	switch {
+	case !kinds.OwnsMachines(o.GroupKind):
+	case render.IsConditional(field):
+		o.Doubt = cmp.Or(o.Doubt, field.Field+" "+field.Reason+", and may be dropped, which can delete machines")
+	case field.Masked, field.Encrypted:
+		o.HiddenSizes = append(o.HiddenSizes, field.Field)
+	}
 }
 
 // differingOpaqueFields lists the unknown values that only one side has.

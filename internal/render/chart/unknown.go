@@ -129,6 +129,9 @@ func (u *unknownMarker) object(o *render.Object, d partial.Document) {
 		mark := render.Opaque{Field: fieldName(field.Path), Token: field.Token, Layout: field.Layout, Reason: u.reason(field.Causes), Computed: true, Guard: i == 0}
 		mark.Remedy = u.valuesRemedy(field.Causes)
 		mark.Unanswered = field.Causes.Has(partial.Lookup)
+		if field.Causes.Has(partial.EncryptedBranch) {
+			render.MarkConditional(&mark)
+		}
 		if field.Causes.Has(partial.Lookup) { // a chart keeps a random value by looking it up
 			o.Opaque = slices.DeleteFunc(o.Opaque, func(old render.Opaque) bool { return old.Random && old.Field == mark.Field })
 		} else if field.Causes.Sources == partial.Random {

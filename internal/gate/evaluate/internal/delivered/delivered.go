@@ -55,6 +55,7 @@ func Amend(in Input) Result {
 	found := in.Found
 	found.NotEvaluated = slices.DeleteFunc(found.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == removedID })
 	found.Findings = append(found.Findings, unstableObjects(sides)...)
+	found.Findings = append(found.Findings, hiddenSizes(sides)...)
 
 	// Everything that may lose machines needs a verdict before it can be marked as deleted.
 	pools := slices.Concat(in.Pools, unlistedPools(sides))

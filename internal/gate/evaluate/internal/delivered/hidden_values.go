@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate/internal/scope"
@@ -43,6 +44,21 @@ func unstableObjects(sides scope.Sides) []checks.Finding {
 	for _, o := range sides.Delivery.Outcomes() {
 		if o.Unstable != nil && isReported(sides, o) {
 			out = append(out, delivery.Unstable(scope.LastManifest(o), o.Unstable.Field, o.Unstable.Reason))
+		}
+	}
+	return out
+}
+
+// hiddenSizes warns of the sizes that change unseen. Their objects look unchanged, so isReported
+// would leave them out under --changed-only.
+func hiddenSizes(sides scope.Sides) []checks.Finding {
+	var out []checks.Finding
+	for _, o := range sides.Delivery.Outcomes() {
+		for _, field := range lists.Distinct(o.HiddenSizes) {
+			object := scope.LastManifest(o)
+			if o.Head[0].Unit.InScope() && sides.Selects(object) {
+				out = append(out, delivery.HiddenSize(object, field))
+			}
 		}
 	}
 	return out
