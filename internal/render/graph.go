@@ -41,7 +41,9 @@ type Graph struct {
 	fileUsers *fileUsers
 	// looseValues are the files outside of charts that may hold values.
 	looseValues []string
-	given       string
+	// parsed are the files that discovery read as manifests.
+	parsed []string
+	given  string
 	// ownURLs probably mean this repository, and knownURLs certainly do.
 	ownURLs, knownURLs []string
 	memo               manifest.Memo[any, any]

@@ -16,7 +16,10 @@ import (
 func (g *Graph) findLayout() {
 	var candidates []discover.Candidate
 	if g.Kustomization == "" {
-		candidates, g.Stats = discover.Find(g.Tree, g.store, discover.Options{Paths: g.Paths, Skip: g.Ignored})
+		found := discover.Find(g.Tree, g.store, discover.Options{Paths: g.Paths, Skip: g.Ignored})
+		candidates = found.Candidates
+		g.parsed = found.Parsed
+		g.Stats = found.Stats
 	} else if g.Tree.Exists(g.Kustomization) {
 		file := cmp.Or(kustomize.File(g.Tree, g.Kustomization), path.Join(g.Kustomization, "kustomization.yaml"))
 		candidates, g.Stats.Files = []discover.Candidate{{Kind: discover.Kustomize, File: file}}, 1
@@ -99,3 +102,6 @@ func (g *Graph) givenObjects() *node {
 	r.Seal()
 	return r.node
 }
+
+// ParsedFiles lists the files that discovery read as manifests, whatever they hold.
+func ParsedFiles(g *Graph) []string { return g.parsed }

@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -49,11 +48,7 @@ func ProjectOf(g *render.Graph) *Project {
 
 func newProject(g *render.Graph) *Project {
 	p := &Project{g: g}
-	if g.Kustomization == "" {
-		p.manifests = lists.Filter(discover.ManifestFiles(g.Tree, g.Store(), discover.Options{Paths: g.Paths, Skip: g.Ignored}), func(name string) bool {
-			return g.Manifests(name) != nil
-		})
-	}
+	p.manifests = lists.Filter(render.ParsedFiles(g), func(name string) bool { return g.Manifests(name) != nil })
 	for _, name := range p.manifests {
 		if g.Manifests(name).Ytt {
 			entries := p.entriesOf(name)

@@ -56,15 +56,22 @@ type Options struct {
 	Skip func(name string) bool
 }
 
-// Find lists the candidates in the order of their paths, and counts the files that it
-// read and skipped.
-func Find(t *revision.Tree, store *manifest.Store, o Options) ([]Candidate, checks.ReadStats) {
+// Layout is what a revision holds.
+type Layout struct {
+	// Candidates are in the order of their paths.
+	Candidates []Candidate
+	// Parsed are the files that were read as manifests, whatever they hold.
+	Parsed []string
+	// Stats count the files that were read and skipped.
+	Stats checks.ReadStats
+}
+
+// Find walks a revision, and parses its manifests.
+func Find(t *revision.Tree, store *manifest.Store, o Options) Layout {
 	w := walk(t, store, o)
-	parallel.Each(parallel.Processors, w.found, func(_ int, c Candidate) {
-		if c.Kind == Manifests {
-			store.File(t, c.File)
-		}
-	})
+	parsed := lists.Pick(w.found, func(c Candidate) (string, bool) { return c.File, c.Kind == Manifests })
+	parallel.Each(parallel.Processors, parsed, func(_ int, name string) { store.File(t, name) })
+
 	found := lists.Pick(w.found, func(c Candidate) (Candidate, bool) {
 		if c.Kind != Manifests {
 			return c, true
@@ -79,12 +86,7 @@ func Find(t *revision.Tree, store *manifest.Store, o Options) ([]Candidate, chec
 		return Candidate{Kind: Values, File: c.File}, f.Stats.Documents == 0 && f.Document().IsMap()
 	})
 	slices.SortStableFunc(found, func(a, b Candidate) int { return strings.Compare(a.File, b.File) })
-	return found, w.stats
-}
-
-// ManifestFiles lists the files that Find parses, whatever they hold.
-func ManifestFiles(t *revision.Tree, store *manifest.Store, o Options) []string {
-	return lists.Pick(walk(t, store, o).found, func(c Candidate) (string, bool) { return c.File, c.Kind == Manifests })
+	return Layout{Candidates: found, Parsed: parsed, Stats: w.stats}
 }
 
 func walk(t *revision.Tree, store *manifest.Store, o Options) *walker {

@@ -15,9 +15,9 @@ func TestFind(t *testing.T) {
 	for _, name := range []string{"app/spare.yaml", "chart/templates/a.yaml", ".hidden/a.yaml", "skipped/a.yaml", "flux/kustomization.yaml", "a.txt"} {
 		text += "-- " + name + " --\n" + pool
 	}
-	found, _ := discover.Find(pipelinetest.Tree(text), pipelinetest.Store(), discover.Options{
+	found := discover.Find(pipelinetest.Tree(text), pipelinetest.Store(), discover.Options{
 		Paths: []string{"."}, Skip: func(name string) bool { return name == "skipped" },
-	})
+	}).Candidates
 	require.Equal(t, []discover.Candidate{
 		{Kind: discover.Kustomize, File: "app/kustomization.yaml"},
 		{Kind: discover.Manifests, File: "app/spare.yaml", Unlisted: true},
