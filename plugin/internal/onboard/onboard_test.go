@@ -59,6 +59,20 @@ func TestWhatIsProposed(t *testing.T) {
 	}
 }
 
+func TestChartOfPoolsThatLacksValuesIsNotProposed(t *testing.T) {
+	for head, want := range map[string]string{
+		"apiVersion: apps/v1\nkind: Deployment":                       "chart",
+		"apiVersion: hypershift.openshift.io/v1beta1\nkind: NodePool": "",
+	} {
+		files := "-- chart/Chart.yaml --\napiVersion: v2\nname: site\nversion: 1.0.0\n" +
+			"-- chart/templates/a.yaml --\n" + head + "\nmetadata:\n  name: {{ .Values.metadata.name }}\n"
+		units := pipelinetest.Units(t, pipelinetest.Options(), files)
+		u := units[len(units)-1]
+		require.NotEmpty(t, u.Gaps, head)
+		assert.Equal(t, want, proposedGlob(u, u.Gaps[0], units), head)
+	}
+}
+
 func TestChartOfTwoUnitsIsNotProposed(t *testing.T) {
 	const source = "source: {repoURL: 'https://example.com/other', chart: platform}"
 	apps := pipelinetest.Object(manifest.Application, "name: a", source) + "\n---\n" + pipelinetest.Object(manifest.Application, "name: b", source)

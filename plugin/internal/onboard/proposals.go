@@ -56,6 +56,9 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	if gap.Cause == render.Latent || !gap.MayBeUnrelated || machineName.MatchString(u.Name+" "+gap.Name) {
 		return nil
 	}
+	if lacksValues(gap) && describesMachines(u) {
+		return nil
+	}
 	if u.Definition != nil {
 		spec := manifest.Canonical(u.Definition.Find("spec"))
 		if machineValues.MatchString(spec) || kinds.Mentioned(spec) {
@@ -76,6 +79,16 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 		globs = append(globs, globEscaper.Replace(u.Name))
 	}
 	return append(globs, globEscaper.Replace(u.Kind+"/"+u.Name))
+}
+
+// lacksValues is true for a chart that is at hand, so that the content of its unit comes from its text.
+func lacksValues(gap render.Gap) bool {
+	return gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
+}
+
+// describesMachines is also true for templates that were not rendered.
+func describesMachines(u *render.Unit) bool {
+	return holdsMachines(u) || u.Content.Has(manifest.Clusters|manifest.Machines)
 }
 
 func holdsMachines(u *render.Unit) bool {
@@ -109,7 +122,7 @@ func installsPools(u, chart *render.Unit) bool {
 	if chart.Kind != string(discover.Chart) || !slices.Contains(u.Inputs, chart.File) {
 		return false
 	}
-	return holdsMachines(chart) || chart.Content.Has(manifest.Clusters|manifest.Machines)
+	return describesMachines(chart)
 }
 
 var globEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "{", `\{`)
