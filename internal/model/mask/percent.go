@@ -29,7 +29,11 @@ func escapedSpans(text string, depth int) []span {
 		if len(plain) == word.end-word.start {
 			continue
 		}
-		for _, value := range unescapedSpans(plain, depth-1) {
+		values := unescapedSpans(plain, depth-1)
+		if spaced := asForm(text[word.start:word.end]); spaced != plain {
+			values = append(values, unescapedSpans(spaced, 0)...)
+		}
+		for _, value := range values {
 			spans = append(spans, span{origins[value.start], origins[value.end]})
 		}
 	}
@@ -68,6 +72,13 @@ func unescape(text string, word span) (plain string, origins []int) {
 		at++
 	}
 	return out.String(), append(origins, word.end)
+}
+
+// asForm decodes a word in which a plus is a space. Nothing tells a form from a path, where it
+// is a plus, so both readings are searched. Their bytes have the same origins.
+func asForm(word string) string {
+	plain, _ := unescape(strings.ReplaceAll(word, "+", " "), all(word))
+	return plain
 }
 
 // unescapedSpans finds all that Report would hide in a decoded word.

@@ -26,6 +26,8 @@ func TestReportHidesPercentEncodedCredentials(t *testing.T) {
 		`password%3D«a%20fake%20one»%26zone%3Db`,
 		`password%253D«fake»%2526zone%253Db`,
 		`password%3D«fake%2»`,
+		`run=%2Fbin%2Fenroll+--password+«fake»+--zone+b`,
+		`data=«-----BEGIN+PRIVATE+KEY-----%0Afake%0A-----END+PRIVATE+KEY-----»&zone=b`,
 		`%7B%22password%22%3A%22«fake»%22%7D`,
 		`proxy=http%3A%2F%2F«robot%3Afake»%40example.com`,
 		`to=https%3A%2F%2Fhooks.slack.com%2Fservices%2F«T0%2FB0%2Ffake»`,
@@ -40,6 +42,7 @@ func TestReportKeepsOtherPercentEncodedText(t *testing.T) {
 		`https://example.com/api/v1/secrets?fieldSelector=metadata.name%3Dpull-secret&limit=500`,
 		`https://example.com/api/v1/pods?labelSelector=cluster.x-k8s.io%2Fcluster-name%3Dshop`,
 		`https://example.com/token?scope=repository%3Acharts%2Fpools%3Apull&service=example.com`,
+		`https://example.com/api/v1/secrets?labelSelector=role+in+%28token%2Cconfig%29`,
 		`password%3D%24%7BPASSWORD%7D`,
 	} {
 		assert.Equal(t, text, Report(text))
