@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
@@ -167,5 +168,42 @@ func TestAnEncryptedSize(t *testing.T) {
 	testScenarios(t, changedOnly, map[string]scenario{
 		"warns with --changed-only":  {change: resizing(charted(web, written)), says: warning},
 		"blocks with --changed-only": {change: resizing(charted(web, unlessZero)), blocked: notKnown},
+	})
+}
+
+func TestAPoolWithAnEncryptedSizeIsJudgedByItsOtherFields(t *testing.T) {
+	const (
+		written = "replicas: {{ .Values.size }}"
+		refused = "admission/refused"
+	)
+	charted := func(pool string) string {
+		return released(with(pool, "replicas: 3", written), "values: {size: 'ENC[AES256_GCM,data:Mw==,iv:YQ==,tag:YQ==,type:int]'}")
+	}
+	labelling := func(files string) sides {
+		return replacing(files, "  namespace: fleet\n", "  namespace: fleet\n  labels: {team: shop}\n")
+	}
+	deployment := charted(web)
+	nodes := charted(nodePool)
+	spot := charted(with(machinePool, "replicas: 5", "replicas: 3"))
+	rolling := replacing(deployment, "image-1", "image-2")
+
+	testScenarios(t, revisions, map[string]scenario{
+		"a new pool passes":           {change: sides{readme, deployment}},
+		"so does a label":             {change: labelling(deployment)},
+		"also on a NodePool":          {change: labelling(nodes)},
+		"or on one that autoscales":   {change: labelling(with(nodes, written, "autoScaling:\n    min: 1\n    max: {{ .Values.size }}"))},
+		"a new template rolls":        {change: rolling, blocked: notAllowed, says: "rolls yes Replace, unknown machines"},
+		"and may exceed any limit":    {change: rolling, option: limits(gate.Limits{MaxMachines: new(5)}), blocked: "rollout/"},
+		"a new release rolls":         {change: replacing(nodes, "4.19.1", "4.19.2"), blocked: notAllowed, omits: refused},
+		"another type is refused":     {change: replacing(nodes, "upgradeType: Replace", "upgradeType: Replace, autoRepair: often"), blocked: refused},
+		"so is a size that is a word": {change: replacing(released(nodePool, ""), "replicas: 3", "replicas: many"), blocked: refused},
+
+		"removing the size is unknown": {change: replacing(deployment, written, ""), blocked: notKnown, says: "can delete machines"},
+		"so is leaving it empty":       {change: replacing(deployment, written, "replicas:"), blocked: notKnown},
+		"also for a MachinePool":       {change: replacing(spot, written, ""), blocked: notKnown},
+		"and empties a NodePool":       {change: replacing(nodes, written, ""), blocked: notAllowed},
+	})
+	testScenarios(t, liveCluster, map[string]scenario{
+		"a cluster does not refuse it": {change: sides{file("live.yaml", stored(banner)), deployment}, blocked: notKnown, omits: refused},
 	})
 }

@@ -28,7 +28,7 @@ func (o *Outcome) compareOpaque(againstCluster bool) {
 			continue
 		}
 
-		if field.Masked && manifest.Get(o.Desired[0].Value, keys).Present() {
+		if field.Masked && mayHoldStandIn(o.Desired[0], keys) {
 			masked = append(masked, keys)
 		}
 		if render.AffectsMachines(keys) {
@@ -43,6 +43,15 @@ func (o *Outcome) compareOpaque(againstCluster bool) {
 
 	o.Desired[0] = restore(o.Desired[0], o.Old[0], masked)
 	o.Desired[0] = withStoredFields(o.Desired[0], o.Old[0], unanswered)
+}
+
+// mayHoldStandIn is false for a size that is left empty: the rules must see that it is dropped.
+func mayHoldStandIn(o *checks.Object, keys []string) bool {
+	value := manifest.Get(o.Value, keys)
+	if render.IsReplicas(keys) {
+		return value.Exists()
+	}
+	return value.Present()
 }
 
 // addHiddenSize records a size that may change. Any number passes the gate, but a size that is

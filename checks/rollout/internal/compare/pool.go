@@ -245,6 +245,9 @@ func WantedMachines(o, old *checks.Object) *int {
 	if !hasMachines(o) {
 		return new(int)
 	}
+	if isHidden(o.Find("spec", "replicas")) {
+		return nil
+	}
 	n, asked := o.Get("spec", "replicas").Int()
 	_, scaled := o.Annotation(AutoscalerMin)
 	if old != nil && (scaled || !asked) {

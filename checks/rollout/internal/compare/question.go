@@ -83,7 +83,7 @@ func object(o *checks.Object) (engine.Object, error) {
 	if !ok {
 		return nil, fmt.Errorf("%s %s is not a mapping", o.Kind, o.Name)
 	}
-	return out, nil
+	return out, fillHiddenSizes(o, out)
 }
 
 // answer gives the reasons for which machines are replaced and the edits that

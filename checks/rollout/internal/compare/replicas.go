@@ -12,6 +12,16 @@ import (
 // deleteUnsized makes a deletion of a dropped size whose default removes machines. Unlike a
 // lower number, nobody asked for it.
 func (p *pool) deleteUnsized() {
+	if p.dropsHiddenSize() {
+		p.Machines = nil
+		p.lack(checks.NotEvaluated{
+			ID:      "opaque-value",
+			Because: "the hidden spec.replicas of " + p.Kind + " " + p.Name + " is removed, which can delete machines",
+			How:     "keep spec.replicas, or review the change and approve it",
+		})
+		return
+	}
+
 	had, at := p.unsized()
 	if !at.Present() || p.sizeIsPlaceholder() {
 		return
