@@ -72,5 +72,5 @@ func run(s suite, runs int, only, out string) (err error) {
 	if out == "" || only != "" {
 		return nil
 	}
-	return writeFile(out, fmt.Sprintf(page, table, s.clusters, runs, hardware(), idle.resident, float64(info.Size())/1e6))
+	return writeFile(out, fmt.Sprintf(page, table, s.clusters, runs, hardware(), float64(info.Size())/1e6))
 }
