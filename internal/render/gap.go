@@ -130,6 +130,9 @@ type RemoteError struct {
 	Err error
 }
 
+// ErrNeededForMachines accompanies a RemoteError whose name does not excuse the gap under --unrelated.
+var ErrNeededForMachines = errors.New("the rest of the chart makes machines")
+
 // UnavailableGap describes a source or chart that could not be had.
 func UnavailableGap(err error) Gap {
 	remote, ok := errors.AsType[*RemoteError](err)
@@ -150,6 +153,10 @@ func UnavailableGap(err error) Gap {
 	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
 		how = "allow the host with --fetch-allow"
 	}
+	if errors.Is(err, ErrNeededForMachines) {
+		return Gap{Reason: remote.Error(), Missing: remote.Missing, Err: remote.Err, How: how}
+	}
+
 	how += ", or name it with --unrelated if it makes no machines"
 	return Gap{Reason: remote.Error(), Missing: remote.Missing, Name: remote.Name, Err: remote.Err, How: how, MayBeUnrelated: true}
 }

@@ -4,9 +4,6 @@ package chart
 
 import (
 	"cmp"
-	"context"
-	"errors"
-	"io/fs"
 	"maps"
 	"path"
 	"regexp"
@@ -175,9 +172,9 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 		})
 		declared := dependenciesOf(g, t, dir)
 		c.downloads = func() (string, bool) { return declared.digest(g) }
-		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.Load, t, dir, declared) })
+		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return c.loadFolder(g, helm.Load, t, dir, declared) })
 		if t.IsFile(path.Join(dir, "Chart.lock")) || t.IsFile(path.Join(dir, "requirements.lock")) {
-			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.LoadLocked, t, dir, declared) })
+			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return c.loadFolder(g, helm.LoadLocked, t, dir, declared) })
 		}
 		return c
 	})
@@ -195,29 +192,6 @@ func keysOf(g *render.Graph, t *revision.Tree, dir string, files []string) map[s
 		}
 	}
 	return keys
-}
-
-type chartLoader func(context.Context, fs.FS, string, helm.Resolver) (*helm.Chart, error)
-
-// loadFolder loads a chart with its remote dependencies. --unrelated excuses the chart only if it
-// names every missing one, so the error is about one that it does not name.
-func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string, declared *declaredDependencies) (*helm.Chart, error) {
-	var mu sync.Mutex
-	missing := map[string]error{}
-	loaded, err := load(g.Context(), t, dir, func(_ context.Context, d helm.Dependency) ([]byte, error) {
-		declared.note(d)
-		archive, err := download(g, "its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
-		if err != nil && !g.IsUnrelated(d.Name) {
-			mu.Lock()
-			defer mu.Unlock()
-			missing[d.Name+" "+d.Version] = err
-		}
-		return archive, err
-	})
-	if first, ok := errors.AsType[*render.RemoteError](err); ok && g.IsUnrelated(first.Name) && len(missing) > 0 {
-		return nil, missing[slices.Min(slices.Collect(maps.Keys(missing)))]
-	}
-	return loaded, err
 }
 
 var valuesKey = regexp.MustCompile(`\.Values(?:\.| +")([\w-]+)`) // also as an argument of index or get
