@@ -158,3 +158,18 @@ func (u *Unit) SharesChart(other *Unit) bool {
 	}
 	return slices.ContainsFunc(u.node.Names, func(name string) bool { return slices.Contains(other.node.Names, name) })
 }
+
+// InputManifests parses the manifests that a unit reads. They show what it holds even if it does not build.
+func InputManifests(u *Unit) []*manifest.File {
+	if u.node == nil {
+		return nil
+	}
+
+	var files []*manifest.File
+	for _, name := range u.node.inputs {
+		if f := u.node.Graph.Manifests(name); f != nil {
+			files = append(files, f)
+		}
+	}
+	return files
+}

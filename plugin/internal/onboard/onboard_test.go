@@ -73,6 +73,20 @@ func TestChartOfPoolsThatLacksValuesIsNotProposed(t *testing.T) {
 	}
 }
 
+func TestKustomizationOfPoolsThatDoesNotBuildIsNotProposed(t *testing.T) {
+	const kustomization = "-- site/kustomization.yaml --\nresources: [a.yaml, 'https://example.com/cni.yaml']\n" +
+		"patches: [{patch: '{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: cni, labels: {a: b}}}'}]\n"
+	for head, want := range map[string]string{
+		"apiVersion: apps/v1\nkind: Deployment":                       "site",
+		"apiVersion: hypershift.openshift.io/v1beta1\nkind: NodePool": "",
+	} {
+		units := pipelinetest.Units(t, pipelinetest.Options(), kustomization+"-- site/a.yaml --\n"+head+"\nmetadata: {name: a}\n")
+		u := units[len(units)-1]
+		require.Empty(t, u.Objects, head)
+		assert.Equal(t, want, proposedGlob(u, obstacles(u)[0], units), head)
+	}
+}
+
 func TestChartOfTwoUnitsIsNotProposed(t *testing.T) {
 	const source = "source: {repoURL: 'https://example.com/other', chart: platform}"
 	apps := pipelinetest.Object(manifest.Application, "name: a", source) + "\n---\n" + pipelinetest.Object(manifest.Application, "name: b", source)

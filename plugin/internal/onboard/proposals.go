@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -69,7 +70,7 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	if plainName.MatchString(gap.Name) {
 		globs = append(globs, gap.Name)
 	}
-	if holdsMachines(u) {
+	if holdsMachines(u) || readsPools(u) {
 		return globs // the missing chart may be unrelated, but not the whole unit
 	}
 	switch {
@@ -89,6 +90,16 @@ func lacksValues(gap render.Gap) bool {
 // describesMachines is also true for templates that were not rendered.
 func describesMachines(u *render.Unit) bool {
 	return holdsMachines(u) || u.Content.Has(manifest.Clusters|manifest.Machines)
+}
+
+// readsPools finds those of a unit that has no objects, because a patch of its missing part fails.
+func readsPools(u *render.Unit) bool {
+	for _, f := range render.InputManifests(u) {
+		if slices.ContainsFunc(f.Objects, func(o *checks.Object) bool { return kinds.HasVerdict(o.GroupKind()) }) {
+			return true
+		}
+	}
+	return false
 }
 
 func holdsMachines(u *render.Unit) bool {
