@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the tools of one module below hack/ and prints the folder they are in.
 #
-#   hack/tool.sh kube        kube-apiserver etcd kube-controller-manager kubectl
+#   hack/tool.sh kube        kube-apiserver etcd kube-controller-manager kube-scheduler kubectl
 #   hack/tool.sh lint        golangci-lint
 #   hack/tool.sh kustomize   kustomize
 #   hack/tool.sh krew        krew validate-krew-manifest
@@ -49,7 +49,7 @@ build_argocd() {
 }
 case $tool in
 kube)
-  for name in kube-apiserver etcd kube-controller-manager kubectl; do
+  for name in kube-apiserver etcd kube-controller-manager kube-scheduler kubectl; do
     [ -x "$dir/$name" ] && continue
     echo "Building $name (once, for several minutes; cached in $dir)" >&2
     OUT=$dir kube/build.sh "$name" >&2
