@@ -16,9 +16,9 @@ import (
 
 // Assess says whether a pool is all right and, if not, why. It reads nothing but its input.
 // The plan only chooses the words of Headline and Next.
-func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil) }
+func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil, nil) }
 
-func assess(in Input, plan Plan, workload *WorkloadCluster) *Report {
+func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder) *Report {
 	// Every comparison with the time goes through the timer, which so learns when the answer can change.
 	timer := clock.New(in.Now)
 	others := &otherPools{reportOf: in.ReportOf, timer: timer}
@@ -50,7 +50,7 @@ func assess(in Input, plan Plan, workload *WorkloadCluster) *Report {
 	r.Assessment.Due = timer.Due()
 	r.plan = plan
 	r.knownHolds = knownHolds
-	r.addWorkloadEvidence(found, diagnosis)
+	r.addWorkloadEvidence(found, diagnosis, find)
 	return r
 }
 

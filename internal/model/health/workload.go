@@ -6,9 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/pods"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
@@ -22,6 +20,20 @@ func NewWorkloadCluster(c *workloadcluster.Cluster) (*WorkloadCluster, error) {
 	return tree.NewWorkloadCluster(c)
 }
 
+// Evidence is what the workload cluster adds.
+type Evidence struct {
+	// Cause and Fix replace the plain sentence and the advice, unless they are empty.
+	Cause string
+	Fix   string
+	Notes []string
+	// Unavailable says what could not be looked at, or is nil.
+	Unavailable *workloadcluster.UnavailableError
+}
+
+// EvidenceFinder is pods.Find. The caller passes it in, because it needs Cluster API's drain code,
+// which would triple the dependencies of a program that only imports the rules.
+type EvidenceFinder func(*Report, cause.Input, cause.Diagnosis) Evidence
+
 // WantsWorkload reports whether the cause may lie in the workload cluster, which was not read.
 func WantsWorkload(a Assessment) bool { return a.wantsWorkload }
 
@@ -30,8 +42,8 @@ func MachineNamespace(r *Report) string { return cmp.Or(r.Workload, r.Pool).Name
 
 // Refine finds the cause and the advice of a report again, with its workload cluster. The health
 // and the findings stay. It returns what the cluster could not tell, or nil.
-func Refine(r *Report, w *WorkloadCluster) *workloadcluster.UnavailableError {
-	refined := r.with(w)
+func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster.UnavailableError {
+	refined := r.with(w, find)
 	a := &r.Assessment
 	a.wantsWorkload = false
 	a.Notes = lists.Distinct(slices.Concat(refined.Assessment.Notes, a.Notes))
@@ -47,24 +59,23 @@ func Refine(r *Report, w *WorkloadCluster) *workloadcluster.UnavailableError {
 }
 
 // with assesses a pool again. The pools that it waits for have the same workload cluster.
-func (r *Report) with(w *WorkloadCluster) *Report {
+func (r *Report) with(w *WorkloadCluster, find EvidenceFinder) *Report {
 	in := r.Input
 	in.Holds = r.knownHolds
 	if r.ReportOf != nil {
-		in.ReportOf = func(o *checks.Object) *Report { return r.ReportOf(o).with(w) }
+		in.ReportOf = func(o *checks.Object) *Report { return r.ReportOf(o).with(w, find) }
 	}
-	return assess(in, r.plan, w)
+	return assess(in, r.plan, w, find)
 }
 
-func (r *Report) addWorkloadEvidence(found cause.Input, d cause.Diagnosis) {
+func (r *Report) addWorkloadEvidence(found cause.Input, d cause.Diagnosis, find EvidenceFinder) {
 	a := &r.Assessment
 	if found.WorkloadCluster() == nil {
-		a.wantsWorkload = pods.MayTell(d)
+		a.wantsWorkload = d.MayLieInWorkload()
 		return
 	}
 
-	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, MachineNamespace(r)), found.WorkloadCluster().DrainRules)
-	e := pods.Find(found, d, rules)
+	e := find(r, found, d)
 	r.unavailable = e.Unavailable
 	a.Notes = slices.Concat(e.Notes, a.Notes)
 	if e.Cause != "" {

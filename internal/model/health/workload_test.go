@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/pods"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
@@ -91,7 +92,7 @@ func TestWorkloadClusterNamesTheCause(t *testing.T) {
 
 		r, _ := explainPool(t, health.Clock{}, test.objects...)
 		assert.Equal(t, r.Assessment.Health != health.Progressing, health.WantsWorkload(r.Assessment), name)
-		unavailable := health.Refine(r, cluster)
+		unavailable := health.Refine(r, cluster, pods.Find)
 
 		a := r.Assessment
 		got := fmt.Sprintf("cause: %s\n%v\nadvice: %v\nnotes: %v\nunavailable: %v", health.GistOf(a).Sentence, a.Chain, a.Advice, a.Notes, unavailable)

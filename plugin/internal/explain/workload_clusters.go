@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/pods"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
@@ -107,7 +108,7 @@ func (v *view) refine(ctx context.Context, reader *workload.Reader, members []cl
 	var gaps []checks.NotEvaluated
 	seen := map[workloadcluster.UnavailableError]bool{}
 	for _, m := range members {
-		if unavailable := health.Refine(m.report, cluster); unavailable != nil && !seen[*unavailable] {
+		if unavailable := health.Refine(m.report, cluster, pods.Find); unavailable != nil && !seen[*unavailable] {
 			seen[*unavailable] = true
 			gaps = append(gaps, workloadGap(id, *unavailable))
 		}

@@ -119,3 +119,19 @@ func mirrors(link, cause chain.Link) bool {
 }
 
 func linkOf(o *tree.Object, c tree.Condition) chain.Link { return chain.LinkOf(o.Object, c) }
+
+// MayLieInWorkload reports whether the cause can lie in the workload cluster.
+func (d Diagnosis) MayLieInWorkload() bool {
+	if d.Unmet == nil || d.Outside != nil {
+		return false
+	}
+
+	switch d.Unmet.Situation {
+	case steps.InPlaceStall, steps.InPlaceDrain:
+		return true
+	case steps.FirstControlPlaneMachine:
+		return false // it has no API server yet
+	default:
+	}
+	return d.Unmet.Step == steps.Drain || d.Unmet.Step == steps.JoinNode
+}

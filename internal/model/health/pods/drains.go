@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -28,18 +29,18 @@ type runningDrain struct {
 }
 
 // drains explains the drain that is the cause. Other obstacles become notes, also before their limit.
-func drains(in cause.Input, d cause.Diagnosis, rules []*checks.Object) Evidence {
+func drains(in cause.Input, d cause.Diagnosis, rules []*checks.Object) health.Evidence {
 	running := runningDrains(in, d)
 	if len(running) == 0 {
-		return Evidence{}
+		return health.Evidence{}
 	}
 
 	decoded, err := drain.DecodeRules(rules)
 	if err != nil {
-		return Evidence{Unavailable: &workloadcluster.UnavailableError{Because: err.Error(), How: "correct the MachineDrainRule"}}
+		return health.Evidence{Unavailable: &workloadcluster.UnavailableError{Because: err.Error(), How: "correct the MachineDrainRule"}}
 	}
 
-	var e Evidence
+	var e health.Evidence
 	told := map[string]bool{}
 	for _, r := range running {
 		drainer := r.drainer(in.Cluster)
@@ -54,14 +55,14 @@ func drains(in cause.Input, d cause.Diagnosis, rules []*checks.Object) Evidence 
 		for i := range obstacles {
 			if o := &obstacles[i]; !told[o.Subject] {
 				told[o.Subject] = true
-				e.add(r, o)
+				addObstacle(&e, r, o)
 			}
 		}
 	}
 	return e
 }
 
-func (e *Evidence) add(r runningDrain, o *drain.Obstacle) {
+func addObstacle(e *health.Evidence, r runningDrain, o *drain.Obstacle) {
 	if !r.isCause || e.Cause != "" {
 		e.Notes = append(e.Notes, "the drain of Node "+r.node.Name+" waits: "+o.Reason)
 		return
@@ -81,7 +82,7 @@ func (e *Evidence) add(r runningDrain, o *drain.Obstacle) {
 func runningDrains(in cause.Input, d cause.Diagnosis) []runningDrain {
 	c := in.WorkloadCluster()
 	var blamed steps.Unmet
-	if MayTell(d) {
+	if d.MayLieInWorkload() {
 		blamed = *d.Unmet
 	}
 

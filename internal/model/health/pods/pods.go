@@ -3,10 +3,11 @@ package pods
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
@@ -17,44 +18,19 @@ import (
 // maxDetails keeps a page short.
 const maxDetails = 2
 
-// Evidence is what the workload cluster adds.
-type Evidence struct {
-	// Cause and Fix replace the plain sentence and the advice, unless they are empty.
-	Cause string
-	Fix   string
-	Notes []string
-	// Unavailable says what could not be looked at, or is nil.
-	Unavailable *workloadcluster.UnavailableError
-}
-
-// MayTell reports whether the cause of a diagnosis can lie in the workload cluster.
-func MayTell(d cause.Diagnosis) bool {
-	if d.Unmet == nil || d.Outside != nil {
-		return false
-	}
-
-	switch d.Unmet.Situation {
-	case steps.InPlaceStall, steps.InPlaceDrain:
-		return true
-	case steps.FirstControlPlaneMachine:
-		return false // it has no API server yet
-	default:
-	}
-	return d.Unmet.Step == steps.Drain || d.Unmet.Step == steps.JoinNode
-}
-
-// Find needs a tree with its workload cluster.
-func Find(in cause.Input, d cause.Diagnosis, rules []*checks.Object) Evidence {
+// Find is the finder of evidence for health.Refine.
+func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 	incomplete := drain.Incomplete(in.WorkloadCluster().Cluster, nil)
 	if !in.WorkloadCluster().Has(workloadcluster.NodeKind) {
-		return Evidence{Unavailable: incomplete}
+		return health.Evidence{Unavailable: incomplete}
 	}
 
+	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), in.WorkloadCluster().DrainRules)
 	e := drains(in, d, rules)
-	if MayTell(d) && d.Unmet.Step != steps.Drain {
+	if d.MayLieInWorkload() && d.Unmet.Step != steps.Drain {
 		e.Notes = append(aboutNode(in, d), e.Notes...)
 	}
-	if MayTell(d) && lacksNode(in, d.Unmet) {
+	if d.MayLieInWorkload() && lacksNode(in, d.Unmet) {
 		e.Unavailable = &workloadcluster.UnavailableError{
 			Because: "none of its Nodes belongs to " + d.Unmet.Object.Subject(),
 			How:     "check that --workload names the right cluster, and that its dump is current",
