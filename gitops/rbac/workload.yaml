@@ -17,7 +17,7 @@ rules:
 - apiGroups: [apps]
   resources: [daemonsets]
   verbs: [list]
-# Optional: explain quotes the Warning Events of Nodes.
+# Optional: explain quotes the Warning Events of Nodes, pods and their controllers.
 - apiGroups: [""]
   resources: [events]
   verbs: [list]

@@ -32,6 +32,7 @@ func NewBuilder() *Builder {
 			daemonSets: map[types.NamespacedName]bool{},
 			volumes:    map[string]*Volume{},
 			claims:     map[types.NamespacedName]string{},
+			warnings:   map[Ref]Event{},
 			read:       map[Kind]bool{},
 		},
 		pods:     map[types.NamespacedName]*Pod{},
@@ -78,9 +79,7 @@ func (b *Builder) Add(object runtime.Object) {
 		c.claims[types.NamespacedName{Namespace: o.Namespace, Name: o.Name}] = o.Spec.VolumeName
 	case *corev1.Event:
 		b.MarkRead(EventKind)
-		if about := o.InvolvedObject; o.Type == corev1.EventTypeWarning && about.Kind == string(NodeKind) {
-			b.warnings[about.Name] = append(b.warnings[about.Name], trimEvent(o))
-		}
+		b.addEvent(o)
 	}
 }
 

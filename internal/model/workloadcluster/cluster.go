@@ -37,6 +37,7 @@ type Cluster struct {
 	nodes      map[string]*Node
 	namespaces map[string]map[string]string
 	daemonSets map[types.NamespacedName]bool
+	warnings   map[Ref]Event
 	volumes    map[string]*Volume
 	// claims has the name of each claim's volume, which is empty until it is bound.
 	claims map[types.NamespacedName]string

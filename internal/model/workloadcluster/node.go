@@ -25,13 +25,6 @@ type Node struct {
 	Warnings []Event
 }
 
-// Event is a Warning Event.
-type Event struct {
-	Reason  string
-	Message string
-	Last    time.Time
-}
-
 // Ready returns the Ready condition. Its status is empty if the Node has none.
 func (n *Node) Ready() corev1.NodeCondition {
 	for _, condition := range n.Conditions {
@@ -62,17 +55,4 @@ func trimNode(node *corev1.Node) *Node {
 		Conditions:    node.Status.Conditions,
 		Addresses:     node.Status.Addresses,
 	}
-}
-
-func trimEvent(event *corev1.Event) Event {
-	last := event.CreationTimestamp.Time
-	switch {
-	case event.Series != nil:
-		last = event.Series.LastObservedTime.Time
-	case !event.LastTimestamp.IsZero():
-		last = event.LastTimestamp.Time
-	case !event.EventTime.IsZero():
-		last = event.EventTime.Time
-	}
-	return Event{Reason: event.Reason, Message: event.Message, Last: last}
 }

@@ -35,9 +35,8 @@ type Pod struct {
 	Ready bool
 	// Reason says in one word why the pod is not ready, such as Unschedulable or CrashLoopBackOff.
 	Reason string
-	// SchedulerMessage says why no Node takes the pod. Other messages are dropped, since they
-	// can quote a command or its output.
-	SchedulerMessage string
+	// Failure says more about that. It is nil if the status reports none.
+	Failure *Failure
 
 	// Budgets are those that select the pod.
 	Budgets []*Budget
@@ -98,6 +97,7 @@ func trimPod(pod *corev1.Pod) *Pod {
 		Completes:    spec.RestartPolicy == corev1.RestartPolicyNever || spec.RestartPolicy == corev1.RestartPolicyOnFailure,
 		Phase:        pod.Status.Phase,
 		Reason:       waitingReason(&pod.Status),
+		Failure:      failureOf(&pod.Status),
 	}
 
 	if owner := metav1.GetControllerOfNoCopy(pod); owner != nil {
@@ -123,26 +123,6 @@ func trimPod(pod *corev1.Pod) *Pod {
 		if condition.Type == corev1.PodReady {
 			p.Ready = condition.Status == corev1.ConditionTrue
 		}
-		if condition.Type == corev1.PodScheduled {
-			p.SchedulerMessage = condition.Message
-		}
 	}
 	return p
-}
-
-func waitingReason(status *corev1.PodStatus) string {
-	for _, condition := range status.Conditions {
-		if condition.Type == corev1.PodScheduled && condition.Status == corev1.ConditionFalse {
-			return condition.Reason
-		}
-	}
-
-	for _, containers := range [][]corev1.ContainerStatus{status.InitContainerStatuses, status.ContainerStatuses} {
-		for i := range containers {
-			if waiting := containers[i].State.Waiting; waiting != nil {
-				return waiting.Reason
-			}
-		}
-	}
-	return status.Reason
 }

@@ -71,8 +71,8 @@ func addObstacle(e *health.Evidence, r runningDrain, o *drain.Obstacle) {
 	e.Cause = o.Reason
 	e.Fix = o.Fix
 	for _, p := range o.Unhealthy {
-		if p.SchedulerMessage != "" {
-			e.Notes = append(e.Notes, "no Node takes pod "+p.String()+": "+p.SchedulerMessage)
+		if p.NodeName == "" && p.Failure != nil {
+			e.Notes = append(e.Notes, "no Node takes pod "+p.String()+": "+p.Failure.Message)
 			break
 		}
 	}

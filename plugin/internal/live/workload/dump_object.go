@@ -17,7 +17,8 @@ import (
 type fields map[string]fields
 
 var (
-	containerFields = fields{"state": {"waiting": {"reason": nil}}}
+	stateFields     = fields{"waiting": nil, "terminated": {"reason": nil, "exitCode": nil}}
+	containerFields = fields{"name": nil, "state": stateFields, "lastState": stateFields}
 
 	// decoded has what the builder reads of the large kinds. Decoding the rest would take most of the time.
 	decoded = map[workloadcluster.Kind]fields{

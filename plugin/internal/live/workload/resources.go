@@ -36,7 +36,7 @@ var resources = []resource{
 	{kind: workloadcluster.DaemonSetKind, api: appsv1.SchemeGroupVersion, name: "daemonsets", need: ifPodsNameIt},
 	{kind: workloadcluster.ClaimKind, api: corev1.SchemeGroupVersion, name: "persistentvolumeclaims", need: ifPodsNameIt},
 	{kind: workloadcluster.VolumeKind, api: corev1.SchemeGroupVersion, name: "persistentvolumes", need: ifPodsNameIt},
-	{kind: workloadcluster.EventKind, api: corev1.SchemeGroupVersion, name: "events", need: onRequest, fieldSelector: "type=Warning,involvedObject.kind=Node"},
+	{kind: workloadcluster.EventKind, api: corev1.SchemeGroupVersion, name: "events", need: onRequest, fieldSelector: "type=Warning"},
 }
 
 func (r resource) path() string {
