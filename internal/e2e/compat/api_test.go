@@ -17,15 +17,16 @@ import (
 )
 
 const (
-	module        = "github.com/rollout-pin/kubectl-rollout-pin"
-	root          = "../../.."
-	firstRelease  = "12d69e932cfc6ce421ddc3620bc5674510f3e428"
-	secondRelease = "7a12dc353243e3cc01139685633c9c512dc3bab4"
-	thirdRelease  = "da6a74ea92577673ceb656b40b30e2914a57c1de"
-	fourthRelease = "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"
-	fifthRelease  = "4e98923c0b551accb5638b9ac7e2889feaa9e8d7"
-	sixthRelease  = "aba6c1370e47fddfd358919e255443102f0a9e05"
-	latestRelease = "a849c227482116a1296a6b00e26d0721f8869298"
+	module         = "github.com/rollout-pin/kubectl-rollout-pin"
+	root           = "../../.."
+	firstRelease   = "12d69e932cfc6ce421ddc3620bc5674510f3e428"
+	secondRelease  = "7a12dc353243e3cc01139685633c9c512dc3bab4"
+	thirdRelease   = "da6a74ea92577673ceb656b40b30e2914a57c1de"
+	fourthRelease  = "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"
+	fifthRelease   = "4e98923c0b551accb5638b9ac7e2889feaa9e8d7"
+	sixthRelease   = "aba6c1370e47fddfd358919e255443102f0a9e05"
+	seventhRelease = "a849c227482116a1296a6b00e26d0721f8869298"
+	latestRelease  = "46caf007081e754d7133f4f1d087c17c335ce1a2"
 )
 
 // Some releases broke part of an earlier one's API, and no code can match both.
@@ -38,6 +39,7 @@ func TestGoAPI(t *testing.T) {
 		{fourthRelease, "testdata/4db4e69/api-changes.txt"},
 		{fifthRelease, ""},
 		{sixthRelease, ""},
+		{seventhRelease, ""},
 		{latestRelease, ""},
 	}
 	for _, release := range releases {
