@@ -1,7 +1,9 @@
 package checks
 
 import (
+	"errors"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
@@ -37,7 +39,13 @@ func likeNumber(text string) bool {
 	if text == "" || text[0] > '9' {
 		return false
 	}
-	return strings.IndexByte("0123456789abcdefABCDEF_.nN", text[len(text)-1]) >= 0 && plainNumber.MatchString(text)
+	if strings.IndexByte("0123456789abcdefABCDEF_.nN", text[len(text)-1]) < 0 || !plainNumber.MatchString(text) {
+		return false
+	}
+
+	// A hash such as 9e595327 is too large for a float, so it stays a string.
+	_, err := strconv.ParseFloat(text, 64)
+	return !errors.Is(err, strconv.ErrRange)
 }
 
 // Number reports whether the value is an unquoted scalar that YAML reads as a

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // userDataFaults are the bootstrap secrets that are needed, and do not exist.
@@ -59,7 +60,7 @@ func bootReferences(p *Pool) []bootReference {
 		byName[p.Workload.Reference] = append(byName[p.Workload.Reference], workloadUser(p.Workload))
 	}
 	for _, r := range p.Revisions {
-		if n := r.Object.Get("spec", "replicas").Text(); n != "0" {
+		if n := poolspec.Text(poolspec.SizeOf(r.Object).Replicas); n != "0" {
 			u := workloadUser(r)
 			u.joined = satisfied(r)
 			byName[r.Reference] = append(byName[r.Reference], u)

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 var clusterKind = checks.GroupKind{Group: capiGroup, Kind: "Cluster"}
@@ -189,12 +190,12 @@ func (p *Pool) counts() health.Counts {
 // desired is the size that the pool should have. That of an autoscaler is only in the workload,
 // so without it, the machines that exist are the best sign.
 func (p *Pool) desired(c health.Counts) *int {
-	scaling := p.Object.Find("spec", "autoScaling")
-	if !scaling.Exists() {
-		return cmp.Or(p.Object.Find("spec", "replicas").Count(), c.Desired)
+	size := poolspec.SizeOf(p.Object)
+	if !size.HasLimits() {
+		return cmp.Or(size.Replicas.Count(), c.Desired)
 	}
 
-	least := scaling.Find("min").Count()
+	least := size.Min.Count()
 	if c.Desired != nil || least == nil {
 		return c.Desired
 	}

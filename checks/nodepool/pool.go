@@ -2,13 +2,13 @@ package nodepool
 
 import (
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Pool is one NodePool with everything of the input that belongs to it and,
@@ -128,17 +128,19 @@ func (p *Pool) ClusterMissing() bool { return p.HostedCluster == nil && p.Has.Ho
 // Paused reports whether spec.pausedUntil of the pool holds now: "true" or a
 // time in the future. Other texts do not pause, and the HostedCluster's
 // pausedUntil does not concern its pools.
-func (p *Pool) Paused() bool {
-	return strings.EqualFold(p.Object.Find("spec", "pausedUntil").Text(), "true") || !p.Resumes().IsZero()
-}
+func (p *Pool) Paused() bool { return p.pause().Active() }
 
 // Resumes is the time at which a pause of the pool ends, zero when there is none or
 // somebody has to end it.
-func (p *Pool) Resumes() time.Time {
-	if t := p.Object.Find("spec", "pausedUntil").Time(); !p.Timer().Reached(t) {
-		return t
+func (p *Pool) Resumes() time.Time { return p.pause().Until }
+
+// pause asks the timer about its end, so that a watch evaluates the pool again then.
+func (p *Pool) pause() poolspec.Pause {
+	written := poolspec.PausedUntil(p.Object, time.Time{})
+	if !written.Until.IsZero() && p.Timer().Reached(written.Until) {
+		return poolspec.Pause{}
 	}
-	return time.Time{}
+	return written
 }
 
 // Fresh reports whether a condition was written for the present generation of

@@ -3,6 +3,7 @@ package nodepool
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Workload is the MachineDeployment (Replace) or MachineSet (InPlace) of a
@@ -49,8 +50,7 @@ func newWorkload(o, pool *checks.Object) *Workload {
 	}
 	w.Hash = referenceHash(w.Reference)
 	w.Target, _ = o.Annotation(hosted.RolloutKeysOf(pool, o).Target)
-	w.OnDelete = o.Find("spec", "strategy", "type").Text() == "OnDelete" ||
-		o.Find("spec", "rollout", "strategy", "type").Text() == "OnDelete"
+	w.OnDelete = poolspec.OwnStrategy(o).OnDelete()
 	return w
 }
 
@@ -58,7 +58,7 @@ func newWorkload(o, pool *checks.Object) *Workload {
 // soon as there is a status; in v1beta2 it is not reported.
 func readCounters(o *checks.Object) Counters {
 	status := o.Get("status")
-	c := Counters{Desired: o.Get("spec", "replicas").Count()}
+	c := Counters{Desired: poolspec.SizeOf(o).Replicas.Count()}
 	c.Generation, _ = o.Find("metadata", "generation").Int()
 	c.Observed, _ = status.Find("observedGeneration").Int()
 	if o.Version() == "v1beta2" {

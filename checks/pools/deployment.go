@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // readDeployment compares a MachineDeployment with its MachineSets.
@@ -98,7 +99,7 @@ func size(set *checks.Object) int {
 	if n := counter(set, "replicas"); n != nil || !set.Rendered() {
 		return deref(n)
 	}
-	n, _ := set.Get("spec", "replicas").Int()
+	n, _ := poolspec.SizeOf(set).Replicas.Int()
 	return n
 }
 

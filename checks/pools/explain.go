@@ -3,6 +3,7 @@ package pools
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -10,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Explain reads the evidence of a linked pool and decides. It fills the pool and
@@ -61,7 +63,7 @@ func (p *Pool) Headline() string {
 func (p *Pool) describe() {
 	p.Engine, p.Controllers = "cluster-api "+engine.Version, p.fleet.controllers(p.Object.GroupKind())
 	p.Versions = Versions{Wanted: p.wantedVersion(), Running: []Running{}}
-	p.Rollout = Progress{How: p.how(), Desired: p.Object.Get("spec", "replicas").Count()}
+	p.Rollout = Progress{How: p.how(), Desired: poolspec.SizeOf(p.Object).Replicas.Count()}
 	p.Applied = p.appliedFrom()
 	p.Why, p.WaitingFor, p.BlockedBy, p.History = []Cause{}, []string{}, []Block{}, []Revision{}
 }
@@ -102,10 +104,8 @@ func (p *Pool) wantedVersion() string {
 }
 
 func (p *Pool) how() string {
-	for _, path := range [][]string{{"spec", "rollout", "strategy", "type"}, {"spec", "strategy", "type"}, {"spec", "rolloutStrategy", "type"}} {
-		if p.Object.Get(path...).Text() == rollout.OnDelete {
-			return rollout.OnDelete
-		}
+	if poolspec.OwnStrategy(p.Object).OnDelete() {
+		return rollout.OnDelete
 	}
 	return rollout.Replace
 }
@@ -115,13 +115,8 @@ func (p *Pool) deleting() bool { return dying(p.Object) || p.owner != nil && dyi
 
 // paused finds what pauses the pool.
 func (p *Pool) paused() (by place, ok bool) {
-	if v := p.Object.Get("metadata", "annotations", pausedAnnotation); v.Present() {
-		return place{p.Object, v}, true
-	}
-	for _, o := range []*checks.Object{p.Object, p.owner} {
-		if o != nil && o.Get("spec", "paused").Text() == "true" {
-			return place{o, o.Get("spec", "paused")}, true
-		}
+	if pause := poolspec.PauseOf(p.Object, p.owner, time.Time{}); pause.Active() {
+		return place{pause.Object, pause.Field}, true
 	}
 	if c := conditions.Of(p.Object).Get("Paused"); p.owner == nil && c.True() {
 		return place{p.Object, c.Value}, true

@@ -3,7 +3,6 @@ package pools
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 const (
@@ -26,7 +25,6 @@ var (
 )
 
 const (
-	pausedAnnotation      = conditions.PausedAnnotation
 	revisionAnnotation    = "machinedeployment.clusters.x-k8s.io/revision"
 	holdAnnotation        = "topology.cluster.x-k8s.io/hold-upgrade-sequence"
 	deferAnnotation       = "topology.cluster.x-k8s.io/defer-upgrade"

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Pool is a control plane, MachineDeployment or MachinePool with what belongs to
@@ -126,7 +127,7 @@ var ownerLabels = []struct{ label, kind string }{
 func ownerOf(o *checks.Object) (kind, name string) {
 	refs := o.Get("metadata", "ownerReferences").Items()
 	for _, ref := range refs {
-		if controls, _ := ref.Get("controller").Bool(); controls || len(refs) == 1 {
+		if poolspec.IsTrue(ref.Get("controller")) || len(refs) == 1 {
 			return ref.Get("kind").Text(), ref.Get("name").Text()
 		}
 	}

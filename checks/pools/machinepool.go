@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // readMachinePool compares a MachinePool with the versions that its machines run:
@@ -133,7 +134,7 @@ func (p *Pool) readManaged() {
 		return
 	}
 	// A cloud upgrades beyond the spec by itself. Pods are newer only if the spec was lowered.
-	if version.Older(runs, wanted, version.CoreOnly) || p.Object.Get("spec", "replicas").Exists() {
+	if version.Older(runs, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
 		p.behind = true
 		p.explain(engine.Differences("spec.version", p.managed, p.Versions.Wanted))
 	}

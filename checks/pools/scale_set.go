@@ -4,6 +4,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // infrastructurePool is the provider's object behind a MachinePool, nil for other pools
@@ -53,10 +54,10 @@ func (p *Pool) oldModel(m *checks.Object) bool {
 	if instance == nil {
 		return false
 	}
-	applied, reported := instance.Get("status", "latestModelApplied").Bool()
-	return !applied && (reported || instance.Kind == "AzureMachinePoolMachine" && instance.Get("status", "ready").Text() == "true")
+	applied, reported := poolspec.Bool(instance.Get("status", "latestModelApplied"))
+	return !applied && (reported || instance.Kind == "AzureMachinePoolMachine" && poolspec.IsTrue(instance.Get("status", "ready")))
 }
 
 func oldInstances(infra *checks.Object) int {
-	return howMany(infra.Get("status", "instances").Items(), func(v checks.Value) bool { return v.Get("latestModelApplied").Text() == "false" })
+	return howMany(infra.Get("status", "instances").Items(), func(v checks.Value) bool { return poolspec.IsFalse(v.Get("latestModelApplied")) })
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // incident describes a pool of two machines in a Cluster with a topology. The zero value
@@ -67,7 +68,7 @@ func rulesOf(p *Pool) []string {
 }
 
 const (
-	pause            = pausedAnnotation + ": ''"
+	pause            = poolspec.PausedAnnotation + ": ''"
 	preDrainHook     = "pre-drain.delete.hook.machine.cluster.x-k8s.io"
 	preTerminateHook = "pre-terminate.delete.hook.machine.cluster.x-k8s.io"
 )

@@ -6,13 +6,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 func TestReplicasBesideAnAutoscaler(t *testing.T) {
 	scaled := func(o string) string {
-		return strings.Replace(o, "  namespace: default\n", "  namespace: default\n  annotations: {"+compare.AutoscalerMin+": \"1\", "+compare.AutoscalerMax+": \"9\"}\n", 1)
+		return strings.Replace(o, "  namespace: default\n", "  namespace: default\n  annotations: {"+poolspec.AutoscalerMin+": \"1\", "+poolspec.AutoscalerMax+": \"9\"}\n", 1)
 	}
 	live := scaled(sample.Workers{Replicas: 5}.YAML()) + "status: {replicas: 5}\n"
 	for name, v := range map[string]struct {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // findingsOf lists "severity message" of one rule.
@@ -49,7 +50,7 @@ func TestCannotScale(t *testing.T) {
 		return strings.Replace(w.YAML(), "  namespace: default\n", "  namespace: default\n  annotations: {"+annotations+"}\n", 1)
 	}
 	scaled := func(most string) string {
-		return annotated(sample.Workers{Version: behind}, compare.AutoscalerMin+": '1', "+compare.AutoscalerMax+": '"+most+"'")
+		return annotated(sample.Workers{Version: behind}, poolspec.AutoscalerMin+": '1', "+poolspec.AutoscalerMax+": '"+most+"'")
 	}
 	small, large := sample.Workers{Version: behind, Replicas: 2}, sample.Workers{Version: behind, Replicas: 5}
 	for name, test := range map[string]struct{ changed, base, basePlane, want string }{

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Stay is a pool that does not follow a new topology version.
@@ -90,7 +91,7 @@ func (c *Change) Headline() string {
 }
 
 // Paused reports whether nothing is reconciled until the Cluster is unpaused.
-func (c *Change) Paused() bool { return c.New.paused() }
+func (c *Change) Paused() bool { return poolspec.TopologyPause(c.New.Object).Active() }
 
 // Present is the version of the control plane before the change, zero when there
 // is none.

@@ -98,13 +98,6 @@ func (c *Cluster) pendingHook(name string) bool {
 	return slices.Contains(strings.Split(list, ","), name)
 }
 
-// paused reports whether nothing is reconciled.
-func (c *Cluster) paused() bool {
-	on, _ := c.Get("spec", "paused").Bool()
-	_, annotated := c.annotation(pausedAnnotation)
-	return on || annotated
-}
-
 // strings lists the values that rules read as strings and that no rule of its own
 // judges.
 func (c *Cluster) strings() []checks.Value {

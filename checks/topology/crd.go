@@ -3,6 +3,7 @@ package topology
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // crdName is the CRD that would hold pins.
@@ -43,7 +44,7 @@ func servesPin(crd *checks.Object, apiVersion, list string) served {
 // follow goes down a schema; "" stands for the items of a list.
 func follow(schema checks.Value, path ...string) served {
 	for _, key := range path {
-		if keep, _ := schema.Get("x-kubernetes-preserve-unknown-fields").Bool(); keep {
+		if poolspec.IsTrue(schema.Get("x-kubernetes-preserve-unknown-fields")) {
 			return servedYes
 		}
 		if key == "" {

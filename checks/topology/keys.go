@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // API groups.
@@ -43,7 +44,7 @@ const (
 	skipVersionAnnotation = "unsafe.topology.cluster.x-k8s.io/disable-update-version-check"
 	skipClassAnnotation   = "unsafe.topology.cluster.x-k8s.io/disable-update-class-name-check"
 	skipPreflight         = "machineset.cluster.x-k8s.io/skip-preflight-checks"
-	pausedAnnotation      = "cluster.x-k8s.io/paused"
+	pausedAnnotation      = poolspec.PausedAnnotation
 	nodeClusterAnnotation = "cluster.x-k8s.io/cluster-name"
 	nodeSpaceAnnotation   = "cluster.x-k8s.io/cluster-namespace"
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Owner is a part of a topology that owns machines, and what the versions of a
@@ -91,7 +92,7 @@ func (c *Change) planeOwner(rolls bool) Owner {
 	}
 	observed := checks.Value{}
 	if c.controlPlane.Object != nil {
-		o.Name, observed = c.controlPlane.Name, c.controlPlane.Get("spec", "replicas")
+		o.Name, observed = c.controlPlane.Name, poolspec.SizeOf(c.controlPlane.Object).Replicas
 	}
 	o.Machines = replicas(c.New.topology.Get("controlPlane", "replicas"), observed)
 	return o
@@ -124,7 +125,7 @@ func (c *Change) poolOwner(p *Pool, rolls bool) Owner {
 	}
 	observed := checks.Value{}
 	if p.worker != nil {
-		o.Name, observed = p.worker.Name, p.worker.Get("spec", "replicas")
+		o.Name, observed = p.worker.Name, poolspec.SizeOf(p.worker.Object).Replicas
 	}
 	o.Machines = replicas(p.New.Get("replicas"), observed)
 	return o

@@ -1,6 +1,9 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
 
 var stallsBehind = Rule{Meta: checks.Meta{
 	ID: "rollout/stalls-behind", Severity: checks.Warning,
@@ -28,10 +31,10 @@ var stallsBehind = Rule{Meta: checks.Meta{
 // that is written; why is empty when a controller replaces them. What the topology
 // does not say its class says, and else the object as it was found.
 func (c *Change) byHand(p *Pool) (at checks.Value, why string) {
-	if p.New == nil || p.New.Get("replicas").Text() == "0" {
+	if p.New == nil || poolspec.SizeIn(p.New.Value).ScaledToZero() {
 		return checks.Value{}, ""
 	}
-	if v := p.New.annotation(pausedAnnotation); v.Present() {
+	if v := poolspec.PauseAnnotation(p.New.Value); v.Present() {
 		return v, "paused"
 	}
 	sources := []checks.Value{p.New.Value}
@@ -39,30 +42,13 @@ func (c *Change) byHand(p *Pool) (at checks.Value, why string) {
 		sources = append(sources, c.class.workers[entryKey{p.Lane, p.New.class}])
 	}
 	if p.worker != nil {
-		_, annotated := p.worker.Annotation(pausedAnnotation)
-		if on, _ := p.worker.Get("spec", "paused").Bool(); on || annotated {
+		if poolspec.OwnPause(p.worker.Object).Active() {
 			return checks.Value{}, "paused"
 		}
 		sources = append(sources, p.worker.Get("spec"))
 	}
-	for _, s := range sources {
-		if v := strategyType(s); v.Present() {
-			if v.Text() == onDelete {
-				return v, onDelete
-			}
-			break
-		}
+	if strategy := poolspec.StrategyOf("MachineDeployment", sources...); strategy.OnDelete() {
+		return strategy.Type.At, poolspec.OnDelete
 	}
 	return checks.Value{}, ""
-}
-
-// onDelete is the strategy that leaves the work to people.
-const onDelete = "OnDelete"
-
-// strategyType reads the strategy of either API version.
-func strategyType(v checks.Value) checks.Value {
-	if t := v.Find("rollout", "strategy", "type"); t.Present() {
-		return t
-	}
-	return v.Find("strategy", "type")
 }

@@ -5,12 +5,13 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 const (
-	minSizeAnnotation   = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size"
-	maxSizeAnnotation   = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size"
-	managedByAnnotation = "cluster.x-k8s.io/replicas-managed-by"
+	minSizeAnnotation   = poolspec.AutoscalerMin
+	maxSizeAnnotation   = poolspec.AutoscalerMax
+	managedByAnnotation = poolspec.ReplicasManagedBy
 )
 
 // autoscaling is what the provider reads from a pool's annotations

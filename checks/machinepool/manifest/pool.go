@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // pool is a machine pool wherever it is declared: a MachinePool, an entry of a
@@ -42,7 +43,7 @@ func machinePool(o *checks.Object) *pool {
 		object: o, place: inMachinePool, entry: o.Value,
 		annotations:    []checks.Value{o.Get("metadata", "annotations")},
 		labels:         []checks.Value{template.Get("metadata", "labels")},
-		replicas:       o.Get("spec", "replicas"),
+		replicas:       poolspec.SizeOf(o).Replicas,
 		failureDomains: o.Get("spec", "failureDomains"),
 		taints:         template.Get("spec", "taints"),
 		template:       template.Get("spec"),

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // replicaRules are about who decides on the number of members.
@@ -138,7 +139,7 @@ func checkReplicasUserEdit(in *Input, out *checks.Sink) {
 		if old == nil {
 			continue
 		}
-		before := old.Get("spec", "replicas").Text()
+		before := poolspec.SizeOf(old).Replicas.Text()
 		if before == p.replicas.Text() {
 			continue
 		}

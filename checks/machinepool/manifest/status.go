@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // statusRules are about what a controller reports.
@@ -153,7 +154,7 @@ const zeroMissingExample = poolExample + `spec:
 
 func checkNotProvisioned(g *group, out *checks.Sink) {
 	provisioned := g.object.Get("status", "initialization", "provisioned")
-	if done, _ := provisioned.Bool(); done || !g.observed() {
+	if poolspec.IsTrue(provisioned) || !g.observed() {
 		return
 	}
 	at := provisioned

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // State says what stands under a key of a Secret.
@@ -45,7 +46,7 @@ func Field(secret *checks.Object, key string) ([]byte, State) {
 		return nil, Absent
 	case masked(text):
 		return nil, Redacted
-	case strings.HasPrefix(text, "ENC["):
+	case poolspec.Encrypted(text):
 		return nil, Encrypted
 	case len(text) > maxValue/3*4:
 		return nil, Malformed
@@ -68,7 +69,7 @@ func judge(raw []byte) ([]byte, State) {
 		return nil, Elided
 	case masked(text):
 		return nil, Redacted
-	case strings.HasPrefix(text, "ENC["):
+	case poolspec.Encrypted(text):
 		return nil, Encrypted
 	case len(raw) > maxValue:
 		return nil, Malformed

@@ -1,9 +1,8 @@
 package payload
 
 import (
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // encodeWithout writes a value down in one unambiguous form, leaving out the
@@ -23,5 +22,5 @@ func sameContent(a, b checks.Value) bool {
 }
 
 func empty(_ string, v checks.Value) bool {
-	return v.Blank() || v.IsScalar() && (v.Text() == "" || v.Tag() == "!!bool" && strings.EqualFold(v.Text(), "false"))
+	return v.Blank() || v.IsScalar() && (v.Text() == "" || poolspec.IsFalse(v))
 }

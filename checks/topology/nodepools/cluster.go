@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // cluster is a HostedCluster with both sides of the change.
@@ -113,7 +114,7 @@ func (c *cluster) compare() {
 	}
 	c.compareNetwork()
 	// FIPS is immutable only once it is set.
-	if a, b := before.Get("fips"), now.Get("fips"); (a.Text() == "true") != (b.Text() == "true") {
+	if a, b := before.Get("fips"), now.Get("fips"); (poolspec.Text(a) == "true") != (poolspec.Text(b) == "true") {
 		c.effects = append(c.effects, c.edited(nodepool.Yes, a, b))
 	}
 	for _, key := range keys(before, now) {

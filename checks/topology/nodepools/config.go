@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // configEffects compares the ConfigMaps that a pool refers to. The operator hashes their
@@ -40,7 +41,7 @@ func (p *pool) listEffects(list configList, verdict func() nodepool.Answer, harm
 			unreadable = unreadable || !inBase
 		case found && !inBase:
 			unseen = append(unseen, fmt.Sprintf("%s: ConfigMap %s is not in the base, so whether its content changes is unknown", field, name))
-		case was != is && (encrypted(was) || encrypted(is)):
+		case was != is && (poolspec.Encrypted(was) || poolspec.Encrypted(is)):
 			unseen = append(unseen, fmt.Sprintf("%s: ConfigMap %s is encrypted, so its content cannot be compared", field, name))
 		case was != is:
 			edited = append(edited, fmt.Sprintf("%s: the content of ConfigMap %s changes", field, name))
@@ -65,8 +66,6 @@ func (p *pool) listEffects(list configList, verdict func() nodepool.Answer, harm
 	}
 	return append(out, lists.Map(unseen, func(why string) effect { return effect{rolls: nodepool.Unknown, field: field, reason: why} })...)
 }
-
-func encrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
 
 func (p *pool) configVerdict() nodepool.Answer {
 	hashed := func(s state) []string {

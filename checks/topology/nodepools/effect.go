@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // effect is what one change does to the nodes of a pool.
@@ -79,7 +80,7 @@ func (p *pool) change() Change {
 // machines is how many the pool asks for, or those that it has where an autoscaler
 // decides; nil when neither is known.
 func (p *pool) machines() *int {
-	n, known := p.object.Get("spec", "replicas").Int()
+	n, known := poolspec.SizeOf(p.object).Replicas.Int()
 	if !known && p.old != nil {
 		n, known = p.old.Get("status", "replicas").Int()
 	}
@@ -172,13 +173,13 @@ func (p *pool) kindOfChange() string {
 }
 
 func (p *pool) how(template bool) string {
-	management := p.object.Get("spec", "management")
+	strategy := poolspec.OwnStrategy(p.object)
 	switch {
-	case management.Get("upgradeType").Text() == inPlace && template:
+	case strategy.InPlace() && template:
 		return newNodesOnly
-	case management.Get("upgradeType").Text() == inPlace:
+	case strategy.InPlace():
 		return inPlace
-	case management.Get("replace", "strategy").Text() == onDelete:
+	case strategy.OnDelete():
 		return onDelete
 	}
 	return replace

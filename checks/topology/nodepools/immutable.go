@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 var immutable = checks.Rule[*Input]{Meta: checks.Meta{
@@ -75,17 +76,15 @@ var rollingUpdate = checks.Rule[*Input]{Meta: checks.Meta{
 
 // checkRollingUpdate knows the defaults: maxSurge 1 and maxUnavailable 0.
 func checkRollingUpdate(p *pool, out *checks.Sink) {
-	update := p.object.Get("spec", "management", "replace", "rollingUpdate")
-	surge, unavailable := update.Get("maxSurge"), update.Get("maxUnavailable")
-	if !surge.Exists() || !zero(surge) || (unavailable.Exists() && !zero(unavailable)) {
+	strategy := poolspec.OwnStrategy(p.object)
+	removesNone := strategy.MaxUnavailable.Text == "" || strategy.MaxUnavailable.IsZero()
+	if !strategy.MaxSurge.IsZero() || !removesNone {
 		return
 	}
-	f := p.finding(surge, "maxSurge and maxUnavailable are both 0, so a rolling update can never replace a node")
+	f := p.finding(strategy.MaxSurge.At, "maxSurge and maxUnavailable are both 0, so a rolling update can never replace a node")
 	f.Fix = &checks.Fix{Description: "set maxSurge or maxUnavailable above 0"}
 	out.Report(f)
 }
-
-func zero(v checks.Value) bool { return v.Text() == "0" || v.Text() == "0%" }
 
 // rollingNothing lacks the number of maxUnavailable.
 const rollingNothing = `upgradeType: Replace

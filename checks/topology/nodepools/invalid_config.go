@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 var invalidConfig = checks.Rule[*Input]{Meta: checks.Meta{
@@ -66,7 +67,7 @@ func (s state) configErrors(tuned bool) []configError {
 	if m := spec.Get("management"); m.Get("upgradeType").Text() == replace && m.Get("replace", "strategy").Text() == "RollingUpdate" && !m.Get("replace", "rollingUpdate").Exists() {
 		out = append(out, configError{m.Get("replace", "strategy"), "strategy RollingUpdate requires spec.management.replace.rollingUpdate"})
 	}
-	if vm := spec.Get("platform", "kubevirt"); vm.Get("attachDefaultNetwork").Text() == "false" && vm.Get("additionalNetworks").Blank() {
+	if vm := spec.Get("platform", "kubevirt"); poolspec.IsFalse(vm.Get("attachDefaultNetwork")) && vm.Get("additionalNetworks").Blank() {
 		out = append(out, configError{vm.Get("attachDefaultNetwork"), "attachDefaultNetwork: false requires additionalNetworks"})
 	}
 	return out

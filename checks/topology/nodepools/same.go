@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // same compares two values as an API server stores them: style and order of keys
@@ -21,7 +22,7 @@ func same(a, b checks.Value) bool {
 	case a.IsList() && b.IsList():
 		return slices.EqualFunc(a.Items(), b.Items(), same)
 	}
-	return a.IsScalar() && b.IsScalar() && a.Text() == b.Text()
+	return a.IsScalar() && b.IsScalar() && poolspec.Text(a) == poolspec.Text(b)
 }
 
 // keys of two mappings, sorted.

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // losesSize reports whether the change drops the size of a pool that has machines. With
@@ -23,7 +24,7 @@ func (p *pool) losesSize() bool {
 }
 
 func (p *pool) oldSize() *int {
-	return cmp.Or(p.old.Get("spec", "replicas").Count(), p.old.Get("spec", "nodeCount").Count(), p.old.Get("status", "replicas").Count())
+	return cmp.Or(poolspec.SizeOf(p.old).Replicas.Count(), p.old.Get("spec", "nodeCount").Count(), p.old.Get("status", "replicas").Count())
 }
 
 // deleteUnsized makes a deletion of a dropped size.

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // settings are the scalars below a field, by path.
@@ -31,7 +32,7 @@ func (s settings) add(path string, v checks.Value, keepZero bool) {
 		s.add(fmt.Sprintf("%s[%d]", path, i), item, true)
 	}
 	if n, integer := v.Int(); keepZero || v.Text() != "" && (!integer || n != 0) {
-		s[path] = v.Text()
+		s[path] = poolspec.Text(v)
 	}
 }
 
@@ -82,7 +83,7 @@ func (s settings) verdict(other settings) nodepool.Answer {
 	return out
 }
 
-func unresolved(text string) bool { return checks.HoldsPlaceholder(text) || encrypted(text) }
+func unresolved(text string) bool { return checks.HoldsPlaceholder(text) || poolspec.Encrypted(text) }
 
 func below(path, parent string) bool {
 	rest, ok := strings.CutPrefix(path, parent)

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -78,12 +79,12 @@ func nodePools(in Input) []*pool {
 		o := p.Object
 		verdict := rollout.Rollout{
 			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Get("spec", "clusterName").Text(),
-			How: rollout.Replace, Machines: o.Get("spec", "replicas").Count(),
+			How: rollout.Replace, Machines: poolspec.SizeOf(o).Replicas.Count(),
 		}
 		if verdict.Machines == nil {
 			verdict.Machines = o.Get("status", "replicas").Count()
 		}
-		verdict.Most, _ = o.Get("spec", "autoScaling", "max").Int()
+		verdict.Most = poolspec.SizeOf(o).Most()
 		if o.Get("spec", "management", "upgradeType").Text() == rollout.InPlace {
 			verdict.How = rollout.InPlace
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // hash is the first 128 bits of a SHA-256 over an unambiguous encoding of the parts.
@@ -92,7 +93,7 @@ func (e *excerpt) scalar(v checks.Value) field {
 		f.value = fmt.Sprintf("%#v", plain)
 	}
 	masked := e.mask(text)
-	if strings.HasPrefix(text, "ENC[") {
+	if poolspec.Encrypted(text) {
 		f.reference = text
 	} else if masked != text {
 		f.reference, f.template = masked, masked

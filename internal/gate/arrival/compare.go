@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/diff"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // unset is true for what typed clients omit. An empty text is not: an annotation can act by
@@ -50,8 +51,8 @@ func sameScalar(a, b checks.Value) bool {
 	if x == y || x == "v"+y && strings.Contains(y, ".") || y == "v"+x && strings.Contains(x, ".") {
 		return true
 	}
-	if p, ok := a.Bool(); ok {
-		q, ok := b.Bool()
+	if p, ok := poolspec.Bool(a); ok {
+		q, ok := poolspec.Bool(b)
 		return ok && p == q
 	}
 	if p, ok := a.Int(); ok {

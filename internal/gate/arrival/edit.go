@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/diff"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -169,16 +170,7 @@ func (f field) isSize() bool {
 
 func (f field) autoscaled(o *checks.Object) bool {
 	holder, _ := f.holder()
-	return Autoscaled(holder.In(o.Value))
-}
-
-// Autoscaled reports whether an autoscaler owns the size of a pool, or of an entry of a topology.
-func Autoscaled(pool checks.Value) bool {
-	annotations := pool.Find("metadata", "annotations")
-	if by := annotations.Find("cluster.x-k8s.io/replicas-managed-by"); by.Exists() && by.Text() != "false" {
-		return true
-	}
-	return annotations.Find("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size").Exists() || pool.Find("spec", "autoScaling").Exists()
+	return poolspec.SizeIn(holder.In(o.Value)).Autoscaled()
 }
 
 // scalesOrUpgrades reports whether the edit sets the size or the version of a pool. No verdict

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
@@ -65,9 +66,10 @@ func (p *pool) timeout(by drainer) time.Duration {
 func (p *pool) surge(by drainer, machines int) int {
 	switch {
 	case p.Kind == machinePool:
-		return scaledSurge(p.infrastructureSetting(by.surgeField), machines)
+		limit := poolspec.Setting{Text: p.infrastructureSetting(by.surgeField).Text()}
+		return poolspec.Strategy{MaxSurge: limit}.Surge(machines)
 	case p.isControlPlane():
-		return p.controlPlaneSurge()
+		return min(1, p.strategy().Surge(machines))
 	}
 
 	// A pool that grows in the same change has that many new Nodes besides.
@@ -75,7 +77,7 @@ func (p *pool) surge(by drainer, machines int) int {
 	if p.Machines != nil {
 		added = max(0, *p.Machines-machines)
 	}
-	return added + scaledSurge(p.setting(surgeFields), machines)
+	return added + p.strategy().Surge(machines)
 }
 
 func (p *pool) infrastructureSetting(field string) checks.Value {

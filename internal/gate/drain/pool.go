@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -101,7 +102,7 @@ func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
 	}
 	if p.IsNodePool() {
 		p.Cluster = p.definition.Find("spec", "clusterName").Text()
-		p.Most, _ = p.definition.Find("spec", "autoScaling", "max").Int()
+		p.Most = poolspec.SizeOf(p.definition).Most()
 	}
 	p.cluster = p.sides.latest(verdict.ClusterOf(p.Rollout))
 	return p

@@ -6,11 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/intstr"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Where pools of every kind and API version keep a setting: below spec, or in their entry of a topology or class.
@@ -20,7 +18,6 @@ var (
 		"machineTemplate.spec.deletion.nodeDrainTimeoutSeconds", "machineTemplate.nodeDrainTimeout",
 		"deletion.nodeDrainTimeoutSeconds", "nodeDrainTimeout",
 	}
-	surgeFields    = []string{"rollout.strategy.rollingUpdate.maxSurge", "strategy.rollingUpdate.maxSurge", "management.replace.rollingUpdate.maxSurge"}
 	metadataFields = []string{"template.metadata", "machineTemplate.metadata", "metadata"}
 	// infrastructureFields refer to the provider's part of a MachinePool, or to its template.
 	infrastructureFields = []string{"template.spec.infrastructureRef", "infrastructure.templateRef", "template.infrastructure.ref"}
@@ -145,19 +142,17 @@ func parseTimeout(value checks.Value) time.Duration {
 	return max(0, parsed)
 }
 
-// scaledSurge reads a maxSurge, which is 1 by default.
-func scaledSurge(value checks.Value, machines int) int {
-	written := intstr.Parse(value.Text())
-	surge, err := intstr.GetScaledValueFromIntOrPercent(&written, machines, true)
-	if err != nil {
-		return 1
+// strategy has a maxSurge that somebody set in the cluster, if applying the manifest leaves it there.
+func (p *pool) strategy() poolspec.Strategy {
+	strategy := poolspec.StrategyOf(p.Kind, p.layers()...)
+	old := p.sides.before(p.definition.Reference())
+	if strategy.MaxSurge.Text != "" || old == nil {
+		return strategy
 	}
-	return max(0, surge)
-}
 
-func (p *pool) controlPlaneSurge() int {
-	if deletesFirst, _ := provider.SurgeOf(p.Kind); deletesFirst.Value != "" && p.setting(deletesFirst.Fields).Text() == deletesFirst.Value {
-		return 0
+	surge := poolspec.OwnStrategy(old).MaxSurge
+	if p.sides.retained(p.definition, strings.Split(surge.At.Path(), ".")...).Exists() {
+		strategy.MaxSurge = surge
 	}
-	return 1
+	return strategy
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/diff"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // field is one difference between two versions of an object.
@@ -132,14 +133,15 @@ func (d differ) removes(path []string) bool {
 
 // sameScalar tells false from "false" in free-form values, where a template takes the string for true.
 func (d differ) sameScalar(old, changed checks.Value) bool {
-	if old.Text() != changed.Text() {
+	if poolspec.Text(old) != poolspec.Text(changed) {
 		return false
 	}
 	return d.typed || isNumberOrBool(old) == isNumberOrBool(changed)
 }
 
 func isNumberOrBool(v checks.Value) bool {
-	return slices.Contains([]string{"!!bool", "!!int", "!!float"}, v.Tag())
+	_, isBool := poolspec.Bool(v)
+	return isBool || slices.Contains([]string{"!!int", "!!float"}, v.Tag())
 }
 
 // pairItems pairs the items of equally long lists by position, and others by their names as far

@@ -12,19 +12,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // This file lists what is known to replace no machine. Whatever it does not list may.
 
-const (
-	ownedLabel       = "topology.cluster.x-k8s.io/owned"
-	pausedAnnotation = conditions.PausedAnnotation
-)
+const ownedLabel = "topology.cluster.x-k8s.io/owned"
 
 // mayAct reports whether a controller may act on a field. Of the metadata, those are the
 // annotations in its own domain, and labels if a selector may find the object.
@@ -60,17 +57,23 @@ func (c *objectChange) gainsOwner() bool {
 	return has && !had
 }
 
-func (f field) isPause() bool {
-	return slices.Equal(f.path, []string{"spec", "paused"}) || slices.Equal(f.path, []string{"metadata", "annotations", pausedAnnotation})
+func (f field) isSpecPaused() bool { return slices.Equal(f.path, []string{"spec", "paused"}) }
+
+func (f field) isPauseAnnotation() bool {
+	return slices.Equal(f.path, []string{"metadata", "annotations", poolspec.PausedAnnotation})
 }
 
-// resumes reports whether an edit ends a pause.
+// resumes reports whether an edit may end a pause. A value that cannot be read may be true or false.
 func (f field) resumes() bool {
-	paused := func(v checks.Value) bool { return v.Exists() && v.Text() != "false" }
-	if !f.isPause() {
+	if f.isPauseAnnotation() {
+		return f.old.Present() && !f.new.Exists()
+	}
+	if !f.isSpecPaused() {
 		return false
 	}
-	return paused(f.old) && !paused(f.new)
+
+	mayHavePaused := f.old.Exists() && !poolspec.IsFalse(f.old)
+	return mayHavePaused && !poolspec.IsTrue(f.new)
 }
 
 var harmlessInCluster = patterns(

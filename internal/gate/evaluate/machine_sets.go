@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -45,7 +46,7 @@ func (c *objectChange) harmlessInMachineSet(f field) bool {
 		return false
 	}
 	if f.path[0] == "metadata" {
-		return size.IsAutoscalerAnnotation(f.path[len(f.path)-1])
+		return poolspec.IsAutoscalerAnnotation(f.path[len(f.path)-1])
 	}
 	return f.within(harmlessInMachineSet)
 }
@@ -144,7 +145,7 @@ func shrinkingMachineSets(sides scope.Sides, sizes *size.Reader) []verdict.Pool 
 		c := &objectChange{role: kinds.Machine, old: old, new: o, fields: changedFields(old, o)}
 		r := &rollout.Rollout{
 			Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Find("spec", "clusterName").Text(),
-			Rolls: rollout.No, Machines: o.Find("spec", "replicas").Count(), Because: []rollout.Cause{},
+			Rolls: rollout.No, Machines: poolspec.SizeOf(o).Replicas.Count(), Because: []rollout.Cause{},
 		}
 		if sizes.Shrinks(r) && c.harmless() {
 			out = append(out, verdict.Of(r))

@@ -273,8 +273,9 @@ func (c *objectChange) plainClusterUpdate() (Disposition, string) {
 	for _, f := range c.fields {
 		switch {
 		case !c.mayAct(f), f.within(harmlessInCluster):
-		case f.isPause() && !f.resumes():
-		case f.isPause() && c.coverage == verdictInput: // the pools' verdicts say what was held back
+		case f.isPauseAnnotation(): // it holds none of the pools
+		case f.isSpecPaused() && !f.resumes():
+		case f.isSpecPaused() && c.coverage == verdictInput: // the pools' verdicts say what was held back
 		default:
 			open = append(open, f)
 		}

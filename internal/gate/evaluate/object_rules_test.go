@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // parse reads "KIND GROUP FIELDS", where FIELDS is the content of a flow mapping.
@@ -86,7 +87,7 @@ func TestObjectDispositions(t *testing.T) {
 		"new wrapper":               {"", other + one, objectChange{relation: embedsManifests, whyRelated: "it embeds a pool", base: wholeBase}, Unaccounted, "embeds"},
 		"unclassified kind":         {"Host" + infra + one, "Host" + infra + two, objectChange{}, Unaccounted, "spec.size"},
 		"two dumps":                 {"Machine" + core + one, "Machine" + core + two, objectChange{recorded: true}, NoEffect, "recorded"},
-		"instances resumed":         {asg + annotated(pausedAnnotation), asg + one, objectChange{coverage: verdictInput}, Unaccounted, "pause ends"},
+		"instances resumed":         {asg + annotated(poolspec.PausedAnnotation), asg + one, objectChange{coverage: verdictInput}, Unaccounted, "pause ends"},
 		"machine set unsized":       {"MachineSet" + core + "spec: {replicas: 3}", "MachineSet" + core + "spec: {}", objectChange{}, Unaccounted, "replicas"},
 		"refused":                   {"Host" + infra + one, "Host" + infra + two, objectChange{refused: true}, Evaluated, "refuses"},
 

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // workerList is a list of pools in a topology, with the label that names a pool's entry.
@@ -71,7 +72,7 @@ func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
 	var open []member
 	for _, m := range members {
 		d := first(classes[checks.ClassOf(m.cluster)].unseen(), topologyDelay(m.cluster), m.removed())
-		if t.paused(m.cluster) {
+		if poolspec.TopologyPause(m.cluster).Active() {
 			// The pause is itself an edit that nobody reconciles. The comparison shows any other.
 			d = whilePaused(first(m.removed(), m.pendingVersion()))
 		}
@@ -98,7 +99,7 @@ func (t *trace) ownEdit(p Pool) Delay {
 		unfinished = delay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
 	}
 	d := first(unseen(p.Object), unfinished, t.instanceGroup(p))
-	if t.paused(p.Object) || t.paused(t.find(clusterOf(p))) {
+	if poolspec.PauseOf(p.Object, t.find(clusterOf(p)), t.Now).Active() {
 		return whilePaused(d)
 	}
 	return d

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // comparison is how a pool relates to what its class and Cluster give.
@@ -71,7 +72,7 @@ func (t *trace) candidates(members []member, classes map[checks.Reference]*class
 		last := t.compared[m.Reference()]
 		switch {
 		case last.inputs == c.inputs && last.equal():
-		case t.Now.Sub(c.edited) < backlogTime, t.paused(m.cluster):
+		case t.Now.Sub(c.edited) < backlogTime, poolspec.TopologyPause(m.cluster).Active():
 			out = append(out, c)
 		case last.differs != "":
 			t.Notes = append(t.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, which is no longer waited for", c.Kind, c.Namespace, c.Name, last.differs))
@@ -83,9 +84,9 @@ func (t *trace) candidates(members []member, classes map[checks.Reference]*class
 func (t *trace) delayOf(c candidate, result comparison) Delay {
 	fresh := t.Now.Sub(c.edited) < topologyTime
 	switch {
-	case t.paused(c.cluster) && result.differs != "":
+	case poolspec.TopologyPause(c.cluster).Active() && result.differs != "":
 		return delay(Paused, c.cluster, "Paused", "it is paused, so %s is not written yet", result.differs)
-	case t.paused(c.cluster) && result.opaque != "":
+	case poolspec.TopologyPause(c.cluster).Active() && result.opaque != "":
 		t.Notes = append(t.Notes, fmt.Sprintf("Cluster %s/%s is paused and %s, so a pending edit of its topology may be missed", c.Namespace, c.cluster.Name, result.opaque))
 	case result.differs != "":
 		return delay(Unseen, c.cluster, "ClassNotApplied", "the topology controller has not written %s yet", result.differs)

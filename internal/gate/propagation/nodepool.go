@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // operatorTime is how long HyperShift gets to react to an edit of a HostedCluster or
@@ -21,7 +22,7 @@ func (t *trace) nodePools(ctx context.Context, list []Pool) error {
 	for _, p := range list {
 		switch {
 		case deleting(p.Object):
-		case t.paused(p.Object): // its passes end early
+		case poolspec.PauseOf(p.Object, nil, t.Now).Active(): // its passes end early
 			t.record(p, whilePaused(first(unseen(p.Object), updating(p), t.hostedCluster(p), t.configMaps(p))))
 		default:
 			t.record(p, unseen(p.Object), t.hostedCluster(p), t.configMaps(p), unfinishedPass(p))

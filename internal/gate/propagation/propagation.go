@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -224,18 +223,6 @@ func generation(o *checks.Object) int {
 }
 
 func deleting(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
-
-// paused reports whether the controllers leave an object alone. It may be nil.
-func (t *trace) paused(o *checks.Object) bool {
-	if o == nil {
-		return false
-	}
-	if _, annotated := o.Annotation(conditions.PausedAnnotation); annotated {
-		return true
-	}
-	until := o.Get("spec", "pausedUntil")
-	return o.Get("spec", "paused").Text() == "true" || strings.EqualFold(until.Text(), "true") || t.Now.Before(until.Time())
-}
 
 // whilePaused turns a delay into one that lasts as long as a pause.
 func whilePaused(d Delay) Delay {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 const sourceGroup = "source.toolkit.fluxcd.io"
@@ -77,7 +78,7 @@ func unobserved(o *checks.Object) bool {
 func fluxUnit(o *checks.Object) *unit {
 	u := &unit{Object: o}
 	ready := conditions.Of(o).Get("Ready")
-	u.suspended, _ = o.Get("spec", "suspend").Bool()
+	u.suspended = poolspec.IsTrue(o.Get("spec", "suspend"))
 	switch {
 	case u.suspended:
 		u.trouble = "it is suspended"

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -39,7 +40,7 @@ func OfNodePool(n nodepools.Change, sides ...*checks.Snapshot) Pool {
 		}
 		if o, ok := side.Get(manifest.NodePool, n.Namespace, n.Name); ok {
 			r.Cluster = o.Find("spec", "clusterName").Text()
-			r.Most, _ = o.Find("spec", "autoScaling", "max").Int()
+			r.Most = poolspec.SizeOf(o).Most()
 			break
 		}
 	}

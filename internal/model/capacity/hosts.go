@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Host is a BareMetalHost or a Hardware that runs a machine, or can be chosen for one.
@@ -60,7 +61,7 @@ func isBlocked(o *checks.Object) bool {
 			return true
 		}
 	}
-	if external, _ := o.Find("spec", "externallyProvisioned").Bool(); external {
+	if poolspec.IsTrue(o.Find("spec", "externallyProvisioned")) {
 		return true
 	}
 	if o.Find("metadata", "deletionTimestamp").Exists() || o.Find("status", "errorMessage").Text() != "" {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // StopsPass lists the conditions of a NodePool whose False ends the operator's reconcile, in
@@ -109,7 +110,7 @@ func (c Condition) namesHostedComponent() bool {
 // HasReadyNodes looks for any sign of a ready node of a NodePool. The counts are those of its workload, or nil.
 func HasReadyNodes(pool *checks.Object, desired, available *int) bool {
 	scaledToZero := desired != nil && *desired == 0
-	if scaledToZero || pool.Find("spec", "replicas").Text() == "0" {
+	if scaledToZero || poolspec.SizeOf(pool).ScaledToZero() {
 		return false // a pool without machines is Ready too
 	}
 

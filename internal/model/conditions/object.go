@@ -6,10 +6,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // PausedAnnotation stops the reconciliation of a Cluster API object.
-const PausedAnnotation = "cluster.x-k8s.io/paused"
+const PausedAnnotation = poolspec.PausedAnnotation
 
 // HasStatus is false for the empty values that a generator such as `hypershift create --render` writes.
 func HasStatus(o *checks.Object) bool {
@@ -94,6 +95,3 @@ func Error(o *checks.Object) (Condition, bool) {
 
 // Deleting reports whether an object has a deletion timestamp.
 func Deleting(o *checks.Object) bool { return o.Find("metadata", "deletionTimestamp").Exists() }
-
-// Pause is the annotation that stops an object's controller. Any value does, so test it with Present.
-func Pause(o *checks.Object) checks.Value { return o.Find("metadata", "annotations", PausedAnnotation) }

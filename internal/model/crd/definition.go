@@ -26,6 +26,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // definition validates against one version of a CRD, in the steps of the API server.
@@ -42,7 +43,7 @@ type definition struct {
 func fromDefinition(source *checks.Object, version string) (*Schema, error) {
 	var served []string
 	for _, v := range source.Find("spec", "versions").Items() {
-		if on, said := v.Find("served").Bool(); said && !on {
+		if on, said := poolspec.Bool(v.Find("served")); said && !on {
 			continue
 		}
 		if v.Find("name").Text() == version {

@@ -9,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Unstructured converts an object for Kubernetes' libraries, without its status. ok is
@@ -110,7 +111,7 @@ func Equal(a, b checks.Value) bool {
 // OpaqueText reports whether a later step replaces the text: a variable, a SOPS ciphertext,
 // an Argo CD Vault placeholder, or the checksum in a snapshot.
 func OpaqueText(text string) bool {
-	return checks.HoldsPlaceholder(text) || strings.HasPrefix(text, "ENC[") || strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")
+	return checks.HoldsPlaceholder(text) || poolspec.Encrypted(text) || strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")
 }
 
 // Opaque reports whether a field, or anything in it, has a value that is not known yet.

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -181,7 +182,7 @@ func (f Field) Private() bool {
 		return false
 	case f.secretByName(), provider.Sensitive(f.Group, f.Kind, path):
 		return true
-	case strings.HasPrefix(f.Text, "ENC["): // git has the ciphertext too
+	case poolspec.Encrypted(f.Text): // git has the ciphertext too
 		return false
 	case f.Kind == "ClusterClass" && !Bootstrap(path): // a patch cannot be evaluated without its template
 		return hasGeneratedWord(f.Text)

@@ -3,7 +3,6 @@ package provider
 import (
 	"cmp"
 	_ "embed" // for requirements.yaml
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -140,16 +139,6 @@ func (r ContentReference) Holder(namespace string) checks.Reference {
 func SurgeOf(kind string) (_ Surge, described bool) {
 	surge, described := requirements().Surges[kind]
 	return surge, described
-}
-
-// IsSet reports whether a control plane asks to delete first.
-func (s Surge) IsSet(read Reader) bool {
-	for _, field := range s.Fields {
-		if value := read(split("spec." + field)...); value != nil && fmt.Sprint(value) == s.Value {
-			return true
-		}
-	}
-	return false
 }
 
 // Setting is what to write, as in "maxSurge: 0". It is empty if there is no such setting.

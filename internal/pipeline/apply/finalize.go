@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -36,7 +37,7 @@ func kustomizationFinalizes(u *target.Unit) bool {
 	case "Orphan":
 		return false
 	case "", "MirrorPrune":
-		return spec.Find("prune").Text() != "false"
+		return !poolspec.IsFalse(spec.Find("prune"))
 	}
 	return true
 }

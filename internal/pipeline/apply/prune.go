@@ -2,6 +2,7 @@ package apply
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -91,7 +92,7 @@ func prunesUnasked(u *target.Unit) bool {
 
 func syncsManually(application *target.Unit) bool {
 	automated := application.Definition.Find("spec", "syncPolicy", "automated")
-	return !automated.Exists() || automated.Find("enabled").Text() == "false"
+	return !automated.Exists() || poolspec.IsFalse(automated.Find("enabled"))
 }
 
 func prunesAutomatically(application *target.Unit) bool {

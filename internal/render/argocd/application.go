@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
@@ -277,7 +278,7 @@ func isZero(key string, v checks.Value) bool {
 	case key == "jsonnet":
 		return len(v.Find("extVars").Items())+len(v.Find("tlas").Items())+len(v.Find("libs").Items()) == 0
 	case v.IsScalar():
-		return v.Text() == "" || v.Text() == "false" || !v.Exists()
+		return v.Text() == "" || poolspec.Text(v) == "false" || !v.Exists()
 	}
 	return v.Blank()
 }

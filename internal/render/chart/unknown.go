@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -210,7 +211,7 @@ func (u *unknownMarker) reachesMachines(o *render.Object) bool {
 // is an add-on of a workload cluster.
 func deliversLocally(unit *render.Object) bool {
 	config := unit.Find("spec", "kubeConfig") // as a Giant Swarm App has it
-	if config.Find("inCluster").Text() == "false" && config.Find("secret", "name").Text() != "" {
+	if poolspec.Text(config.Find("inCluster")) == "false" && config.Find("secret", "name").Text() != "" {
 		return false
 	}
 	return render.DestinationOf(unit.Object) == ""

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Canonical writes a value so that style and key order do not count, without the named
@@ -49,10 +50,7 @@ func Hash(parts ...string) string {
 }
 
 // True reports whether v is the boolean true.
-func True(v checks.Value) bool {
-	value, _ := v.Plain()
-	return value == true
-}
+func True(v checks.Value) bool { return poolspec.IsTrue(v) }
 
 // Texts returns the items of a list of strings.
 func Texts(v checks.Value) []string { return lists.Map(v.Items(), checks.Value.Text) }

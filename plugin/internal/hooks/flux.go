@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -152,7 +153,7 @@ func (w *waiter) await(ctx context.Context, ref checks.Reference) error {
 		if k, err = w.read(ctx, ref); k == nil {
 			return err
 		}
-		suspended, _ := k.Get("spec", "suspend").Bool()
+		suspended := poolspec.IsTrue(k.Get("spec", "suspend"))
 		if suspended || SourceOf(k) != w.source || hasApplied(k, w.Revision) || dependsOn(k, w.get(ctx), w.blocked...) {
 			return nil
 		}

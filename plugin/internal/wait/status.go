@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
 )
@@ -41,7 +42,7 @@ type status struct {
 }
 
 func newStatus(p explain.Observed, d propagation.Delay, redact func(string) string) status {
-	s := status{Status: p.Status, spec: arrival.Fingerprint(p.Object), autoscaled: arrival.Autoscaled(p.Object.Value)}
+	s := status{Status: p.Status, spec: arrival.Fingerprint(p.Object), autoscaled: poolspec.SizeOf(p.Object).Autoscaled()}
 	s.generation, _ = p.Object.Get("metadata", "generation").Int()
 	// The pool stays Healthy for a while after its operator stops, although no edit reaches its machines.
 	if step := p.Underway; step != nil && d.Stage == propagation.Arrived && p.Health == health.Healthy {

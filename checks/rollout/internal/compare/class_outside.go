@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // On platforms such as Tanzu and NKP the vendor's ClusterClass is not in git, or leaves its patches to
@@ -128,7 +129,7 @@ func dropSize(entry engine.Object) {
 	for _, section := range []string{"labels", "annotations"} {
 		values, _ := metadata[section].(engine.Object)
 		for key, value := range values {
-			if key != AutoscalerMin && key != AutoscalerMax {
+			if key != poolspec.AutoscalerMin && key != poolspec.AutoscalerMax {
 				kept[section+" "+key] = value
 			}
 		}

@@ -1,13 +1,12 @@
 package compare
 
 import (
-	"strings"
-
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // admittedSize suits every kind: a control plane needs an odd size, and 3 to roll without surge.
@@ -16,14 +15,11 @@ const admittedSize = int64(3)
 // sizePaths lacks the sizes of a topology, which a patch of its class can put into a machine.
 var sizePaths = [][]string{{"spec", "replicas"}, {"spec", "autoScaling", "min"}, {"spec", "autoScaling", "max"}}
 
-// isHidden is true for ciphertext, and for what a chart computes from it.
-func isHidden(v checks.Value) bool { return strings.HasPrefix(v.Text(), "ENC[") }
-
 // fillHiddenSizes puts a number for each hidden size into the data of an object, so that
 // its other fields can be admitted and compared.
 func fillHiddenSizes(o *checks.Object, data engine.Object) error {
 	for _, path := range sizePaths {
-		if !isHidden(o.Find(path...)) {
+		if !poolspec.Encrypted(o.Find(path...).Text()) {
 			continue
 		}
 		if err := unstructured.SetNestedField(data, admittedSize, path...); err != nil {
@@ -38,7 +34,7 @@ func (p *pool) dropsHiddenSize() bool {
 	switch {
 	case p.old == nil, p.Rolls == Refused:
 		return false
-	case !isHidden(p.old.Find("spec", "replicas")), p.new.Get("spec", "replicas").Exists():
+	case !poolspec.SizeOf(p.old).Encrypted(), poolspec.SizeOf(p.new).Replicas.Exists():
 		return false
 	}
 	return ownership.Removes(p.old, p.new, "spec", "replicas")

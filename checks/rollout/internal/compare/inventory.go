@@ -71,7 +71,7 @@ func (m *model) member(r Rollout, o *checks.Object) Member {
 		}
 	}
 	out.Infrastructure = m.after.data(m.after.resolve(o, InfrastructurePath...))
-	out.How = howReplaced(out.Object)
+	out.How = strategy(out.Object)
 	if o.Group() == ClusterGroup {
 		return out
 	}
@@ -115,13 +115,6 @@ func (t *topology) generatedMember(p *pool) Member {
 	if t.after.complete() {
 		out.Object, out.Infrastructure = made.Object, infrastructureOf(made)
 	}
-	out.How = howReplaced(made.Object)
+	out.How = strategy(made.Object)
 	return out
-}
-
-func howReplaced(owner engine.Object) string {
-	if provider.ControlPlane(provider.GroupKind(owner)).OnDelete(owner) {
-		return OnDelete
-	}
-	return strategy(owner)
 }

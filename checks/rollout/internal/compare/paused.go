@@ -4,41 +4,38 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// PausedAnnotation makes controllers leave an object alone.
-const PausedAnnotation = "cluster.x-k8s.io/paused"
+const leftOnDelete = "the strategy is no longer " + OnDelete
 
-// Paused is where an object asks controllers to leave it alone, absent when it does not.
-func Paused(o *checks.Object) checks.Value {
-	if o == nil {
-		return checks.Value{}
-	}
-	if on, _ := o.Get("spec", "paused").Bool(); on {
-		return o.Get("spec", "paused")
-	}
-	return o.Get("metadata", "annotations", PausedAnnotation)
+func unpaused(o *checks.Object) string { return o.Kind + " " + o.Name + " is no longer paused" }
+
+func ends(before, after poolspec.Pause) bool { return before.Active() && !after.Active() }
+
+func endsOnDelete(before, after poolspec.Strategy) bool {
+	return before.OnDelete() && !after.OnDelete()
 }
 
-// resumes says what kept earlier changes from machines and does no longer, empty when
-// nothing did: then some are replaced that nobody edits now.
-func resumes(old, changed *checks.Object, from, to checks.Value) string {
-	switch {
-	case old == nil || changed == nil:
+// resumed says what kept earlier changes from the machines of an entry and does no longer.
+// If it is not empty, machines may be replaced although nobody edits them now.
+func (t *topology) resumed(p *pool) string {
+	if t.old == nil || t.new == nil {
 		return ""
-	case Paused(old).Present() && !Paused(changed).Present():
-		return changed.Kind + " " + changed.Name + " is no longer paused"
-	case from.Get("metadata", "annotations", PausedAnnotation).Present() && !to.Get("metadata", "annotations", PausedAnnotation).Present():
-		return to.Get("name").Text() + " is no longer paused"
-	case leftToPeople(from) && !leftToPeople(to):
-		return "the strategy is no longer " + OnDelete
+	}
+
+	oldEntry := entries(t.old)[p.key]
+	switch {
+	case ends(poolspec.TopologyPause(t.old), poolspec.TopologyPause(t.new)):
+		return unpaused(t.new)
+	case ends(poolspec.ClusterPause(t.old), poolspec.ClusterPause(t.new)):
+		return unpaused(t.new)
+	case poolspec.PauseAnnotation(oldEntry).Present() && !poolspec.PauseAnnotation(p.entry).Present():
+		return cmp.Or(p.Pool, "the control plane") + " is no longer paused"
+	case endsOnDelete(poolspec.StrategyOf(p.Kind, oldEntry), poolspec.StrategyOf(p.Kind, p.entry)):
+		return leftOnDelete
 	}
 	return ""
-}
-
-// leftToPeople reports whether a spec or an entry leaves its machines to people.
-func leftToPeople(spec checks.Value) bool {
-	return cmp.Or(spec.Get("rollout", "strategy", "type").Text(), spec.Get("strategy", "type").Text()) == OnDelete
 }
 
 // waiting is the evidence that is missing about earlier changes.

@@ -3,13 +3,12 @@ package compare
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -46,7 +45,7 @@ func (m *model) poolOf(o *checks.Object) *pool {
 	if old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name); ok && len(old.Duplicates) == 0 {
 		p.old = old
 	}
-	p.Machines, p.Most = WantedMachines(o, p.old), most(o.Value)
+	p.Machines, p.Most = WantedMachines(o, p.old), poolspec.SizeOf(o).Most()
 	return p
 }
 
@@ -114,13 +113,19 @@ func (m *model) decide(p *pool) {
 // resumed says what in an object or its Cluster kept earlier changes from machines and
 // does no longer.
 func (m *model) resumed(p *pool) string {
-	if p.Group != ClusterGroup {
-		if k := provider.ControlPlane(p.Group, p.Kind); k.Strategy != "" && k.OnDelete(m.before.data(p.old)) && !k.OnDelete(m.after.data(p.new)) {
-			return "the strategy is no longer " + OnDelete
-		}
+	if ends(poolspec.OwnPause(p.old), poolspec.OwnPause(p.new)) {
+		return unpaused(p.new)
 	}
-	was, is := m.before.find(ClusterKind, p.Namespace, p.Cluster), m.after.find(ClusterKind, p.Namespace, p.Cluster)
-	return cmp.Or(resumes(p.old, p.new, p.old.Get("spec"), p.new.Get("spec")), resumes(was, is, checks.Value{}, checks.Value{}))
+	if endsOnDelete(poolspec.OwnStrategy(p.old), poolspec.OwnStrategy(p.new)) {
+		return leftOnDelete
+	}
+
+	was := m.before.find(ClusterKind, p.Namespace, p.Cluster)
+	is := m.after.find(ClusterKind, p.Namespace, p.Cluster)
+	if is != nil && ends(poolspec.ClusterPause(was), poolspec.ClusterPause(is)) {
+		return unpaused(is)
+	}
+	return ""
 }
 
 // admitUpdate reports whether the change is an accepted update. Otherwise it fills in the
@@ -228,12 +233,6 @@ func children(s *checks.Snapshot) map[checks.Reference][]*checks.Object {
 	return out
 }
 
-// The annotations that hand the size of a pool to the cluster autoscaler.
-const (
-	AutoscalerMin = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size"
-	AutoscalerMax = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size"
-)
-
 // hasMachines is false for hosted and managed control planes.
 func hasMachines(o *checks.Object) bool {
 	return o.Group() == ClusterGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
@@ -245,13 +244,14 @@ func WantedMachines(o, old *checks.Object) *int {
 	if !hasMachines(o) {
 		return new(int)
 	}
-	if isHidden(o.Find("spec", "replicas")) {
+	size := poolspec.SizeOf(o)
+	if size.Encrypted() {
 		return nil
 	}
-	n, asked := o.Get("spec", "replicas").Int()
-	_, scaled := o.Annotation(AutoscalerMin)
+	n, asked := size.Replicas.Int()
+	scaled := size.Min.Present()
 	if old != nil && (scaled || !asked) {
-		if observed, ok := old.Get("spec", "replicas").Int(); ok {
+		if observed, ok := poolspec.SizeOf(old).Replicas.Int(); ok {
 			return &observed
 		}
 	}
@@ -265,23 +265,13 @@ func WantedMachines(o, old *checks.Object) *int {
 	return &one
 }
 
-// most is the size up to which an autoscaler may scale an object or entry.
-func most(v checks.Value) int {
-	text := v.Find("metadata", "annotations", AutoscalerMax).Text()
-	if text == "" {
-		return 0
-	}
-	n, _ := strconv.Atoi(text)
-	return n
-}
-
-// strategy is how machines are replaced; each API version has a place of its own.
+// strategy is how machines are replaced.
 func strategy(o engine.Object) string {
-	path := []string{"spec", "rollout", "strategy", "type"}
-	if version, _ := o["apiVersion"].(string); strings.HasSuffix(version, "/v1beta1") {
-		path = []string{"spec", "strategy", "type"}
+	read := func(path ...string) any {
+		field, _, _ := unstructured.NestedFieldNoCopy(o, path...)
+		return field
 	}
-	if text, _, _ := unstructured.NestedString(o, path...); text == OnDelete {
+	if _, kind := provider.GroupKind(o); poolspec.DecodedStrategy(kind, read).OnDelete() {
 		return OnDelete
 	}
 	return Replace

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // deleteUnsized makes a deletion of a dropped size whose default removes machines. Unlike a
@@ -64,7 +65,7 @@ func (p *pool) unsized() (int, checks.Value) {
 			was = entries(p.old)[p.key]
 		}
 		if p.seen != nil {
-			observed = p.seen.Get("spec", "replicas")
+			observed = poolspec.SizeOf(p.seen).Replicas
 		}
 	}
 	had, said := was.Get("replicas").Int()
@@ -83,8 +84,8 @@ func (p *pool) unsized() (int, checks.Value) {
 // defaulted is the size that admission gives to what had another one, and what it comes
 // from.
 func (p *pool) defaulted(had int) (int, string) {
-	least, low := strconv.Atoi(p.annotation(AutoscalerMin))
-	most, high := strconv.Atoi(p.annotation(AutoscalerMax))
+	least, low := strconv.Atoi(p.annotation(poolspec.AutoscalerMin))
+	most, high := strconv.Atoi(p.annotation(poolspec.AutoscalerMax))
 	if p.Kind == KubeadmPlaneKind.Kind || low != nil || high != nil {
 		return 1, "1"
 	}

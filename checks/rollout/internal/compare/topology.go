@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -287,7 +288,7 @@ func (t *topology) pool(key madeKey, entry checks.Value, seen *checks.Object) *p
 	if seen != nil {
 		p.Name = seen.Name
 	}
-	p.Machines, p.Most, p.order = wanted(entry, seen), most(entry), len(t.pools)
+	p.Machines, p.Most, p.order = wanted(entry, seen), poolspec.SizeIn(entry).Most(), len(t.pools)
 	t.pools = append(t.pools, p)
 	return p
 }
@@ -295,10 +296,10 @@ func (t *topology) pool(key madeKey, entry checks.Value, seen *checks.Object) *p
 // wanted is how many machines an entry asks for, or how many there are where
 // it leaves that to an autoscaler.
 func wanted(entry checks.Value, seen *checks.Object) *int {
-	if n := entry.Get("replicas").Count(); n != nil || seen == nil {
+	if n := poolspec.SizeIn(entry).Replicas.Count(); n != nil || seen == nil {
 		return n
 	}
-	return seen.Get("spec", "replicas").Count()
+	return poolspec.SizeOf(seen).Replicas.Count()
 }
 
 // plane is the observed control plane.
@@ -404,7 +405,7 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 		p.lack(checks.NotEvaluated{ID: "machines", Because: "the base defers upgrades of " + p.title() + " and does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
 	default:
 		p.Rolls = No
-		if why := resumes(t.old, t.new, entries(t.old)[p.key], p.entry); why != "" {
+		if why := t.resumed(p); why != "" {
 			p.lack(waiting(why))
 		}
 		if reasons.Due.IsZero() {

@@ -85,7 +85,7 @@ func (t *topology) compareInputs(n checks.NotEvaluated) {
 			p.Rolls = Refused
 		case t.old == nil, p.Pool != "" && !entries(t.old)[p.key].Present():
 			p.Rolls = No
-		case t.sameInputs(p) && !t.relabelled() && !t.released[p.key] && resumes(t.old, t.new, entries(t.old)[p.key], p.entry) == "":
+		case t.sameInputs(p) && !t.relabelled() && !t.released[p.key] && t.resumed(p) == "":
 			p.Rolls = No
 		default:
 			p.lack(n)

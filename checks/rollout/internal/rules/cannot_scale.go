@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 var cannotScale = Rule{Meta: checks.Meta{
@@ -42,7 +43,7 @@ var cannotScale = Rule{Meta: checks.Meta{
 
 // growth finds the field with which a change asks for more machines.
 func growth(p compare.Pool) (checks.Value, bool) {
-	replicas := p.Object.Get("spec", "replicas")
+	replicas := poolspec.SizeOf(p.Object).Replicas
 	if p.Old == nil {
 		return replicas, p.Rolls == compare.No // otherwise the base may just lack the pool
 	}
@@ -50,7 +51,7 @@ func growth(p compare.Pool) (checks.Value, bool) {
 	if p.Machines != nil && before != nil && *p.Machines > *before {
 		return replicas, true
 	}
-	for _, key := range []string{compare.AutoscalerMin, compare.AutoscalerMax} {
+	for _, key := range []string{poolspec.AutoscalerMin, poolspec.AutoscalerMax} {
 		now := p.Object.Get("metadata", "annotations", key)
 		if annotatedSize(now) > annotatedSize(p.Old.Get("metadata", "annotations", key)) {
 			return now, true

@@ -1,18 +1,16 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/stock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -101,8 +99,9 @@ const quorumSize = 3
 
 func strategyOf(p compare.Pool, size int) (_ strategy, known bool) {
 	owner := p.After().Owner
+	createsFirst := poolspec.DecodedStrategy(owner.Kind, owner.Field).Unavailable(size) == 0
 	if owner.Kind == compare.DeploymentKind.Kind {
-		return deploymentStrategy(owner, size), true
+		return strategy{createsFirst: createsFirst, alternative: "maxSurge: 0 with maxUnavailable: 1 needs no spare"}, true
 	}
 
 	surge, described := provider.SurgeOf(owner.Kind)
@@ -114,34 +113,7 @@ func strategyOf(p compare.Pool, size int) (_ strategy, known bool) {
 	case size < quorumSize:
 		return strategy{createsFirst: true, alternative: surge.Setting() + " needs no spare, but at least 3 replicas"}, true
 	}
-	return strategy{createsFirst: !surge.IsSet(owner.Field), alternative: surge.Setting() + " needs no spare"}, true
-}
-
-// deploymentStrategy follows the controller: a percentage of maxUnavailable is rounded down, and
-// counts as 1 if maxSurge is 0 too.
-func deploymentStrategy(deployment compare.Part, size int) strategy {
-	scaled := func(field string, byDefault int, roundUp bool) int {
-		written := cmp.Or(
-			scalar(deployment.Field("spec", "rollout", "strategy", "rollingUpdate", field)),
-			scalar(deployment.Field("spec", "strategy", "rollingUpdate", field)), // v1beta1
-		)
-		value := intstr.Parse(written)
-		n, err := intstr.GetScaledValueFromIntOrPercent(&value, size, roundUp)
-		if err != nil {
-			return byDefault
-		}
-		return n
-	}
-
-	createsFirst := scaled("maxUnavailable", 0, false) == 0 && scaled("maxSurge", 1, true) > 0
-	return strategy{createsFirst: createsFirst, alternative: "maxSurge: 0 with maxUnavailable: 1 needs no spare"}
-}
-
-func scalar(v any) string {
-	if v == nil {
-		return ""
-	}
-	return fmt.Sprint(v)
+	return strategy{createsFirst: createsFirst, alternative: surge.Setting() + " needs no spare"}, true
 }
 
 func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ checks.Finding, short bool) {
@@ -168,7 +140,7 @@ func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ checks.Findi
 		message += "; " + d.alternative
 	}
 
-	at := p.Object.Get("spec", "replicas")
+	at := poolspec.SizeOf(p.Object).Replicas
 	if p.InTopology() {
 		at = p.Entry()
 	}

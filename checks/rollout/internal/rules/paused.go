@@ -1,9 +1,12 @@
 package rules
 
 import (
+	"time"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // whilePaused tells that a rollout waits for people.
@@ -12,19 +15,21 @@ var whilePaused = Rule{Meta: checks.Meta{
 	Title:  "The rollout does not start until the object is unpaused",
 	Why:    "Controllers do not reconcile a paused object, or any object of a paused Cluster. The change is accepted and stays pending, along with any earlier ones.",
 	Fix:    "Unpause when you are ready for the machines to be replaced.",
-	Source: "Cluster API " + compare.ClusterAPI + ": spec.paused and the annotation " + compare.PausedAnnotation,
+	Source: "Cluster API " + compare.ClusterAPI + ": spec.paused and the annotation " + poolspec.PausedAnnotation,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4", Spec: "paused: true"}.YAML()}, []string{sample.Workers{Spec: "paused: true"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),
 }, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
 	if p.Rolls != compare.Yes {
 		return
 	}
-	for _, o := range []*checks.Object{p.Object, change.After.Find(compare.ClusterKind, p.Namespace, p.Cluster)} {
-		if v := compare.Paused(o); v.Present() {
-			f := p.Finding(v, "the rollout does not start until "+o.Kind+" "+o.Name+" is unpaused")
-			f.Position = o.At(v)
-			out.Report(f)
-			break
-		}
+
+	cluster := change.After.Find(compare.ClusterKind, p.Namespace, p.Cluster)
+	pause := poolspec.PauseOf(p.Object, cluster, time.Time{})
+	if !pause.Active() {
+		return
 	}
+
+	f := p.Finding(pause.Field, "the rollout does not start until "+pause.Object.Kind+" "+pause.Object.Name+" is unpaused")
+	f.Position = pause.Object.At(pause.Field)
+	out.Report(f)
 })}

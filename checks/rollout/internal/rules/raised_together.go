@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // raisedTogether warns about pools that wait for their control plane.
@@ -64,7 +65,7 @@ func overtakes(change *compare.Change, p compare.Pool, plane *checks.Object) (ch
 
 func waitsFor(p compare.Pool, plane *checks.Object) checks.Finding {
 	f := p.Finding(compare.VersionOf(p.Object), "the new machines of "+p.Name+" wait until the control plane is stable at "+compare.VersionOf(plane).Text())
-	if surge := p.Object.Follow("spec.rollout.strategy.rollingUpdate.maxSurge"); surge.Text() == "0" || surge.Text() == "0%" {
+	if poolspec.OwnStrategy(p.Object).MaxSurge.IsZero() {
 		f.Message += ", and with maxSurge 0 old machines are deleted before that"
 	}
 	return f

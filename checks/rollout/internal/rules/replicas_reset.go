@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // replicasReset warns about machines that go because nobody says how many there are.
@@ -45,11 +46,11 @@ var replicasReset = Rule{Meta: checks.Meta{
 // number that the manifest asks for; absent when there is none. Those of topologies cannot
 // have both.
 func undone(p compare.Pool) (int, checks.Value) {
-	if p.Kind != compare.DeploymentKind.Kind || p.InTopology() || p.Old == nil || p.Old.Rendered() || p.Annotation(compare.AutoscalerMax) == "" {
+	if p.Kind != compare.DeploymentKind.Kind || p.InTopology() || p.Old == nil || p.Old.Rendered() || p.Annotation(poolspec.AutoscalerMax) == "" {
 		return 0, checks.Value{}
 	}
-	wanted := p.Object.Get("spec", "replicas")
-	had, _ := p.Old.Get("spec", "replicas").Int()
+	wanted := poolspec.SizeOf(p.Object).Replicas
+	had, _ := poolspec.SizeOf(p.Old).Replicas.Int()
 	if n, said := wanted.Int(); !said || n >= had || p.Rolls == compare.Refused {
 		return 0, checks.Value{}
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -80,14 +81,14 @@ func (s Stocks) UsedBy(p compare.Pool) []Use {
 
 // Size is how many machines a pool has at least after the change.
 func Size(p compare.Pool) int {
-	spec := p.Object.Get("spec")
+	size := poolspec.SizeOf(p.Object)
 	if p.InTopology() {
-		spec = p.Entry()
+		size = poolspec.SizeIn(p.Entry())
 	}
 
-	least, err := strconv.Atoi(p.Annotation(compare.AutoscalerMin))
+	least, err := strconv.Atoi(p.Annotation(poolspec.AutoscalerMin))
 	autoscaled := err == nil
-	if replicas, written := spec.Get("replicas").Int(); written && !autoscaled {
+	if replicas, written := size.Replicas.Int(); written && !autoscaled {
 		return replicas
 	}
 	if p.Machines != nil {
@@ -108,19 +109,20 @@ func Grows(p compare.Pool) bool {
 		return false
 	}
 
-	spec := p.Old.Get("spec")
-	metadata := p.Old.Get("metadata")
-	if p.InTopology() {
-		spec = p.TopologyEntry(p.Old)
-		metadata = spec.Get("metadata")
-	}
-
-	replicas, written := spec.Get("replicas").Int()
-	least, err := strconv.Atoi(metadata.Get("annotations", compare.AutoscalerMin).Text())
+	old := writtenBefore(p)
+	replicas, written := old.Replicas.Int()
+	least, err := strconv.Atoi(old.Min.Text())
 	if !written && err != nil {
 		return false // the base does not show a size
 	}
 	return Size(p) > max(replicas, least)
+}
+
+func writtenBefore(p compare.Pool) poolspec.Size {
+	if p.InTopology() {
+		return poolspec.SizeIn(p.TopologyEntry(p.Old))
+	}
+	return poolspec.SizeOf(p.Old)
 }
 
 // oldSize is how many machines a pool has at most before the change.
@@ -129,11 +131,7 @@ func oldSize(p compare.Pool) int {
 		return 0
 	}
 
-	spec := p.Old.Get("spec")
-	if p.InTopology() {
-		spec = p.TopologyEntry(p.Old)
-	}
-	replicas, written := spec.Get("replicas").Int()
+	replicas, written := writtenBefore(p).Replicas.Int()
 	if !written {
 		replicas = Size(p)
 	}

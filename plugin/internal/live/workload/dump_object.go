@@ -10,6 +10,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
@@ -104,13 +105,13 @@ func appendJSON(out []byte, value checks.Value, selected fields) []byte {
 }
 
 func appendScalar(out []byte, value checks.Value) []byte {
+	if truth, ok := poolspec.Bool(value); ok {
+		return strconv.AppendBool(out, truth)
+	}
+
 	switch value.Tag() {
 	case "!!null":
 		return append(out, "null"...)
-	case "!!bool":
-		if truth, ok := value.Bool(); ok {
-			return strconv.AppendBool(out, truth)
-		}
 	case "!!int":
 		if number, ok := value.Int(); ok {
 			return strconv.AppendInt(out, int64(number), 10)

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -61,16 +62,9 @@ func (m *manifestFacts) refers(gk checks.GroupKind, namespace, name string) *che
 // size is what a manifest asks for: replicas, or the bounds of an autoscaler.
 type size struct{ replicas, least, most string }
 
-const autoscalerAnnotation = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-"
-
 func sizeOf(o *checks.Object) size {
-	spec := o.Find("spec")
-	least, _ := o.Annotation(autoscalerAnnotation + "min-size")
-	most, _ := o.Annotation(autoscalerAnnotation + "max-size")
-	if o.GroupKind() == nodepool.NodePoolKind {
-		least, most = spec.Find("autoScaling", "min").Text(), spec.Find("autoScaling", "max").Text()
-	}
-	return size{spec.Find("replicas").Text(), least, most}
+	written := poolspec.SizeOf(o)
+	return size{written.Replicas.Text(), written.Min.Text(), written.Max.Text()}
 }
 
 func (s size) autoscaled() bool { return s.least != "" || s.most != "" }
@@ -96,12 +90,13 @@ func (s size) brief() string {
 }
 
 // strategyText adds the limits of a rolling update to its name.
-func strategyText(name string, limits checks.Value) string {
-	parts := []string{name}
-	for _, field := range []string{"maxSurge", "maxUnavailable"} {
-		if v := limits.Find(field); v.Exists() {
-			parts = append(parts, field+" "+v.Text())
-		}
+func strategyText(strategy poolspec.Strategy) string {
+	parts := []string{cmp.Or(strategy.Type.Text, poolspec.RollingUpdate)}
+	if limit := strategy.MaxSurge.Text; limit != "" {
+		parts = append(parts, "maxSurge "+limit)
+	}
+	if limit := strategy.MaxUnavailable.Text; limit != "" {
+		parts = append(parts, "maxUnavailable "+limit)
 	}
 	return strings.Join(parts, ", ")
 }
@@ -114,10 +109,10 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 		version: cmp.Or(p.Versions.Requested.Value, p.ReleaseImage()),
 		secrets: "The operator creates a token and a user-data Secret for each payload, in namespace " + p.ControlPlaneNamespace + ".",
 	}
-	replace := spec.Find("management", "replace")
-	m.strategy = strategyText("Replace, "+cmp.Or(replace.Find("strategy").Text(), "RollingUpdate"), replace.Find("rollingUpdate"))
-	if p.UpgradeType == "InPlace" {
-		m.strategy = strategyText("InPlace", spec.Find("management", "inPlace"))
+	strategy := poolspec.StrategyOf(p.Object.Kind, spec)
+	m.strategy = strategyText(strategy)
+	if !strategy.InPlace() {
+		m.strategy = "Replace, " + m.strategy
 	}
 	var objects []checks.Reference
 	m.triggers, objects = nodepools.Triggers(p.Object, m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
@@ -139,12 +134,7 @@ func (m *manifestFacts) byName(gk checks.GroupKind, namespace, name string) *che
 func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 	o, spec := p.Object, p.Object.Find("spec")
 	m := &manifestFacts{input: p.Health().Snapshot, size: sizeOf(o).String(), version: p.Versions.Wanted}
-	m.strategy = "RollingUpdate"
-	for _, strategy := range []checks.Value{spec.Find("rollout", "strategy"), spec.Find("strategy"), spec.Find("rolloutStrategy")} {
-		if strategy.Exists() {
-			m.strategy = strategyText(cmp.Or(strategy.Find("type").Text(), "RollingUpdate"), strategy.Find("rollingUpdate"))
-		}
-	}
+	m.strategy = strategyText(poolspec.StrategyOf(p.Kind, spec))
 	if p.Kind == "MachinePool" {
 		m.strategy = "the provider's"
 	}

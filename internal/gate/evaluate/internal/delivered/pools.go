@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -41,7 +42,7 @@ func unlistedPools(sides scope.Sides) []verdict.Pool {
 func removedNodePool(o *apply.Outcome) nodepools.Change {
 	removed := nodepools.Change{Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed}
 	if object := scope.LastManifest(o); !object.Rendered() || !o.IgnoresSize() {
-		removed.Machines = cmp.Or(object.Find("spec", "replicas").Count(), object.Find("status", "replicas").Count())
+		removed.Machines = cmp.Or(poolspec.SizeOf(object).Replicas.Count(), object.Find("status", "replicas").Count())
 	}
 	return removed
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // A pool whose template does not exist cannot begin the rollout that its reference asks for. The
@@ -83,7 +84,7 @@ func mayStart(p verdict.Pool) bool {
 func (f *follower) onlyInBase(o *checks.Object) verdict.Pool {
 	return verdict.Of(&rollout.Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: f.clusters().Of(o),
-		Rolls: rollout.No, Because: []rollout.Cause{}, Machines: o.Find("spec", "replicas").Count(),
+		Rolls: rollout.No, Because: []rollout.Cause{}, Machines: poolspec.SizeOf(o).Replicas.Count(),
 		Inputs: lists.Map(kinds.Parts(o), func(p kinds.Part) checks.Reference { return p.Reference }),
 	})
 }

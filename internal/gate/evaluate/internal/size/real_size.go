@@ -2,7 +2,6 @@ package size
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -10,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -17,26 +17,14 @@ import (
 // A written size is not the real size if an autoscaler owns it, or the delivery tool ignores it.
 // Such a pool is never empty, and counts as its maximum, unless a cluster shows its size.
 
-// autoscalerAnnotations hand the size of a pool to an autoscaler.
-var autoscalerAnnotations = []string{
-	"cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size",
-	autoscalerMax,
-	"cluster.x-k8s.io/replicas-managed-by",
-}
-
-// IsAutoscalerAnnotation reports whether an annotation hands the size of a pool to an autoscaler.
-func IsAutoscalerAnnotation(key string) bool { return slices.Contains(autoscalerAnnotations, key) }
-
 // OfMachineSet gives the size of a MachineSet, or else its autoscaling maximum.
 func OfMachineSet(set *checks.Object, outcome *apply.Outcome) (machines *int, most int) {
-	drifts := outcome.IgnoresSize() || autoscaled(set.Value)
+	written := poolspec.SizeOf(set)
+	drifts := outcome.IgnoresSize() || written.Autoscaled()
 	if !set.Rendered() || !drifts {
-		return set.Find("spec", "replicas").Count(), 0
+		return written.Replicas.Count(), 0
 	}
-	if maximum := number(set.Find("metadata", "annotations", autoscalerMax)); maximum != nil {
-		return nil, *maximum
-	}
-	return nil, 0
+	return nil, written.Most()
 }
 
 // Resize replaces a written size that may not be real. It is for rollout.Input.Resize.
@@ -60,7 +48,7 @@ func (s *Reader) Resize(r *rollout.Rollout) {
 		return
 	}
 	r.Most = 0
-	for _, maximum := range []*int{number(before.maximum), number(after.maximum)} {
+	for _, maximum := range []*int{poolspec.Number(before.maximum), poolspec.Number(after.maximum)} {
 		if maximum != nil && r.Machines != nil {
 			r.Most = max(r.Most, *maximum, *r.Machines)
 		}
@@ -91,7 +79,7 @@ func (s *Reader) sizeDrifts(r *rollout.Rollout, before, after size, base *checks
 	if o := s.sides.Delivery.Outcome(verdict.DefinitionOf(r)); o != nil && o.IgnoresSize() {
 		return !ofTopology || r.Pool != ""
 	}
-	if autoscaled(before.pool) || autoscaled(after.pool) {
+	if poolspec.SizeIn(before.pool).Autoscaled() || poolspec.SizeIn(after.pool).Autoscaled() {
 		return true
 	}
 	for _, input := range r.Inputs {
@@ -102,15 +90,6 @@ func (s *Reader) sizeDrifts(r *rollout.Rollout, before, after size, base *checks
 	return false
 }
 
-func autoscaled(pool checks.Value) bool {
-	for _, key := range autoscalerAnnotations {
-		if value := pool.Find("metadata", "annotations", key); value.Exists() && value.Text() != "false" {
-			return true
-		}
-	}
-	return pool.Find("spec", "autoScaling").Exists()
-}
-
 // scalesItself reports whether a cloud's own autoscaler sizes an infrastructure pool. On AWS the
 // limits only bound the replicas of the MachinePool.
 func scalesItself(o *checks.Object) bool {
@@ -118,5 +97,5 @@ func scalesItself(o *checks.Object) bool {
 		return false
 	}
 	scaling := cmp.Or(o.Find("spec", "scaling"), o.Find("spec", "autoscaling"))
-	return scaling.Exists() && scaling.Find("enableAutoscaling").Text() != "false"
+	return scaling.Exists() && !poolspec.IsFalse(scaling.Find("enableAutoscaling"))
 }

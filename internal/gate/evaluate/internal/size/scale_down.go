@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // This file counts the machines that a lower size removes. Asking for fewer is no rollout,
@@ -55,7 +56,7 @@ type scaleDown struct {
 func compareSizes(before, after size, controlPlane bool) scaleDown {
 	had := before.current()
 	wanted := after.replicas.Count()
-	maximum := number(after.maximum)
+	maximum := poolspec.Number(after.maximum)
 	fixesSize := wanted != nil && before.maximum.Exists()
 	setsMaximum := maximum != nil && after.maximum.Text() != before.maximum.Text()
 

@@ -3,7 +3,6 @@ package size
 
 import (
 	"cmp"
-	"strconv"
 	"strings"
 	"sync"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -41,8 +41,6 @@ func (s *Reader) IsNew(r *rollout.Rollout) bool {
 	return isEntry && !s.entries.find(r, old).Present()
 }
 
-const autoscalerMax = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size"
-
 // size is what one version of a pool says about its number of machines.
 type size struct {
 	// replicas is the written number, and maximum that of an autoscaler.
@@ -52,6 +50,11 @@ type size struct {
 	in      *checks.Object
 	// pool is that object, or its entry in the topology.
 	pool checks.Value
+}
+
+func writtenSize(in *checks.Object, pool checks.Value) size {
+	written := poolspec.SizeIn(pool)
+	return size{in: in, pool: pool, replicas: written.Replicas, maximum: written.Max}
 }
 
 func (s size) current() *int { return cmp.Or(s.replicas.Count(), s.running) }
@@ -66,15 +69,13 @@ func (s *Reader) sizeIn(r *rollout.Rollout, sides ...*checks.Snapshot) size {
 	case o == nil:
 		return size{}
 	case r.Kind == manifest.NodePool.Kind:
-		return size{
-			in: o, pool: o.Value, replicas: o.Get("spec", "replicas"), maximum: o.Get("spec", "autoScaling", "max"),
-			running: o.Find("status", "replicas").Count(),
-		}
+		out := writtenSize(o, o.Value)
+		out.running = o.Find("status", "replicas").Count()
+		return out
 	case r.Group == "":
-		entry := s.entries.find(r, o)
-		return size{in: o, pool: entry, replicas: entry.Get("replicas"), maximum: entry.Get("metadata", "annotations", autoscalerMax)}
+		return writtenSize(o, s.entries.find(r, o))
 	}
-	out := size{in: o, pool: o.Value, replicas: o.Get("spec", "replicas"), maximum: o.Get("metadata", "annotations", autoscalerMax)}
+	out := writtenSize(o, o.Value)
 	for _, input := range r.Inputs {
 		infrastructure := scope.Find(input, sides...)
 		if infrastructure == nil || kinds.RoleOf(input.GroupKind) != kinds.InfrastructurePool {
@@ -87,15 +88,6 @@ func (s *Reader) sizeIn(r *rollout.Rollout, sides ...*checks.Snapshot) size {
 		}
 	}
 	return out
-}
-
-// number also reads an annotation, which is a string.
-func number(v checks.Value) *int {
-	n, err := strconv.Atoi(v.Text())
-	if err != nil {
-		return nil
-	}
-	return &n
 }
 
 func isControlPlane(r *rollout.Rollout) bool {

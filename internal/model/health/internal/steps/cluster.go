@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -71,7 +72,7 @@ func infrastructureAwaitsControlPlane(p *Pool) bool {
 		return false
 	}
 
-	external, _ := plane.Find("status", "externalManagedControlPlane").Bool()
+	external := poolspec.IsTrue(plane.Find("status", "externalManagedControlPlane"))
 	if !external && provider.ControlPlane(plane.Group(), plane.Kind).HasMachines() {
 		return false
 	}

@@ -5,13 +5,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 // poolBootstrapData judges the one bootstrap config of a MachinePool, if no condition mirrors it.
 func poolBootstrapData(p *Pool, earlier List) List {
 	created := p.Pool.Find("status", "initialization", "bootstrapDataSecretCreated")
-	if created.Text() != "false" || p.Empty {
+	if !poolspec.IsFalse(created) || p.Empty {
 		return nil
 	}
 

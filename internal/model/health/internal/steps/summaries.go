@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -130,7 +131,7 @@ func readinessStart(p *Pool, u Unmet) time.Time {
 	}
 
 	// A hosted control plane that wakes up has not been ready since it was scaled to zero.
-	scalable := p.IsHostedControlPlane() && p.Pool.Find("spec", "replicas").Exists()
+	scalable := p.IsHostedControlPlane() && poolspec.SizeOf(p.Pool.Object).Replicas.Exists()
 	if scalable && merelyNotReady(u.Condition) {
 		start = tree.Latest(start, p.Pool.Edited())
 	}

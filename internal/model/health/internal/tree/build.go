@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -205,7 +206,7 @@ func (t *Tree) owners() []*Object {
 }
 
 func (s Set) empty() bool {
-	desired, _ := s.Find("spec", "replicas").Int()
+	desired, _ := poolspec.SizeIn(s.Value).Replicas.Int()
 	return max(desired, s.Counted, len(s.Machines)) == 0
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // ClusterInfrastructureReference names the Cluster's infrastructure object. It is zero without a Cluster.
@@ -25,7 +26,7 @@ func (t *Tree) clusterReference(field string) checks.Reference {
 
 // ClusterPaused reports whether the Cluster stops the reconciliation of all its objects.
 func (t *Tree) ClusterPaused() bool {
-	return t.Cluster != nil && t.Cluster.Find("spec", "paused").Text() == "true"
+	return t.Cluster != nil && poolspec.ClusterPause(t.Cluster.Object).Active()
 }
 
 // ClusterInfrastructureProvisioned reads the Cluster's field of both API versions.
@@ -34,8 +35,8 @@ func (t *Tree) ClusterInfrastructureProvisioned() bool {
 		return false
 	}
 
-	newer, _ := t.Cluster.Find("status", "initialization", "infrastructureProvisioned").Bool()
-	older, _ := t.Cluster.Find("status", "infrastructureReady").Bool()
+	newer := poolspec.IsTrue(t.Cluster.Find("status", "initialization", "infrastructureProvisioned"))
+	older := poolspec.IsTrue(t.Cluster.Find("status", "infrastructureReady"))
 	return newer || older
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Condition is one entry of status.conditions.
@@ -86,7 +87,7 @@ func (o *Object) Subject() string { return o.Kind + "/" + o.Name }
 func (o *Object) HasStatus() bool { return conditions.HasStatus(o.Object) }
 
 // Pause is the annotation that stops the object's controller. It is absent if there is none.
-func (o *Object) Pause() checks.Value { return conditions.Pause(o.Object) }
+func (o *Object) Pause() checks.Value { return poolspec.PauseAnnotation(o.Value) }
 
 // Generation is that of the spec.
 func (o *Object) Generation() int {
@@ -162,7 +163,7 @@ func (o *Object) LacksInstance() bool {
 // DeniesResult reports whether a provider's object says in a field that it is not provisioned.
 func (o *Object) DeniesResult() bool {
 	status := o.Find("status")
-	return status.Find("ready").Text() == "false" || status.Find("initialization", "provisioned").Text() == "false"
+	return poolspec.IsFalse(status.Find("ready")) || poolspec.IsFalse(status.Find("initialization", "provisioned"))
 }
 
 // NeverHealthy reports whether a Machine has no Node, or one that has been unhealthy from the start.

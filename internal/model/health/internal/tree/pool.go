@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -53,7 +54,7 @@ func (t *Tree) wantsNoMachines() bool {
 		return true
 	}
 
-	replicas, scales := t.Pool.Find("spec", "replicas").Int()
+	replicas, scales := poolspec.SizeOf(t.Pool.Object).Replicas.Int()
 	return scales && replicas == 0
 }
 
@@ -144,14 +145,14 @@ func (t *Tree) availability() Availability {
 
 	// Until it is provisioned, a MachinePool has no counters, and its Ready is True.
 	status := t.Pool.Find("status")
-	if provisioned, known := status.Find("initialization", "infrastructureProvisioned").Bool(); known && !provisioned {
+	if provisioned, known := poolspec.Bool(status.Find("initialization", "infrastructureProvisioned")); known && !provisioned {
 		return Unavailable
 	}
 
 	if c := t.Readiness(); c.Type != "" {
 		return availableIf(c.True())
 	}
-	if ready, known := status.Find("ready").Bool(); known {
+	if ready, known := poolspec.Bool(status.Find("ready")); known {
 		return availableIf(ready)
 	}
 	if t.Converged {
@@ -198,7 +199,7 @@ func (t *Tree) initialized() (initialized, known bool) {
 
 	status := t.Pool.Find("status")
 	for _, field := range []checks.Value{status.Find("initialization", "controlPlaneInitialized"), status.Find("initialized")} {
-		if value, isSet := field.Bool(); isSet {
+		if value, isSet := poolspec.Bool(field); isSet {
 			return value || remembered.True(), true
 		}
 	}

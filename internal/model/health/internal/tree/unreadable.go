@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // maxNotes keeps a dump with one systematic fault readable.
@@ -38,7 +39,7 @@ func (o *Object) unreadableFields() []string {
 	f.expect(status.IsMap(), status, "a map, and was ignored")
 
 	if o.HasStatus() {
-		f.number(o.Find("spec", "replicas"))
+		f.number(poolspec.SizeOf(o.Object).Replicas)
 		newer := status.Find("v1beta2")
 		for _, field := range CounterFields {
 			f.number(status.Find(field))

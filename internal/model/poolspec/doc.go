@@ -1,0 +1,11 @@
+// Package poolspec reads the pause, strategy and size of a pool, for every kind and API
+// version. It reads fields as Kubernetes does, and its answers keep their positions.
+package poolspec
+
+import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+
+const nodePool = "NodePool"
+
+func annotation(holder checks.Value, key string) checks.Value {
+	return holder.Find("metadata", "annotations", key)
+}

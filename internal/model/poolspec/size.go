@@ -1,0 +1,92 @@
+package poolspec
+
+import (
+	"strconv"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// The annotations that hand the size of a Cluster API pool to an autoscaler.
+const (
+	AutoscalerMin     = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size"
+	AutoscalerMax     = "cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size"
+	ReplicasManagedBy = "cluster.x-k8s.io/replicas-managed-by"
+)
+
+// Size is what a pool says about its number of machines. Each field may be absent or encrypted.
+type Size struct {
+	// Replicas has a path even if it is absent.
+	Replicas checks.Value
+	// Min and Max are the limits of the cluster autoscaler. Number reads them.
+	Min, Max checks.Value
+	// ManagedBy names another controller that sets the replicas.
+	ManagedBy checks.Value
+}
+
+// SizeOf reads the size of a pool, a control plane or a MachineSet.
+func SizeOf(pool *checks.Object) Size { return SizeIn(pool.Value) }
+
+// SizeIn is SizeOf for an object, or for an entry of a topology.
+func SizeIn(holder checks.Value) Size {
+	size := Size{
+		Min:       annotation(holder, AutoscalerMin),
+		Max:       annotation(holder, AutoscalerMax),
+		ManagedBy: annotation(holder, ReplicasManagedBy),
+	}
+
+	if isEntry := !holder.Find("kind").Present() && !holder.Find("spec").Present(); isEntry {
+		size.Replicas = holder.Get("replicas")
+		return size
+	}
+
+	size.Replicas = holder.Get("spec", "replicas")
+	if limits := holder.Find("spec", "autoScaling"); limits.Exists() {
+		size.Min = limits.Get("min")
+		size.Max = limits.Get("max")
+	}
+	return size
+}
+
+// HasLimits reports whether a limit of the cluster autoscaler is set.
+func (s Size) HasLimits() bool { return s.Min.Exists() || s.Max.Exists() }
+
+// Autoscaled reports whether a controller may set the replicas, so that the written ones are not the real ones.
+func (s Size) Autoscaled() bool {
+	managed := s.ManagedBy.Exists() && Text(s.ManagedBy) != "false"
+	return managed || s.HasLimits()
+}
+
+// Most is the autoscaler's maximum, or 0 if none is known.
+func (s Size) Most() int {
+	if n := Number(s.Max); n != nil {
+		return *n
+	}
+	return 0
+}
+
+// ScaledToZero reports whether the pool asks for no machines.
+func (s Size) ScaledToZero() bool { return Text(s.Replicas) == "0" }
+
+// Encrypted reports whether the replicas are written, but cannot be read.
+func (s Size) Encrypted() bool { return Encrypted(s.Replicas.Text()) }
+
+// Number reads an integer, also from an annotation, which is a string. It is nil for anything else.
+func Number(v checks.Value) *int {
+	if !v.Exists() {
+		return nil
+	}
+	n, err := strconv.Atoi(Text(v))
+	if err != nil {
+		return nil
+	}
+	return &n
+}
+
+// IsAutoscalerAnnotation reports whether an annotation hands the size of a pool to an autoscaler.
+func IsAutoscalerAnnotation(key string) bool {
+	switch key {
+	case AutoscalerMin, AutoscalerMax, ReplicasManagedBy:
+		return true
+	}
+	return false
+}

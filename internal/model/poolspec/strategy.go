@@ -1,0 +1,179 @@
+package poolspec
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// The types of strategy.
+const (
+	RollingUpdate = "RollingUpdate"
+	OnDelete      = "OnDelete"
+	InPlace       = "InPlace"
+)
+
+// Setting is one field of a strategy.
+type Setting struct {
+	// Text is empty if the field is not set.
+	Text string
+	// At is absent for a generated object.
+	At checks.Value
+}
+
+// IsZero reports whether a limit is set to no machines, whatever the size of the pool.
+func (s Setting) IsZero() bool { return s.Text == "0" || s.Text == "0%" }
+
+// Strategy is how a pool replaces its machines. The zero value is the default of every kind:
+// a rolling update with maxSurge 1 and maxUnavailable 0.
+type Strategy struct {
+	Type, MaxSurge, MaxUnavailable Setting
+}
+
+// OnDelete reports whether a machine is replaced only when somebody deletes it.
+func (s Strategy) OnDelete() bool { return s.Type.Text == OnDelete }
+
+// InPlace reports whether a NodePool updates its nodes without replacing them.
+func (s Strategy) InPlace() bool { return s.Type.Text == InPlace }
+
+// Surge is how many machines a pool of this size adds before it deletes one. A percentage is rounded up.
+func (s Strategy) Surge(size int) int {
+	written := intstr.Parse(s.MaxSurge.Text)
+	n, err := intstr.GetScaledValueFromIntOrPercent(&written, size, true)
+	if err != nil {
+		return 1
+	}
+	return max(0, n)
+}
+
+// Unavailable is how many machines a pool of this size may lack. A percentage is rounded down.
+// Without surge it is at least 1, as in the MachineDeployment controller.
+func (s Strategy) Unavailable(size int) int {
+	written := intstr.Parse(s.MaxUnavailable.Text)
+	n, err := intstr.GetScaledValueFromIntOrPercent(&written, size, false)
+	if err == nil && n > 0 {
+		return n
+	}
+	if s.Surge(size) == 0 {
+		return 1
+	}
+	return 0
+}
+
+// StrategyOf reads the strategy of a pool. A layer is its spec, or its entry in a topology or
+// class. The first layer with a strategy counts whole, as in the topology controller.
+func StrategyOf(kind string, layers ...checks.Value) Strategy {
+	for _, layer := range layers {
+		if strategy := readStrategy(kind, "", writtenSpec{layer}); strategy != (Strategy{}) {
+			return strategy
+		}
+		if kind == "MachineDeployment" && layer.Find("rollout", "after").Exists() {
+			break // an entry's rollout replaces all of its class's
+		}
+	}
+	return Strategy{}
+}
+
+// OwnStrategy is the strategy in a pool's own spec.
+func OwnStrategy(pool *checks.Object) Strategy {
+	return readStrategy(pool.Kind, pool.APIVersion, writtenSpec{pool.Find("spec")})
+}
+
+// DecodedStrategy is OwnStrategy for an object that is decoded or generated.
+func DecodedStrategy(kind string, object provider.Reader) Strategy {
+	apiVersion, _ := object("apiVersion").(string)
+	return readStrategy(kind, apiVersion, decodedSpec{object})
+}
+
+var (
+	v1beta2Path      = []string{"rollout", "strategy"}
+	v1beta1Path      = []string{"strategy"}
+	controlPlanePath = []string{"rolloutStrategy"}
+	allPaths         = [][]string{v1beta2Path, v1beta1Path, controlPlanePath}
+)
+
+// strategyPaths leaves out the field of another API version, which the API server drops.
+func strategyPaths(apiVersion string) [][]string {
+	switch apiVersion {
+	case "cluster.x-k8s.io/v1beta2":
+		return [][]string{v1beta2Path}
+	case "cluster.x-k8s.io/v1beta1":
+		return [][]string{v1beta1Path}
+	}
+	return allPaths
+}
+
+func readStrategy(kind, apiVersion string, from spec) Strategy {
+	if kind == nodePool {
+		return nodePoolStrategy(from)
+	}
+
+	for _, path := range strategyPaths(apiVersion) {
+		strategy := Strategy{
+			Type:           from.setting(path, "type"),
+			MaxSurge:       from.setting(path, "rollingUpdate", "maxSurge"),
+			MaxUnavailable: from.setting(path, "rollingUpdate", "maxUnavailable"),
+		}
+		if strategy != (Strategy{}) {
+			return strategy
+		}
+	}
+	return providerStrategy(kind, from)
+}
+
+func nodePoolStrategy(from spec) Strategy {
+	management := []string{"management"}
+	if upgrade := from.setting(management, "upgradeType"); upgrade.Text == InPlace {
+		return Strategy{Type: upgrade, MaxUnavailable: from.setting(management, "inPlace", "maxUnavailable")}
+	}
+	return Strategy{
+		Type:           from.setting(management, "replace", "strategy"),
+		MaxSurge:       from.setting(management, "replace", "rollingUpdate", "maxSurge"),
+		MaxUnavailable: from.setting(management, "replace", "rollingUpdate", "maxUnavailable"),
+	}
+}
+
+// providerStrategy is for a control plane that has a word of its own for "no surge".
+func providerStrategy(kind string, from spec) Strategy {
+	if !strings.HasSuffix(kind, "ControlPlane") {
+		return Strategy{}
+	}
+
+	deletesFirst, _ := provider.SurgeOf(kind)
+	for _, field := range deletesFirst.Fields {
+		if setting := from.setting(strings.Split(field, ".")); setting.Text == deletesFirst.Value {
+			return Strategy{Type: setting, MaxSurge: Setting{Text: "0", At: setting.At}}
+		}
+	}
+	return Strategy{}
+}
+
+// spec gives the fields of a pool's spec. One that is not set is the zero Setting.
+type spec interface {
+	setting(parent []string, keys ...string) Setting
+}
+
+type writtenSpec struct{ value checks.Value }
+
+func (s writtenSpec) setting(parent []string, keys ...string) Setting {
+	field := s.value.Find(parent...).Find(keys...)
+	if !field.Exists() {
+		return Setting{}
+	}
+	return Setting{Text: Text(field), At: field}
+}
+
+type decodedSpec struct{ read provider.Reader }
+
+func (s decodedSpec) setting(parent []string, keys ...string) Setting {
+	field := s.read(slices.Concat([]string{"spec"}, parent, keys)...)
+	if field == nil {
+		return Setting{}
+	}
+	return Setting{Text: fmt.Sprint(field)}
+}
