@@ -1,11 +1,5 @@
 package nodepool
 
-import (
-	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-)
-
 // Answer is yes, no or unknown: evidence may be missing.
 type Answer string
 
@@ -56,31 +50,3 @@ func (f Fact) Absent() bool { return f.Known && f.Value == "" }
 
 // Set reports whether the fact is known and not empty.
 func (f Fact) Set() bool { return f.Known && f.Value != "" }
-
-// State is the answer to "what state is this pool in".
-type State string
-
-// The states of a dual-hash operator, as its document defines them, those of
-// generation A, and those that are no state of the machine.
-const (
-	Steady            State = "Steady"
-	ManagementDrift   State = "ManagementDrift"
-	CompletedDrift    State = "CompletedDrift"
-	NewRollout        State = "NewRollout"
-	AdoptedRollout    State = "AdoptedRollout"
-	ContinuedRollout  State = "ContinuedRollout"
-	SupersededRollout State = "SupersededRollout"
-
-	Settled  State = "Settled"
-	Rolling  State = "Rolling"
-	WillRoll State = "WillRoll"
-
-	Undetermined State = "Undetermined"
-	Deleting     State = "Deleting"
-	Unsupported  State = "Unsupported"
-)
-
-// JoinStates lists states in a sentence.
-func JoinStates(states []State) string {
-	return strings.Join(lists.Map(states, func(s State) string { return string(s) }), ", ")
-}

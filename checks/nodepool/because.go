@@ -105,7 +105,7 @@ func factText(f Fact) string {
 	return f.Value
 }
 
-// request is the fact behind I.
+// request is the fact behind World.request.
 func (p *Pool) request() Fact {
 	target, marker := p.Hashes.WorkloadTarget, p.Hashes.InProgress
 	if p.Operator.Value == GenerationB || target.Absent() {

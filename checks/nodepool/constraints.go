@@ -1,9 +1,6 @@
 package nodepool
 
-import (
-	"slices"
-	"time"
-)
+import "slices"
 
 // constraints lists what the operator's construction, current conditions and
 // secrets imply, in order of strength.
@@ -25,7 +22,11 @@ func versionOfCompleted() constraint {
 		source: "the workload has the completed payload, but its release is not the completed one",
 		about:  []string{"DV", "S"}, kind: structural,
 		holds: func(w *World) bool {
-			return w.D == "" || w.D != w.C || w.DV == "" || w.S == "" || w.DV == w.S
+			bothRecorded := w.DV != "" && w.S != ""
+			if w.deployedCompleted() && bothRecorded {
+				return w.DV == w.S
+			}
+			return true
 		},
 	}
 }
@@ -41,18 +42,26 @@ func versionOfPayload(p *Pool) constraint {
 			made[s.Hash] = string(v)
 		}
 	}
-	differs := func(payload, version string, w *World) bool {
-		return payload != "" && version != "" && w.H == payload && w.V != version
-	}
+
 	return constraint{
 		source: "the current full hash belongs to a payload of a different release",
 		about:  []string{"H", "V"}, kind: structural,
 		holds: func(w *World) bool {
-			recorded := w.Generation != GenerationB && (differs(w.D, w.DV, w) || differs(w.C, w.S, w))
-			return !recorded && !differs(w.H, made[w.H], w)
+			switch {
+			case w.otherRelease(made[w.currentHash()]):
+				return false
+			case w.Generation == GenerationB:
+				return true
+			case w.currentDeployed() && w.otherRelease(w.DV):
+				return false
+			}
+			return !w.currentCompleted() || !w.otherRelease(w.S)
 		},
 	}
 }
+
+// otherRelease reports whether a version is known, and is not the requested one.
+func (w *World) otherRelease(version string) bool { return version != "" && version != w.V }
 
 // targetOfCompleted: a workload that has the completed payload, while neither
 // release nor baseline moved, was last written for the present request.
@@ -61,8 +70,12 @@ func targetOfCompleted() constraint {
 		source: "the deployed and completed hashes are equal, and neither the release nor the rollout baseline has changed",
 		about:  []string{"R", "WT"}, kind: circumstantial,
 		holds: func(w *World) bool {
-			settled := w.D != "" && w.D == w.C && w.Baseline != "" && w.Rw == w.Baseline && w.V == w.S
-			return !settled || w.Target == "" || w.R == w.Target
+			if w.Baseline == "" || w.Target == "" {
+				return true
+			}
+
+			settled := w.deployedCompleted() && !w.updating()
+			return !settled || w.R == w.Target
 		},
 	}
 }
@@ -73,10 +86,13 @@ func targetOfCompleted() constraint {
 func updating(p *Pool, typ string) Answer {
 	c, ok := p.Current(typ)
 	switch {
-	case ok && c.True() && p.recorded(lastWord(c.Message)):
-	case ok && (c.True() || c.Reason == InPlaceFailed):
+	case !ok:
+		return Unknown
+	case c.True() && p.recorded(lastWord(c.Message)):
+		return Unknown
+	case c.True(), c.Reason == InPlaceFailed:
 		return Yes
-	case ok && c.False():
+	case c.False():
 		return No
 	}
 	return Unknown
@@ -94,10 +110,10 @@ func versionConstraints(p *Pool) []constraint {
 	switch updating(p, UpdatingVersion) {
 	case Yes:
 		c.source = "condition UpdatingVersion is True"
-		c.holds = func(w *World) bool { return w.V != w.S }
+		c.holds = (*World).versionPending
 	case No:
 		c.source = "condition UpdatingVersion is False"
-		c.holds = func(w *World) bool { return w.V == w.S }
+		c.holds = func(w *World) bool { return !w.versionPending() }
 	default:
 		return nil
 	}
@@ -114,15 +130,15 @@ func configConstraints(p *Pool) []constraint {
 	case Yes:
 		c.source = "condition UpdatingConfig is True"
 		c.holds = func(w *World) bool {
-			if w.Generation == GenerationA {
-				return w.H != w.C
+			if !w.dualHash() {
+				return !w.currentCompleted()
 			}
-			return w.Baseline == "" || w.Rw != w.Baseline
+			return w.migrating() || w.rolloutConfigChanged()
 		}
 	case No:
 		c.source = "condition UpdatingConfig is False"
 		c.holds = func(w *World) bool {
-			return w.Generation == GenerationA || w.Baseline == "" || w.Rw == w.Baseline
+			return !w.dualHash() || !w.rolloutConfigChanged()
 		}
 	default:
 		return nil
@@ -133,6 +149,11 @@ func configConstraints(p *Pool) []constraint {
 // updateRuns reports whether current conditions say that an update runs.
 func updateRuns(p *Pool) bool {
 	return updating(p, UpdatingConfig) == Yes || upgradeRuns(p)
+}
+
+// noUpdateRuns reports whether current conditions rule an update out.
+func noUpdateRuns(p *Pool) bool {
+	return updating(p, UpdatingConfig) == No && updating(p, UpdatingVersion) == No
 }
 
 // upgradeRuns reads UpdatingVersion. If the input leaves that out, a release other than the completed
@@ -165,7 +186,7 @@ func requestConstraints(p *Pool) []constraint {
 	return []constraint{{
 		source: "an update was requested while deployed equals completed",
 		about:  []string{"H"}, kind: stated,
-		holds: func(w *World) bool { return w.D == "" || w.D != w.C || w.H != w.D },
+		holds: func(w *World) bool { return !w.deployedCompleted() || w.deployedDiffers() },
 	}}
 }
 
@@ -183,7 +204,7 @@ func driftConstraints(p *Pool) []constraint {
 			source: "condition ConfigUpdatePending is True", about: []string{"H", "V", "Rw"}, kind: stated, holds: driftReported,
 		}}
 	}
-	if !c.False() || updating(p, UpdatingConfig) != No || updating(p, UpdatingVersion) != No {
+	if !c.False() || !noUpdateRuns(p) {
 		return nil
 	}
 	return []constraint{{
@@ -193,96 +214,17 @@ func driftConstraints(p *Pool) []constraint {
 }
 
 func driftReported(w *World) bool {
-	if w.Generation == GenerationA {
+	if !w.dualHash() {
 		return true
 	}
-	quiet := w.V == w.S && (w.Baseline == "" || w.Rw == w.Baseline)
-	applied := w.D == "" || w.H == w.D
-	return quiet && (!applied || w.C != w.H)
+
+	drifts := w.deployedDiffers() || !w.currentCompleted()
+	return drifts && !w.updating()
 }
 
 func noDriftReported(w *World) bool {
-	return w.Generation == GenerationA || w.C == "" || w.H == w.C || (w.D != "" && w.H == w.D)
-}
-
-// secretConstraints draw conclusions from the secrets. They
-// speak of the last pass, so they count while its conditions do and nothing that
-// payloads are made of was edited since.
-func secretConstraints(p *Pool) []constraint {
-	if !updateRuns(p) || p.Paused() || p.Pass.edited() != "" {
-		return nil
+	if !w.dualHash() {
+		return true
 	}
-
-	newest, ok := p.newestToken()
-	if !ok || !p.hasAllTokens() {
-		return selectionConstraints(p)
-	}
-	return []constraint{newestIsEffective(newest, JanitorWorks(p) == Yes)}
-}
-
-// newestIsEffective holds for two hashes while an update runs: the newest live
-// token belongs to the effective hash, and when it is not the deployed one it
-// belongs to the hash wanted now. Where no janitor marks the token of a payload
-// that was given up, that one may be the newest for ever.
-func newestIsEffective(newest *Secret, retired bool) constraint {
-	return constraint{
-		source: "token secret " + newest.Name + " is the newest one without an expiry annotation",
-		about:  []string{"H"}, kind: circumstantial,
-		holds: func(w *World) bool {
-			if w.Generation == GenerationA || w.D == w.C {
-				return true
-			}
-			effective := outcome(w).Effective
-			if !retired && effective == w.D {
-				return true
-			}
-			return effective == newest.Hash && (newest.Hash == w.D || w.H == newest.Hash)
-		},
-	}
-}
-
-// newestToken finds the token secret without an expiry mark whose payload was
-// selected last. Two of the same time prove nothing, and neither does one that the
-// workload had already and left: an earlier payload was asked for again.
-func (p *Pool) newestToken() (*Secret, bool) {
-	var newest *Secret
-	var when time.Time
-	unique := false
-	for _, s := range p.Secrets {
-		selected := p.selected(s)
-		switch {
-		case s.Role != TokenSecret || s.Marked || s.Hash == "" || selected.IsZero():
-		case newest == nil || selected.After(when):
-			newest, when, unique = s, selected, true
-		case selected.Equal(when):
-			unique = false
-		}
-	}
-	return newest, unique && !p.left(newest.Hash, when)
-}
-
-// left reports whether the workload got a payload after it was selected, and has
-// another one now. An in-place pool tells only which payload its nodes have reached.
-func (p *Pool) left(hash string, selected time.Time) bool {
-	w := p.Workload
-	if w == nil || w.Hash == hash {
-		return false
-	}
-	reached, _ := w.Object.Annotation(AnnotationCompleted)
-	return (reached == hash && !p.Hashes.Completed.Is(hash)) || slices.ContainsFunc(p.Revisions, func(r *Workload) bool {
-		return r.Hash == hash && !r.Object.Get("metadata", "creationTimestamp").Time().Before(selected)
-	})
-}
-
-// selected is when the payload of a token secret was selected: when the token
-// was made, or, for a payload that was asked for again, when its user-data was
-// made anew. What stays undetected, where no MachineSet shows it, is a return to a
-// payload that was given up before it completed and that the janitor has not looked
-// at since.
-func (p *Pool) selected(token *Secret) time.Time {
-	u, ok := p.Secret(UserDataSecret, token.Hash)
-	if ok && u.Created.After(token.Created) {
-		return u.Created
-	}
-	return token.Created
+	return !w.completedDiffers() || w.currentDeployed()
 }

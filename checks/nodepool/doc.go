@@ -1,32 +1,28 @@
 // Package nodepool explains HyperShift NodePools: which of the operator's
-// rollout states a pool is in, which full hash the operator maintains secrets
-// for, what the next pass would write and what becomes of every secret.
+// rollout states a pool is in, which payload the operator maintains Secrets
+// for, what the next reconcile would write and what becomes of every Secret.
 //
-// The way of a pool through the package:
+// Start with states.go, which has the state machine of the operator's document "NodePool
+// Rollout State Machine". Its other parts are:
 //
-//   - Fleet links the objects of a snapshot into Pools (fleet.go, pool.go,
-//     workload.go, machine.go, secret.go, condition.go);
-//   - Pool.Explain reads the Evidence (evidence.go), three-valued: each Fact is
-//     known with its basis or not known with the reason;
-//   - everything the evidence leaves open is enumerated as Worlds, complete
-//     assignments of the unknown inputs (world.go), which current conditions
-//     and secrets narrow (narrow.go);
-//   - Decide, a pure function, is applied to every world (decide.go), as are
-//     the gates and secret verdicts (gate.go, verdict.go); what all worlds
-//     agree on is certain, the rest is "unknown" (explanation.go);
-//   - package health finds blockers and stalls, as for any Cluster API pool
-//     (stuck.go);
-//   - package hazards, a list of rules over explained pools, adds the findings.
+//	the inputs and annotations     World (world.go)
+//	deployedDiffers and the like   signals.go
+//	isOutdated                     world.go
+//	cleanupOutdated                signals.go, verdict.go
+//	the secret janitor             janitor.go, retention.go
+//	propagation to the workload    gate.go
+//	completion                     rollout.go
 //
-// Symbols, as the field uses them: H is the full payload hash wanted now, R
-// and Rw are the rollout hash with and without version, V the wanted release
-// version; D and DV are hash and version that the workload names; C, S and crc
-// are hash, version and rollout baseline of the last completed rollout; ip and
-// WT are the request marker on the NodePool and the target on the workload, I
-// the one of them that counts; E is the effective hash the state machine picks.
+// The operator computes some inputs that no object records, such as its current hash. So
+// Pool.Explain runs the state machine for every value that they can have:
 //
-// The states and their conditions are those of the "NodePool Rollout State
-// Machine" document of the operator.
+//  1. It reads the Evidence, in which each Fact is known or not (evidence.go).
+//  2. It lists the Worlds: the ways to fill in what is not known (enumerate.go).
+//  3. It drops those that conditions or Secrets rule out (constraints.go, narrow.go).
+//  4. It decides in each of the rest. What all agree on is certain (explain.go).
+//  5. Package health finds blockers and stalls, and package hazards adds the findings.
+//
+// A pass is one reconcile. The workload is the pool's MachineDeployment, or the MachineSet of an InPlace pool.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package nodepool

@@ -29,6 +29,12 @@ type Hashes struct {
 	RolloutWithoutVersion Fact `json:"rolloutWithoutVersion"`
 }
 
+// deployedCompleted reports whether the deployed payload is known to have completed.
+func (h Hashes) deployedCompleted() bool { return h.Deployed.Set() && h.Completed.Is(h.Deployed.Value) }
+
+// deployedAhead reports whether a payload is deployed that is not known to have completed.
+func (h Hashes) deployedAhead() bool { return h.Deployed.Set() && !h.deployedCompleted() }
+
 // Versions are the release versions of a pool: V, DV and S.
 type Versions struct {
 	Requested Fact `json:"requested"`
@@ -138,8 +144,12 @@ func (p *Pool) workloadExists() Answer {
 // updating to. In-place pools show the upgrader's text there instead.
 func rolloutWithoutVersion(p *Pool, op Operator) Fact {
 	f := p.assumption(KeyRolloutWithout)
-	c, ok := p.Current(UpdatingConfig)
-	if f.Known || !ok || !c.True() || !op.DualHash() || p.UpgradeType == "InPlace" {
+	if f.Known || !op.DualHash() {
+		return f
+	}
+
+	c, _ := p.Current(UpdatingConfig)
+	if !c.True() || p.UpgradeType == "InPlace" {
 		return f
 	}
 	if target := lastWord(c.Message); hashPattern.MatchString(target) {

@@ -47,8 +47,8 @@ func (p *Pool) explainState() {
 	n := p.narrow(p.Evidence)
 	p.Contradictions = contradictions(p, n)
 	p.derive(n)
-	_, current := p.Current(UpdatingVersion)
-	p.rests = current && (updateRuns(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != structural }))
+	p.rests = p.restsOnLastPass(n)
+
 	p.Candidates = candidates(p, n.possible)
 	p.State = p.Candidates[0]
 	p.EffectiveHash = agreedHash(n.possible)
@@ -57,6 +57,7 @@ func (p *Pool) explainState() {
 		p.State = Undetermined
 		p.Decider = findDecider(p, facts, n.possible)
 	}
+
 	for _, w := range n.possible {
 		p.Outdated = p.Outdated.join(AnswerOf(w.Decision.Outdated))
 	}
@@ -68,6 +69,14 @@ func (p *Pool) explainState() {
 		p.Decision = steps(p, n.possible)
 	}
 	p.NotEvaluated = append(p.NotEvaluated, openEvidence(p, facts, n.possible)...)
+}
+
+// restsOnLastPass reports whether the answer uses what the operator's last pass wrote.
+func (p *Pool) restsOnLastPass(n narrowing) bool {
+	if _, current := p.Current(UpdatingVersion); !current {
+		return false
+	}
+	return updateRuns(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != structural })
 }
 
 // narrow enumerates the worlds of some evidence and narrows them.
@@ -102,7 +111,12 @@ func (p *Pool) withMachines(visit func(*World)) func(*World) {
 // although its hash is the wanted one.
 func (p *Pool) rewrites() bool {
 	w := p.Workload
-	return w != nil && (templateGate(p) == Yes || (w.Hash != "" && w.Reference != SecretName(UserDataSecret, p.Name, w.Hash)))
+	if w == nil {
+		return false
+	}
+
+	foreignReference := w.Hash != "" && w.Reference != SecretName(UserDataSecret, p.Name, w.Hash)
+	return foreignReference || templateGate(p) == Yes
 }
 
 // contradictions finds observations that exclude each other. Assumptions are
@@ -120,7 +134,7 @@ func contradictions(p *Pool, n narrowing) []string {
 	return lists.Distinct(lists.Map(conflicts, func(c constraint) string { return c.source }))
 }
 
-// agreedHash is E when every world has the same one and it has a name.
+// agreedHash is the effective hash when every world has the same one and it has a name.
 func agreedHash(possible []*possibility) string {
 	e := possible[0].Effective
 	if !concrete(e) || slices.ContainsFunc(possible, func(w *possibility) bool { return w.Effective != e }) {

@@ -12,7 +12,7 @@ type Explanation struct {
 	State State
 	// Candidates are all states that the evidence admits, most likely first.
 	Candidates []State
-	// EffectiveHash is E, "" when the candidates disagree or E has no name yet.
+	// EffectiveHash names the maintained Secrets, "" when the candidates disagree or it has no name yet.
 	EffectiveHash string
 	Outdated      Answer
 	// Decision is the path through the state machine, question by question.

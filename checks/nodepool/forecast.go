@@ -50,29 +50,36 @@ func (p *Pool) Forecast(e Edit) *Forecast {
 // runs, the edit may as well take the earlier one back, with or without other content
 // of the operator's side.
 func (w World) edited(e Edit) []World {
-	running := w.D != w.C || w.V != w.S || w.Baseline != "" && w.Rw != w.Baseline
+	running := w.rolloutInProgress() || w.rolloutConfigChanged()
+	requested := e.Version != "" || e.Config
+
 	if e.Version != "" {
 		w.V = e.Version
 	}
-	if e.Version != "" || e.Config || e.Management {
+	if requested || e.Management {
 		w.H = fresh("new")
 	}
-	if e.Version != "" || e.Config {
+	if requested {
 		w.R = fresh("new")
 	}
-	back := w
+
+	reverted := w
 	if e.Config {
 		w.Rw = fresh("new")
 	}
-	if !running || w.C == "" || w.V != w.S || e.Version == "" && !e.Config {
+
+	supersedes := running && requested
+	hasCompletedRelease := w.completedHash() != "" && !w.versionPending()
+	if !supersedes || !hasCompletedRelease {
 		return []World{w}
 	}
+
 	if e.Config && w.Baseline != "" {
-		back.Rw = w.Baseline
+		reverted.Rw = w.Baseline
 	}
-	same := back
-	same.H = w.C
-	return []World{w, back, same}
+	revertedWithoutDrift := reverted
+	revertedWithoutDrift.H = w.completedHash()
+	return []World{w, reverted, revertedWithoutDrift}
 }
 
 // agreed keeps what all have in common, pass by pass. Where their states part, it

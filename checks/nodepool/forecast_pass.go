@@ -51,7 +51,7 @@ func (pl *player) pass() (out ForecastPass, rests bool) {
 		rests = true
 	}
 	out.Does = append(out.Does, old...)
-	if pl.Generation != GenerationA && pl.Baseline == "" {
+	if pl.migrating() {
 		pl.Baseline = pl.Rw
 	}
 	return out, rests
@@ -69,7 +69,13 @@ func (pl *player) writes(d Decision) bool {
 
 // unfinished reports whether the pool has not recorded what is deployed.
 func (pl *player) unfinished() bool {
-	return pl.V != pl.S || pl.D != pl.C && pl.D != "" || pl.Generation != GenerationA && pl.InProgress != ""
+	switch {
+	case pl.versionPending():
+		return true
+	case pl.deployedHash() != "" && pl.deployedAhead():
+		return true
+	}
+	return pl.dualHash() && pl.InProgress != ""
 }
 
 // create tells of the secrets of a payload that is new.
@@ -83,8 +89,8 @@ func (pl *player) create(d Decision) []string {
 
 // retire tells what becomes of the secrets of the completed hash.
 func (pl *player) retire(d Decision) []string {
-	guard := pl.Generation != GenerationA && pl.Baseline == "" && pl.C == pl.D
-	if !d.Outdated || pl.C == "" || pl.C == d.Effective || guard || pl.retired {
+	retires := pl.cleanupOutdated(d.Outdated) && pl.completedHash() != d.Effective
+	if !retires || pl.retired {
 		return nil
 	}
 	pl.retired = true
@@ -109,10 +115,14 @@ func (pl *player) propagate(d Decision, writes bool) string {
 	only := pl.template && !writes
 	given := ""
 	if writes {
-		if pl.D != pl.C && pl.D != d.Effective && concrete(pl.D) && pl.Janitor {
+		abandoned := pl.deployedAhead() && pl.deployedHash() != d.Effective
+		if abandoned && pl.Janitor && concrete(pl.deployedHash()) {
 			given = "; secret cleanup expires the secrets of " + pl.D + ", which no node gets any more"
 		}
-		pl.D, pl.DV, pl.InProgress = d.Effective, pl.V, pl.R
+
+		pl.D = d.Effective
+		pl.DV = pl.V
+		pl.InProgress = pl.R
 		if pl.Generation == GenerationC {
 			pl.Target = pl.R
 		}
@@ -131,7 +141,11 @@ func (pl *player) propagate(d Decision, writes bool) string {
 
 // completion waits for the nodes, and records what they have.
 func (pl *player) completion() string {
-	pl.S, pl.InProgress, pl.Moving, pl.CompletedKey = pl.V, "", false, true
+	pl.S = pl.V
+	pl.InProgress = ""
+	pl.Moving = false
+	pl.CompletedKey = true
+
 	pl.C = pl.D
 	if pl.Generation == GenerationA {
 		pl.C = pl.H

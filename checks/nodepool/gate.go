@@ -1,27 +1,28 @@
 package nodepool
 
-// gates are the propagation gates in one world. A gate that is true by its
-// formula is yes only when the write would change something; else the operator
-// goes on to the completion step instead.
+// gates are those of the operator's propagateVersionAndTemplate in one world. They stay shut
+// if the write would change nothing: the operator then goes on to the completion step.
 func (w *possibility) gates(reference, pool string) Gates {
-	if w.Generation == GenerationA {
+	if !w.dualHash() {
 		return w.singleHashGates(reference, pool)
 	}
-	version := w.DV != w.V
-	changes := !w.Workload || version || reference != SecretName(UserDataSecret, pool, w.Effective)
-	request := w.request()
+
+	hasPayload := w.Workload && reference == SecretName(UserDataSecret, pool, w.Effective)
+	if hasPayload && !w.versionChanged() {
+		return Gates{Version: No, Config: No, Revert: No}
+	}
 	return Gates{
-		Version: AnswerOf(version && changes),
-		Config:  AnswerOf(w.Baseline != "" && w.Rw != w.Baseline && changes),
-		Revert:  AnswerOf(request != "" && w.R != request && changes),
+		Version: AnswerOf(w.versionChanged()),
+		Config:  AnswerOf(w.rolloutConfigChanged()),
+		Revert:  AnswerOf(w.requestChanged()),
 	}
 }
 
 // singleHashGates: generation A writes whenever the reference is not the one
 // of the full hash, and only then; the version is part of that.
 func (w *possibility) singleHashGates(reference, pool string) Gates {
-	writes := reference != SecretName(UserDataSecret, pool, w.H)
-	return Gates{Version: AnswerOf(writes && w.DV != w.V), Config: AnswerOf(writes), Revert: No}
+	writes := reference != SecretName(UserDataSecret, pool, w.currentHash())
+	return Gates{Version: AnswerOf(writes && w.versionChanged()), Config: AnswerOf(writes), Revert: No}
 }
 
 // noGates is the answer for pools without a workload to write.
@@ -53,10 +54,10 @@ func reference(p *Pool, w *possibility) string {
 	if p.Workload != nil {
 		return p.Workload.Reference
 	}
-	if w.D == "" {
+	if w.deployedHash() == "" {
 		return ""
 	}
-	return SecretName(UserDataSecret, p.Name, w.D)
+	return SecretName(UserDataSecret, p.Name, w.deployedHash())
 }
 
 // templateGate tells whether the machine template is about to be switched. The
@@ -81,11 +82,12 @@ func templateGate(p *Pool) Answer {
 
 // Rolls tells whether machines are being replaced, or will be by the next pass.
 func (p *Pool) Rolls() Answer {
-	if p.State == Deleting || p.State == Unsupported {
-		return map[State]Answer{Deleting: No, Unsupported: Unknown}[p.State]
-	}
 	active, write := p.Rollout.Active, p.WillWrite()
 	switch {
+	case p.State == Deleting:
+		return No
+	case p.State == Unsupported:
+		return Unknown
 	case active == Yes || write == Yes:
 		return Yes
 	case active == No && write == No:

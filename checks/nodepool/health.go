@@ -133,9 +133,8 @@ func (p *Pool) InvalidPayload() (Condition, bool) {
 
 // onlyScales is true where Rolls takes a workload for rolling that only lacks an available machine.
 func (p *Pool) onlyScales() bool {
-	r := p.Rollout
-	current := r.Updated != nil && r.Total != nil && *r.Updated == *r.Total
-	return current && p.WillWrite() != Yes && p.Outdated != Yes
+	changeRequested := p.WillWrite() == Yes || p.Outdated == Yes
+	return p.Rollout.allUpdated() && !changeRequested
 }
 
 func (p *Pool) work() health.Work {

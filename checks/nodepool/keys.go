@@ -31,16 +31,16 @@ const (
 
 	// AnnotationNodePool links every child to its pool: "namespace/name".
 	AnnotationNodePool = annotationPrefix + "nodePool"
-	// AnnotationCompleted is C, on the NodePool; on an InPlace MachineSet the
+	// AnnotationCompleted is the completed hash, on the NodePool; on an InPlace MachineSet the
 	// hash that every node has reached.
 	AnnotationCompleted = annotationPrefix + "nodePoolCurrentConfigVersion"
-	// AnnotationCompletedConfig is CC, the completed hash without version.
+	// AnnotationCompletedConfig is the completed hash without version.
 	AnnotationCompletedConfig = annotationPrefix + "nodePoolCurrentConfig"
-	// AnnotationBaseline is crc; it compares with Rw.
+	// AnnotationBaseline is the completed rollout hash, without version.
 	AnnotationBaseline = annotationPrefix + "nodePoolCurrentRolloutConfig"
-	// AnnotationInProgress is ip; it compares with R.
+	// AnnotationInProgress is the rollout hash of the running rollout.
 	AnnotationInProgress = annotationPrefix + "nodePoolInProgressRolloutConfig"
-	// AnnotationTarget is WT, on the workload; it compares with R.
+	// AnnotationTarget is the same on the workload, where it stays after completion.
 	AnnotationTarget = annotationPrefix + "nodePoolTargetRolloutConfig"
 	// AnnotationProxyImage is the user's choice of the API server proxy's image.
 	AnnotationProxyImage = annotationPrefix + "haproxy-image"

@@ -35,6 +35,9 @@ func (l Pass) when() string {
 	return " (last recorded activity " + l.At.Format(time.RFC3339) + ")"
 }
 
+// lastPassStands reports whether the operator was free to act on all that is requested now.
+func (p *Pool) lastPassStands() bool { return !p.Paused() && p.Pass.edited() == "" }
+
 func (p *Pool) readPass() {
 	p.Pass = Pass{At: lastTrace(p)}
 	if behind := unseen(p.Object); behind != "" {

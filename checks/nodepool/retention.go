@@ -5,7 +5,7 @@ import "slices"
 // unattended is the fate where the janitor does not work.
 func (j judge) unattended(s slot, w *possibility) fate {
 	switch {
-	case s.hash != "" && s.hash == w.D:
+	case s.of(w.deployedHash()):
 		return j.deployed(w)
 	case j.inUse(s):
 		return fate{Kept, "", "a Machine or MachineSet references it, and secret cleanup does not run on this platform"}
@@ -19,7 +19,7 @@ func (j judge) unattended(s slot, w *possibility) fate {
 // and retires everything else at the secret's next event.
 func (j judge) janitor(s slot, w *possibility) fate {
 	switch {
-	case s.hash != "" && s.hash == w.D && accepted(s, w):
+	case s.of(w.deployedHash()) && accepted(s, w):
 		return j.deployed(w)
 	case accepted(s, w):
 		return fate{Kept, "", "secret cleanup keeps this hash"}
@@ -32,10 +32,12 @@ func (j judge) janitor(s slot, w *possibility) fate {
 // accepted reports whether the hash is one that the operator recognises: the
 // wanted one, in dual-hash generations also the completed and deployed ones.
 func accepted(s slot, w *possibility) bool {
-	if s.hash == "" {
-		return false
+	if s.of(w.currentHash()) {
+		return true
 	}
-	return s.hash == w.H || (w.Generation != GenerationA && (s.hash == w.C || s.hash == w.D))
+
+	recorded := s.of(w.completedHash()) || s.of(w.deployedHash())
+	return recorded && w.dualHash()
 }
 
 // inUse reports whether the workload, a revision with replicas or a machine

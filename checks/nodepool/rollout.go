@@ -76,9 +76,19 @@ func active(p *Pool, r Rollout) Answer {
 		return Unknown
 	}
 	h := p.Hashes
-	settled := h.Deployed.Set() && h.Completed.Is(h.Deployed.Value) && h.InProgress.Absent()
-	same := r.Updated != nil && r.Total != nil && *r.Updated == *r.Total
-	return AnswerOf(p.UpgradeType == "InPlace" || !settled || !same)
+	settled := h.deployedCompleted() && h.InProgress.Absent()
+	if p.UpgradeType == "InPlace" || !settled {
+		return Yes
+	}
+	return AnswerOf(!r.allUpdated())
+}
+
+// allUpdated reports whether every machine is known to match the workload.
+func (r Rollout) allUpdated() bool {
+	if r.Updated == nil || r.Total == nil {
+		return false
+	}
+	return *r.Updated == *r.Total
 }
 
 // rollsByConditions fills in that a pool is rolling where the workload is missing from the
@@ -93,9 +103,7 @@ func (p *Pool) rollsByConditions() {
 	}
 
 	// Without conditions, a deployed payload that has not completed shows the update.
-	deployed := p.Hashes.Deployed
-	ahead := deployed.Set() && !p.Hashes.Completed.Is(deployed.Value)
-	if ahead && len(p.Conditions) == 0 {
+	if p.Hashes.deployedAhead() && len(p.Conditions) == 0 {
 		p.Rollout.Active = Yes
 	}
 }

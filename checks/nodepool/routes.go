@@ -22,7 +22,7 @@ func routes(possible []*possibility) []Route {
 	questions := Questions()
 	for _, w := range possible {
 		var key uint32
-		resolve(&w.World, w.Decision.Outdated, func(q Question, yes bool) bool {
+		secretState(&w.World, w.Decision.Outdated, func(q Question, yes bool) bool {
 			bit := uint32(1)
 			if yes {
 				bit = 2
@@ -41,7 +41,7 @@ func routes(possible []*possibility) []Route {
 // most often quiet, one whose deployed payload has not is most often rolling.
 func likelihood(p *Pool) []State {
 	h := p.Hashes
-	rolling := h.Deployed.Set() && h.Completed.Known && !h.Completed.Is(h.Deployed.Value)
+	rolling := h.Completed.Known && h.deployedAhead()
 	if !h.Deployed.Known {
 		rolling = updateRuns(p)
 	}

@@ -67,7 +67,7 @@ func completedIsRetired(token *Secret) constraint {
 	return constraint{
 		source: "token secret " + token.Name + " has an expiry annotation",
 		about:  []string{"H"}, kind: circumstantial,
-		holds: func(w *World) bool { return w.D == w.C || outcome(w).Effective != token.Hash },
+		holds: func(w *World) bool { return !w.deployedAhead() || outcome(w).Effective != token.Hash },
 	}
 }
 
@@ -90,10 +90,10 @@ func deployedIsSuperseded(successor *Secret) constraint {
 		source: "token secret " + successor.Name + " is newer than the deployed one",
 		about:  []string{"H"}, kind: circumstantial,
 		holds: func(w *World) bool {
-			if w.Generation == GenerationA || w.D == w.C {
+			if !w.dualHash() || !w.deployedAhead() {
 				return true
 			}
-			return outcome(w).Effective != w.D
+			return outcome(w).Effective != w.deployedHash()
 		},
 	}
 }

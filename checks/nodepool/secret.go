@@ -79,6 +79,12 @@ func newSecret(o *checks.Object, pool string) (*Secret, bool) {
 	return s, true
 }
 
+// isToken reports whether this is the token of a payload.
+func (s *Secret) isToken() bool { return s.Role == TokenSecret && s.Hash != "" }
+
+// liveToken reports whether this is a token that is not set to expire.
+func (s *Secret) liveToken() bool { return s.isToken() && !s.Marked }
+
 // Expired reports whether the mark's time is over.
 func (s *Secret) Expired(now time.Time) bool { return s.Marked && !now.Before(s.Expires) }
 

@@ -15,6 +15,9 @@ type slot struct {
 	observed *Secret
 }
 
+// of reports whether the secret belongs to a payload.
+func (s slot) of(hash string) bool { return hash != "" && s.hash == hash }
+
 // slots lists the secrets to judge: those observed, and those of the
 // effective, the deployed and the completed hash. Sorted by name, tokens and
 // user-data together by hash.
@@ -22,7 +25,7 @@ func slots(p *Pool, possible []*possibility) []slot {
 	out := lists.Map(p.Secrets, func(s *Secret) slot { return slot{s.Name, s.Role, s.Hash, s} })
 	var hashes []string
 	for _, w := range possible {
-		for _, h := range []string{w.Effective, w.D, w.C} {
+		for _, h := range []string{w.Effective, w.deployedHash(), w.completedHash()} {
 			if concrete(h) && !slices.Contains(hashes, h) {
 				hashes = append(hashes, h)
 			}

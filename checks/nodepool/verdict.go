@@ -95,7 +95,7 @@ func (j judge) effective(s slot, w *possibility) fate {
 		return fate{Missing, "", "it belongs to the effective hash, does not exist, and condition " + j.Conditions.Blocking()[0].Type + " prevents the operator from creating it"}
 	case j.Has.Secrets:
 		return fate{Created, "", "it belongs to the effective hash and does not exist yet: the next reconcile creates it"}
-	case w.Effective == w.D || w.Effective == w.C:
+	case w.Effective == w.deployedHash(), w.Effective == w.completedHash():
 		return fate{Kept, "", "it belongs to the effective hash, which every reconcile maintains"}
 	}
 	return fate{Created, "", "it belongs to the effective hash: the next reconcile creates it if it is missing"}
@@ -105,7 +105,9 @@ func (j judge) effective(s slot, w *possibility) fate {
 // list the workload's ones are missing and the completed ones are gone; else
 // the verdict is an expectation.
 func (j judge) absent(s slot, w *possibility) fate {
-	ofWorkload, ofCompletion := s.hash == w.D, s.hash == w.C
+	ofWorkload := s.of(w.deployedHash())
+	ofCompletion := s.of(w.completedHash())
+
 	switch {
 	case j.Has.Secrets && ofWorkload:
 		return fate{Missing, "", "the workload references this hash, but the secret does not exist and the effective hash differs"}
@@ -118,7 +120,7 @@ func (j judge) absent(s slot, w *possibility) fate {
 		return fate{Kept, "", "this platform keeps user-data of the completed hash while machines may use it"}
 	case ofWorkload:
 		return j.deployed(w)
-	case ofCompletion && w.Generation != GenerationA:
+	case ofCompletion && w.dualHash():
 		return fate{Kept, "", "secret cleanup keeps the completed hash"}
 	}
 	return fate{UnknownFate, "", "nothing requires it"}
@@ -133,11 +135,9 @@ func (j judge) deployed(w *possibility) fate {
 	return fate{Kept, "", "the workload references it, so it is kept, but the operator does not refresh it"}
 }
 
-// cleansUp reports whether the pass retires the secret as one of the completed
-// hash. During migration the secrets that the workload names are spared.
+// cleansUp reports whether the pass retires the secret as one of the completed hash.
 func (j judge) cleansUp(s slot, w *possibility) bool {
-	guard := w.Generation != GenerationA && w.Baseline == "" && w.C != "" && w.C == w.D
-	return w.Outdated && s.hash != "" && s.hash == w.C && !guard
+	return s.of(w.completedHash()) && w.cleanupOutdated(w.Outdated)
 }
 
 // cleanup is what a pass does to the secrets of the completed hash; done is

@@ -29,8 +29,8 @@ func wantedHash(p *Pool) []constraint {
 	}
 	if len(tokens) > 0 {
 		from = append(from, "token secrets without an expiry annotation")
-	} else if d := p.Hashes.Deployed; len(wanted) > 0 && d.Set() && !p.Hashes.Completed.Is(d.Value) {
-		wanted = append(wanted, d.Value)
+	} else if len(wanted) > 0 && p.Hashes.deployedAhead() {
+		wanted = append(wanted, p.Hashes.Deployed.Value)
 	}
 	return wantedAmong(strings.Join(from, "; "), append(wanted, tokens...)...)
 }
@@ -39,16 +39,18 @@ func wantedHash(p *Pool) []constraint {
 // `hypershift dump cluster`, shows a last reconcile that ran to its end and found
 // nothing to update.
 func (p *Pool) restsWithoutSecrets() bool {
-	d := p.Hashes.Deployed
-	if p.Has.Secrets || p.Paused() || p.Pass.edited() != "" || !d.Set() || !p.Hashes.Completed.Is(d.Value) {
+	if p.Has.Secrets || !p.lastPassStands() {
+		return false
+	}
+	if !p.Hashes.deployedCompleted() || !noUpdateRuns(p) {
 		return false
 	}
 	if c, ok := p.Current(ValidPayload); ok && !c.True() {
 		return false
 	}
 	// A partial list can still contradict: the deployed token expires, or another one is live.
-	another := func(s *Secret) bool { return s.Role == TokenSecret && s.Marked == (s.Hash == d.Value) }
-	return updating(p, UpdatingConfig) == No && updating(p, UpdatingVersion) == No && !slices.ContainsFunc(p.Secrets, another)
+	another := func(s *Secret) bool { return s.Role == TokenSecret && s.Marked == (s.Hash == p.Hashes.Deployed.Value) }
+	return !slices.ContainsFunc(p.Secrets, another)
 }
 
 func wantedAmong(source string, hashes ...string) []constraint {
@@ -57,17 +59,21 @@ func wantedAmong(source string, hashes ...string) []constraint {
 	}
 	return []constraint{{
 		source: source, about: []string{"H"}, kind: circumstantial,
-		holds: func(w *World) bool { return w.Generation != GenerationA || slices.Contains(hashes, w.H) },
+		holds: func(w *World) bool { return w.dualHash() || slices.Contains(hashes, w.currentHash()) },
 	}}
 }
 
 // missedToken is the hash whose token secret the last pass did not find: it looks
 // for that of the payload wanted now before it makes it, or ends for a pause.
 func (p *Pool) missedToken() string {
-	c, ok := p.Current(ValidPayload)
+	c, _ := p.Current(ValidPayload)
+	if !c.False() {
+		return ""
+	}
+
 	_, name, _ := strings.Cut(c.Message, `"`+SecretName(TokenSecret, p.Name, ""))
 	hash, _, quoted := strings.Cut(name, `"`)
-	if !ok || !c.False() || !quoted || !hashPattern.MatchString(hash) {
+	if !quoted || !hashPattern.MatchString(hash) {
 		return ""
 	}
 	return hash
@@ -79,15 +85,17 @@ func (p *Pool) missedToken() string {
 // workload, the one selected last; without that any live one. A pause keeps it from
 // marking any, so each that is there can be the one that the condition found.
 func (p *Pool) wantedTokens() []string {
-	if _, found := p.Current(ValidPayload); !p.hasAllTokens() || (p.Paused() && !found) {
+	if !p.hasAllTokens() {
 		return nil
 	}
-	live := lists.Pick(p.Secrets, func(s *Secret) (string, bool) {
-		return s.Hash, s.Role == TokenSecret && s.Hash != "" && (!s.Marked || p.Paused())
-	})
 	if p.Paused() {
-		return live
+		if _, found := p.Current(ValidPayload); !found {
+			return nil
+		}
+		return lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isToken() })
 	}
+
+	live := lists.Pick(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.liveToken() })
 	if c := p.Hashes.Completed.Value; slices.Contains(live, c) {
 		return []string{c}
 	}

@@ -8,14 +8,26 @@ import "strings"
 // decisions compare for equality only, so symbols stand for all such values.
 type World struct {
 	Generation Generation
-	// Full hashes: wanted now, deployed, completed.
-	H, D, C string
-	// Versions: wanted now, deployed ("" when the workload names none), completed.
-	V, DV, S string
-	// Rollout hashes with version: wanted now, on the workload, on the pool.
-	R, Target, InProgress string
-	// Rollout hashes without version: wanted now, baseline.
-	Rw, Baseline string
+
+	// Full hashes cover the whole payload, and name its Secrets.
+	H string // current: the operator's Hash()
+	D string // deployed: in the workload's bootstrap.dataSecretName
+	C string // completed: annotation nodePoolCurrentConfigVersion
+
+	// Release versions.
+	V  string // requested: that of spec.release.image
+	DV string // deployed: on the workload
+	S  string // completed: status.version
+
+	// Rollout hashes cover only what users request.
+	R          string // current: the operator's RolloutHash()
+	Target     string // annotation nodePoolTargetRolloutConfig of the workload
+	InProgress string // annotation nodePoolInProgressRolloutConfig of the NodePool
+
+	// The same without the version.
+	Rw       string // current: the operator's RolloutHashWithoutVersion()
+	Baseline string // completed: annotation nodePoolCurrentRolloutConfig
+
 	// CompletedKey tells whether the completed annotation is there at all.
 	CompletedKey bool
 	// Workload tells whether the workload exists.
@@ -40,9 +52,9 @@ type machines struct {
 // workload with what is wanted now, whatever has completed.
 func (w *World) atTarget() bool {
 	if w.None {
-		return w.H == w.C
+		return w.currentCompleted()
 	}
-	return w.D == w.H && !w.Rewrite
+	return w.currentDeployed() && !w.Rewrite
 }
 
 // fresh makes the symbol of a variable. No hash or version starts with "?".
@@ -50,15 +62,6 @@ func fresh(variable string) string { return "?" + variable }
 
 // concrete reports whether a value of a world is a real one.
 func concrete(value string) bool { return value != "" && !strings.HasPrefix(value, "?") }
-
-// request is I: what the running rollout was asked for. Generation C trusts
-// the workload first, so that a lost patch of the pool does not matter.
-func (w *World) request() string {
-	if w.Generation == GenerationC && w.Target != "" {
-		return w.Target
-	}
-	return w.InProgress
-}
 
 // isOutdated is the operator's isOutdated: does a change that was asked for
 // demand new secrets?
@@ -91,19 +94,19 @@ const (
 // without baseline is being migrated: config differences are absorbed then and
 // only the version counts, unless the pool has never completed at all.
 func (w *World) causes() [5]cause {
-	if w.Generation == GenerationA {
-		return [5]cause{{causeHash, w.H != w.C}}
+	if !w.dualHash() {
+		return [5]cause{{causeHash, !w.currentCompleted()}}
 	}
-	version := cause{causeVersion, w.V != w.S}
-	request := cause{causeRequest, w.request() != "" && w.R != w.request()}
-	newPool := cause{causeNew, w.Baseline == "" && !w.CompletedKey}
-	baseline := cause{causeBaseline, w.Baseline != "" && w.Rw != w.Baseline}
+	version := cause{causeVersion, w.versionPending()}
+	request := cause{causeRequest, w.requestChanged()}
+	newPool := cause{causeNew, w.migrating() && !w.CompletedKey}
+	baseline := cause{causeBaseline, w.rolloutConfigChanged()}
 	switch {
-	case w.Generation == GenerationB && w.Baseline == "":
+	case w.Generation == GenerationB && w.migrating():
 		return [5]cause{newPool, version}
 	case w.Generation == GenerationB:
 		return [5]cause{version, baseline, request}
 	}
-	deployed := cause{causeDeployed, w.Workload && w.DV != "" && w.DV != w.V}
+	deployed := cause{causeDeployed, w.Workload && w.deployedVersionDiffers()}
 	return [5]cause{deployed, request, newPool, version, baseline}
 }
