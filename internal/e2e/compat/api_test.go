@@ -14,42 +14,32 @@ import (
 	"golang.org/x/exp/apidiff"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
 const (
-	module         = "github.com/rollout-pin/kubectl-rollout-pin"
-	root           = "../../.."
-	firstRelease   = "12d69e932cfc6ce421ddc3620bc5674510f3e428"
-	secondRelease  = "7a12dc353243e3cc01139685633c9c512dc3bab4"
-	thirdRelease   = "da6a74ea92577673ceb656b40b30e2914a57c1de"
-	fourthRelease  = "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"
-	fifthRelease   = "4e98923c0b551accb5638b9ac7e2889feaa9e8d7"
-	sixthRelease   = "aba6c1370e47fddfd358919e255443102f0a9e05"
-	seventhRelease = "a849c227482116a1296a6b00e26d0721f8869298"
-	latestRelease  = "46caf007081e754d7133f4f1d087c17c335ce1a2"
+	module = "github.com/rollout-pin/kubectl-rollout-pin"
+	root   = "../../.."
 )
+
+var latestRelease = project.Releases[len(project.Releases)-1].Commit
 
 // Some releases broke part of an earlier one's API, and no code can match both.
 // Those breaks are listed for the earlier release alone.
 func TestGoAPI(t *testing.T) {
-	releases := []struct{ commit, releasedBreaks string }{
-		{firstRelease, "testdata/12d69e9/api-changes.txt"},
-		{secondRelease, ""},
-		{thirdRelease, "testdata/da6a74e/api-changes.txt"},
-		{fourthRelease, "testdata/4db4e69/api-changes.txt"},
-		{fifthRelease, ""},
-		{sixthRelease, ""},
-		{seventhRelease, ""},
-		{latestRelease, ""},
+	releasedBreaks := map[string]string{
+		"v0.1.0": "testdata/12d69e9/api-changes.txt",
+		"v0.3.0": "testdata/da6a74e/api-changes.txt",
+		"v0.4.0": "testdata/4db4e69/api-changes.txt",
 	}
-	for _, release := range releases {
+	for _, release := range project.Releases {
 		known := lines(t, "testdata/api-internal-changes.txt")
-		if release.releasedBreaks != "" {
-			known = append(known, lines(t, release.releasedBreaks)...)
+		if file := releasedBreaks[release.Version]; file != "" {
+			known = append(known, lines(t, file)...)
 		}
-		for _, change := range incompatibleChanges(t, release.commit) {
+		for _, change := range incompatibleChanges(t, release.Commit) {
 			if name, _, _ := strings.Cut(change, ":"); !slices.Contains(known, name) {
-				t.Errorf("since %.7s: %s", release.commit, change)
+				t.Errorf("since %s: %s", release.Version, change)
 			}
 		}
 	}

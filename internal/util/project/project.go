@@ -32,11 +32,13 @@ var (
 )
 
 // IsReleaseTag reports whether a version has the form of a release's tag.
-func IsReleaseTag(version string) bool { return releaseTag.MatchString(version) }
+func IsReleaseTag(version string) bool {
+	return version != Development && releaseTag.MatchString(version)
+}
 
 // FileURL is the page of a file as it was in this build.
 func FileURL(name string) string {
-	return Homepage() + "/blob/" + revision(CurrentVersion()) + "/" + name
+	return Homepage() + "/blob/" + revision(cmp.Or(Version, moduleVersion())) + "/" + name
 }
 
 func revision(version string) string {
@@ -53,9 +55,6 @@ func revision(version string) string {
 	}
 	return cmp.Or(commit, "main")
 }
-
-// CurrentVersion falls back to the module version, which `go install` records, and then to "devel".
-func CurrentVersion() string { return cmp.Or(Version, moduleVersion(), "devel") }
 
 var moduleVersion = sync.OnceValue(func() string {
 	info, ok := debug.ReadBuildInfo()

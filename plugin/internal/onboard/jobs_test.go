@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
@@ -53,9 +54,9 @@ func TestWorkflowFollowsTheBuild(t *testing.T) {
 	}{
 		{cli.Build{Version: "v1.2.3", Commit: commit, Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@" + commit, "installs the release v1.2.3"},
 		{cli.Build{Version: "v1.2.3", Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@v1.2.3", "installs the release v1.2.3"},
-		{cli.Build{Version: "devel", Commit: commit, Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@" + commit, "builds " + commit},
+		{cli.Build{Version: project.Development, Commit: commit, Repository: "https://github.com/acme/gate"}, "acme/gate/gitops/ci@" + commit, "builds " + commit},
 		{cli.Build{Version: "v0.0.0-snapshot.1", Commit: commit, Repository: "https://git.example.com/gate"}, "./" + copiedAction, "builds " + commit},
-		{cli.Build{Version: "devel", Commit: commit}, "./" + copiedAction, "again with --plugin-repository URL."},
+		{cli.Build{Version: project.Development, Commit: commit}, "./" + copiedAction, "again with --plugin-repository URL."},
 	} {
 		s := Setup{Root: t.TempDir(), CI: GitHub, Manifests: "a: #b"}
 		require.NoError(t, s.Plugin.complete(c.build))

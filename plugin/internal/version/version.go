@@ -2,6 +2,7 @@
 package version
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"runtime"
@@ -11,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 )
 
@@ -87,7 +89,7 @@ func (o *versionOptions) Run(context.Context) error {
 // shortCommit is how many digits of a commit are shown.
 const shortCommit = 8
 
-// name has the commit too, since a build from a clone has no other version.
+// name has the commit too, since all builds between two releases have one version.
 func (v versionInfo) name() string {
 	if v.Commit == "" {
 		return v.Version
@@ -97,7 +99,7 @@ func (v versionInfo) name() string {
 
 func readVersion(b cli.Build) versionInfo {
 	return versionInfo{
-		Version: b.Version, Commit: b.Commit, Date: b.Date, Repository: b.Repository, Image: b.Image,
+		Version: b.Version, Commit: cmp.Or(b.Commit, project.ModuleCommit()), Date: b.Date, Repository: b.Repository, Image: b.Image,
 		GoVersion: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH,
 		Rules: len(catalog.Rules()), ClusterAPI: rollout.ClusterAPI,
 		Contracts: contracts{

@@ -1,0 +1,37 @@
+package project
+
+import "cmp"
+
+// Release is a numbered commit of main. It needs no tag.
+type Release struct{ Version, Commit string }
+
+// Releases lists the releases, oldest first.
+var Releases = []Release{
+	{"v0.1.0", "12d69e932cfc6ce421ddc3620bc5674510f3e428"},
+	{"v0.2.0", "7a12dc353243e3cc01139685633c9c512dc3bab4"},
+	{"v0.3.0", "da6a74ea92577673ceb656b40b30e2914a57c1de"},
+	{"v0.4.0", "4db4e69d5e9d0c04a8aaedb82d11c2f7d8c1e086"},
+	{"v0.5.0", "4e98923c0b551accb5638b9ac7e2889feaa9e8d7"},
+	{"v0.6.0", "aba6c1370e47fddfd358919e255443102f0a9e05"},
+	{"v0.7.0", "a849c227482116a1296a6b00e26d0721f8869298"},
+	{"v0.8.0", "46caf007081e754d7133f4f1d087c17c335ce1a2"},
+}
+
+// Development is the version of every build after the last release.
+const Development = "v0.9.0-dev"
+
+// CurrentVersion is the version that the linker set, the tag that `go install` recorded, or Development.
+func CurrentVersion() string {
+	if untagged.MatchString(moduleVersion()) {
+		return cmp.Or(Version, Development)
+	}
+	return cmp.Or(Version, moduleVersion(), Development)
+}
+
+// ModuleCommit is the abbreviated commit that Go recorded for a build without a tag, if any.
+func ModuleCommit() string {
+	if match := untagged.FindStringSubmatch(moduleVersion()); match != nil {
+		return match[1]
+	}
+	return ""
+}
