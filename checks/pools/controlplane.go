@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // member is a Machine of a control plane with the verdict about it.
@@ -149,7 +150,7 @@ func all(o *checks.Object) engine.Object {
 	if o == nil {
 		return nil
 	}
-	out, _ := o.Plain()
+	out, _ := poolspec.Plain(o.Value)
 	object, _ := out.(engine.Object)
 	return object
 }

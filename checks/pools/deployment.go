@@ -71,14 +71,14 @@ func match(md *checks.Object, sets []*checks.Object, now time.Time) (engine.Sets
 // data is an object without what the engine does not look at: reading that costs
 // more than the comparison.
 func data(o *checks.Object) (engine.Object, error) {
-	spec, err := o.Get("spec").Plain()
+	spec, err := poolspec.Plain(o.Get("spec"))
 	if err != nil {
 		return nil, err
 	}
 	out := engine.Object{"apiVersion": o.APIVersion, "kind": o.Kind}
 	metadata := engine.Object{"name": o.Name, "namespace": o.Namespace}
 	for _, field := range []string{"creationTimestamp", "annotations", "labels"} {
-		value, err := o.Get("metadata", field).Plain()
+		value, err := poolspec.Plain(o.Get("metadata", field))
 		if err != nil {
 			return nil, err
 		}

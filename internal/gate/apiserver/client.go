@@ -20,6 +20,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Client sends dry-run requests. Its transport refuses every other write.
@@ -106,7 +107,7 @@ func ownedSpec(manifest, stored *checks.Object) ([]byte, error) {
 	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
 		others = append(others, f.Value)
 	}
-	spec, err := stored.Trim(others, nil, nil).Find("spec").Plain()
+	spec, err := poolspec.Plain(stored.Trim(others, nil, nil).Find("spec"))
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 const clusterGroup = "cluster.x-k8s.io"
@@ -28,7 +29,7 @@ func merge(manifest, stored *checks.Object, owned ownership.Fields) *checks.Obje
 	if len(retained) == 0 {
 		return manifest
 	}
-	spec, err := manifest.Find("spec").Plain()
+	spec, err := poolspec.Plain(manifest.Find("spec"))
 	if err != nil {
 		return manifest
 	}
@@ -51,7 +52,7 @@ func retain(into any, stored checks.Value, retained map[string]bool) {
 		for key, field := range stored.Fields() {
 			if !retained[field.Path()] {
 				retain(into[key], field, retained)
-			} else if value, err := field.Plain(); err == nil {
+			} else if value, err := poolspec.Plain(field); err == nil {
 				into[key] = value
 			}
 		}

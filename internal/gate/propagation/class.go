@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 const (
@@ -139,7 +140,7 @@ func content(o *checks.Object) engine.Object {
 	if o == nil {
 		return nil
 	}
-	data, _ := o.Plain()
+	data, _ := poolspec.Plain(o.Value)
 	fields, _ := data.(engine.Object)
 	return fields
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/diff"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // pair is a live object with what the topology controller would apply to it.
@@ -113,7 +114,7 @@ func (r wholeRules) Same(p diff.Pair) bool {
 
 // scalarText spells a number in one way, and is empty for an absent value.
 func scalarText(v checks.Value) string {
-	plain, err := v.Plain()
+	plain, err := poolspec.Plain(v)
 	if err != nil || plain == nil {
 		return ""
 	}

@@ -80,7 +80,7 @@ func decodeSchema(v checks.Value) (*apiextensions.JSONSchemaProps, error) {
 	if !v.IsMap() {
 		return nil, errors.New("it has no openAPIV3Schema")
 	}
-	plain, err := v.Plain()
+	plain, err := poolspec.Plain(v)
 	if err != nil {
 		return nil, err
 	}

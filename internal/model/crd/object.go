@@ -15,7 +15,7 @@ import (
 // Unstructured converts an object for Kubernetes' libraries, without its status. ok is
 // false for what JSON cannot hold; other rules report that.
 func Unstructured(o *checks.Object) (data map[string]any, ok bool) {
-	plain, err := o.Plain()
+	plain, err := poolspec.Plain(o.Value)
 	if data, ok = plain.(map[string]any); err != nil || !ok {
 		return nil, false
 	}
@@ -74,7 +74,7 @@ func rewrite(n *yaml.Node, v checks.Value, data any) *yaml.Node {
 	default:
 		out.Value = fmt.Sprint(data)
 	}
-	if was, err := v.Plain(); err == nil && v.IsScalar() && was == data {
+	if was, err := poolspec.Plain(v); err == nil && v.IsScalar() && was == data {
 		return n
 	}
 	return out
@@ -91,8 +91,8 @@ func Equal(a, b checks.Value) bool {
 		if a.Tag() == b.Tag() && a.Text() == b.Text() {
 			return true
 		}
-		x, errX := a.Plain()
-		y, errY := b.Plain()
+		x, errX := poolspec.Plain(a)
+		y, errY := poolspec.Plain(b)
 		return a.IsScalar() && b.IsScalar() && errX == nil && errY == nil && x == y
 	}
 	for key, field := range a.Fields() {

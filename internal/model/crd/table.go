@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // The tables have a paragraph for each version of a kind, and in it a line for each field:
@@ -172,7 +173,7 @@ func typeOf(v checks.Value) string {
 	case v.IsList():
 		return "array"
 	}
-	switch plain, _ := v.Plain(); plain := plain.(type) {
+	switch plain, _ := poolspec.Plain(v); plain := plain.(type) {
 	case string:
 		return "string"
 	case bool:

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Applied is the manifest that was last applied to a stored object, as far as the object tells.
@@ -197,7 +198,7 @@ func (r *recovery) sameValue(stored, next checks.Value) bool {
 }
 
 func plain(v checks.Value) any {
-	data, _ := v.Plain() // admission reports what JSON cannot hold
+	data, _ := poolspec.Plain(v) // admission reports what JSON cannot hold
 	return data
 }
 

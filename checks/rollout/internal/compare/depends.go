@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // This file says which builtin variables a class may read if twins are to share a verdict.
@@ -129,7 +130,7 @@ func namingTemplates(spec checks.Value) []string {
 func naming(spec checks.Value) []any {
 	var out []any
 	for _, patch := range spec.Get("patches").Items() {
-		if data, err := patch.Plain(); err == nil && dependsOn(patch).written {
+		if data, err := poolspec.Plain(patch); err == nil && dependsOn(patch).written {
 			out = append(out, data)
 		}
 	}

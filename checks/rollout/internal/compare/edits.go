@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // edit is one place where two trees differ, as small as it can be told. A side
@@ -107,7 +108,7 @@ func (m *merger) merge(old, changed, parent checks.Value) (any, bool) {
 }
 
 func (m *merger) plain(v checks.Value) any {
-	out, err := v.Plain()
+	out, err := poolspec.Plain(v)
 	if err != nil && m.err == nil {
 		m.err = err
 	}
@@ -208,8 +209,8 @@ func firstNew(old []checks.Value, list checks.Value) checks.Value {
 		if i >= len(old) {
 			return item
 		}
-		a, _ := old[i].Plain()
-		if b, _ := item.Plain(); !reflect.DeepEqual(a, b) {
+		a, _ := poolspec.Plain(old[i])
+		if b, _ := poolspec.Plain(item); !reflect.DeepEqual(a, b) {
 			return item
 		}
 	}

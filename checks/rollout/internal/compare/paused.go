@@ -25,6 +25,8 @@ func (t *topology) resumed(p *pool) string {
 	}
 
 	oldEntry := entries(t.old)[p.key]
+	before := poolspec.StrategyOf(p.Kind, oldEntry, t.before.workerClass(p.Kind, oldEntry))
+	after := poolspec.StrategyOf(p.Kind, p.entry, t.after.workerClass(p.Kind, p.entry))
 	switch {
 	case ends(poolspec.TopologyPause(t.old), poolspec.TopologyPause(t.new)):
 		return unpaused(t.new)
@@ -32,7 +34,7 @@ func (t *topology) resumed(p *pool) string {
 		return unpaused(t.new)
 	case poolspec.PauseAnnotation(oldEntry).Present() && !poolspec.PauseAnnotation(p.entry).Present():
 		return cmp.Or(p.Pool, "the control plane") + " is no longer paused"
-	case endsOnDelete(poolspec.StrategyOf(p.Kind, oldEntry), poolspec.StrategyOf(p.Kind, p.entry)):
+	case endsOnDelete(before, after):
 		return leftOnDelete
 	}
 	return ""

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // question is what is asked about one object, as often as it takes to find the
@@ -75,7 +76,7 @@ func (q *question) changed() engine.Object {
 
 // object is the object as Cluster API reads it.
 func object(o *checks.Object) (engine.Object, error) {
-	data, err := o.Plain()
+	data, err := poolspec.Plain(o.Value)
 	if err != nil {
 		return nil, err
 	}

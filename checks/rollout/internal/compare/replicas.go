@@ -99,14 +99,19 @@ func (p *pool) annotation(key string) string {
 	if p.topology == nil {
 		return p.new.Find(path...).Text()
 	}
-	text := p.entry.Find(path...).Text()
-	if b := p.topology.after.blueprint; b != nil && p.Pool != "" {
-		workers := b.class.Get("spec", "workers")
-		for _, lane := range lanes {
-			if class := NamedItem(workers.Get(lane.list), p.entry.Get("class").Text()); lane.kind.Kind == p.Kind {
-				text = cmp.Or(text, class.Get(path...).Text(), class.Get("template").Get(path...).Text())
-			}
+	class := p.topology.after.workerClass(p.Kind, p.entry)
+	return cmp.Or(p.entry.Find(path...).Text(), class.Find(path...).Text(), class.Find("template").Find(path...).Text())
+}
+
+// workerClass is the part of the ClusterClass that an entry names. It is absent for a control plane.
+func (v *view) workerClass(kind string, entry checks.Value) checks.Value {
+	if v.blueprint == nil {
+		return checks.Value{}
+	}
+	for _, lane := range lanes {
+		if lane.kind.Kind == kind {
+			return NamedItem(v.blueprint.class.Find("spec", "workers", lane.list), entry.Find("class").Text())
 		}
 	}
-	return text
+	return checks.Value{}
 }

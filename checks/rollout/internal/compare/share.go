@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -48,7 +49,7 @@ func (t *topology) pairUp() {
 
 // signature is an entry without what tells it from its twins.
 func (t *topology) signature(key madeKey, entry checks.Value, on depends) string {
-	data, err := entry.Plain()
+	data, err := poolspec.Plain(entry)
 	fields, ok := data.(engine.Object)
 	if err != nil || !ok {
 		return ""
@@ -104,7 +105,7 @@ func (t *topology) fingerprint() []byte {
 	if t.literals(on).hold(t.new.Name) {
 		return nil
 	}
-	topology, err := t.new.Get("spec", "topology").Plain()
+	topology, err := poolspec.Plain(t.new.Get("spec", "topology"))
 	fields, ok := topology.(engine.Object)
 	if err != nil || !ok {
 		return nil
@@ -124,7 +125,7 @@ func (t *topology) fingerprint() []byte {
 		}
 	}
 	for _, v := range told {
-		part, err := v.Plain()
+		part, err := poolspec.Plain(v)
 		if err != nil {
 			return nil
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // The input may be written for an older or a newer Cluster API than the one that is
@@ -105,7 +106,7 @@ func (u unknownValues) add(o *checks.Object, types FieldNames) unknownValues {
 			continue
 		}
 		if strings.HasPrefix(v.Path(), "spec.") && v.Exists() {
-			u[[2]string{o.Kind, v.Path()}], _ = v.Plain() // an unreadable object is reported elsewhere
+			u[[2]string{o.Kind, v.Path()}], _ = poolspec.Plain(v) // an unreadable object is reported elsewhere
 		}
 	}
 	return u

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -88,7 +89,7 @@ func (p Part) Field(path ...string) any {
 	if !v.Exists() {
 		return nil
 	}
-	data, _ := v.Plain() // admission reports what cannot be read
+	data, _ := poolspec.Plain(v) // admission reports what cannot be read
 	return data
 }
 

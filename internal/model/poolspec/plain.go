@@ -1,0 +1,39 @@
+package poolspec
+
+import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+
+// Plain decodes a value as the API server gets it. checks.Value.Plain, on which stored digests
+// rest, takes y and n for strings.
+func Plain(v checks.Value) (any, error) {
+	switch {
+	case v.IsMap():
+		return plainMap(v)
+	case v.IsList():
+		return plainList(v.Items())
+	}
+
+	if value, ok := Bool(v); ok {
+		return value, nil
+	}
+	return v.Plain()
+}
+
+func plainMap(v checks.Value) (_ any, err error) {
+	fields := map[string]any{}
+	for key, field := range v.Fields() {
+		if fields[key], err = Plain(field); err != nil {
+			return nil, err
+		}
+	}
+	return fields, nil
+}
+
+func plainList(items []checks.Value) (_ any, err error) {
+	list := make([]any, len(items))
+	for i, item := range items {
+		if list[i], err = Plain(item); err != nil {
+			return nil, err
+		}
+	}
+	return list, nil
+}
