@@ -91,19 +91,23 @@ func Apart[T any](style display.Style, of func(T) Gist) func(T) Gist {
 	return of
 }
 
-// generalize takes out of the first finding what is not true of all.
+const likewise = " (likewise for the others)"
+
+// others follows a text that names only the first place.
+func (p Places) others() string { return " (and " + display.Thousands(len(p)-1) + " more like it)" }
+
+// generalize lets the first finding stand for all.
 func (e *Entry) generalize(same []*checks.Finding) {
-	at := e.Places.different()
 	e.Object, e.Subject, e.Field, e.Position, e.Related = nil, "", "", checks.Position{}, nil
 	if slices.ContainsFunc(same, func(f *checks.Finding) bool { return f.Message != e.Message }) {
-		e.Message = at.general(e.Message)
+		e.Message += e.Places.others()
 	}
 	if e.Fix == nil {
 		return
 	}
 	text := e.Fix.Description
 	if slices.ContainsFunc(same, func(f *checks.Finding) bool { return f.Fix.Description != text }) {
-		text = at.general(text)
+		text += likewise
 	}
 	e.Fix = &checks.Fix{Description: text}
 }
@@ -126,13 +130,12 @@ func Notes(list []checks.NotEvaluated, style display.Style) []Note {
 
 func (n *Note) generalize(same []checks.NotEvaluated) {
 	n.Places = lists.Map(same, func(s checks.NotEvaluated) place { return place{Object: s.Object} })
-	at := n.Places.different()
 	n.Object = nil
 	if slices.ContainsFunc(same, func(s checks.NotEvaluated) bool { return s.Because != n.Because }) {
-		n.Because = at.general(n.Because)
+		n.Because += n.Places.others()
 	}
 	if slices.ContainsFunc(same, func(s checks.NotEvaluated) bool { return s.How != n.How }) {
-		n.How = at.general(n.How)
+		n.How += likewise
 	}
 }
 

@@ -35,24 +35,12 @@ func TestOnlyTheObjectDiffers(t *testing.T) {
 
 func TestObjectNamedLikeItsNamespace(t *testing.T) {
 	var list []checks.NotEvaluated
-	for _, o := range []*checks.ObjectRef{cluster("vault", "vault"), cluster("a", "b")} {
+	for _, o := range []*checks.ObjectRef{cluster("vault", "vault"), cluster("a", "b"), cluster("vault", "b"), cluster("a", "vault")} {
 		list = append(list, checks.NotEvaluated{ID: "class", Because: Qualified(o) + " has no class", Object: o})
 	}
 	joined := Notes(list, display.Style{})
 	require.Len(t, joined, 1)
-	assert.Equal(t, "NAMESPACE/NAME has no class", joined[0].Because)
-}
-
-func TestANameThatAllObjectsShareIsKept(t *testing.T) {
-	for want, other := range map[string]*checks.ObjectRef{"vault/NAME": cluster("vault", "b"), "NAMESPACE/vault": cluster("a", "vault")} {
-		var list []checks.NotEvaluated
-		for _, o := range []*checks.ObjectRef{cluster("vault", "vault"), other} {
-			list = append(list, checks.NotEvaluated{ID: "class", Because: Qualified(o) + " has no class", Object: o})
-		}
-		joined := Notes(list, display.Style{})
-		require.Len(t, joined, 1)
-		assert.Equal(t, want+" has no class", joined[0].Because)
-	}
+	assert.Equal(t, "vault/vault has no class (and 3 more like it)", joined[0].Because)
 }
 
 func TestReplaceName(t *testing.T) {

@@ -71,25 +71,6 @@ func replaceHosted(text, namespace string) string {
 	return before + " NAMESPACE-CLUSTER" + replaceHosted(after[end:], namespace)
 }
 
-// different is the first place without the names that all places share.
-func (p Places) different() place {
-	share := func(name func(place) string) bool {
-		return !slices.ContainsFunc(p, func(q place) bool { return name(q) != name(p[0]) })
-	}
-	at, object := p[0], *p[0].Object
-	if share(func(q place) string { return q.Subject }) {
-		at.Subject = ""
-	}
-	if share(func(q place) string { return q.Object.Name }) {
-		object.Name = ""
-	}
-	if !at.hosted() && share(func(q place) string { return q.Object.Namespace }) {
-		object.Namespace = ""
-	}
-	at.Object = &object
-	return at
-}
-
 // replaceName replaces a name where it stands as a word of its own.
 func replaceName(text, name, with string) string {
 	if name == "" || !strings.Contains(text, name) {
