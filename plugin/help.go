@@ -157,9 +157,25 @@ func flagsOf(set *pflag.FlagSet) []*pflag.Flag {
 	return out
 }
 
+// answerTopics lets `help TOPIC` answer a word that is no command.
+func answerTopics(root *cobra.Command) {
+	root.InitDefaultHelpCmd()
+	help := commandsNamed(root, "help")[0]
+	aboutCommand := help.Run
+	help.Run = func(cmd *cobra.Command, args []string) {
+		if advice, known := cli.Advice(root, strings.Join(args, "-")); known {
+			fmt.Fprint(cmd.OutOrStdout(), descriptionText(advice))
+			return
+		}
+		aboutCommand(cmd, args)
+	}
+	root.RemoveCommand(help) // Cobra adds it again, unless another tool is the root
+}
+
 // addHelp replaces cobra's help, and adds `options` for the flags that many commands have.
 func addHelp(root *cobra.Command) {
 	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) { writeHelp(cmd.OutOrStdout(), cmd) })
+	answerTopics(root)
 	root.AddCommand(&cobra.Command{
 		Use:   "options",
 		Short: "List the flags that commands share",

@@ -55,6 +55,12 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
 	version.AddFlag(root, sh)
 	completion.Add(root, sh)
 	addHelp(root)
+
+	registerCompletions := root.PersistentPreRun
+	root.PersistentPreRun = func(cmd *cobra.Command, args []string) {
+		registerCompletions(cmd, args)
+		cli.WarnOfMisreadFlags(cmd)
+	}
 	return root
 }
 

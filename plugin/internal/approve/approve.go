@@ -66,6 +66,11 @@ shop/shop-web, or a glob. POOL@DIGEST, as a blocked preflight hook prints it, ne
   kubectl rollout-pin approve --remove-expired`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.pools = args
+			if len(args) > 0 && o.reason == "" { // with a reason, "list" may be a pool
+				if advice, known := cli.Advice(cmd, args[0]); known {
+					return fmt.Errorf("approve has no command %q: %s", args[0], advice)
+				}
+			}
 			if err := cmp.Or(o.flags.Complete(), o.Validate()); err != nil {
 				return err
 			}

@@ -43,9 +43,8 @@ The input may be manifests, kustomizations, Helm charts or a whole Flux or Argo 
 repository, which is rendered as those controllers would render it. The base is the
 live cluster, unless --base or --base-ref names another. With --base-ref the input
 defaults to the whole repository. A workload cluster is read only with --workload.`,
-		Example:    fmt.Sprintf(checkExample, "kubectl rollout-pin"),
-		Args:       cli.TakesNone("filename"),
-		SuggestFor: []string{"diff", "apply", "plan", "validate"},
+		Example: fmt.Sprintf(checkExample, "kubectl rollout-pin"),
+		Args:    cli.TakesNone("filename"),
 	}
 	flags := checkflags.New(sh, cmd.Flags())
 	flags.OfferAll()

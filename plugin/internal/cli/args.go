@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 )
 
 // TakesNone refuses arguments and names the flag that was probably meant, if there
@@ -27,8 +27,34 @@ func TakesNone(flag string) cobra.PositionalArgs {
 		case flag == "":
 			return fmt.Errorf("'%s' takes no arguments, got %q", cmd.CommandPath(), args[0])
 		}
-		return fmt.Errorf("'%s' takes no arguments: did you mean --%s %s?", cmd.CommandPath(), flag, strings.Join(args, " --"+flag+" "))
+		return fmt.Errorf("'%s' takes no arguments: %s", cmd.CommandPath(), flagsFor(cmd, flag, args))
 	}
+}
+
+// flagsFor gives each argument the flag that fits what it is: a revision, a folder or anything else.
+func flagsFor(cmd *cobra.Command, usual string, args []string) string {
+	var words []string
+	for _, arg := range args {
+		info, err := os.Stat(arg)
+		isFolder := err == nil && info.IsDir()
+		switch {
+		case err != nil && isBaseRef(cmd, arg):
+			words = append(words, "--base-ref", arg)
+		case isFolder && usual == "pin-file":
+			return "run it in " + arg + ", or name the RenderPin there with --pin-file"
+		default:
+			words = append(words, "--"+usual, arg)
+		}
+	}
+	return "did you mean " + strings.Join(words, " ") + "?"
+}
+
+func isBaseRef(cmd *cobra.Command, arg string) bool {
+	if cmd.Flag("base-ref") == nil {
+		return false
+	}
+	ref, _, _ := strings.Cut(arg, "..")
+	return (git.Repository{}).Commit(cmd.Context(), ref) != ""
 }
 
 // Validated runs a command whose flags fit together.
@@ -62,17 +88,17 @@ func Group(cmd *cobra.Command) *cobra.Command {
 // word, or that does what other programs call so.
 func unknownCommand(cmd *cobra.Command, word string) error {
 	text := fmt.Sprintf("unknown command %q: ", word)
+	if advice, known := Advice(cmd, word); known {
+		return errors.New(text + advice)
+	}
 	if _, err := os.Stat(word); err == nil && !cmd.HasParent() {
-		return fmt.Errorf("%sit is a file; did you mean '%s check -f %s'?", text, cmd.CommandPath(), word)
+		return fmt.Errorf("%sit is a path; did you mean '%s check -f %s'?", text, cmd.CommandPath(), word)
 	}
 	if _, ok := catalog.Named(word); ok {
 		return fmt.Errorf("%sdid you mean '%s rules explain %s'?", text, cmd.Root().CommandPath(), word)
 	}
 	var names []string
 	for _, c := range cmd.Commands() {
-		if slices.Contains(c.SuggestFor, word) {
-			return fmt.Errorf("%sdid you mean '%s'?", text, c.CommandPath())
-		}
 		names = append(names, c.Name())
 	}
 	if near, ok := checks.Nearest(word, names); ok {
@@ -81,26 +107,27 @@ func unknownCommand(cmd *cobra.Command, word string) error {
 	return fmt.Errorf("%ssee '%s --help'", text, cmd.CommandPath())
 }
 
-// otherFlags says what does here what flags of other programs do.
-var otherFlags = map[string]string{
-	"against":             "use --base or --base-ref",
-	"chunk-size":          "lists are always paginated",
-	"dry-run":             "this command does not change the cluster",
-	"exclude":             "use --ignore",
-	"exit-code":           "findings already set the exit code, see --fail-on",
-	"format":              "use --output",
-	"json":                "use -o json",
-	"output-file":         "use --report FORMAT=FILE",
-	"q":                   "redirect the output to /dev/null and use the exit code",
-	"quiet":               "redirect the output to /dev/null and use the exit code",
-	"ref":                 "use --base-ref",
-	"severity":            "use --fail-on",
-	"show-managed-fields": "reports do not include managed fields",
-	"strict":              "use --fail-on warning",
-	"template":            "use -o go-template=TEMPLATE",
-	"timeout":             "use --request-timeout",
-	"values":              "use 'check --values' for charts, or --set-from for variables such as ${NAME}",
-	"verbose":             "use -v=2",
+// expectedValues describe the types of flags.
+var expectedValues = map[string]string{
+	"int":      "a whole number",
+	"int64":    "a whole number",
+	"Level":    "a whole number",
+	"bool":     "true or false",
+	"duration": "a duration with its unit, such as 90s, 30m or 24h",
+}
+
+// invalidValue says what a flag takes, instead of the error of Go's parser.
+func invalidValue(err error) error {
+	var invalid *pflag.InvalidValueError
+	if !errors.As(err, &invalid) {
+		return err
+	}
+
+	expected, described := expectedValues[invalid.GetFlag().Value.Type()]
+	if !described {
+		return err
+	}
+	return fmt.Errorf("--%s %q: give %s", invalid.GetFlag().Name, invalid.GetValue(), expected)
 }
 
 // UnknownFlag names a flag that is like an unknown one, or the command that it
@@ -111,7 +138,7 @@ func UnknownFlag(cmd *cobra.Command, err error) error {
 	}
 	var unknown *pflag.NotExistError
 	if !errors.As(err, &unknown) {
-		return err
+		return invalidValue(err)
 	}
 	name := unknown.GetSpecifiedName()
 	for _, c := range cmd.Commands() {
@@ -122,7 +149,11 @@ func UnknownFlag(cmd *cobra.Command, err error) error {
 			return fmt.Errorf("%w: put the flag after its command, such as '%s'", err, c.CommandPath())
 		}
 	}
-	if way, ok := otherFlags[name]; ok {
+	typed := "--" + name
+	if len(name) == 1 {
+		typed = "-" + name
+	}
+	if way, ok := Advice(cmd, typed); ok {
 		return fmt.Errorf("%w: %s", err, way)
 	}
 	var names []string

@@ -27,11 +27,10 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 	})
 	o := &configPrintOptions{Shared: sh}
 	show := &cobra.Command{
-		Use:        "print",
-		SuggestFor: []string{"view", "show", "list", "get"},
-		Short:      "Print the effective settings and the source of each",
-		Args:       cli.TakesNone(""),
-		RunE:       cli.Validated(o),
+		Use:   "print",
+		Short: "Print the effective settings and the source of each",
+		Args:  cli.TakesNone(""),
+		RunE:  cli.Validated(o),
 	}
 	cli.AddOutputFlag(show.Flags(), &o.output, "table", "table", "json", "yaml")
 	cmd.AddCommand(show)

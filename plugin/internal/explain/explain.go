@@ -106,7 +106,6 @@ nodes on any payload change, and others defer management-side changes until the 
 
   # try it without a cluster
   kubectl rollout-pin explain --demo`,
-		SuggestFor: []string{"get", "describe", "status", "why", "history", "events", "top", "pools", "nodepools", "np", "md"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.Complete(args); err != nil {
 				return err

@@ -37,7 +37,11 @@ func (f *answerFilter) addFlags(fs *pflag.FlagSet) {
 
 func (f *answerFilter) validate() error {
 	for _, state := range f.states {
-		if !containsFold(report.States(), state) {
+		switch {
+		case containsFold(report.States(), state):
+		case containsFold(healthNames(), state):
+			return fmt.Errorf("--state %q is a health: did you mean --health %s?", state, state)
+		default:
 			return fmt.Errorf("--state %q: use one of %s", state, strings.Join(report.States(), ", "))
 		}
 	}

@@ -1,0 +1,26 @@
+package cli
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+)
+
+// WarnOfMisreadFlags warns of flags that are valid, but do not do what their user probably expects.
+func WarnOfMisreadFlags(cmd *cobra.Command) {
+	// explain and wait have a --cluster of their own, which does select pools.
+	cluster := cmd.InheritedFlags().Lookup("cluster")
+	namesKubeconfigCluster := cluster != nil && cluster.Changed
+	if namesKubeconfigCluster && cmd.Flag("selector") != nil {
+		fmt.Fprintln(cmd.ErrOrStderr(), "warning: --cluster names a cluster of the kubeconfig here, and selects no pools: use --namespace or --selector for that")
+	}
+
+	globs, _ := cmd.Flags().GetStringArray("ignore")
+	for _, glob := range globs {
+		if _, isRule := catalog.Named(glob); isRule {
+			fmt.Fprintf(cmd.ErrOrStderr(), "warning: --ignore skips paths, but %s is a rule: %s\n", glob, aboutSuppressions)
+		}
+	}
+}
