@@ -97,10 +97,13 @@ func embedsSecret(text string) bool {
 func pairNames(entries []Entry) map[string][]string {
 	out := map[string][]string{}
 	for _, e := range entries {
-		for _, key := range []string{"/name", "/key", "/path"} {
-			if parent, ok := strings.CutSuffix(e.Path, key); ok && e.Kind == String {
-				out[parent+"/value"] = append(out[parent+"/value"], e.Value)
-			}
+		start := strings.LastIndexByte(e.Path, '/') + 1
+		parent, key := e.Path[:start], e.Path[start:]
+		if e.Kind != String || key == "value" {
+			continue
+		}
+		if slices.Contains([]string{"name", "key", "path"}, key) || masking.NamesCredential(key, e.Value) {
+			out[parent+"value"] = append(out[parent+"value"], e.Value)
 		}
 	}
 	return out

@@ -7,12 +7,13 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 // Collect finds the secret values of documents, which are usually Kubernetes objects:
 //
 //   - texts whose key, or the name beside them, is that of a credential;
-//   - the arguments of flags that take a credential;
+//   - the credentials of a command that is written as a list;
 //   - topology variables that a ClusterClass patches into a script or a credential;
 //   - in scripts and files, what its place marks as a credential, or looks generated.
 func (s *Secrets) Collect(documents []checks.Value) {
@@ -51,7 +52,7 @@ func (c *collector) document(root checks.Value) {
 		case key == "data" && kind == "Secret":
 			c.secretData(field)
 		default:
-			c.walk(field, role{}.below(key))
+			c.walk(field, role{freeForm: kind == ""}.below(key))
 		}
 	}
 	switch kind {
@@ -79,6 +80,10 @@ func (c *collector) secretData(data checks.Value) {
 func (c *collector) walk(v checks.Value, r role) {
 	switch {
 	case v.IsMap():
+		c.besideCredentialName(v, r)
+		if command := v.Find("command"); command.Exists() {
+			c.arguments(slices.Concat(itemsOrSelf(command), v.Find("args").Items()))
+		}
 		for key, field := range v.Fields() {
 			if isPairValue(key) {
 				c.pairValue(v, field, r)
@@ -101,29 +106,18 @@ func (c *collector) walk(v checks.Value, r role) {
 	}
 }
 
-// arguments reads a list such as [--password, x] as the command line that it is.
-func (c *collector) arguments(items []checks.Value) {
-	if !slices.ContainsFunc(items, isFlag) {
-		return
+func itemsOrSelf(v checks.Value) []checks.Value {
+	if v.IsList() {
+		return v.Items()
 	}
-
-	var line strings.Builder
-	line.WriteString(`"program", `)
-	starts := make([]int, len(items))
-	for i, item := range items {
-		starts[i] = line.Len()
-		line.WriteString(`"` + item.Text() + `", `)
-	}
-
-	for _, value := range markedSpans(line.String()) {
-		next, _ := slices.BinarySearch(starts, value.start+1)
-		c.secrets.addCertain(line.String()[value.start:value.end])
-		c.secrets.Add(items[max(0, next-1)].Text())
-	}
+	return []checks.Value{v}
 }
 
-func isFlag(item checks.Value) bool {
-	return strings.HasPrefix(item.Text(), "-") && flagWithoutValue.MatchString(item.Text())
+func (c *collector) arguments(items []checks.Value) {
+	for _, found := range secretsInCommand(lists.Map(items, checks.Value.Text)) {
+		c.secrets.addCertain(found.value)
+		c.secrets.Add(found.argument)
+	}
 }
 
 func (c *collector) pairValue(pair, value checks.Value, r role) {

@@ -54,6 +54,8 @@ type role struct {
 	secret, credential bool
 	// script holds for everything below the field.
 	script bool
+	// freeForm holds for everything below a field that no schema describes, such as the value of a variable.
+	freeForm bool
 	// reference is true if the field names a secret instead of holding it.
 	reference bool
 	// class is that of the field's own name.
@@ -83,6 +85,7 @@ func roleOf(name string) role {
 		class:      class,
 		secret:     strings.Contains(plain, "protectedsettings") || slices.ContainsFunc(secretWords, func(word string) bool { return strings.Contains(plain, word) }),
 		credential: class >= settingName || Key(name) || credentialEnding.matches(name) && !selectorKey.matches(name),
+		freeForm:   name == "default" || name == "valuesObject",
 		script:     scriptName.matches(name),
 		reference:  slices.ContainsFunc(referenceSuffixes, func(suffix string) bool { return strings.HasSuffix(plain, suffix) }),
 	}
@@ -94,6 +97,7 @@ func roleOf(name string) role {
 func (r role) below(name string) role {
 	own := roleOf(name)
 	own.secret, own.script = own.secret || r.secret, own.script || r.script
+	own.freeForm = own.freeForm || r.freeForm
 	return own
 }
 
@@ -110,7 +114,7 @@ func (r role) named(name string) role {
 
 // asValue gives the role of a field named "value", which stands for the field around it.
 func (r role) asValue() role {
-	return role{secret: r.secret, credential: r.credential, script: r.script, class: r.class}
+	return role{secret: r.secret, credential: r.credential, script: r.script, class: r.class, freeForm: true}
 }
 
 func (r role) holdsCredential() bool { return (r.secret || r.credential) && !r.reference }
@@ -160,7 +164,7 @@ type Field struct {
 // Hidden reports whether a comparison of documents must not show the value. In the spec of
 // an object of Cluster API or HyperShift, it also hides what a cause of a rollout hides.
 func (f Field) Hidden() bool {
-	if f.secretByName() || Content(f.Text) {
+	if f.secretByName() || f.isFileOfConfigMap() || Content(f.Text) {
 		return true
 	}
 	if !f.inSpecOfMachines() {

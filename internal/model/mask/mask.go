@@ -13,6 +13,7 @@
 // and the text joins a value to it in some form (mention.go). The more certain these two are, the
 // less the looks count: password=x is always hidden, "token x" only if x is no word or name.
 // command.go lists the places that have no name, and percent.go looks through percent-encoding.
+// Prefer a place in the document (place.go) to another pattern.
 package mask
 
 import (

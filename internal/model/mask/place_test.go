@@ -1,0 +1,70 @@
+package mask
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func inVariable(value string) string {
+	return "{kind: Cluster, spec: {topology: {variables: [{name: agent, value: " + value + "}]}}}"
+}
+
+func TestListIsHiddenLikeItsJoinedCommand(t *testing.T) {
+	const secret = "maple-orbit41"
+	for _, command := range []string{
+		"vault login X", "vault operator unseal X", "pro attach X", "htpasswd -b /etc/users robot X", "wpa_passphrase office X",
+		"k3s agent -t X", "net ads join -U admin%X", "mysql -pX", "env DB_PASSWORD=X run", "agent --token=X",
+	} {
+		command = strings.Replace(command, "X", secret, 1)
+		assert.NotContains(t, Message(command), secret)
+
+		program, arguments, _ := strings.Cut(strings.ReplaceAll(command, " ", ", "), ", ")
+		for _, form := range []string{
+			"[" + program + ", " + arguments + "]",
+			"{command: [" + program + "], args: [" + arguments + "]}",
+			"[sh, -c, '" + command + "']",
+		} {
+			assert.True(t, collected(t, inVariable(form)).Hides(secret), form)
+		}
+	}
+}
+
+func TestValuesBesideTheNameOfACredential(t *testing.T) {
+	for document, hidden := range map[string]bool{
+		inVariable("{flag: --password, value: orbit-41}"):              true,
+		inVariable("{header: X-Api-Key, values: [orbit-41]}"):          true,
+		inVariable("[{env: DB_PASS, text: orbit-41}]"):                 true,
+		inVariable("{prompt: 'Enter password:', answer: orbit-41}"):    true,
+		inVariable("{flag: --region, value: orbit-41}"):                false,
+		inVariable("{flag: --token-file, value: orbit-41}"):            false,
+		inVariable("{name: orbit-41, key: password}"):                  false,
+		inVariable("{secretName: registry-token, zone: orbit-41}"):     false,
+		inVariable("{tier: basic, size: orbit-41}"):                    false,
+		inVariable("[zone-a, orbit-41]"):                               false,
+		"{kind: Pool, spec: {header: Authorization, value: orbit-41}}": true,
+		"{kind: Pool, spec: {method: token, image: orbit-41}}":         false,
+	} {
+		assert.Equal(t, hidden, collected(t, document).Hides("orbit-41"), document)
+	}
+}
+
+func TestFilesOfAConfigMap(t *testing.T) {
+	for _, c := range []struct {
+		path, text string
+		hidden     bool
+	}{
+		{"data/snmpd", "rocommunity sunshine", true},
+		{"data/users", "robot\nsunshine\n", true},
+		{"data/.pgpass", "db:5432:kine:kine:sunshine", true},
+		{"binaryData/blob", "c3Vuc2hpbmU=", true},
+		{"data/maxPods", "110", false},
+		{"data/log.level", "debug", false},
+		{"data/image", "registry.example.com/pause:3.10", false},
+		{"data/kubelet.yaml/cgroupDriver", "systemd", false},
+		{"metadata/annotations/note", "two words", false},
+	} {
+		assert.Equal(t, c.hidden, Field{Kind: "ConfigMap", Path: strings.Split(c.path, "/"), Text: c.text}.Hidden(), c.path)
+	}
+}
