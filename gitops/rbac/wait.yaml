@@ -21,7 +21,7 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
-# Only for --revision.
+# For --revision, and to tell a rollback from a later push.
 - apiGroups: [kustomize.toolkit.fluxcd.io]
   resources: [kustomizations]
   verbs: [list, watch]

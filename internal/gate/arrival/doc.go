@@ -52,7 +52,8 @@
 // # After the arrival
 //
 // An edit that loses its values was superseded by a later push, or rolled back (rollback.go). It is
-// a rollback if a person, or a tool that keeps earlier releases, restored values that no later commit
-// has. What an autoscaler writes is none. Values that a person set ahead of the sync, or that are older
-// than the commit, may be undone by the tool, and are then awaited again.
+// a rollback if anybody but an autoscaler restored values that no later commit has. A tool that keeps
+// no earlier releases may have applied a commit that the clone lacks, so Flux is asked for its revision
+// (revision.go). Values that a person set ahead of the sync, or that are older than the commit, may be
+// undone by the tool, and are then awaited again.
 package arrival

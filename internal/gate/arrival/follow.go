@@ -27,6 +27,8 @@ type Input struct {
 	// Rolling are the pools that have outdated machines.
 	Rolling map[checks.Reference]bool
 	Fetch   propagation.Fetch
+	// Units lists the objects of Flux, at least in some namespaces.
+	Units func(ctx context.Context, namespaces []string) (*checks.Snapshot, error)
 }
 
 // Result says where the change is.
@@ -41,6 +43,12 @@ type Result struct {
 	Gone []*Pool
 	// Freed are those of Pools for which the change starts no rollout of its own.
 	Freed map[checks.Reference]bool
+	// Kept are those of Pools that the change neither creates nor deletes.
+	Kept map[checks.Reference]bool
+	// PausedByDesign are those of Pools with a pause that git declares, or that is older than the first reading.
+	PausedByDesign map[checks.Reference]bool
+	// Differences has a line for each object that is not as the files have it, if there is no base.
+	Differences []string
 	// RolledBack has a line for each object that had the change, and was given earlier values again.
 	RolledBack []string
 	// Notes say where the arrival is assumed, not seen.
@@ -64,6 +72,10 @@ type Follower struct {
 	first, last map[*edit]sighting
 	// rollbacks say why an edit counts as rolled back.
 	rollbacks map[*edit]string
+	// lostAt says since when an edit has lacked its values, while the delivery tool shows no reason.
+	lostAt map[*edit]time.Time
+	// pausedAllAlong are the pools that every reading showed paused.
+	pausedAllAlong map[checks.Reference]bool
 	// rendered has the commits of the history that were needed, by their ids.
 	rendered map[string]manifests
 	// seen are the pools that some reading had.
@@ -93,6 +105,9 @@ func NewFollower(plan *Plan, history History) *Follower {
 		rendered:  map[string]manifests{},
 		seen:      map[*Pool]bool{},
 		baselines: map[checks.Reference]*baseline{},
+		lostAt:    map[*edit]time.Time{},
+
+		pausedAllAlong: map[checks.Reference]bool{},
 	}
 }
 
@@ -111,10 +126,12 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 	p := &pass{Follower: f, Input: in, delays: map[*edit]propagation.Delay{}}
 	p.Result = Result{Pools: map[checks.Reference]propagation.Delay{}, Absent: map[checks.Reference]propagation.Delay{}}
 	p.Freed = map[checks.Reference]bool{}
+	p.Kept = map[checks.Reference]bool{}
 	if err := p.compareEdits(ctx); err != nil {
 		return Result{}, err
 	}
 	live := p.match()
+	p.PausedByDesign = p.pausedByDesign(ctx, live)
 	if f.started.IsZero() {
 		if err := p.verifyCluster(ctx, live); err != nil {
 			return Result{}, err
@@ -125,6 +142,9 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 	for _, pool := range f.plan.Pools {
 		for _, one := range live[pool] {
 			f.seen[pool] = true
+			if pool.Fate == Changed || pool.Fate == Freed {
+				p.Kept[one.Reference()] = true
+			}
 			if pool.mayBeFreed() {
 				p.Freed[one.Reference()] = true
 			}

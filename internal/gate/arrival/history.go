@@ -37,6 +37,8 @@ type History struct {
 	Truncated bool
 	// FindLater, if set, lists the later commits that the clone has by now.
 	FindLater func(ctx context.Context) []Commit
+	// Precedes, if set, reports whether a commit is the base or an ancestor of Head.
+	Precedes func(ctx context.Context, commit string) bool
 	// Compare renders a commit as the base of the change.
 	Compare func(ctx context.Context, commit string) (*pipeline.Change, error)
 }

@@ -28,7 +28,7 @@ const (
 // For an added object, that is followed only where it costs no request.
 func (p *pass) isOpen(e *edit) bool {
 	if e.created {
-		return p.outcomes[e] == awaited || listed(e.ref.GroupKind)
+		return p.outcomes[e] == awaited || listed(e.ref.GroupKind) || p.differsFromFiles(e)
 	}
 	return p.outcomes[e] != overtaken
 }
@@ -62,9 +62,12 @@ func (p *pass) compareEdits(ctx context.Context) error {
 	}
 	for _, e := range open {
 		err := p.compare(ctx, e)
-		if errors.Is(err, ErrOutOfTime) {
+		switch {
+		case errors.Is(err, errStatusPending):
+			p.delays[e] = notArrived(e.ref, "NotApplied", err.Error())
+		case errors.Is(err, ErrOutOfTime):
 			p.delays[e] = notArrived(e.ref, "NotApplied", "the change is not applied yet, as far as can be told: "+err.Error())
-		} else if err != nil {
+		case err != nil:
 			return err
 		}
 
@@ -72,8 +75,16 @@ func (p *pass) compareEdits(ctx context.Context) error {
 			p.delays[e] = notArrived(e.ref, "RolledBack", "the change was rolled back")
 			p.RolledBack = append(p.RolledBack, title(e.ref)+": "+p.rollbacks[e])
 		}
+		if p.differsFromFiles(e) {
+			p.Differences = append(p.Differences, title(e.ref)+" has another value of "+p.last[e].paths(pending, neither))
+		}
 	}
 	return nil
+}
+
+// differsFromFiles is for a plan without a base, in which an object has arrived once it exists.
+func (p *pass) differsFromFiles(e *edit) bool {
+	return p.plan.withoutBase && !p.last[e].all(arrived)
 }
 
 // compareAbsent is for an edited object that does not exist.
@@ -94,7 +105,7 @@ func (p *pass) compare(ctx context.Context, e *edit) error {
 	if live == nil {
 		return p.compareAbsent(ctx, e)
 	}
-	if e.created && p.outcomes[e] == applied {
+	if e.created && p.outcomes[e] == applied && !p.plan.withoutBase {
 		return nil
 	}
 	if converted := stored(live, p.schemas); converted != nil {
@@ -118,6 +129,7 @@ func (p *pass) compare(ctx context.Context, e *edit) error {
 	case now.all(arrived):
 		p.outcomes[e] = applied
 		p.last[e] = now
+		delete(p.lostAt, e)
 		if !seenBefore && now.unchangedSince(p.history.Head.Time.Add(-clockSkew)) {
 			p.note("%s had the new value of %s before the commit: its sync cannot be seen, so only the health is waited for", title(e.ref), now.paths(arrived))
 		}

@@ -50,6 +50,8 @@ type Pool struct {
 
 	// edits are those of the pool and its inputs.
 	edits []*edit
+	// declared are the manifests of the definition and of the Cluster after the change.
+	declared []*checks.Object
 	// hidden is true if nothing that changes the pool can be compared.
 	hidden bool
 	// clusterDeleted is true if the change deletes the pool's Cluster or HostedCluster.
@@ -120,20 +122,22 @@ type Plan struct {
 	// refusals are the objects whose change check expects the cluster to refuse. Once the plan
 	// is made, only those are left about which the first reading decides.
 	refusals []checks.Reference
+	// withoutBase is true if the plan is for all pools of the input.
+	withoutBase bool
 }
 
 func (p *Plan) edits() []*edit {
 	return lists.Distinct(lists.Concat(p.Pools, func(pool *Pool) []*edit { return pool.edits }))
 }
 
-// references are those of the edited objects, and of the definitions of the pools.
+// references are those of the edited objects, and of the definitions and Clusters of the pools.
 func (p *Plan) references() []checks.Reference {
 	var refs []checks.Reference
 	for _, e := range p.edits() {
 		refs = append(refs, e.ref)
 	}
 	for _, pool := range p.Pools {
-		refs = append(refs, pool.Definition)
+		refs = append(refs, pool.Definition, pool.Cluster)
 	}
 	return lists.Distinct(refs)
 }
@@ -166,6 +170,7 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*che
 		used: map[*apply.Outcome]bool{}, unrendered: map[*target.Unit]bool{},
 		refused: map[checks.Reference]bool{},
 	}
+	p.withoutBase = !change.HasBase()
 	for _, c := range result.Changes {
 		switch {
 		case c.Disposition == evaluate.NotCovered:
@@ -275,6 +280,11 @@ func (p *planner) add(r *rollout.Rollout, s *pipeline.Scope) error {
 	pool.Cluster = clusterOf(r.Kind, r.Namespace, name)
 	pool.Fate = p.fateOf(r, own, s.Outcome(pool.Cluster))
 	pool.clusterDeleted = leaves(s.Outcome(pool.Cluster)) || pool.isCluster()
+	for _, ref := range []checks.Reference{pool.Definition, pool.Cluster} {
+		if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
+			pool.declared = append(pool.declared, o)
+		}
+	}
 
 	doubted := false
 	inputs := inputsOf(r, pool, s)

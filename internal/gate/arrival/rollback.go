@@ -50,10 +50,6 @@ func (p *pass) rollBack(e *edit, why string) {
 }
 
 func (p *pass) isRollback(ctx context.Context, now sighting) (bool, error) {
-	// Other tools write only what a commit says, even if the clone lacks that commit.
-	if !now.lostByHand() && !toolCanRollBack(now.live) {
-		return false, nil
-	}
 	restored, err := p.isRestored(ctx, now)
 	if err != nil || !restored {
 		return false, err
@@ -64,7 +60,14 @@ func (p *pass) isRollback(ctx context.Context, now sighting) (bool, error) {
 		return false, err
 	}
 	_, pushed, err := p.firstWith(ctx, later, now)
-	return !pushed, err
+	if err != nil || pushed {
+		return false, err
+	}
+
+	if toolCanRollBack(now.live) || now.lostWithoutTool(p.last[now.edit]) {
+		return true, nil
+	}
+	return p.toolWentBack(ctx, now.edit, now.live)
 }
 
 // isRestored reports whether an object has gone back, and not on to values that may be those of a later push.
@@ -76,7 +79,7 @@ func (p *pass) isRestored(ctx context.Context, now sighting) (bool, error) {
 		return true, nil
 	case now.lostOnlySize(): // sizes recur, and any pool may be scaled at any time
 		return false, nil
-	case now.restoredByHand():
+	case now.restoredWithoutTool(p.last[now.edit]):
 		return true, nil
 	}
 	_, inEarlier, err := p.firstWith(ctx, slices.Concat(p.history.Earlier, p.history.SameFiles), now)
@@ -88,7 +91,7 @@ func (p *pass) compareVanished(ctx context.Context, e *edit) error {
 	last := p.last[e]
 
 	// An object from before the commit may have been deleted by an earlier one.
-	if last.predates(p.history.Head.Time) || !toolCanRollBack(last.live) {
+	if last.predates(p.history.Head.Time) {
 		p.outcomes[e] = awaited
 		return nil
 	}
@@ -98,10 +101,18 @@ func (p *pass) compareVanished(ctx context.Context, e *edit) error {
 		return err
 	}
 	_, pushed, err := p.firstWithout(ctx, later, e.ref)
+	if err != nil {
+		return err
+	}
+
+	undone := !pushed
+	if undone && !toolCanRollBack(last.live) {
+		undone, err = p.toolWentBack(ctx, e, last.live)
+	}
 	switch {
 	case err != nil:
 		return err
-	case pushed:
+	case !undone:
 		p.outcomes[e] = awaited
 	default:
 		p.rollBack(e, "it was created and is gone again, and no later commit in this clone deletes it")
@@ -138,10 +149,21 @@ func (s sighting) lostByHand() bool {
 	return false
 }
 
-// restoredByHand reports whether a person gave a field other than the replicas its old value.
-func (s sighting) restoredByHand() bool {
+// lostWithoutTool reports whether somebody other than the delivery tool has taken a new value away
+// since an earlier sighting.
+func (s sighting) lostWithoutTool(last sighting) bool {
 	for i, f := range s.edit.fields {
-		if s.states[i] == pending && !f.isSize() && f.setByHand(s.live) {
+		if s.states[i] != arrived && !f.delivered(s.live, last.live) {
+			return true
+		}
+	}
+	return false
+}
+
+// restoredWithoutTool reports whether such a writer gave a field other than the replicas its old value.
+func (s sighting) restoredWithoutTool(last sighting) bool {
+	for i, f := range s.edit.fields {
+		if s.states[i] == pending && !f.isSize() && !f.delivered(s.live, last.live) {
 			return true
 		}
 	}

@@ -29,9 +29,11 @@ func TestRollbackOrLaterPush(t *testing.T) {
 		"Helm restores an earlier release": {live: earlier, tool: "helm-controller", want: true},
 		"Helm applies new values":          {live: "version: d, replicas: 3", tool: "helm"},
 		"Argo CD restores the base":        {live: old, tool: "argocd-controller", want: true},
-		"Flux applies only commits":        {live: old, tool: flux},
+		"a tool that shows no revision":    {live: old, tool: flux},
 		"a person restores the base":       {live: old, tool: flux, writer: byHand, want: true},
 		"a person restores the version":    {live: "version: b, replicas: 3", tool: flux, writer: byHand, want: true},
+		"a console restores the base":      {live: old, tool: flux, writer: "Mozilla", want: true},
+		"a script restores the version":    {live: "version: b, replicas: 3", tool: flux, writer: "curl", want: true},
 		"a person scales the pool":         {live: "version: c, replicas: 2", tool: flux, writer: byHand},
 		"a person sets a new version":      {live: "version: d, replicas: 3", tool: flux, writer: byHand},
 		"a person sets an earlier one":     {live: earlier, tool: flux, writer: byHand, want: true},
@@ -53,7 +55,7 @@ func TestRollbackOrLaterPush(t *testing.T) {
 }
 
 func TestOldSizeIsNoRollbackIfAnAutoscalerSetIt(t *testing.T) {
-	for writer, want := range map[string]bool{"cluster-autoscaler": false, "kubectl": true} {
+	for writer, want := range map[string]bool{"cluster-autoscaler": false, "kubectl": true, "Mozilla": true} {
 		e := &edit{fields: changedFields(object(t, "spec: {replicas: 2}"), object(t, "spec: {replicas: 3}"))}
 		now := e.sight(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {replicas: 2}, metadata: {managedFields: [
 {manager: helm, operation: Update, apiVersion: v1, fieldsV1: {"f:spec": {"f:other": {}}}},

@@ -54,6 +54,37 @@ func Namespaces(objects []*checks.Object) []string {
 	return out
 }
 
+// AttemptedID is the commit that an object's Kustomization applies now, or the digest of an
+// artifact that names none. It is "" if the Kustomization is not among the units, or shows neither.
+// Flux records an attempt before it writes anything.
+func AttemptedID(units *checks.Snapshot, o *checks.Object) string {
+	for _, ref := range fluxOwners(o) {
+		owner, found := units.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		if !found || ref.GroupKind != kustomizationKind {
+			continue
+		}
+
+		status := owner.Get("status")
+		applied := status.Get("lastAppliedRevision").Text()
+		attempted := cmp.Or(status.Get("lastAttemptedRevision").Text(), applied)
+		if origin := idOf(status.Get("lastAppliedOriginRevision").Text()); origin != "" && attempted == applied {
+			return origin
+		}
+		return cmp.Or(originOf(units, attempted), idOf(attempted))
+	}
+	return ""
+}
+
+// originOf is the commit from which an OCI artifact was built, "" if none is known.
+func originOf(units *checks.Snapshot, revision string) string {
+	for _, repository := range units.List(artifactKind, "") {
+		if artifact := repository.Get("status", "artifact"); artifact.Get("revision").Text() == revision {
+			return idOf(artifact.Get("metadata", originRevision).Text())
+		}
+	}
+	return ""
+}
+
 func fluxUnits(s *checks.Snapshot) []*unit {
 	var out []*unit
 	for _, o := range s.List(kustomizationKind, "") {

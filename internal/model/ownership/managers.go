@@ -16,7 +16,7 @@ const (
 	Other Role = iota
 	// Applier delivers the object: no other manager has a better claim to that.
 	Applier
-	// Manual is kubectl edit, whoever uses the scale subresource, and any command of kubectl on an
+	// Manual is kubectl edit or a console, whoever uses the scale subresource, and any command of kubectl on an
 	// object that another program delivers.
 	Manual
 )
@@ -34,7 +34,13 @@ type Manager struct {
 var restoringTools = []string{"helm", "terraform-provider-helm", "fleetagent", "argocd"}
 
 // CanRollBack reports whether the manager can write earlier values without a commit that has them.
-func (m Manager) CanRollBack() bool { return isKubectl(m.Name) || isRestoringTool(m.Name) }
+func (m Manager) CanRollBack() bool {
+	return isKubectl(m.Name) || isConsole(m.Name) || isRestoringTool(m.Name)
+}
+
+// isConsole goes by the start of the user agent, which the API server takes for the manager's
+// name. That of every browser is Mozilla.
+func isConsole(manager string) bool { return manager == "Mozilla" || manager == "k9s" }
 
 func isKubectl(manager string) bool { return strings.HasPrefix(manager, "kubectl") }
 
@@ -100,7 +106,7 @@ func Managers(stored *checks.Object) []Manager {
 // roleOf takes the best claim that any manager of the object has.
 func roleOf(entry checks.Value, best claim) Role {
 	switch {
-	case entry.Find("subresource").Text() == "scale", name(entry) == "kubectl-edit":
+	case entry.Find("subresource").Text() == "scale", name(entry) == "kubectl-edit", isConsole(name(entry)):
 		return Manual
 	case claimOf(entry) == best:
 		return Applier

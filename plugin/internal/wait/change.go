@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
@@ -191,7 +192,7 @@ func (o *changeOptions) withUnappliedCommits(ctx context.Context, c *change, out
 // readChange makes a reading of the pools that the change concerns. Only once it has arrived at
 // a pool is it followed through the controllers.
 func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Observation) (*reading, error) {
-	in := arrival.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Rolling: map[checks.Reference]bool{}, Fetch: r.fetch}
+	in := arrival.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Rolling: map[checks.Reference]bool{}, Fetch: r.fetch, Units: r.units}
 	for _, p := range seen.Pools {
 		in.Rolling[p.Object.Reference()] = p.Rolling
 	}
@@ -213,6 +214,7 @@ func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Ob
 	}
 
 	out := &reading{at: now, warnings: slices.Concat(arrivals.Notes, delays.Notes), goneBefore: len(arrivals.Gone)}
+	out.differences = lists.Map(arrivals.Differences, seen.Redact)
 	out.rolledBack = lists.Map(arrivals.RolledBack, seen.Redact)
 	for _, p := range seen.Pools {
 		d, concerned := arrivals.Pools[p.Object.Reference()]
@@ -227,7 +229,12 @@ func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Ob
 		s := newStatus(p, d, seen.Redact)
 		firstReading := !r.change.begun
 		s.awaitsRepair = p.Failing() && (pending || firstReading && arrivals.Freed[p.Object.Reference()])
-		if r.change.hasBase && s.waitsForPeople() {
+		s.kept = arrivals.Kept[p.Object.Reference()]
+		switch {
+		case !r.change.hasBase, !s.waitsForPeople():
+		case s.Hold == health.HoldPaused && !arrivals.PausedByDesign[p.Object.Reference()]:
+			out.notices = append(out.notices, s.ID.String()+" is paused before its machines have the change, and git does not declare that, so the wait goes on")
+		default:
 			s.standing = leftWaiting
 		}
 		out.pools = append(out.pools, s)

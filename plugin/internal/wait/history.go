@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/arrival"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -94,6 +95,10 @@ func readHistory(ctx context.Context, clone git.Repository, base string, paths [
 	}
 	h.FindLater = func(ctx context.Context) []arrival.Commit { return laterCommits(ctx, clone, head[0].ID, paths) }
 	h.Later = h.FindLater(ctx)
+	h.Precedes = func(ctx context.Context, commit string) bool {
+		// A shallow clone may not connect the base with HEAD.
+		return commit == base || relate(ctx, clone, commit, head[0].ID) == synced.Contains
+	}
 
 	pushed := len(mainline(ctx, clone, paths, base+"..HEAD"))
 	limit := pushed + nearCommits

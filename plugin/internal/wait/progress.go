@@ -3,6 +3,7 @@ package wait
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -45,7 +46,9 @@ type progress struct {
 	keepWaiting bool
 	last        verdict
 	// seen are all pools that any reading had.
-	seen    map[pool.ID]bool
+	seen map[pool.ID]bool
+	// reached says of the pools that a change keeps whether their machines have had it.
+	reached map[pool.ID]bool
 	healthy map[pool.ID]*spell
 	failing []failure
 	// beforeRepair has the pools that failed before the change, as they were then, until they recover.
@@ -72,6 +75,7 @@ type failure struct {
 func (p *progress) take(r *reading) verdict {
 	if p.seen == nil {
 		p.seen, p.healthy = map[pool.ID]bool{}, map[pool.ID]*spell{}
+		p.reached = map[pool.ID]bool{}
 		p.beforeRepair = map[pool.ID]status{}
 	}
 	if r.current() {
@@ -104,6 +108,9 @@ func (p *progress) take(r *reading) verdict {
 // never at rest as a whole.
 func (p *progress) track(s *status, r *reading) {
 	p.seen[s.ID] = true
+	if s.kept && !p.reached[s.ID] {
+		p.reached[s.ID] = s.standing == healthy || s.standing == idle
+	}
 	if d := s.delay; d.Hold > 0 {
 		remark := fmt.Sprintf("held for up to %s after an edit of %s: no controller records when it has passed that on", d.Hold, d.Object)
 		if !slices.Contains(p.remarks, remark) {
@@ -193,14 +200,24 @@ func (p *progress) lasting(now time.Time) []status {
 // success is the result of a reading in which all is done, and the lines that qualify it.
 func (p *progress) success(r *reading) (result string, lines []string) {
 	var parts []string
+	if len(r.differences) > 0 {
+		parts = append(parts, "the cluster differs from the files (pass --base-ref to wait until a change is applied)")
+		lines = append(lines, r.differences...)
+	}
+	lost := p.lost(r)
+	for _, name := range lost {
+		lines = append(lines, "deleted, although the change keeps it: "+name)
+	}
+
 	for _, count := range []struct {
 		n    int
 		what string
 	}{
+		{len(lost), "gone and never got the change"},
 		{len(r.with(healthy)), "Healthy"},
 		{len(r.with(idle)), "paused with nothing pending"},
 		{len(r.with(leftWaiting)), "left waiting by design"},
-		{len(p.seen) - len(r.pools) + r.goneBefore, "gone"},
+		{len(p.seen) - len(r.pools) - len(lost) + r.goneBefore, "gone"},
 	} {
 		if count.n > 0 {
 			parts = append(parts, countPools(count.n)+" "+count.what)
@@ -218,6 +235,23 @@ func (p *progress) success(r *reading) (result string, lines []string) {
 		lines = append(lines, r.doubt)
 	}
 	return cmp.Or(strings.Join(parts, ", "), "no pool is left to wait for"), append(lines, p.remarks...)
+}
+
+// lost names the pools that somebody deleted before their machines had the change.
+func (p *progress) lost(r *reading) []string {
+	gone := maps.Clone(p.reached)
+	for _, s := range r.pools {
+		delete(gone, s.ID)
+	}
+
+	var names []string
+	for id, reached := range gone {
+		if !reached {
+			names = append(names, id.String())
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 func countPools(n int) string {

@@ -23,6 +23,8 @@ type reading struct {
 	goneBefore int
 	// rolledBack has a line for each object in which the change of --filename was undone.
 	rolledBack []string
+	// differences has a line for each object that is not as in --filename, if there is no --base-ref.
+	differences []string
 	// unsynced says what has yet to apply --revision, "" if nothing has.
 	unsynced string
 	// doubt says why the commit of --revision is only assumed to be applied.
@@ -32,7 +34,7 @@ type reading struct {
 	// err is set if the cluster could not be read. The rest is then from the last good reading.
 	err      error
 	warnings []string
-	// notices say why the command goes on although a pool fails.
+	// notices say why the command goes on although a pool fails or is paused.
 	notices []string
 }
 

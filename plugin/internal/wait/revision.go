@@ -89,6 +89,15 @@ func (r *reader) awaitRevision(ctx context.Context, out *reading, seen *explain.
 	return "", nil
 }
 
+// units lists the objects of Flux and Argo CD. What is refused is a problem of the result.
+func (r *reader) units(ctx context.Context, fluxSpaces []string) (*checks.Snapshot, error) {
+	listed, err := live.SyncStatus(ctx, r.cluster, fluxSpaces)
+	if err != nil {
+		return nil, err
+	}
+	return listed.Snapshot(), nil
+}
+
 func (r *reader) askForCommit(ctx context.Context, now time.Time, seen *explain.Observation, inputs []*checks.Object) (synced.Answer, error) {
 	in := synced.Input{Now: now}
 	in.Objects = slices.Concat(lists.Map(seen.Pools, func(p explain.Observed) *checks.Object { return p.Object }), seen.Whole, inputs)
@@ -99,11 +108,10 @@ func (r *reader) askForCommit(ctx context.Context, now time.Time, seen *explain.
 		in.Scope = synced.Open
 	}
 	fluxSpaces := lists.Set(synced.Namespaces(in.Objects))
-	listed, err := live.SyncStatus(ctx, r.cluster, fluxSpaces)
+	units, err := r.units(ctx, fluxSpaces)
 	if err != nil {
 		return synced.Answer{}, err
 	}
-	units := listed.Snapshot()
 	values, err := r.fetch(ctx, synced.ConfigMaps(units, in.Objects), nil)
 	if err != nil {
 		return synced.Answer{}, err

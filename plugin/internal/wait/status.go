@@ -39,6 +39,8 @@ type status struct {
 	autoscaled bool
 	// awaitsRepair is true if the pool fails without the change of --filename, which may repair it.
 	awaitsRepair bool
+	// kept is true if that change is meant to reach the pool, and not to delete it.
+	kept bool
 }
 
 func newStatus(p explain.Observed, d propagation.Delay, redact func(string) string) status {

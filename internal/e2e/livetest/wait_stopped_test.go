@@ -1,0 +1,148 @@
+package livetest
+
+import (
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
+)
+
+// stoppedScenes have a change that does not reach all machines.
+var stoppedScenes = map[string]func(*testing.T, *hosted){
+	"stopped-pause": testPauseByHand, "stopped-pause-git": testPauseOfTheChange, "stopped-pause-later": testPauseOfALaterPush,
+	"stopped-console": testUndoInAConsole, "stopped-flux-base": testFluxBackAtTheBase, "stopped-flux-head": testFluxStillAtHead,
+	"stopped-flux-later": testFluxAtAnUnfetchedRevert, "stopped-deleted": testDeletionByHand, "stopped-no-base": testFilesThatDiffer,
+}
+
+const pauseAnnotation = `annotations: {cluster.x-k8s.io/paused: ""}`
+
+func (c clone) id(ref string) string {
+	out, err := exec.CommandContext(c.t.Context(), "git", "-C", c.dir, "rev-parse", ref).Output()
+	require.NoError(c.t, err)
+	return strings.TrimSpace(string(out))
+}
+
+func (h *hosted) webAt(version string) string { return h.deployment("web", "", 2, version) }
+
+func (h *hosted) patchAs(manager, kind, name, patch string) {
+	require.NoError(h.t, h.client.Patch(h.t.Context(), h.get(kind, name), h.mergePatch(patch), client.FieldOwner(manager)))
+}
+
+// fluxApplies records the attempt before it writes the pool, as Flux does.
+func (h *hosted) fluxApplies(commit, version string) {
+	h.mergeStatus("Kustomization", "pools", "lastAttemptedRevision: 'main@sha1:%s'", commit)
+	h.applyAs("kustomize-controller", h.webAt(version))
+}
+
+// halfwayUnderFlux waits for an upgrade that has replaced one machine.
+func (h *hosted) halfwayUnderFlux() (clone, *waittest.Run) {
+	cluster := h.poolOf("kustomize-controller")
+	h.deliver(h.kustomization("pools", "fleet"))
+	h.patchAs("labeller", "MachineDeployment", "web", "metadata: {"+h.by("kustomize", "pools")+"}")
+	c := newClone(h.t).commit(time.Now(), cluster+h.webAt("v1.32.1"), cluster+h.webAt("v1.32.2"))
+
+	run := h.wait(c.lastChange()...)
+	throughout(h.t, run,
+		func() { h.fluxApplies(c.id("HEAD"), "v1.32.2") },
+		func() { h.counts("web", 3, 1, 2) },
+	)
+	return c, run
+}
+
+func testPauseByHand(t *testing.T, h *hosted) {
+	_, run := h.halfwayUnderFlux()
+	throughout(t, run,
+		func() { h.patchAs("kubectl-annotate", "MachineDeployment", "web", "metadata: {"+pauseAnnotation+"}") },
+		func() { h.patchAs("kubectl-patch", "Cluster", "plain", "spec: {paused: true}") },
+		func() { h.patchAs("kubectl-annotate", "MachineDeployment", "web", "metadata: {annotations: null}") },
+		func() { h.patchAs("kubectl-patch", "Cluster", "plain", "spec: {paused: null}") },
+	)
+	run.Prints("git does not declare that, so the wait goes on")
+
+	h.counts("web", 2, 2, 2)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
+}
+
+func testPauseOfTheChange(t *testing.T, h *hosted) {
+	cluster, old := h.runningPool("web", "")
+	changed := h.deployment("web", pauseAnnotation, 2, "v1.32.2")
+	run := h.wait(h.repository(cluster+old, cluster+changed)...)
+	throughout(t, run)
+
+	h.deliver(changed)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "left waiting by design")
+}
+
+func testPauseOfALaterPush(t *testing.T, h *hosted) {
+	cluster, old := h.runningPool("web", "")
+	changed := h.webAt("v1.32.2")
+	paused := h.plainCluster("paused: true")
+	c := newClone(t).commit(time.Now(), cluster+old, cluster+changed, paused+changed)
+	c.git(time.Now(), "checkout", "--detach", "HEAD^")
+	run := h.wait(c.lastChange()...)
+	throughout(t, run, func() { h.deliver(changed) }, func() { h.counts("web", 3, 1, 2) })
+
+	h.deliver(paused)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "left waiting by design")
+}
+
+func (h *hosted) requireRollback(run *waittest.Run) {
+	h.t.Helper()
+	h.counts("web", 2, 2, 2)
+	run.Exits(1)
+	require.Contains(h.t, run.Output(), "Result: the change was applied and then rolled back")
+}
+
+func testUndoInAConsole(_ *testing.T, h *hosted) {
+	_, run := h.halfwayUnderFlux()
+	h.patchAs("Mozilla", "MachineDeployment", "web", "spec: {template: {spec: {version: v1.32.1}}}")
+	h.requireRollback(run)
+}
+
+func testFluxBackAtTheBase(_ *testing.T, h *hosted) {
+	c, run := h.halfwayUnderFlux()
+	h.fluxApplies(c.id("HEAD^"), "v1.32.1")
+	h.requireRollback(run)
+}
+
+// testFluxStillAtHead is what a patch in the Kustomization, or an edit of its variables, looks like.
+func testFluxStillAtHead(_ *testing.T, h *hosted) {
+	c, run := h.halfwayUnderFlux()
+	h.fluxApplies(c.id("HEAD"), "v1.32.1")
+	h.requireRollback(run)
+}
+
+func testFluxAtAnUnfetchedRevert(t *testing.T, h *hosted) {
+	_, run := h.halfwayUnderFlux()
+	h.fluxApplies(h.commit("revert"), "v1.32.1")
+	h.counts("web", 2, 2, 2)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "the change was applied and then overtaken")
+}
+
+func testDeletionByHand(t *testing.T, h *hosted) {
+	_, run := h.halfwayUnderFlux()
+	h.remove(h.webAt("v1.32.2"))
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: 1 pool is gone and never got the change\n  deleted, although the change keeps it: MachineDeployment stopped-deleted/web")
+}
+
+func testFilesThatDiffer(t *testing.T, h *hosted) {
+	cluster, old := h.runningPool("web", "")
+	run := h.wait(h.repository(cluster + h.webAt("v1.32.2"))[:2]...)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: the cluster differs from the files (pass --base-ref")
+	require.Contains(t, run.Output(), "web has another value of spec.template.spec.version")
+
+	run = h.wait(h.repository(cluster + old)[:2]...)
+	run.Exits(0)
+	require.Contains(t, run.Output(), "Result: 1 pool is Healthy\n")
+}
