@@ -18,11 +18,15 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // preflightInitOptions are the flags of `preflight init`.
@@ -45,8 +49,9 @@ func newPreflightInitCommand(sh *cli.Shared) *cobra.Command {
 func (o *preflightInitOptions) command(job func(*cli.Shared) *cobra.Command, parse func(job *pflag.FlagSet) error) *cobra.Command {
 	cmd := &cobra.Command{
 		Long: `Print the manifests of a preflight hook and the steps to install it. What no flag
-sets is read from the cluster, where nothing is changed. The Job runs in the namespace
-of the gated object, or in --namespace. Flags after -- are added to the Job's command.`,
+sets is read from the cluster, where nothing is changed, or else from the repository. The
+Job runs in the namespace of the gated object, or in --namespace. Flags after -- are added
+to the Job's command.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			jobCommand := job(o.Shared)
 			if err := o.completeJob(jobCommand, args); err != nil {
@@ -168,11 +173,28 @@ func (o *preflightInitOptions) discover(ctx context.Context) error {
 	case err != nil:
 		fmt.Fprintf(o.ErrOut, "Warning: assuming a stock installation, because the cluster could not be read. (%v)\n", err)
 	}
-	notes, err := o.hook.Complete(ctx, cluster)
+	notes, err := o.hook.Complete(ctx, cluster, func(kind checks.GroupKind) ([]*checks.Object, error) { return objectsInRepository(ctx, kind) })
 	for _, note := range notes {
-		fmt.Fprintln(o.ErrOut, note)
+		fmt.Fprintln(o.ErrOut, report.Clean(note))
 	}
 	return err
+}
+
+// objectsInRepository renders the working directory, if that is in a git repository.
+// It downloads nothing.
+func objectsInRepository(ctx context.Context, kind checks.GroupKind) ([]*checks.Object, error) {
+	if _, found := workdir.RepositoryRoot(); !found {
+		return nil, nil
+	}
+
+	objects, err := source.Load(ctx, source.Options{
+		Filenames: []string{"."}, Recursive: true, Tolerant: true,
+		Kinds: func(other checks.GroupKind) bool { return other == kind },
+	})
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(objects.Every(), func(o *checks.Object) bool { return o.GroupKind() == kind }), nil
 }
 
 func (o *preflightInitOptions) run() error {

@@ -30,7 +30,7 @@ func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
   kubectl rollout-pin preflight init argocd --application clusters -n clusters --image "$IMAGE" --write`
 	flags := cmd.Flags()
 	flags.StringVar(&o.target, "application", "", "Application to gate, as [NAMESPACE/]NAME")
-	flags.StringVar(&argo.Project, "project", "", "project of the Application (default: from the cluster, else default)")
+	flags.StringVar(&argo.Project, "project", "", "project of the Application (default: from the cluster or the repository, else default)")
 	flags.StringVar(&argo.Namespace, "argocd-namespace", "", "namespace of Argo CD (default: from the cluster, else argocd)")
 	flags.StringVar(&argo.Service, "argocd-service", "", "Service of its API server (default: from the cluster, else argocd-server)")
 	flags.StringVar(&o.server, "argocd-server", "", "HTTPS address at which the Job reaches Argo CD (default: that Service)")

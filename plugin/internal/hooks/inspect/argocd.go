@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -36,6 +37,16 @@ type ArgoCD struct {
 // Applications lists the Applications of all namespaces.
 func (c *Cluster) Applications(ctx context.Context) ([]*checks.Object, error) {
 	return c.List(ctx, source.Resource{Group: "argoproj.io", Name: "applications", Kind: "Application"})
+}
+
+// SelfHeals reports whether Argo CD repairs the drift of an Application. Such a sync runs no
+// hooks, and a commit that arrives during another sync can be taken for drift.
+func SelfHeals(app *checks.Object) bool {
+	automated := app.Get("spec", "syncPolicy", "automated")
+	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.True(enabled) {
+		return false
+	}
+	return manifest.True(automated.Get("selfHeal"))
 }
 
 // ArgoCDServices lists the Services of API servers in a namespace, or in all for "".

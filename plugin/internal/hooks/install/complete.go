@@ -15,14 +15,15 @@ import (
 type completion struct {
 	*Hook
 	// cluster is nil if there is none to read.
-	cluster *inspect.Cluster
-	notes   []string
+	cluster    *inspect.Cluster
+	repository Repository
+	notes      []string
 }
 
-// Complete fills in the unset fields from the cluster, which may be nil, and otherwise with
+// Complete fills in the unset fields from the cluster, which may be nil, else from the repository, else with
 // the defaults of a stock installation. The notes say what it found, assumed or warns about.
-func (h *Hook) Complete(ctx context.Context, cluster *inspect.Cluster) (notes []string, err error) {
-	c := &completion{Hook: h, cluster: cluster}
+func (h *Hook) Complete(ctx context.Context, cluster *inspect.Cluster, repository Repository) (notes []string, err error) {
+	c := &completion{Hook: h, cluster: cluster, repository: repository}
 	if h.Flux != nil {
 		err = c.completeFlux(ctx)
 	} else {

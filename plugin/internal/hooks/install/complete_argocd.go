@@ -32,6 +32,9 @@ func (c *completion) completeArgoCD(ctx context.Context) error {
 			argo.Namespace, argo.Service = cmp.Or(argo.Namespace, service.Namespace), cmp.Or(argo.Service, service.Name)
 		}
 	}
+	if err := c.completeApplication(ctx); err != nil {
+		return err
+	}
 	service, err := c.findArgoCD(ctx)
 	if err != nil {
 		return err
@@ -41,6 +44,9 @@ func (c *completion) completeArgoCD(ctx context.Context) error {
 	}
 	if argo.Namespace == "" && c.Target.Namespace == openShiftInstance {
 		argo.Namespace = openShiftInstance
+	}
+	if argo.Namespace == "" && cmp.Or(c.Target.Namespace, stockNamespace) != stockNamespace {
+		c.note("Assuming that Argo CD runs in namespace %s. If it runs beside the Application, pass --argocd-namespace %s.", stockNamespace, c.Target.Namespace)
 	}
 	argo.Namespace, argo.Project = cmp.Or(argo.Namespace, stockNamespace), cmp.Or(argo.Project, "default")
 	c.Target.Namespace = cmp.Or(c.Target.Namespace, argo.Namespace)
@@ -55,22 +61,39 @@ func (c *completion) completeArgoCD(ctx context.Context) error {
 	return nil
 }
 
-// findArgoCD completes the Application, and returns the Service of its instance. That is
-// nil if the cluster does not show it, as when Argo CD runs in another one.
+// completeApplication reads the live Application, or else its manifest.
+func (c *completion) completeApplication(ctx context.Context) error {
+	argo := c.ArgoCD
+	app, err := c.findApplication(ctx)
+	if err != nil {
+		return err
+	}
+	if app == nil {
+		app = c.declaredApplication()
+	}
+	if app == nil {
+		if c.cluster != nil {
+			c.note("Found no Application %s in this cluster. Assuming --project %s.", c.Target.Name, cmp.Or(argo.Project, "default"))
+		}
+		return nil
+	}
+
+	c.Target.Namespace = cmp.Or(c.Target.Namespace, writtenNamespace(app))
+	argo.Project = cmp.Or(argo.Project, app.Get("spec", "project").Text())
+	argo.Namespace = cmp.Or(argo.Namespace, app.Get("status", "controllerNamespace").Text())
+	if inspect.SelfHeals(app) {
+		c.note("Warning: Application %s has selfHeal, so Argo CD can apply a new commit without any hook. Turn it off.", app.Name)
+	}
+	return nil
+}
+
+// findArgoCD returns the Service of the Application's instance. That is nil if the cluster
+// does not show it, as when Argo CD runs in another one.
 func (c *completion) findArgoCD(ctx context.Context) (*corev1.Service, error) {
 	if c.cluster == nil {
 		return nil, nil
 	}
 	argo := c.ArgoCD
-	app, err := c.findApplication(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if app != nil {
-		c.Target.Namespace = app.Namespace
-		argo.Project = cmp.Or(argo.Project, app.Get("spec", "project").Text())
-		argo.Namespace = cmp.Or(argo.Namespace, app.Get("status", "controllerNamespace").Text())
-	}
 	services, err := c.cluster.ArgoCDServices(ctx, argo.Namespace)
 	if c.unread(err, "Argo CD's Service", "--argocd-namespace and --argocd-service") {
 		return nil, nil
@@ -95,6 +118,9 @@ func (c *completion) findArgoCD(ctx context.Context) (*corev1.Service, error) {
 
 // findApplication returns nil if the Application does not exist yet.
 func (c *completion) findApplication(ctx context.Context) (*checks.Object, error) {
+	if c.cluster == nil {
+		return nil, nil
+	}
 	apps, err := c.cluster.Applications(ctx)
 	if c.unread(err, "the Application", "--project") {
 		return nil, nil
@@ -106,7 +132,6 @@ func (c *completion) findApplication(ctx context.Context) (*checks.Object, error
 	}
 	switch {
 	case wanted != "" || len(apps) == 0:
-		c.note("Found no Application %s in this cluster. Assuming --project %s.", c.Target.Name, cmp.Or(c.ArgoCD.Project, "default"))
 		return nil, nil
 	case len(apps) > 1:
 		namespaces := lists.Map(apps, func(app *checks.Object) string { return app.Namespace })

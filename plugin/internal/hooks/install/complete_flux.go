@@ -26,6 +26,8 @@ func (c *completion) completeFlux(ctx context.Context) error {
 		if source, err = c.discoverFlux(ctx); err != nil {
 			return fmt.Errorf("%w; to generate the files without the cluster, pass --source", err)
 		}
+	} else {
+		c.readDeclaredKustomization()
 	}
 	flux.Namespace = cmp.Or(flux.Namespace, FluxNamespace)
 	if flux.Source.Name == "" {
