@@ -9,7 +9,9 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/argoproj/argo-cd/gitops-engine/pkg/sync/common"
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
@@ -71,4 +73,32 @@ func TestSyncEngine(t *testing.T) {
 		kubectl apply -k rollout-pin/clusters
 		kubectl create secret generic rollout-pin-clusters -n clusters --from-literal=token=read-only --from-file=ca.crt`)
 	gated{r, e}.testScenarios(t, "--dir clusters")
+	step(t, "a stale Job does not let a rollout through", e.testStaleJob)
+}
+
+// testStaleJob is the first race of TestArgoCDRaces.
+func (e *engine) testStaleJob(t *testing.T) {
+	r := e.repo
+	gated{r, e}.requireApplied(t)
+	r.shell(t, "kubectl wait --for=delete -n clusters job/"+barrierJob)
+	letCacheCatchUp()
+
+	r.lag.jobs.hold(t)
+	r.write(t, "clusters/web.yaml", pool("web", unapprovedVersion, "4"))
+	e.notify(t, r.commit(t))
+	op := operation{phase: common.OperationRunning}
+	started := metav1.Now()
+	eventually(t, "the engine to take the stale result", func() bool {
+		e.app.round(t, "HEAD", e.targets, started, &op)
+		return len(op.results) > 0 && op.results[0].HookPhase.Successful()
+	})
+	for range 5 {
+		e.app.round(t, "HEAD", e.targets, started, &op)
+	}
+
+	r.lag.jobs.release()
+	op = e.app.finish(t, e.targets, started, op)
+	require.Equal(t, approvedVersion+" 4", r.livePool(t, "web"))
+	require.Equal(t, common.OperationFailed, op.phase)
+	require.Contains(t, r.kubelet.lastMessage(), unapprovedVersion)
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,9 +40,12 @@ func startArgoCD(t *testing.T) (p *plane, login string) {
 	p.run(t, "", p.kubectl, "apply", "-f", "testdata/argocd.yaml")
 	p.run(t, "", p.kubectl, "config", "set-context", "--current", "--namespace=argocd")
 	p.start(t, nil, realtest.Program(t, "redis-server"), "--bind", "127.0.0.1", "--save", "")
+	p.lag = startLag(t, p)
+	traceSyncs(t, p)
 	component := func(name string, args ...string) {
 		p.start(t, []string{
 			"ARGOCD_BINARY_NAME=argocd-" + name, "ARGOCD_FAKE_IN_CLUSTER=true", "ARGOCD_GPG_ENABLED=false", "ARGOCD_SYNC_WAVE_DELAY=0",
+			"KUBECONFIG=" + p.lag.kubeconfig,
 			"PATH=" + scripts + ":" + filepath.Dir(helm) + ":" + os.Getenv("PATH"),
 		}, argocd, append(args, "--redis=127.0.0.1:6379", "--loglevel=warn")...)
 	}
@@ -73,7 +77,7 @@ metadata: {name: %s, namespace: argocd}
 spec:
   project: default
   destination: {server: "https://kubernetes.default.svc", namespace: clusters}
-  syncPolicy: {automated: {prune: true, selfHeal: true}, retry: {limit: -1, refresh: true, backoff: {duration: 3s, maxDuration: 3s}}}
+  syncPolicy: {automated: {prune: true}, retry: {limit: -1, refresh: true, backoff: {duration: 3s, maxDuration: 3s}}}
   %s`, name, sources)
 }
 
@@ -81,28 +85,42 @@ func (a argoCD) notify(t *testing.T, _ string) {
 	a.shell(t, "kubectl apply -f apps/app.yaml; kubectl annotate --overwrite -f apps/app.yaml argocd.argoproj.io/refresh=normal")
 }
 
+// applicationStatus is what the tests read of an Application.
+type applicationStatus struct {
+	Sync           struct{ Revision string }
+	OperationState operationState
+}
+
+type operationState struct {
+	Phase      string
+	SyncResult struct {
+		Revision  string
+		Revisions []string
+		Resources []resourceResult
+	}
+}
+
+type resourceResult struct{ Name, HookPhase string }
+
+// hasBegun reports whether the operation has applied a hook or an object of a commit.
+func (s operationState) hasBegun(commit string) bool {
+	result := s.SyncResult
+	return append(result.Revisions, result.Revision)[0] == commit && len(result.Resources) > 0
+}
+
+func (a argoCD) status(t *testing.T) applicationStatus {
+	var app struct{ Status applicationStatus }
+	a.get(t, "/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/"+a.name, &app)
+	return app.Status
+}
+
 func (a argoCD) await(t *testing.T, commit string) (applied bool) {
 	t.Helper()
 	eventually(t, "Argo CD", func() bool {
-		var app struct {
-			Status struct {
-				OperationState struct {
-					Phase      string
-					SyncResult struct {
-						Revision  string
-						Revisions []string
-						Resources []struct{ HookPhase string }
-					}
-				}
-			}
-		}
-		a.get(t, "/apis/argoproj.io/v1alpha1/namespaces/argocd/applications/"+a.name, &app)
-		result := app.Status.OperationState.SyncResult
-		if append(result.Revisions, result.Revision)[0] != commit || len(result.Resources) == 0 {
-			return false
-		}
-		applied = app.Status.OperationState.Phase == "Succeeded"
-		return applied || result.Resources[0].HookPhase == "Failed"
+		state := a.status(t).OperationState
+		applied = state.Phase == "Succeeded"
+		blocked := slices.Contains(state.SyncResult.Resources, resourceResult{"rollout-pin-" + a.name, "Failed"})
+		return state.hasBegun(commit) && (applied || blocked)
 	})
 	return applied
 }

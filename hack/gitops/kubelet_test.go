@@ -128,8 +128,13 @@ func (k *kubelet) pod(ctx context.Context, pod *corev1.Pod) error {
 	k.last = string(message)
 	k.lastPod = pod.Name
 	k.mu.Unlock()
-	_, err = pods.UpdateStatus(ctx, bound, metav1.UpdateOptions{})
-	return err
+	ended, err := pods.UpdateStatus(ctx, bound, metav1.UpdateOptions{})
+	if err != nil || ended.DeletionTimestamp == nil {
+		return err
+	}
+
+	// A pod that is deleted while it runs stays until its kubelet confirms the end.
+	return pods.Delete(ctx, pod.Name, *metav1.NewDeleteOptions(0))
 }
 
 func (k *kubelet) terminationLog(pod *corev1.Pod) string {

@@ -41,6 +41,8 @@ type plane struct {
 	// program is the plugin, built from this repository.
 	program string
 	kubelet *kubelet
+	// lag is nil unless Argo CD or its sync engine runs.
+	lag *lag
 }
 
 // program is the plugin, which the first test builds for all.

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/rest"
 )
 
 // tracking marks the objects of the application.
@@ -42,7 +43,8 @@ func newApplication(t *testing.T, p *plane) *application {
 		id := un.GetAnnotations()[tracking]
 		return id, id != ""
 	}
-	a := &application{plane: p, cache: cache.NewClusterCache(p.cfg,
+	p.lag = startLag(t, p)
+	a := &application{plane: p, cache: cache.NewClusterCache(&rest.Config{Host: p.lag.url, QPS: -1},
 		cache.SetLogr(logr.Discard()), cache.SetPopulateResourceInfoHandler(info))}
 	require.NoError(t, a.cache.EnsureSynced())
 	t.Cleanup(func() { a.cache.Invalidate() }) // ends the watches
@@ -89,10 +91,13 @@ func (a *application) tracked(t *testing.T, manifests ...string) []*unstructured
 // round, with the state of the last one, until the operation is complete.
 func (a *application) sync(t *testing.T, targets []*unstructured.Unstructured) operation {
 	t.Helper()
+	return a.finish(t, targets, metav1.Now(), operation{phase: common.OperationRunning})
+}
+
+func (a *application) finish(t *testing.T, targets []*unstructured.Unstructured, started metav1.Time, op operation) operation {
+	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	op := operation{phase: common.OperationRunning}
-	started := metav1.Now()
 	for {
 		a.round(t, "HEAD", targets, started, &op)
 		if op.phase.Completed() {

@@ -89,7 +89,7 @@ metadata: {namespace: HOME, name: HOME}
 spec: {project: infra}
 status:
   controllerNamespace: HOME
-  operationState: {phase: Succeeded, syncResult: {resources: [{kind: Job, name: rollout-pin-HOME}]}}
+  operationState: {phase: Succeeded, syncResult: {resources: [{kind: Job, name: rollout-pin-HOME}, {kind: Job, name: barrier-rollout-pin-HOME}]}}
 `
 	o.put(strings.ReplaceAll(stream, "HOME", a.namespace))
 	if a.clusterAdmin {
@@ -118,6 +118,16 @@ func TestPreflightOnStockArgoCD(t *testing.T) {
 	o.requireProblems("ServiceAccount stock-pools/rollout-pin-stock does not exist", "key token of Secret", "key ca.crt of Secret")
 	o.storeToken(o.install("argocd"))
 	o.requireProblems()
+
+	// Each of these lets Argo CD apply a commit that the Job has not passed.
+	o.shell("", "sed -i.old s/PreSync,Sync/PreSync/ rollout-pin/stock/hook/job.yaml")
+	o.patch("stock", "application/stock", `{"spec": {"syncPolicy": {"automated": {"selfHeal": true}}}}`)
+	o.requireProblems("behind a barrier Job", "it has selfHeal")
+	require.Contains(t, o.generate("argocd"), "Warning: Application stock has selfHeal")
+	o.patch("stock", "application/stock", `{"spec": {"syncPolicy": {"automated": {"enabled": false}}}}`)
+	o.requireProblems()
+	o.patch("stock", "application/stock", `{"status": {"operationState": {"syncResult": {"resources": [{"kind": "Job", "name": "rollout-pin-stock"}]}}}}`)
+	o.requireProblems("behind a barrier Job")
 
 	// Without a complete sync, nothing shows that the hook was added to the Application.
 	o.patch("stock", "application/stock", `{"status": {"operationState": null}}`)

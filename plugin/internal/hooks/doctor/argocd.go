@@ -19,6 +19,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
 // argoGate is the examination of a gated Application.
@@ -35,6 +36,7 @@ func (e *examination) examineArgoCD(ctx context.Context) {
 	a := &argoGate{examination: e}
 	e.run(ctx, "server", a.checkServer)
 	e.run(ctx, "application", a.checkApplication)
+	e.run(ctx, "races", a.checkRaces)
 	e.run(ctx, "token", a.checkToken)
 	if a.address != nil {
 		e.run(ctx, "certificate", a.checkCertificate)
@@ -99,7 +101,7 @@ func (a *argoGate) home() string {
 }
 
 func (a *argoGate) checkApplication(ctx context.Context) (err error) {
-	if !slices.Contains(strings.Split(a.Job.Annotations["argocd.argoproj.io/hook"], ","), "PreSync") {
+	if !a.runsIn("PreSync") {
 		a.problem("the Job is not a PreSync hook, so a sync does not wait for it", a.regenerate())
 	}
 	target := a.Target
@@ -128,7 +130,11 @@ func (a *argoGate) checkPermissions(ctx context.Context) error {
 	if account == "" {
 		return err
 	}
-	return a.checkApplier(ctx, types.NamespacedName{Namespace: a.home(), Name: account},
+	jobs := []string{a.Job.Name}
+	if a.runsIn("Sync") {
+		jobs = append(jobs, install.BarrierName(a.Target.Name))
+	}
+	return a.checkApplier(ctx, types.NamespacedName{Namespace: a.home(), Name: account}, jobs,
 		fmt.Sprintf("%s; with the operator you can instead label namespace %s %s=%s", a.regenerate("--argocd-account "+account), a.Job.Namespace, inspect.ManagedByLabel, a.home()))
 }
 
@@ -136,9 +142,7 @@ func (a *argoGate) checkPermissions(ctx context.Context) error {
 func (a *argoGate) checkLastSync() error {
 	state := a.app.Get("status", "operationState")
 	sync := state.Get("operation", "sync")
-	ran := slices.ContainsFunc(state.Get("syncResult", "resources").Items(), func(r checks.Value) bool {
-		return r.Get("kind").Text() == "Job" && r.Get("name").Text() == a.Job.Name
-	})
+	ran := slices.Contains(a.jobsOfLastSync(), a.Job.Name)
 	// Self-healing syncs selected resources, without hooks.
 	complete := state.Get("phase").Text() == "Succeeded" && len(sync.Get("resources").Items()) == 0
 	switch {

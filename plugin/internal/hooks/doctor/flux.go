@@ -126,7 +126,7 @@ func (f *fluxGate) checkController(ctx context.Context, runner *checks.Object) e
 		f.problem(fmt.Sprintf("%s is not in the shard of the gated Kustomization (%s)", describe(f.runner), cmp.Or(labels.Set(want).String(), "no label")), f.regenerate())
 	}
 	if account, impersonated := flux.Account(runner); impersonated {
-		return f.checkApplier(ctx, account, "grant it create, get, patch and delete on jobs there, or "+f.regenerate("--service-account NAME"))
+		return f.checkApplier(ctx, account, []string{f.Job.Name}, "grant it create, get, patch and delete on jobs there, or "+f.regenerate("--service-account NAME"))
 	}
 	return nil
 }

@@ -51,10 +51,6 @@ func (g Gate) guards(ref checks.Reference) bool {
 	return ref == g.Target
 }
 
-func (g Gate) jobName() types.NamespacedName {
-	return types.NamespacedName{Namespace: g.Job.Namespace, Name: g.Job.Name}
-}
-
 func (g Gate) account() types.NamespacedName {
 	return types.NamespacedName{Namespace: g.Job.Namespace, Name: cmp.Or(g.pod.Spec.ServiceAccountName, "default")}
 }

@@ -81,11 +81,18 @@ func requestsOf(rule rbacv1.PolicyRule) (requests []authorizationv1.ResourceAttr
 	return requests
 }
 
-// checkApplier checks that the account of Flux or Argo CD may create the Job.
-func (e *examination) checkApplier(ctx context.Context, account types.NamespacedName, fix string) error {
-	allowed, err := e.CanRunJob(ctx, account, e.jobName())
-	if err == nil && !allowed {
-		e.problem(fmt.Sprintf("ServiceAccount %s may not create and replace Job %s", account, e.jobName()), fix)
+// checkApplier checks that the account of Flux or Argo CD may create the hook's Jobs.
+func (e *examination) checkApplier(ctx context.Context, account types.NamespacedName, jobs []string, fix string) error {
+	for _, name := range jobs {
+		job := types.NamespacedName{Namespace: e.Job.Namespace, Name: name}
+		allowed, err := e.CanRunJob(ctx, account, job)
+		if err != nil {
+			return err
+		}
+		if !allowed {
+			e.problem(fmt.Sprintf("ServiceAccount %s may not create and replace Job %s", account, job), fix)
+			break
+		}
 	}
-	return err
+	return nil
 }

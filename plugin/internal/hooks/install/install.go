@@ -34,6 +34,8 @@ const (
 	JobLabel = "rollout-pin.dev/preflight"
 	// globalPrefix starts the names of objects outside the Job's namespace.
 	globalPrefix = "rollout-pin."
+	// barrierPrefix starts no name that JobName gives.
+	barrierPrefix = "barrier-rollout-pin-"
 	// maxName is the length of a label value.
 	maxName = 63
 )
@@ -135,6 +137,13 @@ type File struct {
 // JobName returns the name of the Job, and of its ServiceAccount, for a gated object.
 func JobName(target string) string { return shorten("rollout-pin-" + target) }
 
+// BarrierName returns the name of the Job that keeps Argo CD from reading a stale result.
+// templates/barrier.yaml.tmpl says how.
+func BarrierName(target string) string { return shorten(barrierPrefix + target) }
+
+// IsBarrier reports whether a Job has the name of a barrier, to which kustomize may have added.
+func IsBarrier(name string) bool { return strings.Contains(name, barrierPrefix) }
+
 // serverPolicy is a NetworkPolicy that admits the Job to a server.
 type serverPolicy struct {
 	Server
@@ -156,6 +165,7 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 		"yaml":             scalar,
 		"rules":            func() string { return strings.TrimSpace(string(rulesText)) },
 		"name":             func() string { return JobName(h.Target.Name) },
+		"barrierName":      func() string { return BarrierName(h.Target.Name) },
 		"globalName":       h.globalName,
 		"preflightName":    func() string { return hooks.RunnerName(h.Target.Name) },
 		"ports":            h.egressPorts,

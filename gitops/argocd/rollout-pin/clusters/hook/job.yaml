@@ -6,7 +6,8 @@ metadata:
   name: rollout-pin-clusters
   namespace: clusters
   annotations:
-    argocd.argoproj.io/hook: PreSync
+    # Keep both phases, and the barrier below.
+    argocd.argoproj.io/hook: PreSync,Sync
     argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
     argocd.argoproj.io/sync-wave: "-100"
 spec:
@@ -57,3 +58,42 @@ spec:
           secretName: rollout-pin-clusters
           # Without the Secret the Job fails with a message instead of staying Pending.
           optional: true
+---
+# Argo CD reads a hook's result from its cache, which may still hold the Job of the last sync.
+# Once it has seen this Job complete, the cache is current, so the preflight's second run counts.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: barrier-rollout-pin-clusters
+  namespace: clusters
+  annotations:
+    argocd.argoproj.io/hook: PreSync
+    argocd.argoproj.io/sync-wave: "-99"
+    # With these two, an earlier barrier in the cache fails the sync instead of passing for this one.
+    argocd.argoproj.io/hook-delete-policy: HookSucceeded,HookFailed
+    argocd.argoproj.io/sync-options: Replace=true
+spec:
+  # It starts no pod. The template only has to pass admission.
+  completions: 0
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: rollout-pin
+    spec:
+      serviceAccountName: rollout-pin-clusters
+      restartPolicy: Never
+      containers:
+      - name: preflight
+        image: registry.example.com/rollout-pin:v0.1.0
+        args: [version]
+        env:
+        - {name: HOME, value: /tmp}
+        resources:
+          requests: {cpu: 100m, memory: 128Mi}
+          limits: {memory: 1Gi}
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          runAsNonRoot: true
+          capabilities: {drop: [ALL]}
+          seccompProfile: {type: RuntimeDefault}
