@@ -148,3 +148,11 @@ rules:
   verbs:
   - get
   - watch
+- apiGroups:
+  - ipam.cluster.x-k8s.io
+  resources:
+  - inclusterippools
+  - globalinclusterippools
+  verbs:
+  - get
+  - watch

@@ -157,3 +157,11 @@ rules:
   verbs:
   - get
   - watch
+- apiGroups:
+  - ipam.cluster.x-k8s.io
+  resources:
+  - inclusterippools
+  - globalinclusterippools
+  verbs:
+  - get
+  - watch

@@ -39,18 +39,20 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, find EvidenceFinder)
 		timer.Expect(hold.Ends)
 	}
 
-	// The first late step is the cause. Everything after this only words and copies.
+	// The first late step is the cause; without one, the oldest is awaited. The rest only words and copies.
 	found := cause.Input{Pool: pool, Result: unmet, Holds: in.Holds, Edits: in.Edits, Attributed: in.Attributed}
 	diagnosis := cause.Find(found)
+	awaited := cause.Awaited(found, diagnosis)
 
 	r := newReport(in, found, diagnosis)
 	r.Assessment.headline = strings.TrimSpace(text.Work(found, plan) + " " + r.Headline())
 	r.Assessment.next = r.next(found, diagnosis, plan)
-	r.wanted = wanted(found, diagnosis, others)
+	r.Assessment.wait = newWait(found, awaited)
+	r.wanted = append(wanted(found, diagnosis, others), wantedForWait(t, awaited)...)
 	r.Assessment.Due = timer.Due()
 	r.plan = plan
 	r.knownHolds = knownHolds
-	r.addWorkloadEvidence(found, diagnosis, find)
+	r.addWorkloadEvidence(found, diagnosis, awaited, find)
 	return r
 }
 

@@ -61,6 +61,7 @@ type Assessment struct {
 	headline      string
 	next          []string
 	gist          Gist
+	wait          Wait
 	wantsWorkload bool
 }
 
@@ -70,7 +71,7 @@ func Headline(a Assessment) string { return a.headline }
 // Next says what the controllers do next. It is empty while there is Advice.
 func Next(a Assessment) []string { return a.next }
 
-// GistOf is the cause in plain words, zero where only the controller's tell it.
+// GistOf is the cause in plain words, zero unless it is an unmet step.
 func GistOf(a Assessment) Gist { return a.gist }
 
 // Cause is the first link of the chain.

@@ -66,6 +66,14 @@ func wantedWhileWaiting(t *tree.Tree, u steps.Unmet) []checks.Reference {
 	return append(refs, t.Lacking(t.ControlPlaneReference())...)
 }
 
+// wantedForWait lists what can explain the one step that a page shows before its limit.
+func wantedForWait(t *tree.Tree, awaited cause.Diagnosis) []checks.Reference {
+	if awaited.Unmet == nil {
+		return nil
+	}
+	return append(t.Lacking(awaited.Controllers...), t.Lacking(allOf(EventKind, awaited.Unmet.Object.Object))...)
+}
+
 func wantedForFailure(found cause.Input) []checks.Reference {
 	t := found.Tree
 	refs := append(tree.Missing(t.Pool.WithParts()...), missingInCluster(t)...)

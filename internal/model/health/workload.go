@@ -25,7 +25,9 @@ type Evidence struct {
 	// Cause and Fix replace the plain sentence and the advice, unless they are empty.
 	Cause string
 	Fix   string
-	Notes []string
+	// Report is what a pod or its controller says. It goes before the chain, unless it is nil.
+	Report *Link
+	Notes  []string
 	// Unavailable says what could not be looked at, or is nil.
 	Unavailable *workloadcluster.UnavailableError
 }
@@ -54,6 +56,7 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 		a.Also = better.Also
 		a.Advice = better.Advice
 		a.gist = better.gist
+		a.wait = better.wait
 	}
 	return refined.unavailable
 }
@@ -68,18 +71,33 @@ func (r *Report) with(w *WorkloadCluster, find EvidenceFinder) *Report {
 	return assess(in, r.plan, w, find)
 }
 
-func (r *Report) addWorkloadEvidence(found cause.Input, d cause.Diagnosis, find EvidenceFinder) {
+func (r *Report) addWorkloadEvidence(found cause.Input, d, awaited cause.Diagnosis, find EvidenceFinder) {
 	a := &r.Assessment
 	if found.WorkloadCluster() == nil {
 		a.wantsWorkload = d.MayLieInWorkload()
 		return
 	}
 
+	hasTimeLeft := awaited.Unmet != nil
+	if hasTimeLeft {
+		d = awaited
+	}
+
 	e := find(r, found, d)
 	r.unavailable = e.Unavailable
 	a.Notes = slices.Concat(e.Notes, a.Notes)
-	if e.Cause != "" {
+
+	switch {
+	case e.Cause == "":
+		// The management cluster has told all.
+	case hasTimeLeft:
+		a.wait = Wait{Sentence: e.Cause, Report: *cmp.Or(e.Report, &a.wait.Report), Fix: e.Fix}
+		a.Notes = slices.Insert(a.Notes, 0, e.Cause)
+	default:
 		a.gist = Gist{Sentence: e.Cause, Brief: cmp.Or(a.gist.Brief, e.Cause)}
 		a.Advice = []string{text.DrainFix(found.Tree, *d.Unmet, e.Fix)}
+		if e.Report != nil {
+			a.Chain = slices.Insert(a.Chain, 0, *e.Report)
+		}
 	}
 }

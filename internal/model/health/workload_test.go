@@ -37,6 +37,24 @@ func workloadPod(name, owner string) *corev1.Pod {
 	}
 }
 
+// private stands for a command or its output. It is a plain word, which masking would not recognize.
+const private = "marmalade"
+
+func waitingPod(name, reason, message string) *corev1.Pod {
+	p := workloadPod(name, "DaemonSet")
+	p.Status.Conditions = nil
+	p.Status.ContainerStatuses = []corev1.ContainerStatus{{
+		Name:                 "main",
+		State:                corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: message}},
+		LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 2, Message: private}},
+	}}
+	return p
+}
+
+func podEvent(pod, message string) *corev1.Event {
+	return &corev1.Event{InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: "shop", Name: pod}, Type: "Warning", Reason: "Failed", Message: message}
+}
+
 // guarded is a Node with a pod that its budget never lets go.
 func guarded(annotations map[string]string) []runtime.Object {
 	return []runtime.Object{workloadNode(annotations), workloadPod("db-0", "StatefulSet"), &policyv1.PodDisruptionBudget{
@@ -58,11 +76,12 @@ func TestWorkloadClusterNamesTheCause(t *testing.T) {
 	down := running(cond(hour, "NodeHealthy False NodeConditionsFailed")).objects()
 	unready := workloadNode(nil)
 	unready.Status.Conditions[1] = corev1.NodeCondition{Type: "Ready", Status: "False", Message: "cni plugin not initialized"}
-	crashing := workloadPod("cni-x", "DaemonSet")
-	crashing.Status.ContainerStatuses = []corev1.ContainerStatus{{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}}}
+	crashing := waitingPod("cni-x", "CrashLoopBackOff", "")
 	noNetwork := []runtime.Object{unready, crashing, &appsv1.DaemonSet{}, &corev1.Event{
 		InvolvedObject: corev1.ObjectReference{Kind: "Node", Name: "node"}, Type: "Warning", Reason: "FailedToCreateRoute", LastTimestamp: metav1.NewTime(now),
 	}}
+
+	backOff := waitingPod("kube-proxy-x", "ImagePullBackOff", "Back-off pulling image")
 
 	for name, test := range map[string]struct {
 		objects  []fields
@@ -80,7 +99,14 @@ func TestWorkloadClusterNamesTheCause(t *testing.T) {
 		"an in-place update has failed":    {inPlace, guarded(map[string]string{machineConfig + "state": "Degraded", machineConfig + "reason": "disk full"}), "Node node: .*disk full"},
 		"a Node has no provider ID":        {booting.objects(), guarded(nil), "Node node: .*no provider ID"},
 		"no Node has registered":           {lacksNode(hour).objects(), guarded(nil), "notes: .*no Node for m"},
-		"the network plugin crashes":       {down, noNetwork, "(?s)cni plugin not initialized; Event FailedToCreateRoute.*network plugin.*shop/cni-x .*CrashLoopBackOff"},
+		"the network plugin crashes":       {down, noNetwork, "(?s)network plugin.*shop/cni-x .*CrashLoopBackOff.*cni plugin not initialized; Event FailedToCreateRoute"},
+		"the Node has time left":           {withSpec(running(cond(1, "NodeHealthy False NodeConditionsFailed")).objects(), thePool, fields{"replicas": 2}), noNetwork, "notes: .*network plugin.*shop/cni-x"},
+		"a crash has a log":                {down, []runtime.Object{unready, waitingPod("cilium-x", "CrashLoopBackOff", private)}, "(?s)code 2.*kubectl logs -n shop cilium-x -c main --previous"},
+		"a container cannot start":         {down, []runtime.Object{unready, waitingPod("cilium-x", "RunContainerError", private), podEvent("cilium-x", "Error: "+private)}, "kubectl describe pod"},
+		"only an Event has the error":      {down, []runtime.Object{unready, backOff, podEvent(backOff.Name, "Failed to pull image a: no such host")}, "cause: .*does not resolve"},
+		"a crash follows a failed pull":    {down, []runtime.Object{unready, crashing, backOff}, "cause: .*kube-proxy-x"},
+		"an unrelated pod is a note":       {down, []runtime.Object{unready, waitingPod("exporter-x", "ErrImagePull", "denied")}, "(?s)cause: the Node of m .*notes: .*exporter-x.*denied"},
+		"the cloud controller is down":     {booting.objects(), append(guarded(nil), waitingPod("vsphere-cpi-x", "ErrImagePull", "")), "cause: .*cloud controller manager.*vsphere-cpi-x"},
 	} {
 		builder := workloadcluster.NewBuilder()
 		builder.Add(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "shop"}})
@@ -97,6 +123,7 @@ func TestWorkloadClusterNamesTheCause(t *testing.T) {
 		a := r.Assessment
 		got := fmt.Sprintf("cause: %s\n%v\nadvice: %v\nnotes: %v\nunavailable: %v", health.GistOf(a).Sentence, a.Chain, a.Advice, a.Notes, unavailable)
 		assert.Regexp(t, test.says, got, name)
+		assert.NotContains(t, got, private, name)
 		assert.False(t, health.WantsWorkload(a), name)
 	}
 }

@@ -49,20 +49,20 @@ func drains(in cause.Input, d cause.Diagnosis, rules []*checks.Object) health.Ev
 		e.Unavailable = cmp.Or(e.Unavailable, result.Unavailable)
 
 		obstacles := lists.Filter(result.Obstacles, r.confirms)
-		if len(obstacles) == 0 && r.isCause {
+		if len(obstacles) == 0 && r.isCause && isOverdue(d.Unmet) {
 			e.Notes = append(e.Notes, r.withoutObstacle(in.WorkloadCluster(), result)...)
 		}
 		for i := range obstacles {
 			if o := &obstacles[i]; !told[o.Subject] {
 				told[o.Subject] = true
-				addObstacle(&e, r, o)
+				addObstacle(&e, in.WorkloadCluster().Cluster, r, o)
 			}
 		}
 	}
 	return e
 }
 
-func addObstacle(e *health.Evidence, r runningDrain, o *drain.Obstacle) {
+func addObstacle(e *health.Evidence, c *workloadcluster.Cluster, r runningDrain, o *drain.Obstacle) {
 	if !r.isCause || e.Cause != "" {
 		e.Notes = append(e.Notes, "the drain of Node "+r.node.Name+" waits: "+o.Reason)
 		return
@@ -70,12 +70,27 @@ func addObstacle(e *health.Evidence, r runningDrain, o *drain.Obstacle) {
 
 	e.Cause = o.Reason
 	e.Fix = o.Fix
-	for _, p := range o.Unhealthy {
-		if p.NodeName == "" && p.Failure != nil {
-			e.Notes = append(e.Notes, "no Node takes pod "+p.String()+": "+p.Failure.Message)
-			break
+	if f, found := failureBehind(c, o); found {
+		e.Report = f.link()
+		if fix := f.symptom().Fix; fix != "" {
+			e.Fix = fix + "; " + o.Fix
 		}
 	}
+}
+
+// failureBehind finds why the pods of an obstacle do not start, stop or exist.
+func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool) {
+	for _, p := range slices.Concat(o.Unhealthy, lists.Filter(o.Pods, (*workloadcluster.Pod).Terminating)) {
+		if f, fails := failureOfPod(c, p); fails && f.message != "" {
+			return f, true
+		}
+	}
+
+	if o.Cause != drain.BudgetUsedUp || len(o.Unhealthy) > 0 {
+		return failure{}, false
+	}
+	p := o.Pods[0]
+	return refusalOf(c, workloadcluster.Ref{Kind: p.Controller.Kind, Namespace: p.Namespace, Name: p.Controller.Name}, time.Time{})
 }
 
 // runningDrains has those of the cause first.
@@ -143,6 +158,9 @@ func (r runningDrain) names(p *workloadcluster.Pod) bool {
 // withoutObstacle says what the cluster shows instead.
 func (r runningDrain) withoutObstacle(c *tree.WorkloadCluster, result drain.Result) []string {
 	for _, p := range r.node.Pods {
+		if f, fails := failureOfPod(c.Cluster, p); fails && p.Terminating() {
+			return []string{f.note()}
+		}
 		if p.Terminating() {
 			return []string{"pod " + p.String() + " is terminating, with a grace period until " + p.Deletion.UTC().Format(time.RFC3339)}
 		}

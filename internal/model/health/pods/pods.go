@@ -2,7 +2,6 @@ package pods
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -27,10 +26,15 @@ func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 
 	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), in.WorkloadCluster().DrainRules)
 	e := drains(in, d, rules)
-	if d.MayLieInWorkload() && d.Unmet.Step != steps.Drain {
+	if d.Unmet != nil && d.Outside == nil {
+		addSystemPods(&e, in, d)
+	}
+
+	overdue := d.MayLieInWorkload() && isOverdue(d.Unmet)
+	if overdue && d.Unmet.Step != steps.Drain {
 		e.Notes = append(aboutNode(in, d), e.Notes...)
 	}
-	if d.MayLieInWorkload() && lacksNode(in, d.Unmet) {
+	if overdue && lacksNode(in, d.Unmet) {
 		e.Unavailable = &workloadcluster.UnavailableError{
 			Because: "none of its Nodes belongs to " + d.Unmet.Object.Subject(),
 			How:     "check that --workload names the right cluster, and that its dump is current",
@@ -43,6 +47,9 @@ func Find(r *health.Report, in cause.Input, d cause.Diagnosis) health.Evidence {
 	return e
 }
 
+// isOverdue is false while it is normal that the cluster shows nothing about a step.
+func isOverdue(u *steps.Unmet) bool { return u.IsLate() || u.AwaitsTimeout() }
+
 // lacksNode reports whether a step is about a Node that must exist, and the cluster has none for it.
 func lacksNode(in cause.Input, u *steps.Unmet) bool {
 	switch {
@@ -54,11 +61,11 @@ func lacksNode(in cause.Input, u *steps.Unmet) bool {
 	return len(in.Nodes) == 0
 }
 
-// aboutNode names the failing system pods on the Node that is the cause, or says that there is no Node.
+// aboutNode says whether a Machine that reports no Node has one.
 func aboutNode(in cause.Input, d cause.Diagnosis) []string {
 	c := in.WorkloadCluster()
-	if o := d.StepCause.Object; o.Kind == "Node" {
-		return failingSystemPods(c.Node(o.Name), in.Tree.Pool.Name+"-upgrade")
+	if d.StepCause.Object.Kind == "Node" {
+		return nil
 	}
 
 	m := d.Unmet.Object
@@ -76,23 +83,4 @@ func aboutNode(in cause.Input, d cause.Diagnosis) []string {
 		return []string{"the workload cluster has no Node for " + m.Name}
 	}
 	return nil
-}
-
-// failingSystemPods looks at DaemonSets, static pods and those of an in-place update.
-func failingSystemPods(n *workloadcluster.Node, upgradeNamespace string) []string {
-	var notes []string
-	for _, p := range n.Pods {
-		ofNode := p.Controller.Kind == "DaemonSet" || p.Mirror
-		if !ofNode && p.Namespace != upgradeNamespace {
-			continue
-		}
-
-		switch p.Reason {
-		case "", "ContainerCreating", "PodInitializing":
-			// Without a network, every pod waits like this.
-		default:
-			notes = append(notes, fmt.Sprintf("pod %s on Node %s does not run (%s)", p, n.Name, p.Reason))
-		}
-	}
-	return notes
 }

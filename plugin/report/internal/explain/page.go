@@ -43,6 +43,8 @@ type poolPage struct {
 	findings []checks.Finding
 	// edits are the changes for which the pool rolls, and next is what the controllers do next.
 	edits, next []string
+	// wait is the oldest unmet step of a pool that has time left.
+	wait health.Wait
 	// manifest replaces the answer for a pool that no cluster has seen, else it is nil.
 	manifest *manifestFacts
 	// own are the sections that only this kind of pool has.
@@ -52,7 +54,7 @@ type poolPage struct {
 func nodePoolPage(p *nodepool.Pool) poolPage {
 	page := poolPage{
 		Status: nodePoolStatus(p), now: p.Now(), findings: p.Findings,
-		edits: CauseTexts(pools.WhyOfNodePool(p)), next: health.Next(p.Health().Assessment),
+		edits: CauseTexts(pools.WhyOfNodePool(p)), next: health.Next(p.Health().Assessment), wait: health.WaitOf(p.Health().Assessment),
 		own: func(s display.Style) []pageSection { return []pageSection{secretsSection(s, p), payloadSection(s, p)} },
 	}
 	if isManifest(p.Health()) && p.Workload == nil && len(p.Secrets) == 0 {
@@ -64,7 +66,7 @@ func nodePoolPage(p *nodepool.Pool) poolPage {
 func clusterPoolPage(p *pools.Pool) poolPage {
 	page := poolPage{
 		Status: clusterPoolStatus(p), now: p.Now(), findings: p.Findings,
-		edits: CauseTexts(p.Why), next: health.Next(p.Health().Assessment),
+		edits: CauseTexts(p.Why), next: health.Next(p.Health().Assessment), wait: health.WaitOf(p.Health().Assessment),
 		own: func(display.Style) []pageSection { return nil },
 	}
 	if isManifest(p.Health()) {
@@ -81,15 +83,25 @@ func (p poolPage) text(s display.Style) string {
 	if p.manifest != nil {
 		return sheet(s, append([]pageSection{p.head(s)}, p.manifest.sections(s)...), pageLines-findingLines)
 	}
-	sections := []pageSection{
-		p.head(s),
-		{title: s.Cyan("Cause"), titleWidth: len("Cause"), lead: p.plainCause(), entries: p.cause(), keep: keepCause},
+
+	wait := []pageSection{{title: s.Cyan("Waiting"), titleWidth: len("Waiting"), lead: display.Sentence(p.wait.Sentence), entries: plainParagraphs(4, p.waitDetails()...), keep: keepCause}}
+	head := []pageSection{p.head(s)}
+	why := []pageSection{
+		{title: s.Cyan("Cause"), titleWidth: len("Cause"), lead: p.plainCause(), entries: p.shortened(s).cause(), keep: keepCause},
 		{title: s.Cyan("What to do"), entries: plainParagraphs(3, p.whatToDo()...), keep: keepAdvice},
 		{title: s.Cyan("What changed"), entries: plainParagraphs(2, p.otherEdits()...), keep: keepEdits},
-		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), keep: keepNext},
-		{title: s.Cyan("Notes"), entries: plainParagraphs(2, p.Notes...), keep: keepAdvice},
 	}
-	return sheet(s, append(sections, p.own(s)...), pageLines-findingLines)
+	rest := []pageSection{
+		{title: s.Cyan("What happens next"), entries: plainParagraphs(2, p.whatNext()...), keep: keepNext},
+		{title: s.Cyan("Notes"), entries: plainParagraphs(3, p.notes()...), keep: keepAdvice},
+	}
+
+	// The wait goes before the edits, which their author knows, and after any other cause.
+	answer := slices.Concat(why, wait)
+	if p.editsAreCause() {
+		answer = slices.Concat(wait, why)
+	}
+	return sheet(s, slices.Concat(head, answer, rest, p.own(s)), pageLines-findingLines)
 }
 
 func (p poolPage) head(s display.Style) pageSection {
@@ -143,6 +155,41 @@ func (p poolPage) plainCause() string {
 		return ""
 	}
 	return display.Sentence(p.Cause.Summary)
+}
+
+// causeEntries is how many entries leave room for the advice in the first ten lines.
+const causeEntries = 3
+
+// shortened drops links without a message from a long chain, the outermost first.
+func (p poolPage) shortened(s display.Style) poolPage {
+	if s.Wide {
+		return p
+	}
+
+	p.Chain = slices.Clone(p.Chain)
+	for i := len(p.Chain) - 1; i > 0; i-- {
+		if 1+len(p.Chain)+len(p.Also) > causeEntries && lacksMessage(&p.Chain[i]) {
+			p.Chain = slices.Delete(p.Chain, i, i+1)
+		}
+	}
+	return p
+}
+
+func (p poolPage) waitDetails() []string {
+	if p.wait.Sentence == "" {
+		return nil
+	}
+
+	details := []string{p.wait.Report.String()}
+	if p.wait.Fix != "" {
+		details = append(details, display.Sentence("if that lasts, "+p.wait.Fix))
+	}
+	return details
+}
+
+// notes leaves out the one that repeats the wait for other formats.
+func (p poolPage) notes() []string {
+	return lists.Filter(p.Notes, func(note string) bool { return note != p.wait.Sentence })
 }
 
 // cause is the chain and the failures beside it. The cause itself fits the first screen.
@@ -282,7 +329,8 @@ func (l *Line) tale() (why, next []string) {
 	case p.manifest != nil:
 		return append([]string{p.summary()}, p.manifest.spec()...), nil
 	}
-	why = slices.Concat([]string{p.summary()}, p.causeLines(), p.otherEdits(), p.Notes)
+	summary := display.Joined(" ", p.summary(), display.Sentence(p.wait.Sentence))
+	why = slices.Concat([]string{summary}, p.waitDetails(), p.causeLines(), p.otherEdits(), p.notes())
 	return why, append(lists.Map(p.Advice, display.Sentence), p.whatNext()...)
 }
 

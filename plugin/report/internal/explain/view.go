@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -67,8 +68,9 @@ const cellLength = 320
 
 // BriefCause is the cause for a table. A long one keeps its end, where a wrapped error has its root.
 func (v View) BriefCause() string {
-	if v.Cause != nil && v.Cause.Summary != "" {
-		return v.Cause.Summary
+	// A summary without a brief form names only the step, which says less than the controller does.
+	if v.Cause != nil && v.Cause.Brief != "" {
+		return cmp.Or(v.Cause.Summary, v.Cause.Brief)
 	}
 	return display.WithoutMiddle(v.briefCause(), cellLength)
 }

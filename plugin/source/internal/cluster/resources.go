@@ -171,7 +171,13 @@ func ConfigMapResource() Resource { return trustBundle }
 // ExplainResources is everything that `explain` reads.
 func ExplainResources() []Resource {
 	return slices.Concat(poolResources, controlPlaneResources, []Resource{secretResource, trustBundle}, clusterPoolResources, originResources,
-		contextResources, linkedResources())
+		contextResources, linkedResources(), addressPoolResources)
+}
+
+// addressPoolResources tell whether an IPAddressClaim waits because its pool is full.
+var addressPoolResources = []Resource{
+	{Group: "ipam." + clusterGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, Optional: true, Evidence: "pool-machines"},
+	{Group: "ipam." + clusterGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, Optional: true, ClusterScoped: true, Evidence: "pool-machines"},
 }
 
 // linkedResources are the objects behind infrastructure machines that originResources do not cover.

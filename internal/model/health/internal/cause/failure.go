@@ -16,7 +16,7 @@ func explainFailure(in Input, late steps.List, evidence []chain.Link) Diagnosis 
 
 	links := first.Chain()
 	own := &links[len(links)-1]
-	if len(first.Causes) == 0 && first.Object.IsMachine() {
+	if !chain.Reaches(first.Causes, chain.Explained) && first.Object.IsMachine() {
 		*own = in.Chains().WithWarning(first.Object, *own)
 	}
 	own.Alike = objects - 1

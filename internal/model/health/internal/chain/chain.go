@@ -1,6 +1,7 @@
 package chain
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -56,7 +57,7 @@ func (r Reader) from(o *tree.Object, start time.Time, depth int) []Link {
 		return nil
 	}
 
-	deeper := r.fromChildren(o, start, depth)
+	deeper := Heavier(fullAddressPool(o.AddressPool), r.fromChildren(o, start, depth))
 	own, reports := r.mostSevereStatus(o, start)
 	if !reports {
 		return deeper
@@ -120,9 +121,11 @@ func failureOrCondition(o *tree.Object) (Link, bool) {
 	return failure, true
 }
 
-// whileDeleting keeps what a deleted object reports only if that is a failure.
+// whileDeleting keeps what a deleted object reports only if that is a failure, or explains the deletion.
 func (r Reader) whileDeleting(o *tree.Object, reported Link) Link {
-	if reported.Weight != Failed {
+	isNews := reported.Weight == Explained && reported.Since.After(o.Deleted)
+	onlyItTells := isNews && !slices.ContainsFunc(o.Conditions(), explainsDeletion)
+	if reported.Weight != Failed && !onlyItTells {
 		return LinkOf(o.Object, r.Deletion(o))
 	}
 

@@ -2,6 +2,7 @@ package chain
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -54,6 +55,25 @@ func FailedState(o *tree.Object) (Link, bool) {
 		}
 	}
 	return Link{}, false
+}
+
+// PoolExhausted is Cluster API's reason for an IP pool without a free address.
+const PoolExhausted = "PoolExhausted"
+
+// fullAddressPool reads the counters of an in-cluster IP pool, which may be nil. Its claims often report nothing.
+func fullAddressPool(pool *tree.Object) []Link {
+	if pool == nil {
+		return nil
+	}
+
+	counters := pool.Find("status", "ipAddresses")
+	if free, known := counters.Find("free").Int(); !known || free > 0 {
+		return nil
+	}
+
+	total, _ := counters.Find("total").Int()
+	message := fmt.Sprintf("it has no free address; all %d are in use", total)
+	return []Link{{Object: pool.Object, Reason: PoolExhausted, Message: message, At: counters, Weight: Explained}}
 }
 
 // Silence names an object that is not ready and does not say why.

@@ -357,7 +357,7 @@ var table = [...]row{
 		reason:    "It may report nothing until the last instance.",
 	},
 	RemediationLoop: {
-		situation: "A machine without a Node that was created long after the pool began to wait for one",
+		situation: "A machine without a healthy Node that was created long after the pool began to wait for one, unless nothing was remediated",
 		start:     "the start of that wait",
 		duration:  time.Hour,
 		reason:    "Replacements keep failing to join, so a new one does not restart the clock.",

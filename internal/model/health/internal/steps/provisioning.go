@@ -159,11 +159,29 @@ func judgeProvisioning(p *Pool, u Unmet) Unmet {
 	if !u.IsReported() {
 		return u
 	}
+	return explainProvisioning(p, u, k.succeeded)
+}
+
+// WithCauses adds to a step that has time left the causes that it would have if it were late.
+// Find leaves them out, because a large rollout has many such steps, and one is shown.
+func WithCauses(p *Pool, u Unmet) Unmet {
+	switch {
+	case len(u.Causes) > 0:
+		// Its clock needed them.
+	case u.Object.IsMachine() && slices.Contains([]Step{BootstrapData, CreateInstance, JoinNode}, u.Step):
+		return explainProvisioning(p, u, provisioningClock(p, u).succeeded)
+	case p.IsOwner(u.Object):
+		u.Causes = lists.Filter(poolCauses(p, u), func(l chain.Link) bool { return l.Weight > chain.Silent })
+	}
+	return u
+}
+
+func explainProvisioning(p *Pool, u Unmet, start time.Time) Unmet {
 	if u.Step == JoinNode {
-		return explainMissingNode(p, u, k.succeeded)
+		return explainMissingNode(p, u, start)
 	}
 
-	u.Causes = p.Chains().FromResponsible(responsibleObject(u.Object, u.Step), u.Condition, k.succeeded)
+	u.Causes = p.Chains().FromResponsible(responsibleObject(u.Object, u.Step), u.Condition, start)
 	if chain.Reaches(u.Causes, chain.Failed) {
 		u.Kind = Blocking // even if the Machine itself is silent
 	}

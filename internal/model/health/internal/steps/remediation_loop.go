@@ -15,10 +15,10 @@ import (
 // loopingRetries is the retry of a remediation from which it counts as a loop.
 const loopingRetries = 2
 
-// remediationLoop finds a pool that keeps replacing a machine that does not join. Every
+// remediationLoop finds a pool that keeps replacing a machine that gets no healthy Node. Every
 // replacement looks like a normal boot, but it was created long after the pool began to wait.
 func remediationLoop(p *Pool, earlier List) List {
-	booting := oldestWithoutNode(p)
+	booting := oldestBooting(p)
 	if booting == nil || !p.AllMachines {
 		return nil
 	}
@@ -38,7 +38,7 @@ func remediationLoop(p *Pool, earlier List) List {
 		Step:      JoinNode,
 		Object:    booting,
 		Condition: tree.Condition{Reason: "RemediationLoop", Message: message, Value: booting.Get("metadata", "creationTimestamp")},
-		Causes:    loopCauses(p, booting),
+		Causes:    loopCauses(p, booting, earlier),
 		Since:     since,
 		State:     Late,
 		Kind:      Looping,
@@ -46,10 +46,10 @@ func remediationLoop(p *Pool, earlier List) List {
 	}}
 }
 
-func oldestWithoutNode(p *Pool) *tree.Object {
+func oldestBooting(p *Pool) *tree.Object {
 	var oldest *tree.Object
 	for _, m := range p.Machines {
-		if m.HasNode() {
+		if !isBooting(m) {
 			continue
 		}
 		if oldest == nil || m.Created.Before(oldest.Created) {
@@ -59,21 +59,36 @@ func oldestWithoutNode(p *Pool) *tree.Object {
 	return oldest
 }
 
+// isBooting reports whether a machine has no Node, or is new and has one that was never healthy.
+func isBooting(m *tree.Object) bool {
+	if !m.HasNode() {
+		return true
+	}
+	return m.Current && m.NeverHealthy()
+}
+
 // signOfLoop says what shows that a machine had predecessors that failed, "" if nothing does.
 func signOfLoop(p *Pool, booting *tree.Object) (since time.Time, message string) {
+	lacks := "node"
+	fail := "join"
+	if booting.HasNode() {
+		lacks = "healthy node"
+		fail = "become healthy"
+	}
+
 	if n := remediationRetries(booting); n >= loopingRetries {
-		return since, fmt.Sprintf("%s has no node yet, and is retry %d of a remediation: its predecessors failed their health checks too", booting.Subject(), n)
+		return since, fmt.Sprintf("%s has no %s yet, and is retry %d of a remediation: its predecessors failed their health checks too", booting.Subject(), lacks, n)
 	}
 
 	var lastJoined time.Time
 	for _, m := range p.Machines {
-		if m.HasNode() && m.Current {
+		if m.Current && !isBooting(m) {
 			lastJoined = tree.Latest(lastJoined, m.Created)
 		}
 	}
 
 	waiting := lacksNodeSince(p, lastJoined.IsZero())
-	if waiting.IsZero() {
+	if waiting.IsZero() || !mayHaveRemediated(p, booting, waiting) {
 		return since, ""
 	}
 
@@ -81,22 +96,58 @@ func signOfLoop(p *Pool, booting *tree.Object) (since time.Time, message string)
 	if !lastJoined.IsZero() || p.BareMetal() {
 		limit = limits.SlowRemediationLoop
 	}
-	since = tree.Latest(waiting, lastJoined, lastResumed(p))
+	since = tree.Latest(waiting, lastJoined, lastResumed(p), remediationAllowedSince(p, booting))
 	if booting.Created.Sub(since) < p.Clock.Raised(limit.Duration()) {
 		return since, ""
 	}
 
-	return since, fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not join are probably replaced again and again",
-		p.Chains().AgeAndTime(since), booting.Subject(), p.Chains().Age(booting.Created))
+	return since, fmt.Sprintf("the pool has waited for a new node for %s, but %s is only %s old: machines that do not %s are probably replaced again and again",
+		p.Chains().AgeAndTime(since), booting.Subject(), p.Chains().Age(booting.Created), fail)
 }
 
-// loopCauses takes only failures of the new machine, whose waits are those of any boot.
-func loopCauses(p *Pool, booting *tree.Object) []chain.Link {
+// mayHaveRemediated is false if the input shows that no health check has replaced a machine since
+// the pool began to wait. A person has then deleted one that was down for long.
+func mayHaveRemediated(p *Pool, booting *tree.Object, waiting time.Time) bool {
+	if p.Manager == tree.Provider {
+		return true // a scaling group has health checks of its own
+	}
+	if c := p.Workload.Condition("Remediating"); c.False() && c.HasTime() {
+		return !c.Changed.Before(waiting)
+	}
+	return !p.LacksHealthCheck(booting)
+}
+
+// remediationAllowedSince is when a health check could first have replaced a machine, zero if that is not known.
+func remediationAllowedSince(p *Pool, m *tree.Object) time.Time {
+	var first time.Time
+	for _, check := range p.HealthChecksOf(m) {
+		first = tree.Earliest(first, check.Created)
+	}
+	return first
+}
+
+// loopCauses is what the newest replacement reports, since its predecessors probably failed in the same way.
+func loopCauses(p *Pool, booting *tree.Object, earlier List) []chain.Link {
 	links := p.Chains().From(booting.Infrastructure, booting.Created)
 	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Weight == chain.Failed }); len(failures) > 0 {
 		return failures
 	}
-	return p.Chains().From(p.Infrastructure, booting.Created)
+	if ofGroup := p.Chains().From(p.Infrastructure, booting.Created); len(ofGroup) > 0 {
+		return ofGroup
+	}
+
+	for _, u := range earlier {
+		if u.Object != booting || u.Step > JoinNode {
+			continue
+		}
+
+		// That an instance waits for its Node is no news.
+		u = WithCauses(p, u)
+		if booting.HasNode() || chain.Reaches(u.Causes, chain.Waiting) {
+			return []chain.Link{u.Cause()}
+		}
+	}
+	return nil
 }
 
 // remediationRetries reads the count that control planes keep on a replacement.

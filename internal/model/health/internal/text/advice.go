@@ -3,6 +3,7 @@
 package text
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,6 +20,9 @@ import (
 const (
 	// logs is the command that shows the logs of the controller responsible for the step.
 	logs = "{logs}"
+	// coreLogs is the same for Cluster API itself, and clusterName names the pool's Cluster.
+	coreLogs    = "{core logs}"
+	clusterName = "{cluster}"
 	// host names the instance of the Machine.
 	host = "{host}"
 	// onNode narrows a list of pods to the Node of the Machine.
@@ -110,16 +114,51 @@ var situationAdvice = map[steps.Situation]string{
 // Advice says what to do about a diagnosis.
 func Advice(in cause.Input, d cause.Diagnosis) []string {
 	switch {
-	case d.Outside != nil:
-		return []string{adviceForOutsideCause(in.Tree, d.Chain[0])}
 	case d.Unmet != nil:
-		return adviceForStep(in.Tree, d)
+		return append(adviceForFailure(in.Tree, d), adviceForHealthCheck(in.Tree, d)...)
 	case d.Health == cause.Suspended:
 		return adviceForHolds(in.Holds, d.FailingPool)
 	case d.Health == cause.Unknown:
 		return adviceForUnknown(in.Tree, d)
 	}
+
+	if conflict := replicasConflict(in.Tree); conflict != "" && resizes(in, d.Health) {
+		return []string{conflict}
+	}
 	return nil
+}
+
+// adviceForFailure puts the fix of a known error before the advice on where to look.
+func adviceForFailure(t *tree.Tree, d cause.Diagnosis) []string {
+	fix := expand(t, *d.Unmet, symptomOf(d).Fix)
+	if d.Chain[0].Reason == chain.PoolExhausted {
+		return []string{fix} // no log tells more
+	}
+	if d.Outside != nil {
+		return []string{cmp.Or(fix, adviceForOutsideCause(t, d.Chain[0]))}
+	}
+
+	advice := adviceForStep(t, d)
+	if d.Unmet.Situation == steps.RemediationLoop && lacksNetwork(*d.Unmet) {
+		fix = expand(t, *d.Unmet, repairNetwork(t))
+	}
+
+	// The advice of another pool, or that for a quota, has it already.
+	action, _, _ := strings.Cut(fix, ";")
+	if fix == "" || strings.Contains(advice[0], action) {
+		return advice
+	}
+	return slices.Insert(advice, 0, fix)
+}
+
+func adviceForHealthCheck(t *tree.Tree, d cause.Diagnosis) []string {
+	if t.IsControlPlane() {
+		return nil // deleting a member can cost etcd its quorum
+	}
+	if !slices.ContainsFunc(d.Also, func(l chain.Link) bool { return l.Reason == "TooManyUnhealthy" }) {
+		return nil
+	}
+	return []string{"too many machines are unhealthy for the health check to replace any: once their common cause is fixed, delete those that stay down"}
 }
 
 func adviceForStep(t *tree.Tree, d cause.Diagnosis) []string {
@@ -139,6 +178,8 @@ func adviceForOutsideCause(t *tree.Tree, link chain.Link) string {
 		return restoreInfrastructure(t)
 	case link.Object == t.Pool.Object:
 		return strings.ReplaceAll(fixCondition, logs, logsOf(t, link.Object.Reference()))
+	case link.Object.GroupKind() == tree.DeploymentKind:
+		return "repair " + name(link.Object) + " first; its pods tell why it is down: kubectl describe pods -n " + link.Object.Namespace + " " + link.Object.Name
 	}
 	return "repair " + name(link.Object) + " first; the pool then continues by itself"
 }
@@ -175,7 +216,7 @@ func adviceForCause(t *tree.Tree, u steps.Unmet, link chain.Link) string {
 	case steps.OfDeletion(u.Step):
 		// What holds a deletion is the step, whichever object shows it.
 	case ordinary && liesDeeper:
-		advice = "start with " + name(link.Object) + " and the logs of its controller" + logs
+		advice = "check " + name(link.Object) + " and the logs of its controller" + logs
 	}
 	return expand(t, u, advice)
 }
@@ -223,6 +264,9 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 		return u.Remedy
 	case u.Situation == steps.Ordinary && u.Step == steps.Drain:
 		return adviceForDrain(conditions.ReadDrain(u.Condition.Message))
+	case u.Situation == steps.UnhealthyMember && staticPod(u) != "":
+		return "check the flags, files and mounts that the spec gives that component's pod, and read its log with crictl on the host " +
+			"or in the workload cluster: kubectl logs -n kube-system " + staticPod(u)
 	case u.Situation == steps.InPlaceStall:
 		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +
 			"in the hosted cluster: kubectl get pods -n " + t.Pool.Name + "-upgrade -o wide"

@@ -83,7 +83,7 @@ func gistOfBudget(d conditions.Drain, machine string) Gist {
 // DrainFix is the advice for an obstacle that the workload cluster shows.
 func DrainFix(t *tree.Tree, u steps.Unmet, fix string) string {
 	if u.Step != steps.Drain {
-		return fix // an in-place update has no timeout
+		return fix // the timeout is that of Cluster API's drain
 	}
 	return fix + expand(t, u, limitWait)
 }

@@ -18,9 +18,39 @@ type Gist struct {
 	Brief string
 }
 
-// GistOf is zero for a cause that only its controller's words can tell, or that is in our words already.
+// GistOf says what is missing and, if the error is a known one, why. It is zero without an unmet step.
 func GistOf(t *tree.Tree, d cause.Diagnosis) Gist {
-	if d.Unmet == nil || d.Outside != nil {
+	if d.Unmet == nil {
+		return Gist{}
+	}
+
+	gist := gistOfSituation(t, d)
+	if gist.Sentence == "" {
+		gist.Sentence = whatIsMissing(t, stepOfCause(t, *d.Unmet, d.StepCause))
+	}
+
+	if means := symptomOf(d).Means; means != "" {
+		gist.Sentence += ": " + means
+	} else if blamesOtherObject(t, d) {
+		gist.Sentence += ", and the cause lies in " + name(d.Outside)
+	}
+
+	if d.Unmet.Situation == steps.RemediationLoop {
+		gist.Sentence = "replacements keep failing; " + gist.Sentence
+	}
+	return gist
+}
+
+func blamesOtherObject(t *tree.Tree, d cause.Diagnosis) bool {
+	if d.Unmet.Situation == steps.AwaitsHostedCluster {
+		return false // its sentence says so
+	}
+	return d.Outside != nil && d.Outside != t.Pool.Object
+}
+
+// gistOfSituation is zero where the step says all that we know.
+func gistOfSituation(t *tree.Tree, d cause.Diagnosis) Gist {
+	if d.Outside != nil {
 		return Gist{}
 	}
 

@@ -126,6 +126,9 @@ func WaitingFor(in cause.Input, d cause.Diagnosis) string {
 // Notes name the status fields that cannot be read, and times that the input lacks.
 func Notes(in cause.Input, health cause.Health) []string {
 	notes := in.UnreadableFields()
+	if conflict := replicasConflict(in.Tree); conflict != "" && !resizes(in, health) {
+		notes = append(notes, conflict)
+	}
 
 	undated := slices.ContainsFunc(in.Waiting, func(u steps.Unmet) bool { return u.State == steps.Undated })
 	if undated && health == cause.Progressing {

@@ -19,6 +19,12 @@ func expand(t *tree.Tree, u steps.Unmet, advice string) string {
 	if strings.Contains(advice, logs) {
 		advice = strings.ReplaceAll(advice, logs, logsOf(t, responsible(t, u)))
 	}
+	if strings.Contains(advice, coreLogs) {
+		machines := cmp.Or(t.Workload, u.Object)
+		label, _ := machines.Label("cluster.x-k8s.io/cluster-name")
+		advice = strings.ReplaceAll(advice, clusterName, cmp.Or(machines.Find("spec", "clusterName").Text(), label, "CLUSTER"))
+		advice = strings.ReplaceAll(advice, coreLogs, logsOf(t, checks.Reference{GroupKind: tree.ClusterAPI("Machine"), Namespace: machines.Namespace}))
+	}
 	if strings.Contains(advice, host) {
 		advice = strings.ReplaceAll(advice, host, hostOf(u.Object))
 	}
@@ -34,13 +40,32 @@ func expand(t *tree.Tree, u steps.Unmet, advice string) string {
 	return advice
 }
 
+// IsName reports whether a text is safe in a command that is meant to be pasted into a shell.
+func IsName(name string) bool { return len(validation.IsDNS1123Subdomain(name)) == 0 }
+
 func nodeSelector(m *tree.Object) string {
 	node := m.Find("status", "nodeRef", "name").Text()
-	// The command is meant to be pasted into a shell.
-	if len(validation.IsDNS1123Subdomain(node)) > 0 {
+	if !IsName(node) {
 		return ""
 	}
 	return " --field-selector spec.nodeName=" + node
+}
+
+// components are kubeadm's static pods, by the condition that reports each.
+var components = map[string]string{
+	"APIServerPodHealthy":         "kube-apiserver",
+	"ControllerManagerPodHealthy": "kube-controller-manager",
+	"SchedulerPodHealthy":         "kube-scheduler",
+	"EtcdPodHealthy":              "etcd",
+}
+
+// staticPod names the pod that a member of a control plane reports as failed, or is "".
+func staticPod(u steps.Unmet) string {
+	pod := components[u.Condition.Type] + "-" + u.Object.Find("status", "nodeRef", "name").Text()
+	if !u.Condition.False() || !IsName(pod) {
+		return ""
+	}
+	return pod
 }
 
 // responsible names the object whose controller knows most about a step. The input need not have it.

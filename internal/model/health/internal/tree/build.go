@@ -145,7 +145,29 @@ func (b builder) addWithChildren(source *checks.Object) *Object {
 	}
 
 	o.Children = Present(children...)
+	b.addAddressPool(o)
 	return o
+}
+
+// addAddressPool adds no child: a pool serves many machines, so its times and addresses say nothing about one.
+func (b builder) addAddressPool(claim *Object) {
+	if claim.Kind != "IPAddressClaim" || claim.Find("status", "addressRef", "name").Text() != "" {
+		return
+	}
+
+	ref := reference(claim, claim.Find("spec", "poolRef"))
+	switch ref.Kind {
+	case "InClusterIPPool":
+	case "GlobalInClusterIPPool":
+		ref.Namespace = ""
+	default:
+		return // other providers count their addresses elsewhere
+	}
+
+	if pool, found := b.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
+		claim.AddressPool = b.add(pool)
+	}
+	claim.missing = append(claim.missing, b.Lacking(ref)...)
 }
 
 // follow adds the object that a reference names, or records that the input lacks it.

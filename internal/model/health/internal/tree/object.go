@@ -36,6 +36,8 @@ type Object struct {
 	Node *Object
 	// Children are what a provider's object names or owns. provider/links.yaml lists the links.
 	Children []*Object
+	// AddressPool is the pool that an IPAddressClaim still waits for.
+	AddressPool *Object
 
 	conditions conditions.List
 	abnormal   conditions.List

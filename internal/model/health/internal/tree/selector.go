@@ -20,6 +20,14 @@ func (t *Tree) HealthChecksOf(m *Object) []*Object {
 	return selecting
 }
 
+// LacksHealthCheck reports whether the input has the MachineHealthChecks of a Machine's cluster, and none selects it.
+func (t *Tree) LacksHealthCheck(m *Object) bool {
+	if m.Condition("HealthCheckSucceeded").Type != "" {
+		return false
+	}
+	return len(t.healthChecks) > 0 && len(t.HealthChecksOf(m)) == 0
+}
+
 // Labels are those in the object's metadata.
 func (o *Object) Labels() labels.Set { return stringMap(o.Find("metadata", "labels")) }
 

@@ -1,0 +1,63 @@
+package text
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// deliveryTools are the field managers that apply a manifest again whenever it drifts or syncs.
+var deliveryTools = []string{"argocd-controller", "argocd-application-controller", "kustomize-controller", "helm-controller"}
+
+// replicasConflict says what undoes the autoscaler's decisions, or is "".
+func replicasConflict(t *tree.Tree) string {
+	if t.IsNodePool() {
+		return "" // its API refuses replicas beside autoScaling
+	}
+
+	entry := topologyEntry(t)
+	if !poolspec.SizeOf(t.Pool.Object).HasLimits() && !poolspec.SizeIn(entry).HasLimits() {
+		return ""
+	}
+	if entry.Find("replicas").Exists() {
+		return "the Cluster's topology sets replicas, and so undoes what the autoscaler decides: remove replicas from its entry " + entry.Find("name").Text()
+	}
+
+	for _, managed := range t.Pool.Find("metadata", "managedFields").Items() {
+		manager := managed.Find("manager").Text()
+		if slices.Contains(deliveryTools, manager) && managed.Find("fieldsV1", "f:spec", "f:replicas").Present() {
+			return manager + " has set spec.replicas; if the manifest has that field, remove it, or each sync undoes what the autoscaler decides"
+		}
+	}
+	return ""
+}
+
+// resizes reports whether such a conflict can be the reason for the pool's work. Otherwise it is a note.
+func resizes(in cause.Input, h cause.Health) bool {
+	return h == cause.Progressing && in.Work != tree.Rollout
+}
+
+// topologyEntry is the pool's entry in its Cluster. It is absent without one.
+func topologyEntry(t *tree.Tree) checks.Value {
+	list := "machineDeployments"
+	label := "topology.cluster.x-k8s.io/deployment-name"
+	if t.Pool.Kind == "MachinePool" {
+		list = "machinePools"
+		label = "topology.cluster.x-k8s.io/pool-name"
+	}
+
+	wanted, inTopology := t.Pool.Label(label)
+	if !inTopology || t.Cluster == nil {
+		return checks.Value{}
+	}
+
+	for _, entry := range t.Cluster.Find("spec", "topology", "workers", list).Items() {
+		if entry.Find("name").Text() == wanted {
+			return entry
+		}
+	}
+	return checks.Value{}
+}

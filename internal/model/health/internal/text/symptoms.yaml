@@ -1,0 +1,127 @@
+# Kinds of error, with what they mean and what to do. symptoms.go documents the keys.
+# The first match wins. Errors wrap each other, so what names the failing part goes before transport errors.
+
+- phrases: [failed calling webhook, conversion webhook for]
+  means: a webhook cannot be called
+  fix: repair the pods, Service and certificate of the webhook that the message names, or remove its configuration if it is left over
+- phrases: [field is immutable, spec is immutable, value is immutable, cannot be modified]
+  means: an edit changes an immutable field
+  fix: revert the field that the message names; to change a template, create one with a new name and refer to that
+- phrases: [denied the request, violates podsecurity]
+  means: an admission rule refuses the request
+  fix: correct what the message names, or exempt the object from that webhook or policy
+
+# etcd and the control plane
+- phrases: [does not have a corresponding machine, etcd members do not match machines]
+  means: the members of etcd and the Machines differ
+  fix: compare etcdctl member list with the Machines; back up etcd, then remove a member whose machine is gone (etcdctl member remove) and its Node
+- phrases: [database space exceeded]
+  codes: [NOSPACE]
+  means: the database of etcd is full
+  fix: compact and defragment etcd, or raise its quota-backend-bytes; then run etcdctl alarm disarm
+- phrases: [remote connection probe failed, last successful probe at, connection to the workload cluster is down]
+  codes: [ConnectionDown]
+  means: Cluster API cannot reach the workload cluster
+  fix: "try the kubeconfig in Secret {cluster}-kubeconfig: renew it if it has expired, else repair the API server or its endpoint; the error is in the logs{core logs}"
+
+# Addresses and hosts
+- phrases: [no free address, no address available, exhausted ip pool, no more ip addresses, not enough free addresses, no ip addresses available]
+  codes: [PoolExhausted, InsufficientFreeAddressesInSubnet, SubnetIsFull, IpAddressGenerationFailure, IP_SPACE_EXHAUSTED]
+  means: the address pool is full
+  fix: add addresses to the IP pool or subnet, or release those of machines that are gone; a rollout needs a spare one for each surge machine
+- phrases: [no available host, no hosts found, no hardware available, no available machine]
+  codes: [NoAvailableHost, BYOHostsUnavailable]
+  steps: &provider [ClusterInfrastructure, InitializeControlPlane, CreateMachine, CreateInstance, DeleteInstance, RemoveFinalizers, PoolConditions, CountMachines, JoinNode]
+  means: no free host matches
+  fix: add or release a host, or correct the host selector; without a spare host, a rollout needs maxSurge 0
+- phrases: [registration error, power management error, failed to get power state]
+  steps: *provider
+  means: the host's BMC cannot be used
+  fix: check the host's BMC address and credentials, and that the provider reaches it
+
+# The provider's API
+- phrases: [rate limit, rate exceeded, too many requests]
+  codes: [RateLimitExceeded, RequestLimitExceeded, TooManyRequests, Throttling]
+  steps: *provider
+  means: a rate limit is reached
+  fix: find what else uses the same credentials, or raise the limit; if the error outlasts the limit, restart the controller
+- phrases: [quota exceeded, exceeded quota, "quota '", exceeding approved, exceeds quota, insufficient quota]
+  codes: [QuotaExceeded, LimitExceeded, QUOTA_EXCEEDED, OverQuota]
+  means: a quota is used up
+  fix: raise the quota or free up capacity; a rollout needs room for its surge machines
+- phrases: [no valid host was found, resource_unavailable, out of host capacity, insufficient resources, insufficient capacity, not have enough resources, not enough free memory]
+  codes: [InsufficientInstanceCapacity, ZonalAllocationFailed, SkuNotAvailable, ZONE_RESOURCE_POOL_EXHAUSTED]
+  steps: *provider
+  means: the provider has no capacity for it
+  fix: choose another instance type or zone, or add capacity there
+- phrases: [insufficient cpu, insufficient memory, too many pods]
+  means: no Node has room for a pod
+  fix: add a Node or free up one, or lower what the pod requests
+- phrases: [no space left on device, insufficient disk space, has disk pressure, diskpressure is true]
+  means: a disk is full
+  fix: free up or enlarge the disk or datastore; if new machines fill theirs too, enlarge it in the template
+- phrases: [authentication failed, incorrect user name or password, invalid credentials, requires authentication, authentication required, 401 unauthorized, invalid_grant]
+  codes: [AuthFailure, InvalidClientTokenId, ExpiredToken, NoCredentialProviders, AADSTS, CredentialsInvalid]
+  means: the credentials are refused
+  fix: renew or correct the credentials or identity that this request uses
+- phrases: [not authorized to perform, permission to perform this operation was denied, "is forbidden: user"]
+  codes: [UnauthorizedOperation, AccessDenied, AuthorizationFailed]
+  means: a permission is missing
+  fix: grant the refused action to the identity that the controller uses
+- phrases: [does not match the architecture, exec format error]
+  means: the image is for another CPU architecture
+  fix: choose an image and an instance type of the same architecture
+- phrases: [unable to find template, failed to find ami, found no amis, no image with the name, no images were found, no image found, image not found, manifest unknown]
+  codes: [InvalidAMIID, ImageNotFound]
+  means: the image is not found
+  fix: publish the image under the name and in the place that the spec gives, or name one that exists
+
+# Transport
+- phrases: [certificate has expired or is not yet valid]
+  means: a certificate has expired, or a clock is wrong
+  fix: "compare the times in the message: renew the certificate, or correct the clock (NTP)"
+- phrases: [certificate signed by unknown authority, thumbprint does not match]
+  means: a server's certificate is not trusted
+  fix: give the client the current CA certificate or thumbprint of the server that the message names, or of a proxy in between
+- phrases: [certificate is valid for, contain any ip sans]
+  means: a certificate lacks the name of its server
+  fix: add that name or address to the certificate's SANs, or use one that it has
+- phrases: [no such host, server misbehaving, failure in name resolution]
+  means: a host name does not resolve
+  fix: correct the name in the message, its DNS record or the client's DNS servers; a disconnected network needs a mirror or proxy
+- phrases: [i/o timeout, "connect: connection refused", no route to host, network is unreachable, tls handshake timeout]
+  means: a server does not answer
+  fix: check that the address in the message is right and up, then the routes, firewalls and proxy settings on the way
+- phrases: [failed to pull image, back-off pulling image]
+  codes: [ErrImagePull, ImagePullBackOff]
+  means: an image cannot be pulled
+  fix: check that the registry or its mirror has that image and tag, and that the Node reaches it with valid credentials
+
+# Waits that name what is missing
+- phrases: [failed to resolve file source, secret not found]
+  means: a Secret that it needs is missing
+  fix: create the Secret and key that the message names, or correct the reference
+- phrases: [template does not exist]
+  means: a template that it names is missing
+  fix: restore the template, or correct the reference; old MachineSets need theirs until the rollout ends
+- codes: [WaitingForIPAllocation]
+  means: the VM reports no IP address
+  fix: check that the VM is on the right network, that DHCP there answers and has free leases, and that the VM boots and runs VMware Tools
+- phrases: [for an address]
+  means: its claim for an IP address is not served
+  fix: check that the IP pool exists and has a free address, and that its IPAM provider runs
+- codes: [NodeNotFound, NodeDeleted]
+  steps: [JoinNode]
+  means: its Node was deleted
+  fix: restart the kubelet so that it registers again, or have the Machine replaced
+- phrases: [kubelet stopped posting node status, condition ready is unknown]
+  steps: [JoinNode]
+  means: its kubelet has stopped reporting
+  fix: check that the host is up and reaches the API server, and that the kubelet runs with a valid certificate
+- phrases: [container runtime is down, pleg is not healthy]
+  means: its container runtime does not work
+  fix: read the logs of containerd or CRI-O on the host, and check its configuration
+- phrases: ['" not found']
+  steps: ["", ApplyClass, OperatorPass, ClusterInfrastructure, CreateMachine, BootstrapData, CreateInstance, DeleteInstance] # "" is a pod
+  means: something that it refers to is missing
+  fix: create or restore what the message names, or correct the reference

@@ -1,0 +1,94 @@
+package pods
+
+import (
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+)
+
+// failure is a pod that does not start or stop, or a controller that cannot create one.
+type failure struct {
+	workloadcluster.Ref
+	// predicate continues its name.
+	predicate string
+	reason    string
+	message   string
+	// container is set if it has a log.
+	container string
+}
+
+func failureOfPod(c *workloadcluster.Cluster, p *workloadcluster.Pod) (failure, bool) {
+	f := failure{Ref: workloadcluster.Ref{Kind: "Pod", Namespace: p.Namespace, Name: p.Name}, predicate: "does not run"}
+	event, warned := c.Warning(f.Ref)
+	f.reason = event.Reason
+	f.message = event.Message
+
+	switch {
+	case p.Terminating():
+		f.predicate = "does not stop"
+		return f, event.Reason == "FailedKillPod"
+	case p.Ready && p.Failure == nil, p.Phase == corev1.PodSucceeded:
+		return f, false
+	case p.Failure == nil && p.Phase == corev1.PodRunning:
+		return failure{Ref: f.Ref, predicate: "runs, but is not ready", reason: "NotReady"}, true
+	case p.Failure == nil:
+		// Without a network, every pod waits for its sandbox.
+		return f, warned && !conditions.LacksNetwork(event.Message)
+	}
+
+	f.reason = p.Reason
+	f.container = p.Failure.Container
+
+	// Between two pulls, only the Event may have the registry's answer.
+	if p.Reason != "ImagePullBackOff" || event.Reason != "Failed" {
+		f.message = strings.TrimSuffix(p.Failure.Message, " no new claims to deallocate,") // a scheduler plugin's aside
+	}
+	return f, true
+}
+
+func refusalOf(c *workloadcluster.Cluster, controller workloadcluster.Ref, since time.Time) (failure, bool) {
+	event, warned := c.Warning(controller)
+	f := failure{Ref: controller, predicate: "cannot create its pod", reason: event.Reason, message: event.Message}
+	return f, warned && !event.Last.Before(since)
+}
+
+func (f failure) sentence() string {
+	return f.Kind + " " + f.Namespace + "/" + f.Name + " " + f.predicate
+}
+
+func (f failure) report() string {
+	return chain.Printable(strings.TrimSuffix(f.reason+": "+f.message, ": "))
+}
+
+func (f failure) note() string { return f.sentence() + ": " + f.report() }
+
+func (f failure) symptom() text.Symptom { return text.SymptomIn(f.report(), steps.NoStep) }
+
+func (f failure) link() *health.Link {
+	object := &checks.Object{Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
+	return &health.Link{Object: object, Reason: f.reason, Message: f.report()}
+}
+
+func (f failure) fix() string {
+	if fix := f.symptom().Fix; fix != "" {
+		return fix
+	}
+
+	target := "-n " + f.Namespace + " " + f.Name
+	switch {
+	case f.Kind != "Pod", !text.IsName(f.Namespace), !text.IsName(f.Name):
+		return "fix what the " + f.Kind + " reports"
+	case text.IsName(f.container):
+		return "read why it exits; in the workload cluster: kubectl logs " + target + " -c " + f.container + " --previous"
+	}
+	return "fix what the pod reports; in the workload cluster: kubectl describe pod " + target
+}

@@ -1,0 +1,74 @@
+package health_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+func TestLimitChoosesOnlyTheHealth(t *testing.T) {
+	for name, at := range map[string]func(int) world{
+		"a wait":   func(n int) world { return lacksInstance(n, cond(n, "VMProvisioned False WaitingForIPAllocation")) },
+		"a fault":  func(n int) world { return lacksInstance(n, severe(cond(n, "InstanceReady False Failed no such host"))) },
+		"no Node":  lacksNode,
+		"a volume": func(n int) world { return leaving(n, "WaitingForVolumeDetach") },
+	} {
+		early, _ := assess(t, health.Clock{}, at(1).objects()...)
+		late, _ := assess(t, health.Clock{}, at(hour).objects()...)
+		require.Equal(t, health.Progressing, early.Health, name)
+		require.Equal(t, health.Stuck, late.Health, name)
+
+		wait := health.WaitOf(early)
+		assert.Equal(t, health.GistOf(late).Sentence, wait.Sentence, name)
+		assert.Equal(t, late.Chain[0].String(), wait.Report.String(), name)
+		assert.Zero(t, health.WaitOf(late), name)
+	}
+}
+
+func TestEveryLateStepHasAPlainSentence(t *testing.T) {
+	for name, test := range limitCases() {
+		if a, _ := assess(t, health.Clock{}, test.at(test.limit+1)...); a.Step != steps.NoStep {
+			assert.Regexp(t, `^\w[^{]+$`, health.GistOf(a).Sentence, name)
+		}
+	}
+}
+
+func TestSymptomsAreReachableAndMatchNoName(t *testing.T) {
+	byName := map[string]steps.Step{}
+	for step := range steps.RecordCompletion + 1 {
+		byName[step.String()] = step
+	}
+
+	for _, symptom := range text.Symptoms() {
+		step := steps.NoStep
+		for _, name := range symptom.Steps {
+			require.Contains(t, byName, name)
+			step = byName[name]
+		}
+
+		for _, words := range slices.Concat(symptom.Phrases, symptom.Codes) {
+			assert.False(t, text.IsName(words), words)
+			assert.Equal(t, symptom.Means, text.SymptomIn(words, step).Means, words)
+		}
+	}
+}
+
+func TestDeliveryToolThatSetsReplicasIsNamed(t *testing.T) {
+	for manager, notes := range map[string]int{"kustomize-controller": 1, "cluster-autoscaler": 0} {
+		objects := running().objects()
+		metadata, ok := objects[thePool]["metadata"].(fields)
+		require.True(t, ok)
+		metadata["annotations"] = fields{poolspec.AutoscalerMin: "1", poolspec.AutoscalerMax: "3"}
+		metadata["managedFields"] = []fields{{"manager": manager, "fieldsV1": fields{"f:spec": fields{"f:replicas": fields{}}}}}
+
+		a, _ := assess(t, health.Clock{}, objects...)
+		assert.Len(t, a.Notes, notes, manager)
+	}
+}
