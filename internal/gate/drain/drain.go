@@ -5,6 +5,7 @@ package drain
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -20,6 +21,8 @@ import (
 // concurrentClusters bounds memory, and still keeps one silent cluster from holding up the rest.
 const concurrentClusters = 4
 
+const notExamined = "The forecast does not examine free CPU and memory, host ports or eviction webhooks."
+
 type unavailable = workloadcluster.UnavailableError
 
 // Input is a change with its verdicts. Its functions are called concurrently. If one returns a
@@ -28,6 +31,7 @@ type Input struct {
 	Scopes    []*pipeline.Scope
 	Rollouts  []rollout.Rollout
 	NodePools []nodepools.Change
+	Now       time.Time
 
 	// ReadCluster is called once for each cluster in which Nodes are drained.
 	ReadCluster func(workloadcluster.ID) (*workloadcluster.Cluster, error)
@@ -80,6 +84,9 @@ func Evaluate(in Input) (Result, error) {
 		result.Merge(results[i].Result)
 		result.Clear = append(result.Clear, results[i].Clear...)
 	}
+	if len(result.Clear) > 0 {
+		result.Clear = append(result.Clear, notExamined)
+	}
 	return result, nil
 }
 
@@ -120,7 +127,9 @@ func evaluateCluster(in Input, pools []*pool) (Result, error) {
 		plans = append(plans, plan)
 	}
 
-	for i, answer := range forecast.Forecast(c, plans) {
+	change := withNewNodes(c, planned, plans)
+	change.Now = in.Now
+	for i, answer := range forecast.Forecast(c, change) {
 		result.add(planned[i], &plans[i], answer, c)
 	}
 	return result, nil

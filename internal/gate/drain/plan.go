@@ -29,13 +29,14 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 		plan.Fate = forecast.Removed
 	case p.How == rollout.InPlace:
 		plan.Fate = forecast.Updated
+		plan.Unavailable = p.strategy().Unavailable(len(nodes))
 	case p.How == rollout.OnDelete:
 		plan.Tentative = true // nothing is drained until someone deletes a Machine
 	case p.How == rollout.ReplaceUnlessUpdated:
 		plan.Tentative = true
-		plan.Surge = p.surge(by, len(nodes))
+		p.pace(&plan, by)
 	default:
-		plan.Surge = p.surge(by, len(nodes))
+		p.pace(&plan, by)
 	}
 
 	// Only their updates are known to respect budgets.
@@ -48,6 +49,7 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 		return plan
 	}
 	_, plan.Nodes = p.splitByAnnotation(plan.Nodes, clusterv1.ExcludeNodeDrainingAnnotation)
+	plan.AwaitsVolumes = p.awaitsVolumes(plan.Nodes)
 	plan.Kept = min(plan.Kept, len(plan.Nodes))
 	plan.Drainer = forecast.Drainer{Rules: rules, ClusterLabels: p.clusterLabels(), MachineLabels: p.machineLabels(plan.Nodes)}
 	return plan
@@ -63,21 +65,30 @@ func (p *pool) timeout(by drainer) time.Duration {
 	return parseTimeout(p.setting(timeoutFields))
 }
 
-func (p *pool) surge(by drainer, machines int) int {
-	switch {
-	case p.Kind == machinePool:
-		limit := poolspec.Setting{Text: p.infrastructureSetting(by.surgeField).Text()}
-		return poolspec.Strategy{MaxSurge: limit}.Surge(machines)
-	case p.isControlPlane():
-		return min(1, p.strategy().Surge(machines))
+func (p *pool) awaitsVolumes(nodes []*node) bool {
+	if _, excluded := p.machineMetadata("annotations")[clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation]; excluded {
+		return false
+	}
+	_, waiting := p.splitByAnnotation(nodes, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)
+	return len(waiting) > 0 && parseTimeout(p.setting(detachTimeoutFields)) == 0
+}
+
+// pace says how many Nodes a rolling update makes, and how many at a time.
+func (p *pool) pace(plan *forecast.Plan, by drainer) {
+	if p.Machines != nil {
+		plan.Growth = max(-p.ScaledDown, *p.Machines-len(plan.Nodes))
 	}
 
-	// A pool that grows in the same change has that many new Nodes besides.
-	added := 0
-	if p.Machines != nil {
-		added = max(0, *p.Machines-machines)
+	size := len(plan.Nodes) + plan.Growth
+	strategy := p.strategy()
+	if p.Kind == machinePool {
+		strategy = poolspec.Strategy{MaxSurge: poolspec.Setting{Text: p.infrastructureSetting(by.surgeField).Text()}}
 	}
-	return added + p.strategy().Surge(machines)
+	plan.Surge = strategy.Surge(size)
+	plan.Unavailable = strategy.Unavailable(size)
+	if p.isControlPlane() {
+		plan.Surge = min(1, plan.Surge)
+	}
 }
 
 func (p *pool) infrastructureSetting(field string) checks.Value {

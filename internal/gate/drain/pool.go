@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
-// pool is a pool that loses machines, with the objects that say how.
+// pool is a verdict with the objects that describe its pool.
 type pool struct {
 	verdict.Pool
 	sides sides
@@ -24,10 +24,16 @@ type pool struct {
 	definition *checks.Object
 	// cluster is the Cluster or HostedCluster, and nil if the input lacks it.
 	cluster *checks.Object
+	// clusterPools are all pools of that cluster, with this one.
+	clusterPools []*pool
 }
 
 // sides finds the objects of one management cluster.
-type sides struct{ *pipeline.Scope }
+type sides struct {
+	*pipeline.Scope
+	// onlyBefore hides the change.
+	onlyBefore bool
+}
 
 func (s sides) before(ref checks.Reference) *checks.Object {
 	if s.Base != nil {
@@ -43,7 +49,7 @@ func (s sides) before(ref checks.Reference) *checks.Object {
 
 // latest is the object after the change, or else before it.
 func (s sides) latest(ref checks.Reference) *checks.Object {
-	if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
+	if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found && !s.onlyBefore {
 		return o
 	}
 	return s.before(ref)
@@ -66,15 +72,17 @@ func (s sides) action(ref checks.Reference) apply.Action {
 func losingPools(in Input) []*pool {
 	var pools []*pool
 	for _, v := range verdict.Join(slices.Clone(in.Rollouts), in.NodePools) {
-		mayRoll := v.Replaces() || v.Rolls == rollout.Unknown
-		if !mayRoll && v.ScaledDown == 0 {
-			continue
-		}
-		if p := newPool(v, in.Scopes); p != nil && p.losesMachines() {
+		if p := newPool(v, in.Scopes); p != nil {
 			pools = append(pools, p)
 		}
 	}
-	return pools
+
+	for _, group := range groupByCluster(pools) {
+		for _, p := range group {
+			p.clusterPools = group
+		}
+	}
+	return slices.DeleteFunc(pools, func(p *pool) bool { return !p.losesMachines() })
 }
 
 // newPool finds the management cluster that a verdict is about.
@@ -85,12 +93,12 @@ func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
 		if v.Folder != "" && v.Folder != scope.Folder {
 			continue
 		}
-		definition := sides{scope}.latest(ref)
+		definition := sides{Scope: scope}.latest(ref)
 		if definition == nil {
 			continue
 		}
 		if changedHere := scope.Reached(ref) && scope.Reports(definition); p == nil || changedHere {
-			p = &pool{Pool: v, sides: sides{scope}, definition: definition}
+			p = &pool{Pool: v, sides: sides{Scope: scope}, definition: definition}
 		}
 	}
 	if p == nil {
@@ -109,7 +117,10 @@ func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
 }
 
 func (p *pool) losesMachines() bool {
+	mayRoll := p.Replaces() || p.Rolls == rollout.Unknown
 	switch {
+	case !mayRoll && p.ScaledDown == 0:
+		return false
 	case p.Hosted, p.sides.before(verdict.DefinitionOf(p.Rollout)) == nil:
 		return false
 	case p.How == rollout.Deleted && p.sides.action(verdict.ClusterOf(p.Rollout)) >= apply.MayDelete:

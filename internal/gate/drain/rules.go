@@ -25,7 +25,7 @@ var blocked = checks.Meta{
 	ID: BlockedRule, Severity: checks.Error,
 	Title: "The old machines cannot drain until a person acts",
 	Why: "A machine goes only after its pods are evicted. A PodDisruptionBudget that can never allow that, two budgets on one pod, " +
-		"or a wait for a pod that never completes stops a rollout, deletion or scale-down halfway. The rule needs --workload.",
+		"pods that fit no Node after the change, or a wait for a pod that never completes stops a rollout, deletion or scale-down halfway. The rule needs --workload.",
 	Fix:    "Change the budget or workload that the finding names before you merge. An approval does not cover this; a suppression does.",
 	Source: source,
 	Fails:  example("minAvailable: 1", "True", "currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0"),
@@ -51,6 +51,10 @@ func finding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) checks.Finding 
 
 	f := rule.Finding(p.title() + " " + outcome(p, plan, o) + ": " + o.Reason)
 	f.Fix.Description = o.Fix
+	if o.KeepsVolume != nil {
+		f.Message += "; pod " + o.KeepsVolume.Name + " then keeps a volume attached, for which the Machine waits"
+		f.Fix.Description += "; or set " + p.detachTimeoutName() + " too, which stops the pod without an eviction"
+	}
 	f.Object = p.definition.Ref()
 	f.Folder = p.Folder
 	f.Position = p.position()
@@ -64,9 +68,24 @@ func finding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) checks.Finding 
 	f.Subject = p.Subject() + " " + o.Subject
 	if o.Outlook == forecast.Blocked && p.class() == nil {
 		f.Assumed = true
-		f.Message += ", assuming that its ClusterClass sets no drain timeout"
+		f.Message += ", assuming that its ClusterClass sets no " + missingTimeout(o)
 	}
 	return *f
+}
+
+func missingTimeout(o *forecast.Obstacle) string {
+	if o.KeepsVolume != nil {
+		return "volume detach timeout"
+	}
+	return "drain timeout"
+}
+
+// detachTimeoutName is that of the API version in which the drain timeout is written.
+func (p *pool) detachTimeoutName() string {
+	if _, inSeconds := p.setting(timeoutFields).Int(); inSeconds {
+		return "nodeVolumeDetachTimeoutSeconds"
+	}
+	return "nodeVolumeDetachTimeout"
 }
 
 func outcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string {
@@ -74,7 +93,9 @@ func outcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string {
 	if service := p.drainer().failsAs; service != "" {
 		hang = "fail while " + service + " drains it"
 	}
-	if plan.Timeout > 0 {
+	if o.KeepsVolume != nil {
+		hang = "hang despite its drain timeout of " + duration.HumanDuration(plan.Timeout)
+	} else if plan.Timeout > 0 {
 		hang = "wait for its drain timeout of " + duration.HumanDuration(plan.Timeout)
 	}
 

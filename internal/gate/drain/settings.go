@@ -18,6 +18,11 @@ var (
 		"machineTemplate.spec.deletion.nodeDrainTimeoutSeconds", "machineTemplate.nodeDrainTimeout",
 		"deletion.nodeDrainTimeoutSeconds", "nodeDrainTimeout",
 	}
+	detachTimeoutFields = []string{
+		"template.spec.deletion.nodeVolumeDetachTimeoutSeconds", "template.spec.nodeVolumeDetachTimeout",
+		"machineTemplate.spec.deletion.nodeVolumeDetachTimeoutSeconds", "machineTemplate.nodeVolumeDetachTimeout",
+		"deletion.nodeVolumeDetachTimeoutSeconds", "nodeVolumeDetachTimeout",
+	}
 	metadataFields = []string{"template.metadata", "machineTemplate.metadata", "metadata"}
 	// infrastructureFields refer to the provider's part of a MachinePool, or to its template.
 	infrastructureFields = []string{"template.spec.infrastructureRef", "infrastructure.templateRef", "template.infrastructure.ref"}

@@ -13,28 +13,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// budgetObstacles returns the worst reason, if any, why a budget stops a plan.
-func (f *forecast) budgetObstacles(plan *Plan, g guardedPods) []Obstacle {
-	refused := f.refusal(g)
-	if refused != nil && refused.Cause != BudgetUsedUp {
-		return []Obstacle{*refused}
+// budgetObstacles returns the worst reason why one budget stops each plan. It takes a group for each plan with its pods.
+func (f *forecast) budgetObstacles(groups []guardedPods) map[*Plan]*Obstacle {
+	if len(groups) == 0 {
+		return nil
+	}
+
+	refusals := map[*Plan]*Obstacle{}
+	mayAllow := true
+	for _, g := range groups {
+		if refused := f.refusal(g); refused != nil {
+			refusals[f.evictedBy[g.pods[0]]] = refused
+			mayAllow = mayAllow && refused.Cause == BudgetUsedUp
+		}
+	}
+	if !mayAllow {
+		return refusals
+	}
+
+	placed := f.place(groups[0].budget)
+	if placed.freed {
+		return placed.stalls
 	}
 
 	// Unhealthy pods may recover, so a lasting loss is the worse news.
-	loss := f.loss(plan, g)
-	switch {
-	case loss != nil && loss.Outlook == Blocked:
-		return []Obstacle{*loss}
-	case refused != nil && !f.surgeFrees(plan, g.budget):
-		return []Obstacle{*refused}
-	case loss != nil:
-		return []Obstacle{*loss}
+	for plan, stall := range placed.stalls {
+		if stall.Outlook == Blocked {
+			refusals[plan] = stall
+		}
 	}
-
-	if crowded := f.noRoom(plan, g); crowded != nil {
-		return []Obstacle{*crowded}
-	}
-	return nil
+	return refusals
 }
 
 // refusal says why the eviction API refuses the pods now, and is nil if it does not. Like
@@ -218,7 +226,7 @@ func (f *forecast) usedUp(g guardedPods) *Obstacle {
 	first := unhealthy[0]
 	fix := "get pod " + first.String() + " ready"
 	switch {
-	case f.placement.orphanedVolume(first) != nil:
+	case f.orphanedVolume(first) != nil:
 		fix = "if the data can be rebuilt, delete pod " + first.String() + " and its claim so that it gets a new volume"
 	case len(healthy(g.pods)) == 0:
 		fix += ", or set unhealthyPodEvictionPolicy: AlwaysAllow"
@@ -241,7 +249,7 @@ func (f *forecast) state(p *pod) string {
 	if p.Phase == corev1.PodPending {
 		state = "Pending"
 	}
-	if volume := f.placement.orphanedVolume(p); volume != nil {
+	if volume := f.orphanedVolume(p); volume != nil {
 		return state + " (no Node is left for its volume " + volume.Name + ")"
 	}
 	if p.Reason != "" {

@@ -1,11 +1,14 @@
 // Package drain forecasts whether Nodes can be drained, from the objects of their cluster. It
-// contacts nothing. It does not simulate the scheduler, or add up CPU and memory.
+// contacts nothing. It places pods by their hard constraints, and does not add up CPU and memory.
 package drain
 
 import (
 	"cmp"
 	"slices"
+	"sync"
 	"time"
+
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
@@ -21,7 +24,7 @@ type Fate int
 
 // The fates.
 const (
-	// Replaced Nodes give way to new ones with the same labels and another name.
+	// Replaced Nodes give way to new ones with another name.
 	Replaced Fate = iota
 	// Updated Nodes return, with their local volumes.
 	Updated
@@ -36,12 +39,36 @@ type Plan struct {
 	Fate  Fate
 	// Kept is how many of the Nodes are not drained, as in a scale-down. Nobody knows which.
 	Kept int
-	// Surge is how many new Nodes join before the first drain.
-	Surge int
+	// Edit describes the replacements, and Growth is how many more of them there are. It may be negative.
+	Edit   NodeEdit
+	Growth int
+	// Surge and Unavailable are how far the pool may go above and below its size.
+	Surge       int
+	Unavailable int
 	// Timeout ends the wait for each Node. Zero never does.
 	Timeout time.Duration
+	// AwaitsVolumes is true if a Machine then waits without a limit until its volumes are detached.
+	AwaitsVolumes bool
 	// Tentative is true if the drains may not happen at all.
 	Tentative bool
+}
+
+func (p *Plan) unavailable() int {
+	switch {
+	case p.Fate == Removed:
+		return 0
+	case p.Surge == 0:
+		return max(1, p.Unavailable)
+	}
+	return p.Unavailable
+}
+
+// Change is all that happens to the Nodes of one cluster.
+type Change struct {
+	Plans     []Plan
+	Additions []Addition
+	// Now is the time, unless the Nodes show when they were read.
+	Now time.Time
 }
 
 // Result is the forecast for one plan.
@@ -54,43 +81,62 @@ type Result struct {
 
 // forecast holds what the plans of one cluster share.
 type forecast struct {
+	Change
 	cluster   *workloadcluster.Cluster
 	pods      *workloadcluster.PodIndex
-	placement *placement
-	tolls     map[*budget]*toll
+	sites     *sites
+	terms     func() *terms
+	fits      map[string]*fit
+	evictedBy map[*pod]*Plan
 	// helpers remembers whether an operator's helper runs.
 	helpers map[*operator]bool
 }
 
-func newForecast(c *workloadcluster.Cluster, plans []Plan) *forecast {
+func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
+	// In an old dump, every terminating pod would look overdue.
+	change.Now = cmp.Or(lastHeartbeat(c.Nodes), change.Now)
+
 	pods := workloadcluster.NewPodIndex(c.Pods)
 	return &forecast{
+		Change:    change,
 		cluster:   c,
 		pods:      pods,
-		placement: newPlacement(c, pods, plans),
-		tolls:     map[*budget]*toll{},
+		sites:     newSites(c.Nodes, change),
+		terms:     sync.OnceValue(func() *terms { return newTerms(c, pods) }),
+		fits:      map[string]*fit{},
+		evictedBy: map[*pod]*Plan{},
 		helpers:   map[*operator]bool{},
 	}
 }
 
-// Forecast returns a result for each plan. It takes all plans of a cluster at once, because a
-// budget that spares the pods of each pool may not spare those of all.
-func Forecast(c *workloadcluster.Cluster, plans []Plan) []Result {
-	f := newForecast(c, plans)
-	results := make([]Result, len(plans))
-	selections := make([]selection, len(plans))
-	for i := range plans {
-		selections[i], results[i].Unavailable = selectPods(c, &plans[i])
-		f.recordLosses(&plans[i], selections[i])
+// Forecast returns a result for each plan. It takes all plans of a cluster at once, because pods
+// move between pools, and a budget that spares the pods of each pool may not spare those of all.
+func Forecast(c *workloadcluster.Cluster, change Change) []Result {
+	f := newForecast(c, change)
+	results := make([]Result, len(f.Plans))
+	selections := make([]selection, len(f.Plans))
+	guarded := map[*budget][]guardedPods{}
+	for i := range f.Plans {
+		selections[i], results[i].Unavailable = selectPods(c, &f.Plans[i])
+		for _, p := range selections[i].evicted {
+			f.evictedBy[p] = &f.Plans[i]
+		}
+		for _, group := range selections[i].guarded {
+			guarded[group.budget] = append(guarded[group.budget], group)
+		}
 	}
 
-	for i := range plans {
-		plan := &plans[i]
-		obstacles := f.podObstacles(plan, selections[i])
-		for _, group := range selections[i].guarded {
-			obstacles = append(obstacles, f.budgetObstacles(plan, group)...)
+	byBudgets := map[*Plan][]Obstacle{}
+	for _, b := range c.Budgets {
+		for plan, o := range f.budgetObstacles(guarded[b]) {
+			byBudgets[plan] = append(byBudgets[plan], *o)
 		}
-		results[i].Obstacles = conclude(plan, obstacles)
+	}
+
+	for i := range f.Plans {
+		if plan := &f.Plans[i]; results[i].Unavailable == nil {
+			results[i].Obstacles = f.conclude(plan, append(f.podObstacles(plan, selections[i]), byBudgets[plan]...))
+		}
 	}
 	return results
 }
@@ -103,21 +149,25 @@ func Now(c *workloadcluster.Cluster, n *workloadcluster.Node, drainer Drainer) R
 		return Result{Unavailable: unavailable}
 	}
 
-	f := newForecast(c, nil)
+	f := newForecast(c, Change{})
 	obstacles := f.podObstacles(plan, selected)
 	for _, group := range selected.guarded {
 		if obstacle := f.refusal(group); obstacle != nil {
 			obstacles = append(obstacles, *obstacle)
 		}
 	}
-	return Result{Obstacles: conclude(plan, obstacles)}
+	return Result{Obstacles: f.conclude(plan, obstacles)}
 }
 
 // conclude joins the obstacles of one cause, and decides how sure each is to stop this plan.
-func conclude(plan *Plan, obstacles []Obstacle) []Obstacle {
+func (f *forecast) conclude(plan *Plan, obstacles []Obstacle) []Obstacle {
 	obstacles = joinByCause(obstacles)
 	for i := range obstacles {
 		o := &obstacles[i]
+		keepers := f.volumeKeepers(plan, o)
+		if len(keepers) > 0 {
+			o.KeepsVolume = keepers[0]
+		}
 		if o.Outlook != Blocked {
 			continue
 		}
@@ -127,11 +177,33 @@ func conclude(plan *Plan, obstacles []Obstacle) []Obstacle {
 			o.Outlook = AtRisk
 		case len(o.NodeNames()) <= plan.Kept:
 			o.Outlook = DependsOnMachine
-		case plan.Timeout > 0:
+		case plan.Timeout == 0:
+		case len(keepers) == 0:
 			o.Outlook = TimesOut
+		case mostOnNodes(keepers, plan.Kept) == len(keepers):
+			o.Outlook = DependsOnMachine
+		case o.Cause == PodsLost && len(keepers) < len(o.Pods):
+			o.Outlook = AtRisk // they may be among the pods that the budget spares
 		}
 	}
 
 	slices.SortStableFunc(obstacles, func(a, b Obstacle) int { return cmp.Compare(a.Outlook, b.Outlook) })
 	return obstacles
+}
+
+// volumeKeepers are the pods of an obstacle that hold their Machine beyond the drain timeout.
+// See shouldWaitForNodeVolumes in Cluster API's Machine controller.
+func (f *forecast) volumeKeepers(plan *Plan, o *Obstacle) []*pod {
+	if plan.Timeout == 0 || !plan.AwaitsVolumes {
+		return nil
+	}
+
+	var keepers []*pod
+	for _, p := range o.Pods {
+		n := f.cluster.Node(p.NodeName)
+		if n.Ready().Status != corev1.ConditionUnknown && slices.ContainsFunc(f.cluster.Volumes(p), n.HasAttached) {
+			keepers = append(keepers, p)
+		}
+	}
+	return keepers
 }

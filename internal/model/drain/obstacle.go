@@ -24,6 +24,7 @@ const (
 	HeldByOperator   Cause = "HeldByOperator"
 	PodAwaited       Cause = "PodAwaited"
 	PodReturns       Cause = "PodReturns"
+	PodOverdue       Cause = "PodOverdue"
 	Finalizer        Cause = "Finalizer"
 	NodeNotReady     Cause = "NodeNotReady"
 )
@@ -57,6 +58,8 @@ type Obstacle struct {
 	Budgets []*workloadcluster.Budget
 	// Unhealthy are the pods that use up the budget, on any Node.
 	Unhealthy []*workloadcluster.Pod
+	// KeepsVolume is one of the Pods whose attached volume holds the Machine after the drain timeout, or nil.
+	KeepsVolume *workloadcluster.Pod
 }
 
 // NodeNames lists the Nodes whose drain the obstacle stops.

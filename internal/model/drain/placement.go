@@ -1,275 +1,219 @@
 package drain
 
 import (
-	"maps"
+	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	scheduling "k8s.io/component-helpers/scheduling/corev1"
-	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// placement says which Nodes a pod's required affinities and its tolerations permit.
+// A small cluster is simulated in more orders: they are cheap, and matter most where Nodes are few.
+const (
+	fewestOrders    = 3
+	mostOrders      = 16
+	drainsPerBudget = 500
+)
+
+// placement is what becomes of one budget when its pods move.
 type placement struct {
-	cluster *workloadcluster.Cluster
-	pods    *workloadcluster.PodIndex
-	// fates has the Nodes that are sure to be drained.
-	fates map[*node]Fate
-	// remaining are the Nodes that are not removed, and byLabel is their index.
-	remaining []*node
-	byLabel   map[label][]*node
-
-	successors map[*node]*node
-	byTerm     map[termKey]map[string][]*pod
+	// stalls has the plans that wait for a pod without a Node, in some order of Nodes.
+	stalls map[*Plan]*Obstacle
+	// freed is true if the budget allows an eviction once the first new Nodes have joined.
+	freed bool
 }
 
-// termKey identifies an anti-affinity term. Replicas share its address.
-type termKey struct {
-	namespace string
-	term      *corev1.PodAffinityTerm
-}
-
-type label struct{ key, value string }
-
-func newPlacement(c *workloadcluster.Cluster, pods *workloadcluster.PodIndex, plans []Plan) *placement {
-	pl := &placement{
-		cluster:    c,
-		pods:       pods,
-		fates:      map[*node]Fate{},
-		byLabel:    map[label][]*node{},
-		successors: map[*node]*node{},
-		byTerm:     map[termKey]map[string][]*pod{},
+func (f *forecast) place(b *budget) placement {
+	w := f.newWorkset(b)
+	result := placement{stalls: map[*Plan]*Obstacle{}, freed: true}
+	if shortcut.Allowed() && w.cannotStall() {
+		result.freed = b.Status.DisruptionsAllowed > 0
+		return result
 	}
-	for _, plan := range plans {
-		if plan.Kept > 0 || plan.Tentative {
+
+	for order := range min(mostOrders, max(fewestOrders, drainsPerBudget/len(f.cluster.Nodes))) {
+		sim := w.simulate(order)
+		if sim.allowed <= 0 {
+			// Unhealthy pods may recover. See what would follow.
+			result.freed = false
+			sim.allowed = max(sim.allowed, spare(b))
+		}
+		sim.findStalls(result.stalls)
+	}
+	return result
+}
+
+func (w *workset) cannotStall() bool {
+	for _, r := range w.replicas {
+		if !r.guarded {
 			continue
 		}
-		for _, n := range plan.Nodes {
-			pl.fates[n] = plan.Fate
-		}
-	}
-
-	for _, n := range c.Nodes {
-		if pl.fates[n] == Removed {
-			continue
-		}
-		pl.remaining = append(pl.remaining, n)
-		for key, value := range n.Labels {
-			pl.byLabel[label{key, value}] = append(pl.byLabel[label{key, value}], n)
-		}
-	}
-	return pl
-}
-
-// constraint is what a pod or a volume requires of a Node.
-type constraint struct {
-	labels   map[string]string
-	affinity *corev1.NodeSelector
-	parsed   nodeaffinity.RequiredNodeAffinity
-}
-
-func newConstraint(labels map[string]string, affinity *corev1.NodeSelector) constraint {
-	spec := corev1.PodSpec{
-		NodeSelector: labels,
-		Affinity:     &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{RequiredDuringSchedulingIgnoredDuringExecution: affinity}},
-	}
-	return constraint{labels: labels, affinity: affinity, parsed: nodeaffinity.GetRequiredNodeAffinity(&corev1.Pod{Spec: spec})}
-}
-
-func podConstraint(p *pod) constraint { return newConstraint(p.NodeSelector, p.NodeAffinity) }
-
-func volumeConstraint(v *workloadcluster.Volume) constraint {
-	return newConstraint(nil, v.NodeAffinity)
-}
-
-func (c constraint) permits(n *node) bool {
-	// The scheduler, too, takes a term that it cannot parse for a mismatch.
-	matches, _ := c.parsed.Match(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: n.Name, Labels: n.Labels}})
-	return matches
-}
-
-func (pl *placement) constraints(p *pod) []constraint {
-	constraints := []constraint{podConstraint(p)}
-	for _, volume := range pl.cluster.Volumes(p) {
-		constraints = append(constraints, volumeConstraint(volume))
-	}
-	return constraints
-}
-
-// candidates narrows the remaining Nodes by the rarest label that is required, so that a local
-// volume is not compared with every Node.
-func (pl *placement) candidates(constraints ...constraint) []*node {
-	fewest := pl.remaining
-	for _, c := range constraints {
-		for _, required := range c.requiredLabels() {
-			if nodes := pl.byLabel[required]; len(nodes) < len(fewest) {
-				fewest = nodes
-			}
-		}
-	}
-	return fewest
-}
-
-func (c constraint) requiredLabels() []label {
-	var required []label
-	for key, value := range c.labels {
-		required = append(required, label{key, value})
-	}
-	if c.affinity == nil || len(c.affinity.NodeSelectorTerms) != 1 {
-		return required
-	}
-
-	for _, expression := range c.affinity.NodeSelectorTerms[0].MatchExpressions {
-		if expression.Operator == corev1.NodeSelectorOpIn && len(expression.Values) == 1 {
-			required = append(required, label{expression.Key, expression.Values[0]})
-		}
-	}
-	return required
-}
-
-// successor is the Node that would replace another. It has a new name, also in the labels in
-// which storage drivers repeat it, and none of the taints that tell a Node's state.
-func (pl *placement) successor(old *node) *node {
-	if n, found := pl.successors[old]; found {
-		return n
-	}
-
-	n := &node{Name: "successor of " + old.Name, Labels: maps.Clone(old.Labels)}
-	hostname, hasHostname := old.Labels[corev1.LabelHostname]
-	for key, value := range old.Labels {
-		isHostname := hasHostname && value == hostname
-		if isHostname || value == old.Name {
-			n.Labels[key] = n.Name
-		}
-	}
-	for _, taint := range old.Taints {
-		if !strings.HasPrefix(taint.Key, "node.kubernetes.io/") {
-			n.Taints = append(n.Taints, taint)
-		}
-	}
-
-	pl.successors[old] = n
-	return n
-}
-
-// goesWithNode reports whether a constraint names the pod's Node, and no Node that stays.
-func (pl *placement) goesWithNode(p *pod, c constraint) bool {
-	own := pl.cluster.Node(p.NodeName)
-	if !c.permits(own) || c.permits(pl.successor(own)) {
-		return false
-	}
-
-	for _, n := range pl.candidates(c) {
-		if n == own {
-			continue
-		}
-		if fate, drained := pl.fates[n]; drained && fate == Replaced {
-			n = pl.successor(n)
-		}
-		if c.permits(n) {
+		if r.pod.NodeName == "" || !r.alwaysFindsNode() {
 			return false
 		}
 	}
 	return true
 }
 
-// orphanedVolume returns a volume of an unscheduled pod that no Node can use, or nil.
-func (pl *placement) orphanedVolume(p *pod) *workloadcluster.Volume {
-	if p.NodeName != "" {
-		return nil
-	}
-	for _, volume := range pl.cluster.Volumes(p) {
-		if c := volumeConstraint(volume); !slices.ContainsFunc(pl.candidates(c), c.permits) {
-			return volume
-		}
-	}
-	return nil
-}
-
-// fitsElsewhere reports whether a Node other than its own could take the pod.
-func (pl *placement) fitsElsewhere(p *pod) bool {
-	constraints := pl.constraints(p)
-	for _, n := range pl.candidates(constraints...) {
-		if n.Name != p.NodeName && pl.fits(p, constraints, n) {
-			return true
-		}
-	}
-	return false
-}
-
-func (pl *placement) fitsSuccessor(p *pod, old *node) bool {
-	return pl.fits(p, pl.constraints(p), pl.successor(old))
-}
-
-func (pl *placement) fits(p *pod, constraints []constraint, n *node) bool {
-	if n.Unschedulable && !toleratesCordon(p) {
-		return false
-	}
-	for i := range n.Taints {
-		if taint := &n.Taints[i]; taint.Effect != corev1.TaintEffectPreferNoSchedule && !tolerates(p, taint) {
-			return false
-		}
-	}
-	for _, c := range constraints {
-		if !c.permits(n) {
-			return false
-		}
-	}
-	return !pl.repelled(p, n)
-}
-
-// repelled reports whether the pod's anti-affinity to pods of its own namespace excludes the Node.
-func (pl *placement) repelled(p *pod, n *node) bool {
-	for i := range p.AntiAffinity {
-		term := &p.AntiAffinity[i]
-		domain, found := n.Labels[term.TopologyKey]
-		if !found {
-			continue
+func (sim *simulation) findStalls(stalls map[*Plan]*Obstacle) {
+	for timedOut := true; timedOut; {
+		stalled := sim.run()
+		for _, run := range stalled {
+			if stalls[run.plan] != nil {
+				continue
+			}
+			if o := sim.obstacle(run); o != nil {
+				stalls[run.plan] = o
+			}
 		}
 
-		for _, other := range pl.occupants(p, term)[domain] {
-			if other != p {
-				return true
+		timedOut = false
+		for _, run := range stalled {
+			if run.plan.Timeout > 0 {
+				sim.finish(run, run.draining[0])
+				timedOut = true
 			}
 		}
 	}
-	return false
 }
 
-// occupants returns the pods that a term selects, by the value of its topology key.
-func (pl *placement) occupants(p *pod, term *corev1.PodAffinityTerm) map[string][]*pod {
-	if domains, found := pl.byTerm[termKey{p.Namespace, term}]; found {
-		return domains
-	}
-	if len(term.Namespaces) > 0 && !slices.Contains(term.Namespaces, p.Namespace) {
-		return nil
-	}
-	selector, err := metav1.LabelSelectorAsSelector(term.LabelSelector)
-	if err != nil {
-		return nil
-	}
-
-	domains := map[string][]*pod{}
-	for _, other := range pl.pods.Select(p.Namespace, selector) {
-		if n := pl.cluster.Node(other.NodeName); n != nil && !other.Finished() {
-			domain := n.Labels[term.TopologyKey]
-			domains[domain] = append(domains[domain], other)
+// obstacle says why a pool has stalled. It is nil unless a pod lacks a Node.
+func (sim *simulation) obstacle(run *poolRun) *Obstacle {
+	var waiting *replica
+	for _, r := range sim.pending {
+		if r.guarded {
+			waiting = r
 		}
 	}
-	pl.byTerm[termKey{p.Namespace, term}] = domains
-	return domains
+	if waiting == nil {
+		return nil
+	}
+
+	g := guardedPods{budget: sim.budget}
+	for _, p := range sim.budget.Pods {
+		if sim.forecast.evictedBy[p] == run.plan && p.Healthy() {
+			g.pods = append(g.pods, p)
+		}
+	}
+
+	why, fix := sim.whyPending(waiting, run.plan)
+	predicate := "waits for an evicted pod that cannot start again: " + waiting.pod.Name + " " + why
+	if op := operatorOfBudget(sim.budget); op != nil && op.Rebalances {
+		return g.obstacle(NoRoom, AtRisk, predicate, "check that "+op.Name+" has the Nodes and disks to replace it")
+	}
+
+	spared := spare(sim.budget)
+	if lost := sim.lostWith(run.plan); lost > spared && len(g.pods) > 0 {
+		predicate = fmt.Sprintf("spares %s, and %d cannot come back: %s %s", plural.Count(spared, "pod"), lost, waiting.pod.Name, why)
+		return g.obstacle(PodsLost, blockedUnlessCompleting(g.pods), predicate, fix)
+	}
+	return g.obstacle(NoRoom, AtRisk, predicate, fix)
 }
 
-func toleratesCordon(p *pod) bool {
-	return tolerates(p, &corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule})
+// nearMiss is the site that comes closest to taking a replica.
+type nearMiss struct {
+	site  *site
+	grade grade
+	tally *tally
 }
 
-func tolerates(p *pod, taint *corev1.Taint) bool {
-	const comparisonOperators = true // a cluster without them admits no pod that has one
-	return scheduling.TolerationsTolerateTaint(logr.Discard(), p.Tolerations, taint, comparisonOperators)
+func (sim *simulation) nearestMiss(r *replica) nearMiss {
+	var nearest nearMiss
+	f := r.filter()
+	for _, s := range sim.prospects(r) {
+		// Among equals the last counts, which is a new Node if there is one.
+		if result, t := f.grade(s); result >= nearest.grade && !s.isReservedFrom(result) {
+			nearest = nearMiss{s, result, t}
+		}
+	}
+	return nearest
+}
+
+// prospects are the open sites. If only Nodes that go would take the replica, that is the deeper
+// cause, and they are the final sites instead.
+func (sim *simulation) prospects(r *replica) []*site {
+	all := sim.forecast.sites
+	if slices.ContainsFunc(r.fit.usable, all.mayBeFinal) {
+		return lists.Filter(all.all, func(s *site) bool { return sim.states[s.index] == open })
+	}
+	return lists.Filter(all.all, all.mayBeFinal)
+}
+
+func (ss *sites) mayBeFinal(s *site) bool {
+	if s.plan == nil {
+		return s.origin != onDemand
+	}
+	return s.successor == nil && ss.finalSize(s.plan) > 0
+}
+
+// isReservedFrom reports whether a Node has always been for other pods, as those of a control plane are.
+func (s *site) isReservedFrom(result grade) bool {
+	_, isControlPlane := s.object.Labels["node-role.kubernetes.io/control-plane"]
+	return result == tainted && (s.origin == existing || isControlPlane)
+}
+
+// whyPending continues a sentence that begins with the pod's name.
+func (sim *simulation) whyPending(r *replica, plan *Plan) (why, fix string) {
+	if r.isGoneForGood() {
+		return "has no controller", "run the pods in a Deployment or StatefulSet, or delete the budget"
+	}
+
+	moreNodes := "keep or add Nodes that it can run on"
+	if plan.lacksOnlySurge(r) {
+		moreNodes = "give the pool a maxSurge of 1"
+	}
+
+	workload := workloadName(r.pod)
+	switch miss := sim.nearestMiss(r); miss.grade {
+	case notSelected:
+		return "selects none of the Nodes that are left" + sim.unlessHostRejoins(r), moreNodes + ", or change the node selector or affinity of " + workload
+	case lacksItsVolume:
+		return sim.whyVolumeHolds(r, miss.site, moreNodes)
+	case tainted:
+		_, taint := miss.site.gradeTaints(r.pod.Tolerations)
+		return "does not tolerate the taint " + taint.ToString() + " of the new Nodes", "add a toleration to " + workload + " first, or " + moreNodes
+	case repelled:
+		return "is kept off the other Nodes by pod anti-affinity over " + miss.tally.group.topologyKey, moreNodes + ", or make the anti-affinity preferred"
+	case lacksPartner:
+		return "finds no other Node that meets its pod affinity over " + miss.tally.group.topologyKey, "make the pod affinity of " + workload + " preferred"
+	case skewed:
+		why = "would break its topology spread over " + miss.tally.group.topologyKey
+		if miss.tally.honorsTaints {
+			return why, moreNodes + ", or set whenUnsatisfiable: ScheduleAnyway in " + workload
+		}
+		return why + ", which counts cordoned and tainted Nodes", "set nodeTaintsPolicy: Honor or whenUnsatisfiable: ScheduleAnyway in " + workload
+	default:
+		return "fits on no other Node", moreNodes + ", or relax the budget"
+	}
+}
+
+func (p *Plan) lacksOnlySurge(r *replica) bool {
+	if p.Surge > 0 || p.Growth < 0 {
+		return false
+	}
+	return slices.ContainsFunc(r.fit.usable, func(s *site) bool { return s.origin == replacement && s.plan == p })
+}
+
+func (sim *simulation) whyVolumeHolds(r *replica, other *site, moreNodes string) (why, fix string) {
+	volume := sim.forecast.volumeOutOfReach(r.pod, other)
+	why = "has its volume " + volume.Name
+	for _, term := range volume.NodeAffinity.NodeSelectorTerms {
+		for _, required := range term.MatchExpressions {
+			if required.Operator == corev1.NodeSelectorOpIn && !sim.forecast.sites.hostKeys.Has(required.Key) {
+				return why + " in " + enumerate(required.Values) + ", where no Node is left for it", moreNodes + ", or move the data first"
+			}
+		}
+	}
+	return why + " on a Node that is drained" + sim.unlessHostRejoins(r),
+		"move the data to volumes that outlast a Node, or delete each claim after its eviction if the data can be rebuilt"
+}
+
+func (sim *simulation) unlessHostRejoins(r *replica) string {
+	if own := sim.forecast.sites.byName[r.pod.NodeName]; own != nil && own.mayReturn() {
+		return ", unless its host joins again with the same name and disks"
+	}
+	return ""
 }

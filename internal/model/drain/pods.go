@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -33,14 +34,16 @@ func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 			continue // Cluster API does not wait for deletions on an unreachable Node
 		}
 
-		obstacles = append(obstacles, finalizers(p)...)
-		if f.returns(plan, p) {
-			obstacles = append(obstacles, returning(p))
-		}
+		held := finalizers(p)
+		obstacles = append(obstacles, held...)
+		obstacles = append(obstacles, f.returns(plan, p)...)
 
 		down := ready == corev1.ConditionFalse || ready == corev1.ConditionUnknown
-		if down && !p.Finished() {
+		switch {
+		case down && !p.Finished():
 			undeletable = append(undeletable, p)
+		case len(held) == 0 && f.isOverdue(p):
+			obstacles = append(obstacles, overdue(p))
 		}
 	}
 
@@ -141,29 +144,100 @@ func finalizers(p *pod) []Obstacle {
 	return obstacles
 }
 
-// returns reports whether the pod's replacement can only land on the cordoned Node.
-func (f *forecast) returns(plan *Plan, p *pod) bool {
+// overdueAfter is far more than a working kubelet needs after the grace period.
+const overdueAfter = 10 * time.Minute
+
+func lastHeartbeat(nodes []*node) time.Time {
+	var last time.Time
+	for _, n := range nodes {
+		if beat := n.Ready().LastHeartbeatTime.Time; beat.After(last) {
+			last = beat
+		}
+	}
+	return last
+}
+
+func (f *forecast) isOverdue(p *pod) bool {
+	return p.Terminating() && f.Now.Sub(p.Deletion) > overdueAfter
+}
+
+func overdue(p *pod) Obstacle {
+	return Obstacle{
+		Cause:   PodOverdue,
+		Outlook: AtRisk,
+		Subject: workloadSubject(p),
+		Reason:  fmt.Sprintf("pod %s is still terminating, although its grace period ended at %s", p, p.Deletion.UTC().Format(time.RFC3339)),
+		Fix:     "find out why the kubelet of Node " + p.NodeName + " cannot stop it or unmount its volumes, or force its deletion",
+		Pods:    []*pod{p},
+	}
+}
+
+// returns finds a pod whose replacement can land on the cordoned Node. The scheduler likes that Node, as it is the emptiest.
+func (f *forecast) returns(plan *Plan, p *pod) []Obstacle {
 	switch {
 	case plan.Kubectl:
-		return false // it waits only for the pods that it found at first
+		return nil // it waits only for the pods that it found at first
 	case p.Finished(), !isReplaced(p), !toleratesCordon(p):
-		return false
-	case plan.Surge > 0 && f.placement.fitsSuccessor(p, f.cluster.Node(p.NodeName)):
-		return false
+		return nil
 	}
-	return !f.placement.fitsElsewhere(p)
+
+	own := f.sites.byName[p.NodeName]
+	switch {
+	case !f.fitOf(p).admits(own):
+		return nil
+	case !f.fitsElsewhere(p, own):
+		return []Obstacle{returning(p, " and fits only Node "+p.NodeName+", so its pod returns")}
+	case len(f.Plans) == 0:
+		return nil // a mere chance does not explain a drain that hangs now
+	case p.Controller.Kind == "ReplicaSet" && len(f.terms().mutualRivals(p)) > 0:
+		return nil // the terminating pod repels its replacement
+	}
+	return []Obstacle{returning(p, ", so its pod can return to the emptied Node")}
+}
+
+// fitsElsewhere reports whether another Node can take the pod when the first drain begins.
+func (f *forecast) fitsElsewhere(p *pod, own *site) bool {
+	for _, s := range f.fitOf(p).usable {
+		switch {
+		case s == own, s.origin == onDemand:
+		case s.origin == replacement && s.plan.Surge == 0:
+		case s.plan != nil && f.sites.finalSize(s.plan) == 0:
+		case !f.hasRivalAt(p, s):
+			return true
+		}
+	}
+	return false
+}
+
+func (f *forecast) hasRivalAt(p *pod, s *site) bool {
+	for _, group := range f.terms().rivals[p] {
+		domain, found := s.object.Labels[group.topologyKey]
+		if !found {
+			continue
+		}
+		for _, other := range group.pods {
+			n := f.cluster.Node(other.NodeName)
+			if other == p || n == nil {
+				continue
+			}
+			if n.Labels[group.topologyKey] == domain {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // isReplaced reports whether a controller replaces an evicted pod. A DaemonSet's pod is only
 // evicted once the DaemonSet is gone.
-func isReplaced(p *pod) bool { return p.Controller.Kind != "" && p.Controller.Kind != "DaemonSet" }
+func isReplaced(p *pod) bool { return p.Controller.Kind != "" && !isPerNode(p) }
 
-func returning(p *pod) Obstacle {
+func returning(p *pod, consequence string) Obstacle {
 	return Obstacle{
 		Cause:   PodReturns,
 		Outlook: AtRisk,
 		Subject: workloadSubject(p),
-		Reason:  fmt.Sprintf("%s tolerates the cordon and fits only Node %s, so its pod returns after each eviction", workloadName(p), p.NodeName),
+		Reason:  workloadName(p) + " tolerates the cordon" + consequence + " after each eviction",
 		Fix:     "stop tolerating " + corev1.TaintNodeUnschedulable + ", or label its pods " + clusterv1.PodDrainLabel + "=skip",
 		Pods:    []*pod{p},
 	}

@@ -17,11 +17,12 @@ import (
 // scene is a cluster with the pools a (a1, a2, a3) and b (b1), and one workload under one budget.
 // The plan replaces pool a with a surge of one.
 type scene struct {
-	nodes  []*corev1.Node
-	pods   []*corev1.Pod
-	budget *policyv1.PodDisruptionBudget
-	others []runtime.Object
-	plan   Plan
+	nodes     []*corev1.Node
+	pods      []*corev1.Pod
+	budget    *policyv1.PodDisruptionBudget
+	others    []runtime.Object
+	plan      Plan
+	additions []Addition
 }
 
 // edit changes a scene.
@@ -31,7 +32,7 @@ type edit func(*scene)
 func newScene(places string, minAvailable int32, edits ...edit) *scene {
 	s := &scene{plan: Plan{Surge: 1}}
 	for _, name := range []string{"a1", "a2", "a3", "b1"} {
-		labels := map[string]string{corev1.LabelHostname: name, "csi/node": name, "pool": name[:1], "zone": name[1:]}
+		labels := map[string]string{corev1.LabelHostname: name, "csi/node": name, "pool": name[:1], corev1.LabelTopologyZone: name[1:], "zone": name[1:]}
 		s.nodes = append(s.nodes, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: labels}})
 	}
 
@@ -89,7 +90,7 @@ func (s *scene) cluster() *workloadcluster.Cluster {
 func (s *scene) forecast() Result {
 	c := s.cluster()
 	s.plan.Nodes = c.Nodes[:3]
-	return Forecast(c, []Plan{s.plan})[0]
+	return Forecast(c, Change{Plans: []Plan{s.plan}, Additions: s.additions})[0]
 }
 
 func eachPod(change func(*corev1.Pod)) edit {
@@ -168,7 +169,7 @@ var (
 	tolerant  = eachPod(func(p *corev1.Pod) { p.Spec.Tolerations = []corev1.Toleration{{Operator: corev1.TolerationOpExists}} })
 	finalized = eachPod(func(p *corev1.Pod) { p.Finalizers = []string{"example.com/keep"} })
 	deleted   = eachPod(func(p *corev1.Pod) { p.DeletionTimestamp = new(metav1.Unix(1, 0)) })
-	spread    = eachPod(func(p *corev1.Pod) {
+	repelling = eachPod(func(p *corev1.Pod) {
 		terms := []corev1.PodAffinityTerm{{LabelSelector: selectsDB(), TopologyKey: corev1.LabelHostname}}
 		p.Spec.Affinity = &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: terms}}
 	})

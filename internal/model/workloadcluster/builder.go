@@ -70,10 +70,7 @@ func (b *Builder) Add(object runtime.Object) {
 		c.daemonSets[types.NamespacedName{Namespace: o.Namespace, Name: o.Name}] = true
 	case *corev1.PersistentVolume:
 		b.MarkRead(VolumeKind)
-		c.volumes[o.Name] = &Volume{Name: o.Name}
-		if o.Spec.NodeAffinity != nil {
-			c.volumes[o.Name].NodeAffinity = o.Spec.NodeAffinity.Required
-		}
+		c.volumes[o.Name] = trimVolume(o)
 	case *corev1.PersistentVolumeClaim:
 		b.MarkRead(ClaimKind)
 		c.claims[types.NamespacedName{Namespace: o.Namespace, Name: o.Name}] = o.Spec.VolumeName
@@ -96,6 +93,9 @@ func (b *Builder) addPod(pod *Pod) {
 	}
 	if reflect.DeepEqual(pod.AntiAffinity, b.previous.AntiAffinity) {
 		pod.AntiAffinity = b.previous.AntiAffinity
+	}
+	if reflect.DeepEqual(pod.Spread, b.previous.Spread) {
+		pod.Spread = b.previous.Spread
 	}
 	b.previous = pod
 

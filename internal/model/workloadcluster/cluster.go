@@ -4,7 +4,6 @@
 package workloadcluster
 
 import (
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -42,13 +41,6 @@ type Cluster struct {
 	// claims has the name of each claim's volume, which is empty until it is bound.
 	claims map[types.NamespacedName]string
 	read   map[Kind]bool
-}
-
-// Volume is a PersistentVolume.
-type Volume struct {
-	Name string
-	// NodeAffinity is nil if every Node can use the volume.
-	NodeAffinity *corev1.NodeSelector
 }
 
 // Has reports whether the kind was read. A dump shows that only by an object of the kind.

@@ -19,6 +19,7 @@ type Node struct {
 	Taints        []corev1.Taint
 	Conditions    []corev1.NodeCondition
 	Addresses     []corev1.NodeAddress
+	attached      []corev1.AttachedVolume
 
 	Pods []*Pod
 	// Warnings are the Node's Warning Events, the latest first.
@@ -54,5 +55,6 @@ func trimNode(node *corev1.Node) *Node {
 		Taints:        node.Spec.Taints,
 		Conditions:    node.Status.Conditions,
 		Addresses:     node.Status.Addresses,
+		attached:      node.Status.VolumesAttached,
 	}
 }

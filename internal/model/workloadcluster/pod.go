@@ -23,9 +23,11 @@ type Pod struct {
 
 	NodeName     string
 	NodeSelector map[string]string
-	// NodeAffinity and AntiAffinity are only the required terms.
+	// NodeAffinity, Affinity, AntiAffinity and Spread are only the hard constraints.
 	NodeAffinity *corev1.NodeSelector
+	Affinity     []corev1.PodAffinityTerm
 	AntiAffinity []corev1.PodAffinityTerm
+	Spread       []corev1.TopologySpreadConstraint
 	Tolerations  []corev1.Toleration
 	Claims       []string
 	// Completes is true if the restart policy lets the pod end by itself, as that of a Job does.
@@ -112,6 +114,14 @@ func trimPod(pod *corev1.Pod) *Pod {
 	}
 	if spec.Affinity != nil && spec.Affinity.PodAntiAffinity != nil {
 		p.AntiAffinity = spec.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution
+	}
+	if spec.Affinity != nil && spec.Affinity.PodAffinity != nil {
+		p.Affinity = spec.Affinity.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution
+	}
+	for _, constraint := range spec.TopologySpreadConstraints {
+		if constraint.WhenUnsatisfiable == corev1.DoNotSchedule {
+			p.Spread = append(p.Spread, constraint)
+		}
 	}
 	for i := range spec.Volumes {
 		if claim := spec.Volumes[i].PersistentVolumeClaim; claim != nil {

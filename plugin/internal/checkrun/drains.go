@@ -23,6 +23,7 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, chang
 		Scopes:    change.Scopes,
 		Rollouts:  evaluation.Rollouts,
 		NodePools: evaluation.NodePools,
+		Now:       req.Now,
 		ReadCluster: func(id workloadcluster.ID) (*workloadcluster.Cluster, error) {
 			return req.Workloads.Read(ctx, id)
 		},

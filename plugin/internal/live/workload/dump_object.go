@@ -30,7 +30,7 @@ var (
 				"annotations":     {corev1.MirrorPodAnnotationKey: nil},
 			},
 			"spec": {
-				"nodeName": nil, "nodeSelector": nil, "affinity": nil, "tolerations": nil, "restartPolicy": nil,
+				"nodeName": nil, "nodeSelector": nil, "affinity": nil, "topologySpreadConstraints": nil, "tolerations": nil, "restartPolicy": nil,
 				"volumes": {"persistentVolumeClaim": nil},
 			},
 			"status": {
@@ -40,7 +40,7 @@ var (
 				"initContainerStatuses": containerFields,
 			},
 		},
-		workloadcluster.NodeKind:      {"metadata": nil, "spec": nil, "status": {"conditions": nil, "addresses": nil}},
+		workloadcluster.NodeKind:      {"metadata": nil, "spec": nil, "status": {"conditions": nil, "addresses": nil, "volumesAttached": nil}},
 		workloadcluster.DaemonSetKind: {"metadata": {"namespace": nil, "name": nil}},
 	}
 )

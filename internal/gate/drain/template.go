@@ -1,0 +1,198 @@
+package drain
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
+	capilabels "sigs.k8s.io/cluster-api/util/labels"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// Where a pool describes its Nodes.
+var (
+	failureDomainFields = []string{"template.spec.failureDomain", "failureDomain", "failureDomains"}
+	machineTaintFields  = []string{"template.spec.taints", "machineTemplate.spec.taints", "taints"}
+	bootstrapFields     = []string{"template.spec.bootstrap.configRef", "bootstrap.templateRef", "template.bootstrap.ref"}
+)
+
+// nodeTemplate is what the manifests of one side say about the Nodes that a pool makes.
+type nodeTemplate struct {
+	labels         map[string]string
+	taints         []corev1.Taint
+	failureDomains []string
+	// configuration is the text of the bootstrap configuration, whose scripts can set labels too.
+	configuration string
+	// hidden identifies the inputs whose effect is not shown. It is empty if there are none.
+	hidden string
+}
+
+func (p *pool) nodeTemplate() nodeTemplate {
+	t := nodeTemplate{labels: map[string]string{}}
+	domains := p.setting(failureDomainFields)
+	for _, domain := range append(domains.Items(), domains) {
+		if domain.Text() != "" {
+			t.failureDomains = append(t.failureDomains, domain.Text())
+		}
+	}
+
+	config := p.bootstrapConfig()
+	switch {
+	case p.IsNodePool():
+		t.addLabels(p.definition.Find("spec", "nodeLabels"))
+	case p.isPatched():
+		t.hidden = p.patchInputs()
+	case p.Kind == machinePool && p.drainer().kind == likeKubectl:
+		t.addManagedPool(p.specOf(p.setting(infrastructureFields)))
+	case config.Exists():
+		t.addBootstrap(config)
+	default:
+		t.hidden = canonical(p.setting([]string{"template.spec.bootstrap", "class"}))
+	}
+
+	maps.Copy(t.labels, capilabels.GetManagedLabels(p.machineMetadata("labels")))
+	t.addTaints(p.setting(machineTaintFields))
+	return t
+}
+
+func canonical(value checks.Value) string {
+	return value.Canonical(func(string, checks.Value) bool { return false })
+}
+
+func (p *pool) bootstrapConfig() checks.Value {
+	if p.isControlPlane() {
+		layers := p.layers()
+		spec := layers[len(layers)-1]
+		if nested := first(spec, "kubeadmConfigSpec", "kthreesConfigSpec"); nested.Exists() {
+			return nested
+		}
+		return spec
+	}
+
+	spec := p.specOf(p.setting(bootstrapFields))
+	if nested := spec.Find("template", "spec"); nested.Exists() {
+		return nested
+	}
+	return spec
+}
+
+func (p *pool) isPatched() bool {
+	if !p.inTopology() {
+		return false
+	}
+	class := p.class()
+	return class == nil || len(class.Find("spec", "patches").Items()) > 0
+}
+
+func (p *pool) patchInputs() string {
+	entry := p.TopologyEntry(p.definition)
+	inputs := []string{
+		checks.ClassOf(p.definition).Name,
+		entry.Find("class").Text(),
+		canonical(entry.Find("variables")),
+		canonical(p.definition.Find("spec", "topology", "variables")),
+		canonical(p.bootstrapConfig()),
+	}
+	if class := p.class(); class != nil {
+		inputs = append(inputs, canonical(class.Find("spec", "patches")))
+	}
+	return strings.Join(inputs, "\n")
+}
+
+func (t *nodeTemplate) addManagedPool(spec checks.Value) {
+	t.configuration = canonical(spec)
+	t.addLabels(first(spec, "nodeLabels", "labels"))
+	t.addTaints(spec.Find("taints"))
+	if !spec.Exists() {
+		t.hidden = "infrastructure"
+	}
+}
+
+// addBootstrap reads the configurations of kubeadm, EKS, RKE2 and k3s.
+func (t *nodeTemplate) addBootstrap(config checks.Value) {
+	t.configuration = canonical(config)
+	t.addLabels(first(config, "agentConfig.nodeLabels"))
+	t.addTaints(first(config, "joinConfiguration.nodeRegistration.taints", "agentConfig.nodeTaints"))
+
+	args := first(config, "joinConfiguration.nodeRegistration.kubeletExtraArgs", "kubeletExtraArgs")
+	for flag, value := range args.Fields() {
+		t.addKubeletFlag(flag, value)
+	}
+	for _, arg := range args.Items() {
+		t.addKubeletFlag(arg.Find("name").Text(), arg.Find("value"))
+	}
+}
+
+func (t *nodeTemplate) addKubeletFlag(flag string, value checks.Value) {
+	switch flag {
+	case "node-labels":
+		t.addLabels(value)
+	case "register-with-taints":
+		t.addTaints(value)
+	}
+}
+
+// addLabels takes a mapping, a list of key=value, or those with commas between them.
+func (t *nodeTemplate) addLabels(written checks.Value) {
+	maps.Copy(t.labels, stringMap(written))
+	for _, item := range written.Items() {
+		t.addLabels(item)
+	}
+	for pair := range strings.SplitSeq(written.Text(), ",") {
+		key, value, _ := strings.Cut(strings.TrimSpace(pair), "=")
+		switch {
+		case isKey(key):
+			t.labels[key] = value
+		case key != "":
+			t.hidden += pair
+		}
+	}
+}
+
+// addTaints takes a list of taints or of key=value:Effect, or those with commas between them.
+func (t *nodeTemplate) addTaints(written checks.Value) {
+	for _, item := range written.Items() {
+		t.addTaints(item)
+	}
+	if written.IsMap() && written.Find("propagation").Text() != "OnInitialization" {
+		t.addTaint(written.Find("key").Text(), written.Find("value").Text(), written.Find("effect").Text())
+	}
+	for text := range strings.SplitSeq(written.Text(), ",") {
+		pair, effect, _ := strings.Cut(strings.TrimSpace(text), ":")
+		key, value, _ := strings.Cut(pair, "=")
+		t.addTaint(key, value, effect)
+	}
+}
+
+// hardEffects has the spellings of Kubernetes and of EKS.
+var hardEffects = map[string]corev1.TaintEffect{
+	"NoSchedule": corev1.TaintEffectNoSchedule, "no-schedule": corev1.TaintEffectNoSchedule,
+	"NoExecute": corev1.TaintEffectNoExecute, "no-execute": corev1.TaintEffectNoExecute,
+}
+
+func (t *nodeTemplate) addTaint(key, value, effect string) {
+	literal := isKey(key) && isValue(value)
+	if hard, found := hardEffects[effect]; found && literal {
+		t.taints = append(t.taints, corev1.Taint{Key: key, Value: value, Effect: hard})
+	}
+}
+
+// isKey and isValue are false for a text that is filled in later, or encrypted.
+func isKey(text string) bool   { return len(validation.IsQualifiedName(text)) == 0 }
+func isValue(text string) bool { return len(validation.IsValidLabelValue(text)) == 0 }
+
+// maySet reports whether something that is not understood may give the Nodes a label.
+func (t *nodeTemplate) maySet(key string) bool {
+	if strings.Contains(t.configuration, key) {
+		return true
+	}
+	fromMachine := len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0
+	return t.hidden != "" && !fromMachine
+}
+
+func hasTaint(taints []corev1.Taint, wanted corev1.Taint) bool {
+	return slices.ContainsFunc(taints, func(t corev1.Taint) bool { return t.MatchTaint(&wanted) && t.Value == wanted.Value })
+}
