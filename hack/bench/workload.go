@@ -16,7 +16,7 @@ func (s suite) workloadWorks() []work {
 	return []work{
 		{
 			id: "workload", name: "`check --workload` with a context; `kubectl get pods -A -o json`",
-			ours: large.forecast(), peer: large.kubectl(), ratio: 1, limits: map[string]float64{inAll: 300},
+			ours: large.forecast(), peer: large.kubectl(), ratio: 0.15, limits: map[string]float64{inAll: 300},
 		},
 		{
 			id: "workload/scale", name: "the same; a tenth of that cluster",

@@ -56,9 +56,11 @@ func workloadObjects(nodes int) []object {
 			a.spare = 1 + random.IntN(a.pods-1)
 		}
 
+		a.onePerNode = i%3 == 0
+
 		objects = append(objects, a.budget())
-		for pod := range a.pods {
-			objects = append(objects, a.pod(pod, random.IntN(nodes)))
+		for pod, node := range random.Perm(nodes)[:a.pods] {
+			objects = append(objects, a.pod(pod, node))
 		}
 	}
 	return objects
@@ -85,6 +87,8 @@ type workloadApp struct {
 	pods, variables int
 	// spare is the number of pods that the budget allows to evict.
 	spare int
+	// onePerNode gives the pods a required anti-affinity to each other.
+	onePerNode bool
 }
 
 func (a workloadApp) budget() object {
@@ -101,11 +105,17 @@ func (a workloadApp) pod(index, node int) object {
 		environment = append(environment, fmt.Sprintf(`{"name": "SERVICE_%d", "value": "https://%s.example.com/%[1]d"}`, i, a.name))
 	}
 
+	affinity := "null"
+	if a.onePerNode {
+		affinity = fmt.Sprintf(`{"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution":
+  [{"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": %q}}}]}}`, a.name)
+	}
+
 	name := fmt.Sprint(a.name, "-955ddb65-", index)
 	return object{"pods/" + a.namespace + "/" + name, fmt.Appendf(nil, `{"apiVersion": "v1", "kind": "Pod",
 "metadata": {"name": %[1]q, "namespace": %[2]q, "uid": %[1]q, "labels": {"app": %[3]q, "pod-template-hash": "955ddb65"},
   "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "%[3]s-955ddb65", "uid": %[3]q, "controller": true}]},
-"spec": {"nodeName": "node-%[4]d", "nodeSelector": {"kubernetes.io/os": "linux"},
+"spec": {"nodeName": "node-%[4]d", "nodeSelector": {"kubernetes.io/os": "linux"}, "affinity": %[6]s,
   "tolerations": [{"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300},
     {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}],
   "volumes": [{"name": "config", "configMap": {"name": %[3]q}}],
@@ -114,5 +124,5 @@ func (a workloadApp) pod(index, node int) object {
 "status": {"phase": "Running",
   "conditions": [{"type": "PodScheduled", "status": "True"}, {"type": "ContainersReady", "status": "True"}, {"type": "Ready", "status": "True"}],
   "containerStatuses": [{"name": "main", "image": "example.com/%[3]s:1.0", "ready": true, "state": {"running": {"startedAt": "2026-09-20T10:00:00Z"}}}]}}`,
-		name, a.namespace, a.name, node, strings.Join(environment, ", "))}
+		name, a.namespace, a.name, node, strings.Join(environment, ", "), affinity)}
 }
