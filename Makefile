@@ -84,9 +84,9 @@ controllers:
 		go test -timeout 120m -parallel 10 . -v -args -share 1 -seed $(SEED) -changes $(CHANGES) -rollouts $(ROLLOUTS) \
 		-waits $(WAITS) -running 30 -faults $(FAULTS) -slow 10
 
-# The forecast of drains, against rollouts on a real API server:
+# The forecast of drains, against rollouts with a real API server and scheduler:
 #   make drains SEED=4711 ROLLOUTS=500
-drains: ROLLOUTS = 100
+drains: ROLLOUTS = 200
 drains:
 	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && \
 		go test ./internal/e2e/drains -count 1 -timeout 60m -parallel 8 -v -args -seed $(SEED) -rollouts $(ROLLOUTS)

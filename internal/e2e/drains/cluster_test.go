@@ -2,10 +2,14 @@ package drains
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -17,30 +21,36 @@ const heldFinalizer = "example.com/held"
 // cluster is one scenario's share of the API server: a namespace, and the Nodes labelled with its name.
 type cluster struct {
 	scenario
-	t    *testing.T
-	api  client.Client
-	name string
-	// oldNodes are those that the rollout replaces.
-	oldNodes []string
-	// volumes has the Node of each pod's local volume, by the pod's name.
-	volumes map[string]string
+	t      *testing.T
+	api    client.Client
+	name   string
+	random *rand.Rand
+	// nodes has the names of all Nodes that a pool has ever had.
+	nodes   map[string][]string
+	probes  int
 	rolling bool
 }
 
-// startCluster brings a scenario to the state before its rollout.
-func startCluster(t *testing.T, api client.Client, name string, s scenario) *cluster {
-	c := &cluster{scenario: s, t: t, api: api, name: name, volumes: map[string]string{}}
-	c.create(fmt.Sprintf("{apiVersion: v1, kind: Namespace, metadata: {name: %s, labels: {cluster: %[1]s}}}", name))
-	for i := range s.nodes {
-		c.oldNodes = append(c.oldNodes, fmt.Sprint(name, "-old", i))
-		c.create(nodeManifest(name, rollingPool, c.oldNodes[i]))
+// startCluster brings a random scenario to the state before its change.
+func startCluster(t *testing.T, api client.Client, seed int) *cluster {
+	random := rand.New(rand.NewPCG(uint64(seed), 0))
+	c := &cluster{scenario: randomScenario(random), t: t, api: api, name: fmt.Sprint("seed", seed), random: random, nodes: map[string][]string{}}
+	c.create(fmt.Sprintf("{apiVersion: v1, kind: Namespace, metadata: {name: %s, labels: {cluster: %[1]s}}}", c.name))
+	for _, p := range c.before {
+		for range p.size {
+			c.addNode(p)
+		}
 	}
-	for i := range s.otherNodes {
-		c.create(nodeManifest(name, otherPool, fmt.Sprint(name, "-other", i)))
+	if c.hasControlPlane {
+		c.addNode(pool{name: "plane", template: template{zone: "zone-a", taint: controlPlane}})
 	}
 
-	for _, a := range s.apps {
-		for _, manifest := range a.manifests(name, c.oldNodes[0]) {
+	firstNode := c.nodes[rollingPool][0]
+	for _, a := range c.apps {
+		if a.hasVolumes() {
+			c.provision(a)
+		}
+		for _, manifest := range a.manifests(c.name, firstNode) {
 			c.create(manifest)
 		}
 		for i := range a.budgets {
@@ -49,11 +59,45 @@ func startCluster(t *testing.T, api client.Client, name string, s scenario) *clu
 	}
 	c.settle()
 
-	for _, a := range s.apps {
+	for _, a := range c.apps {
 		c.injectFault(a)
 	}
 	c.settle()
+	c.retryPendingPods(firstNode)
 	return c
+}
+
+func (c *cluster) addNode(p pool) {
+	name := fmt.Sprint(c.name, "-", p.name, len(c.nodes[p.name]))
+	c.nodes[p.name] = append(c.nodes[p.name], name)
+	c.create(p.nodeManifest(c.name, name))
+}
+
+// provision puts the volumes on the Nodes of the first pool, or in its zone.
+func (c *cluster) provision(a app) {
+	nodes := c.nodes[rollingPool]
+	for i := range a.replicas {
+		key := corev1.LabelHostname
+		value := nodes[i%len(nodes)]
+		if a.trait == zonalVolume {
+			key = corev1.LabelTopologyZone
+			value = c.before[0].zone
+		}
+		for _, manifest := range volumeManifests(c.name, fmt.Sprint("data-", a.name, "-", i), key, value) {
+			c.create(manifest)
+		}
+	}
+}
+
+// stop keeps the scenario's objects from costing time in later ones.
+func (c *cluster) stop() {
+	ctx := c.t.Context()
+	for _, kind := range []client.Object{
+		&policyv1.PodDisruptionBudget{}, &appsv1.Deployment{}, &appsv1.ReplicaSet{}, &appsv1.StatefulSet{}, &appsv1.DaemonSet{}, &batchv1.Job{}, &corev1.Pod{},
+	} {
+		require.NoError(c.t, c.api.DeleteAllOf(ctx, kind, client.InNamespace(c.name), client.GracePeriodSeconds(0)))
+	}
+	require.NoError(c.t, c.api.DeleteAllOf(ctx, &corev1.Node{}, client.MatchingLabels{"cluster": c.name}))
 }
 
 func (c *cluster) injectFault(a app) {
@@ -66,6 +110,9 @@ func (c *cluster) injectFault(a app) {
 		}
 	}
 
+	if pod.Spec.NodeName == "" {
+		return
+	}
 	if a.trait == oneUnready {
 		c.setRunning(pod, corev1.ConditionFalse)
 	}

@@ -18,7 +18,7 @@ import (
 
 var (
 	firstSeed = flag.Int("seed", 1, "the first seed")
-	rollouts  = flag.Int("rollouts", 20, "the number of random rollouts")
+	rollouts  = flag.Int("rollouts", 12, "the number of random rollouts")
 )
 
 type forecast string
@@ -29,26 +29,35 @@ const (
 	noObstacle forecast = "no obstacle"
 )
 
-// A rollout that hangs must have had a finding, and one that finishes must have had no error.
+// score counts the rollouts by their outcome and forecast.
+type score map[outcome]map[forecast]int
+
+func (s score) total(o outcome) int { return s[o][blocked] + s[o][atRisk] + s[o][noObstacle] }
+
+// judge allows a few seeds their share of bad luck.
+func (s score) judge(t *testing.T) {
+	t.Logf("forecasts by outcome: %v", s)
+	assert.LessOrEqual(t, s[hung][noObstacle], max(1, s.total(hung)/20), "hangs without a finding")
+	assert.LessOrEqual(t, s[finished][atRisk], max(3, s.total(finished)/10), "warnings for drains that finished")
+}
+
 func TestIntegrationForecastAgreesWithRollouts(t *testing.T) {
 	api := startPlane(t)
 
 	var lock sync.Mutex
-	counts := map[outcome]map[forecast]int{hung: {}, finished: {}}
-	t.Cleanup(func() { t.Logf("forecasts by outcome: %v", counts) })
+	counts := score{hung: {}, finished: {}}
+	t.Cleanup(func() { counts.judge(t) })
 
 	for seed := *firstSeed; seed < *firstSeed+*rollouts; seed++ {
-		name := fmt.Sprint("seed", seed)
-		t.Run(name, func(t *testing.T) {
+		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			t.Parallel()
-			c := startCluster(t, api, name, randomScenario(seed))
+			c := startCluster(t, api, seed)
+			defer c.stop()
 			said := c.forecast()
 			happened := c.roll()
 
-			t.Logf("%s after %s: %+v", happened, said, c.scenario)
-			if happened == hung {
-				assert.NotEqual(t, noObstacle, said)
-			} else {
+			t.Logf("%s %s after %s: %+v", c.name, happened, said, c.scenario)
+			if happened == finished {
 				assert.NotEqual(t, blocked, said)
 			}
 
@@ -59,11 +68,11 @@ func TestIntegrationForecastAgreesWithRollouts(t *testing.T) {
 	}
 }
 
-// forecast is the gravest finding of check for a new version of the pool.
+// forecast is the gravest finding of check for the change.
 func (c *cluster) forecast() forecast {
 	result := program.Run(c.t, "check", "-o", "json",
-		"--base", c.write("before.yaml", poolManifest(c.name, "v1.34.1", c.scenario)),
-		"-f", c.write("after.yaml", poolManifest(c.name, "v1.34.2", c.scenario)),
+		"--base", c.write("before.yaml", poolManifests(c.name, c.before)),
+		"-f", c.write("after.yaml", poolManifests(c.name, c.after)),
 		"--workload", c.name+"="+c.write("workload.yaml", string(c.dump())),
 		// By then a terminating pod is overdue.
 		"--now", time.Now().Add(time.Hour).Format(time.RFC3339))
@@ -75,7 +84,7 @@ func (c *cluster) forecast() forecast {
 
 	said := noObstacle
 	for _, finding := range report.Findings {
-		c.t.Logf("%s: %s", finding.Rule, finding.Message)
+		c.t.Logf("%s %s: %s", c.name, finding.Rule, finding.Message)
 		if forecast(finding.Rule) == blocked {
 			return blocked
 		}

@@ -1,17 +1,28 @@
 package drains
 
-import "fmt"
+import (
+	"fmt"
+	"path"
+	"strings"
 
-func poolManifest(cluster, version string, s scenario) string {
-	return fmt.Sprintf(`apiVersion: cluster.x-k8s.io/v1beta2
-kind: Cluster
-metadata: {name: %[1]s, namespace: fleet}
-spec:
-  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerCluster, name: %[1]s}
----
+	corev1 "k8s.io/api/core/v1"
+)
+
+const containers = "containers: [{name: main, image: example.com/app, resources: {requests: {cpu: 100m, memory: 256Mi}}}]"
+
+func poolManifests(cluster string, pools []pool) string {
+	var text strings.Builder
+	for _, p := range pools {
+		labels := "cluster=" + cluster
+		if p.tier != "" {
+			labels += ",tier=" + p.tier
+		}
+		bootstrap := strings.Join([]string{p.name, p.tier, strings.Trim(path.Base(p.taint), "."), "join"}, "-")
+
+		fmt.Fprintf(&text, `---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
-metadata: {name: web, namespace: fleet}
+metadata: {name: %[2]s, namespace: fleet}
 spec:
   clusterName: %[1]s
   replicas: %[3]d
@@ -20,30 +31,54 @@ spec:
   template:
     spec:
       clusterName: %[1]s
-      version: %[2]s
-      bootstrap: {dataSecretName: join}
+      version: %[6]s
+      failureDomain: %[7]s
+      bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: %[8]s}}
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: web}
-`, cluster, version, s.nodes, s.surge, 1-s.surge)
+---
+apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+kind: KubeadmConfigTemplate
+metadata: {name: %[8]s, namespace: fleet}
+spec: {template: {spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: [{name: node-labels, value: %[9]q}], taints: %[10]s}}}}}
+`, cluster, p.name, p.size, p.surge, p.unavailable(), p.version, p.zone, bootstrap, labels, p.taints())
+	}
+	return text.String()
 }
 
-func nodeManifest(cluster, pool, name string) string {
+func (t template) taints() string {
+	if t.taint == "" {
+		return "[]"
+	}
+	return "[{key: " + t.taint + ", effect: NoSchedule}]"
+}
+
+func (p pool) nodeManifest(cluster, name string) string {
+	labels := "topology.kubernetes.io/zone: " + p.zone
+	if p.tier != "" {
+		labels += ", tier: " + p.tier
+	}
+
 	return fmt.Sprintf(`apiVersion: v1
 kind: Node
 metadata:
   name: %[3]s
-  labels: {cluster: %[1]s, pool: %[2]s, kubernetes.io/hostname: %[3]s}
+  labels: {cluster: %[1]s, kubernetes.io/hostname: %[3]s, %[4]s}
   annotations:
     cluster.x-k8s.io/cluster-name: %[1]s
     cluster.x-k8s.io/cluster-namespace: fleet
     cluster.x-k8s.io/machine: %[3]s
     cluster.x-k8s.io/owner-kind: MachineSet
     cluster.x-k8s.io/owner-name: %[2]s-r7j8m
-status: {conditions: [{type: Ready, status: "True"}]}
-`, cluster, pool, name)
+spec: {taints: %[5]s}
+status:
+  capacity: {cpu: 4, memory: 16Gi, pods: 110}
+  conditions: [{type: Ready, status: "True"}]
+`, cluster, p.name, name, labels, p.taints())
 }
 
-func volumeManifest(cluster, claim, node string) string {
-	return fmt.Sprintf(`apiVersion: v1
+// volumeManifests are a volume that needs a label, and its bound claim.
+func volumeManifests(cluster, claim, key, value string) []string {
+	return []string{fmt.Sprintf(`apiVersion: v1
 kind: PersistentVolume
 metadata: {name: %[1]s-%[2]s, labels: {cluster: %[1]s}}
 spec:
@@ -51,8 +86,12 @@ spec:
   capacity: {storage: 1Gi}
   claimRef: {namespace: %[1]s, name: %[2]s}
   local: {path: /data}
-  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%[3]s]}]}]}}
-`, cluster, claim, node)
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %[3]s, operator: In, values: [%[4]s]}]}]}}
+`, cluster, claim, key, value), fmt.Sprintf(`apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: %[2]s, annotations: {pv.kubernetes.io/bind-completed: "yes"}}
+spec: {volumeName: %[1]s-%[2]s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+`, cluster, claim)}
 }
 
 func (a app) budgetName(index int) string {
@@ -85,7 +124,7 @@ func (a app) manifests(cluster, firstNode string) []string {
 		spec += fmt.Sprint(", podManagementPolicy: Parallel, replicas: ", a.replicas)
 	}
 
-	if a.trait == localVolume {
+	if a.hasVolumes() {
 		spec += ", volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]"
 	}
 	return []string{fmt.Sprintf("{apiVersion: apps/v1, kind: %s, metadata: {name: %s}, spec: {selector: {matchLabels: {app: %[2]s}}, %s}}", a.kind, a.name, spec)}
@@ -104,21 +143,47 @@ func (a app) podLabels(cluster string) string {
 }
 
 func (a app) podSpec(cluster, firstNode string) string {
-	spec := "containers: [{name: main, image: example.com/app}]"
+	spec := containers + a.constraints()
 	if a.kind == "Job" {
 		spec += ", restartPolicy: Never"
 	}
-	if a.trait == onePerNode {
-		spec += ", affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " +
-			"[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: " + a.name + "}}}]}}"
+
+	switch {
+	case a.trait == returning, a.trait == tolerant, a.kind == "DaemonSet":
+		spec += ", tolerations: [{operator: Exists}]"
+	case a.toleratesDedicated:
+		spec += ", tolerations: [{operator: Exists, key: " + dedicated + "}]"
 	}
 
+	// The scenarios share a scheduler.
 	selector := "cluster: " + cluster
 	if a.trait == returning {
-		spec += ", tolerations: [{operator: Exists}]"
 		selector += ", kubernetes.io/hostname: " + firstNode
-	} else if a.pool != "" {
-		selector += ", pool: " + a.pool
+	} else if a.tier != "" {
+		selector += ", tier: " + a.tier
 	}
 	return spec + ", nodeSelector: {" + selector + "}"
+}
+
+func (a app) constraints() string {
+	const (
+		affinity = ", affinity: {%s: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: %s, labelSelector: {matchLabels: {app: %s}}}]}}"
+		spread   = ", topologySpreadConstraints: [{%s, whenUnsatisfiable: DoNotSchedule, topologyKey: %s, labelSelector: {matchLabels: {app: %s}}}]"
+	)
+	switch a.trait {
+	case onePerNode:
+		return fmt.Sprintf(affinity, "podAntiAffinity", corev1.LabelHostname, a.name)
+	case onePerZone:
+		return fmt.Sprintf(affinity, "podAntiAffinity", corev1.LabelTopologyZone, a.name)
+	case avoidsFirst:
+		return fmt.Sprintf(affinity, "podAntiAffinity", corev1.LabelHostname, "app0")
+	case followsFirst:
+		return fmt.Sprintf(affinity, "podAffinity", corev1.LabelHostname, "app0")
+	case hostSpread:
+		return fmt.Sprintf(spread, a.spreadOptions, corev1.LabelHostname, a.name)
+	case zoneSpread:
+		return fmt.Sprintf(spread, a.spreadOptions, corev1.LabelTopologyZone, a.name)
+	default:
+		return ""
+	}
 }

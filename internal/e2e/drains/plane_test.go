@@ -17,7 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
-// startPlane starts an API server, and the controllers of workloads and budgets.
+// startPlane starts an API server, the scheduler, and the controllers of workloads and budgets.
 func startPlane(t *testing.T) client.Client {
 	t.Helper()
 	dir := realtest.Kube(t)
@@ -32,17 +32,23 @@ func startPlane(t *testing.T) client.Client {
 
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
-	manager := exec.CommandContext(t.Context(), filepath.Join(dir, "kube-controller-manager"),
-		"--kubeconfig="+kubeconfig, "--leader-elect=false", "--secure-port=0", "--kube-api-qps=500", "--kube-api-burst=500",
-		"--controllers=deployment,replicaset,statefulset,daemonset,job,disruption")
-	require.NoError(t, manager.Start())
-	t.Cleanup(func() { _ = manager.Wait() }) // the context has killed it
+	startComponent(t, filepath.Join(dir, "kube-controller-manager"), kubeconfig, "--controllers=deployment,replicaset,statefulset,daemonset,job,disruption")
+	startComponent(t, filepath.Join(dir, "kube-scheduler"), kubeconfig)
 
 	config.QPS = -1
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return withoutRetries{next} })
 	api, err := client.New(config, client.Options{})
 	require.NoError(t, err)
 	return api
+}
+
+// startComponent runs a client of the API server, which serves nothing itself.
+func startComponent(t *testing.T, program, kubeconfig string, flags ...string) {
+	t.Helper()
+	flags = append(flags, "--kubeconfig="+kubeconfig, "--leader-elect=false", "--bind-address=127.0.0.1", "--secure-port=0", "--kube-api-qps=500", "--kube-api-burst=500")
+	component := exec.CommandContext(t.Context(), program, flags...)
+	require.NoError(t, component.Start())
+	t.Cleanup(func() { _ = component.Wait() }) // the context has killed it
 }
 
 // withoutRetries keeps the client from sleeping after a refused eviction. The drain tries again itself.

@@ -1,6 +1,7 @@
 package drains
 
 import (
+	"slices"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -13,15 +14,25 @@ import (
 
 // settle runs the kubelet until the controllers have nothing left to do.
 func (c *cluster) settle() {
-	// A budget can remember an evicted pod for two minutes.
-	deadline := time.Now().Add(5 * time.Minute)
 	nodes := c.listNodes()
 	for _, a := range c.apps {
-		for !c.advance(a, nodes) {
+		c.await(a.name, func() bool {
+			if c.advance(a, nodes) {
+				return true
+			}
 			c.resyncOverlapping(a)
-			require.True(c.t, time.Now().Before(deadline), "%+v does not settle:\n%s", a, lazyDump{c})
-			time.Sleep(100 * time.Millisecond)
-		}
+			return false
+		})
+	}
+}
+
+// await polls ever more slowly, to leave the CPU to the servers. Its deadline fails the test, and decides no outcome.
+func (c *cluster) await(what string, done func() bool) {
+	// A budget can remember an evicted pod for two minutes, and the scheduler can set one aside for five.
+	deadline := time.Now().Add(8 * time.Minute)
+	for pause := 50 * time.Millisecond; !done(); pause = min(time.Second, pause*3/2) {
+		require.True(c.t, time.Now().Before(deadline), "%s does not settle in %+v:\n%s", what, c.scenario, lazyDump{c})
+		time.Sleep(pause)
 	}
 }
 
@@ -51,12 +62,24 @@ func (c *cluster) advance(a app, nodes []corev1.Node) bool {
 	}
 
 	pods := c.pods(client.MatchingLabels{"app": a.name})
+	alive, ready := countPods(pods)
+	complete := alive >= c.wantedPods(a, nodes) && !slices.ContainsFunc(pods, awaitsScheduler)
+	if a.kind == "Deployment" && !complete {
+		return false // the replacement is scheduled within the grace period of the old pod
+	}
 	if c.syncPods(a, pods, nodes) {
 		return false
 	}
+	return complete && c.budgetsCurrent(a, alive, ready)
+}
 
-	alive, ready := countPods(pods)
-	return alive >= c.wantedPods(a, nodes) && c.budgetsCurrent(a, alive, ready)
+func awaitsScheduler(pod corev1.Pod) bool {
+	for _, condition := range pod.Status.Conditions {
+		if condition.Reason == corev1.PodReasonUnschedulable {
+			return false
+		}
+	}
+	return pod.Spec.NodeName == ""
 }
 
 func countPods(pods []corev1.Pod) (alive, ready int) {
@@ -80,7 +103,7 @@ func (c *cluster) wantedPods(a app, nodes []corev1.Node) int {
 	case "DaemonSet":
 		wanted := 0
 		for _, node := range nodes {
-			if a.pool == "" || a.pool == node.Labels["pool"] {
+			if a.tier == "" || a.tier == node.Labels["tier"] {
 				wanted++
 			}
 		}
