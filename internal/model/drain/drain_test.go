@@ -64,6 +64,7 @@ func TestDrainsThatFinish(t *testing.T) {
 		"new pool":                      newScene("a1 a2 a3", 2, onPool, repelling, keeping(0), adding(Addition{Count: 2})),
 		"unknown zone":                  newScene("a2 a2", 1, volumes("zone", "2", "2"), replacedBy(NodeEdit{Zones: []string{""}})),
 		"unknown label":                 newScene("a1 a2", 1, onPool, replacedBy(NodeEdit{UnknownLabels: []string{"pool"}})),
+		"old Nodes tainted by hand":     newScene("a1 a2 a3", 2, onPool, retired),
 		"startup taint":                 newScene("a1 a2", 1, onPool, newTaint("node.cilium.io/agent-not-ready")),
 		"enough Nodes stay":             newScene("a1 a2 a3", 2, onPool, repelling, keeping(2)),
 		"spread honors the cordon":      newScene(fourEach, 11, onPool, hostSpread(corev1.NodeInclusionPolicyHonor)),

@@ -31,6 +31,12 @@ func newTaint(key string) edit {
 	return replacedBy(NodeEdit{Taints: []corev1.Taint{{Key: key, Effect: corev1.TaintEffectNoSchedule}}})
 }
 
+func retired(s *scene) {
+	for _, n := range s.nodes {
+		n.Spec.Taints = []corev1.Taint{{Key: "retired", Effect: corev1.TaintEffectNoSchedule}}
+	}
+}
+
 func hostSpread(taints corev1.NodeInclusionPolicy) edit {
 	return eachPod(func(p *corev1.Pod) {
 		p.Spec.TopologySpreadConstraints = []corev1.TopologySpreadConstraint{{

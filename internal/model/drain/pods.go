@@ -8,6 +8,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
@@ -197,35 +198,45 @@ func (f *forecast) returns(plan *Plan, p *pod) []Obstacle {
 
 // fitsElsewhere reports whether another Node can take the pod when the first drain begins.
 func (f *forecast) fitsElsewhere(p *pod, own *site) bool {
+	taken := f.domainsOfRivals(p)
 	for _, s := range f.fitOf(p).usable {
 		switch {
 		case s == own, s.origin == onDemand:
 		case s.origin == replacement && s.plan.Surge == 0:
 		case s.plan != nil && f.sites.finalSize(s.plan) == 0:
-		case !f.hasRivalAt(p, s):
+		case !taken.include(s):
 			return true
 		}
 	}
 	return false
 }
 
-func (f *forecast) hasRivalAt(p *pod, s *site) bool {
-	for _, group := range f.terms().rivals[p] {
-		domain, found := s.object.Labels[group.topologyKey]
-		if !found {
-			continue
-		}
-		for _, other := range group.pods {
-			n := f.cluster.Node(other.NodeName)
-			if other == p || n == nil {
-				continue
-			}
-			if n.Labels[group.topologyKey] == domain {
-				return true
-			}
+// domains has some values of each topology key.
+type domains map[string]sets.Set[string]
+
+func (d domains) include(s *site) bool {
+	for key, values := range d {
+		if value, found := s.object.Labels[key]; found && values.Has(value) {
+			return true
 		}
 	}
 	return false
+}
+
+func (f *forecast) domainsOfRivals(p *pod) domains {
+	taken := domains{}
+	for _, group := range f.terms().rivals[p] {
+		key := group.topologyKey
+		if taken[key] == nil {
+			taken[key] = sets.New[string]()
+		}
+		for _, other := range group.pods {
+			if n := f.cluster.Node(other.NodeName); n != nil && other != p {
+				taken[key].Insert(n.Labels[key])
+			}
+		}
+	}
+	return taken
 }
 
 // isReplaced reports whether a controller replaces an evicted pod. A DaemonSet's pod is only

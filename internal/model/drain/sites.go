@@ -205,7 +205,16 @@ func (ss *sites) grow(from origin, a Addition) []*site {
 
 func (s *site) inherit(old *node) {
 	maps.Copy(s.object.Labels, old.Labels)
-	s.object.Spec.Taints = slices.Clone(old.Taints)
+	for _, taint := range old.Taints {
+		if !addedLater(&taint, old) {
+			s.object.Spec.Taints = append(s.object.Spec.Taints, taint)
+		}
+	}
+}
+
+// addedLater reports whether a pod shows that its Node joined without the taint.
+func addedLater(taint *corev1.Taint, n *node) bool {
+	return slices.ContainsFunc(n.Pods, func(p *pod) bool { return isReplaced(p) && !tolerates(p.Tolerations, taint) })
 }
 
 func (s *site) moveTo(zone string, zoneKeys sets.Set[string]) {
