@@ -32,7 +32,7 @@ func (b bounds) unpinned() bool { return b.needed && b.exist && b.pinned == flow
 func (in *Input) boundsOf(sink *flow.Node) bounds {
 	view := in.flows().In(sampledMode)
 	group := view.Node(sink.Address())
-	if !isGroup(group) || group.Row().Size == nil || group.Exists() == flow.No {
+	if !hasDesiredCount(group) || group.Exists() == flow.No {
 		return bounds{}
 	}
 	b := bounds{ignored: group.Ignores(group.Row().Size.Argument)}
@@ -41,7 +41,7 @@ func (in *Input) boundsOf(sink *flow.Node) bounds {
 		return b
 	}
 	for _, n := range view.Nodes() {
-		if n == group || n.Kind() == provider.Scaler && n.Targets(group) != flow.No {
+		if n == group || scalerOf(n, group) {
 			in.addBounds(&b, n)
 		}
 	}
@@ -141,4 +141,13 @@ func (in *Input) pinEdits(s flow.Setting) []checks.Edit {
 		return nil
 	}
 	return []checks.Edit{fix.Replace(s.Expr.Range(), "var.autoscaling.enabled ? "+text+" : var.replicas")}
+}
+
+// unsized reports a group that ignores its desired count and has no limits either.
+func (b bounds) unsized() bool { return b.ignored && !b.exist }
+
+func hasDesiredCount(n *flow.Node) bool { return isGroup(n) && n.Row().Size != nil }
+
+func scalerOf(n, group *flow.Node) bool {
+	return n.Kind() == provider.Scaler && n.Targets(group) != flow.No
 }

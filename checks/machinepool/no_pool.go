@@ -13,33 +13,60 @@ func NoPool(m *module.Module, c contract.Contract, found bool) string {
 	if m.Variable("machinepool_name") != nil || m.Output(contract.ProviderIDList) != nil {
 		return ""
 	}
-	reserved, known, role := 0, 0, ""
-	for _, v := range m.Variables {
-		if _, ok := c.Input(v.Name); ok {
-			known++
+
+	d := countDeclarations(m, c)
+	if d.reserved > 0 {
+		if m.Variable(contract.Replicas) == nil && native(m) {
+			return d.otherRole
 		}
-		if c.Reserved(v.Name) {
-			reserved++
-		}
-		if r := c.OtherRoles[v.Name]; r != "" && role == "" {
-			role = "it has var." + v.Name + ", an input of the " + r + " role, and no var.machinepool_name"
-		}
-	}
-	typical := m.Variable(contract.BootstrapData) != nil
-	for _, o := range m.Outputs {
-		if _, ok := c.Output(o.Name); ok {
-			known, typical = known+1, true
-		}
-	}
-	declared := len(m.Variables) + len(m.Outputs)
-	switch {
-	case reserved > 0 && m.Variable(contract.Replicas) == nil && native(m):
-		return role
-	case reserved > 0, 2*known >= len(c.Inputs):
 		return ""
-	case len(m.Settings.Backends)+len(m.Settings.Clouds) > 0: // the root of something else
-	case !found && (!native(m) || declared == 0 || typical && 2*known >= declared):
+	}
+	if 2*d.ofContract >= len(c.Inputs) {
+		return ""
+	}
+	if !found && mayBecomePool(m, d) {
 		return ""
 	}
 	return "it has no input captf_cluster or machinepool_name, and no output " + contract.ProviderIDList
+}
+
+// declarationCount says how much of the contract a module's variables and outputs have.
+type declarationCount struct {
+	all, ofContract, reserved int
+	// typical is true with the payload or an output of the contract, which ordinary modules lack.
+	typical bool
+	// otherRole says which input belongs to another role.
+	otherRole string
+}
+
+func countDeclarations(m *module.Module, c contract.Contract) declarationCount {
+	d := declarationCount{all: len(m.Variables) + len(m.Outputs), typical: m.Variable(contract.BootstrapData) != nil}
+	for _, v := range m.Variables {
+		if _, ok := c.Input(v.Name); ok {
+			d.ofContract++
+		}
+		if c.Reserved(v.Name) {
+			d.reserved++
+		}
+		if role := c.OtherRoles[v.Name]; role != "" && d.otherRole == "" {
+			d.otherRole = "it has var." + v.Name + ", an input of the " + role + " role, and no var.machinepool_name"
+		}
+	}
+	for _, o := range m.Outputs {
+		if _, ok := c.Output(o.Name); ok {
+			d.ofContract++
+			d.typical = true
+		}
+	}
+	return d
+}
+
+func mayBecomePool(m *module.Module, d declarationCount) bool {
+	if len(m.Settings.Backends)+len(m.Settings.Clouds) > 0 {
+		return false // the root of something else
+	}
+	if !native(m) || d.all == 0 {
+		return true
+	}
+	return d.typical && 2*d.ofContract >= d.all
 }

@@ -86,6 +86,14 @@ func literal(expr hclsyntax.Expression) (v cty.Value, ok bool) {
 	return v, !diags.HasErrors() && v.IsKnown()
 }
 
+func isScalarLiteral(expr hclsyntax.Expression) bool {
+	v, ok := literal(expr)
+	if !ok || v.IsNull() {
+		return false
+	}
+	return v.Type().IsPrimitiveType()
+}
+
 // literalText returns a literal string.
 func literalText(expr hclsyntax.Expression) (text string, ok bool) {
 	v, ok := literal(expr)

@@ -61,7 +61,7 @@ var healthKeys = []string{"state", "healthy", "message", "reasons"}
 // reasons checks that reasons is a list of strings.
 func (c *shapeChecker) reasons(form shape.Alternative) {
 	for _, a := range shape.Attribute(form.Node, "reasons") {
-		if v, ok := literal(a.Expr); ok && !v.IsNull() && v.Type().IsPrimitiveType() {
+		if isScalarLiteral(a.Expr) {
 			c.report(a, "health.reasons must be a list of strings", "", "")
 			continue
 		}

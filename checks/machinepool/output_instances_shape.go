@@ -76,7 +76,7 @@ func (c *shapeChecker) instance(a shape.Alternative) {
 		c.states(a, "state of an instance")
 	}
 	for _, list := range shape.Attribute(a.Node, "addresses") {
-		if v, ok := literal(list.Expr); ok && !v.IsNull() && v.Type().IsPrimitiveType() {
+		if isScalarLiteral(list.Expr) {
 			c.report(list, "addresses of an instance must be a list of objects", "", "")
 			continue
 		}

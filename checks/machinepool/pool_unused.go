@@ -44,7 +44,10 @@ func unusedRule(id string, severity checks.Severity, input, title, harm, fails s
 		},
 		Check: func(in *Input, out *checks.Sink) {
 			v := in.Module.Variable(input)
-			if v == nil || !native(in.Module) || in.used(input) {
+			if v == nil || !native(in.Module) {
+				return
+			}
+			if in.used(input) {
 				return
 			}
 			if input == contract.BootstrapData && in.onlyServicePools() {

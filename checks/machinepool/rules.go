@@ -2,6 +2,22 @@
 // what they declare, what they report, how they are put together, and what a
 // change of each input does to the pool's instances.
 //
+// Files are named after the sections of the role:
+//
+//	Inputs, as declared        input*.go
+//	replicas (input)           replicas_*.go
+//	bootstrap_data             bootstrap_data_*.go
+//	failure_domains            failure_domains.go
+//	kubernetes_version         kubernetes_version_*.go
+//	node_labels                node_labels*.go
+//	autoscaling, Module note   autoscaling_*.go
+//	provider_id_list, 1 to 3   output_provider_id_list_{members,format,order}.go
+//	replicas (output)          output_replicas.go
+//	instances                  output_instances_shape.go
+//	Per-instance state         output_health*.go
+//	Bootstrap rotation         bootstrap_rotation*.go
+//	Lifecycle, the rest        lifecycle_*.go
+//
 // This package is kept for compatibility. New programs should use package plugin.
 package machinepool
 

@@ -18,7 +18,8 @@ func (in *Input) sinks() []*flow.Node {
 	view := in.flows().Free()
 	var out []*flow.Node
 	for _, n := range in.resources() {
-		if isGroup(n) || n.Kind() == provider.Machine && view.Of(n.Presence(), contract.Replicas) != flow.No {
+		countedMachine := n.Kind() == provider.Machine && view.Of(n.Presence(), contract.Replicas) != flow.No
+		if isGroup(n) || countedMachine {
 			out = append(out, n)
 		}
 	}
@@ -40,6 +41,9 @@ func (in *Input) resources() []*flow.Node {
 
 // isGroup reports native groups among the sinks.
 func isGroup(n *flow.Node) bool { return n.Kind() == provider.Group }
+
+// unknownCloudType reports a resource that may do anything to the pool.
+func unknownCloudType(n *flow.Node) bool { return !n.Known() && !utility(n.Resource().Type) }
 
 // inService reports node pools of a managed Kubernetes service.
 func inService(n *flow.Node) bool { return n.Known() && n.Row().Service != nil }
@@ -91,7 +95,7 @@ func (in *Input) skipUnknown(out *checks.Sink) {
 				How: "manage the instances as resources of a provider, or check manually what the command does",
 			})
 		}
-		if !n.Known() && !utility(n.Resource().Type) {
+		if unknownCloudType(n) {
 			out.Skip(unknownType(n))
 		}
 	}

@@ -25,7 +25,8 @@ func (in *Input) skipOpen(n *flow.Node, input string, out *checks.Sink) {
 	started := input == contract.BootstrapData || input == contract.NodeLabels
 	told := skipRemote(view, out) || len(open) > 0
 	for _, via := range view.Nodes() {
-		if via.Known() || utility(via.Resource().Type) || !started && !slices.Contains(behind, via) {
+		onTheWay := started || slices.Contains(behind, via)
+		if !onTheWay || !unknownCloudType(via) {
 			continue
 		}
 		if view.Of(via.Written("*"), input) != flow.No {

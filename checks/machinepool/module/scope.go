@@ -11,6 +11,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/function"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
 )
 
 // Scope evaluates expressions of one module. What is not known before an apply
@@ -65,7 +67,7 @@ func (s *Scope) evaluate(expr hclsyntax.Expression, extra map[string]cty.Value) 
 	ctx := languageContext.NewChild()
 	ctx.Variables, ctx.Functions = s.variables(uses.references, extra), uses.unknown
 	v, diags := expr.Value(ctx)
-	if diags.HasErrors() || oversized(v) {
+	if diags.HasErrors() || language.Oversized(v) {
 		return cty.DynamicVal
 	}
 	v, _ = v.UnmarkDeep()
@@ -299,7 +301,7 @@ func Defaults(m *Module) map[string]cty.Value {
 }
 
 // languageContext holds the functions of the language. It is never changed.
-var languageContext = &hcl.EvalContext{Functions: functionTable}
+var languageContext = &hcl.EvalContext{Functions: language.Functions}
 
 // unknownFunctions are those that the table lacks, among them the functions of
 // providers, so that calling one is no error but an unknown value.
@@ -317,11 +319,11 @@ func (w *functionWalker) Enter(n hclsyntax.Node) hcl.Diagnostics {
 	if !ok {
 		return nil
 	}
-	if _, known := functionTable[call.Name]; !known {
+	if _, known := language.Functions[call.Name]; !known {
 		if w.unknown == nil {
 			w.unknown = map[string]function.Function{}
 		}
-		w.unknown[call.Name] = unknownFunc(cty.DynamicPseudoType)
+		w.unknown[call.Name] = language.UnknownFunc(cty.DynamicPseudoType)
 	}
 	return nil
 }
@@ -332,6 +334,6 @@ func (w *functionWalker) Exit(hclsyntax.Node) hcl.Diagnostics { return nil }
 // KnownFunction reports whether the language has a function of this name;
 // functions of providers are never known.
 func KnownFunction(name string) bool {
-	_, ok := functionTable[strings.TrimPrefix(name, "core::")]
+	_, ok := language.Functions[strings.TrimPrefix(name, "core::")]
 	return ok
 }

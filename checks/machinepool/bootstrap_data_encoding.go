@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
@@ -119,20 +120,41 @@ func encodingAdvice(want provider.Encoding) string {
 // encodingEdits handle the simple cases: one call too many or too few.
 func (in *Input) encodingEdits(n *flow.Node, argument string, want provider.Encoding, wrong flow.Form) []checks.Edit {
 	settings := n.Settings(argument)
-	if len(settings) != 1 || settings[0].Expr == nil || in.editable(n) == nil {
+	file := in.editable(n)
+	if len(settings) != 1 || file == nil {
 		return nil
 	}
 	expr := settings[0].Expr
-	call, isCall := expr.(*hclsyntax.FunctionCallExpr)
-	switch {
-	case want != provider.Plain && wrong == flow.Twice && isCall && call.Name == "base64encode" && len(call.Args) == 1,
-		want == provider.Base64 && wrong == flow.Text && isCall && call.Name == "base64decode" && len(call.Args) == 1:
-		text := string(call.Args[0].Range().SliceBytes(in.editable(n).Source))
-		return []checks.Edit{fix.Replace(expr.Range(), text)}
-	case want == provider.Base64 && wrong == flow.Mixed:
+	if expr == nil {
+		return nil
+	}
+
+	if want == provider.Plain {
+		if wrong == flow.AsGiven || wrong == flow.MixedBase64 {
+			return fix.Wrap(expr.Range(), "base64decode(", ")")
+		}
+		return nil
+	}
+
+	switch wrong {
+	case flow.Twice:
+		return removeCall(file, expr, "base64encode")
+	case flow.Text:
+		return removeCall(file, expr, "base64decode")
+	case flow.Mixed:
 		return fix.Wrap(expr.Range(), "base64encode(", ")")
-	case want == provider.Plain && (wrong == flow.AsGiven || wrong == flow.MixedBase64):
-		return fix.Wrap(expr.Range(), "base64decode(", ")")
 	}
 	return nil
+}
+
+// removeCall replaces a call of the named function by its only argument.
+func removeCall(file *module.File, expr hclsyntax.Expression, name string) []checks.Edit {
+	call, isCall := expr.(*hclsyntax.FunctionCallExpr)
+	if !isCall {
+		return nil
+	}
+	if call.Name != name || len(call.Args) != 1 {
+		return nil
+	}
+	return []checks.Edit{fix.Replace(expr.Range(), string(call.Args[0].Range().SliceBytes(file.Source)))}
 }

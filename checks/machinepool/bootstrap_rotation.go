@@ -2,7 +2,6 @@ package machinepool
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 
@@ -74,83 +73,4 @@ func staleFinding(sink *flow.Node, d *lacking) checks.Finding {
 	}
 	f := proved(at, sink.Address(), path, "new instances of %s do not get the current bootstrap payload%s: %s", sink.Address(), d.inFormat(), why)
 	return cure(f, "write the payload to the launch configuration, and make the group use its latest version", nil)
-}
-
-func poolBootstrapParsed() Rule {
-	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-parsed", Severity: checks.Warning,
-			Title: "The payload is read or edited",
-			Why: "The payload is opaque: its format depends on the bootstrap provider and its settings, and may be compressed. A module that " +
-				"parses or edits it breaks with another provider or release.",
-			Fix:    "Pass the payload unchanged, and add the module's own content separately, for example as a second MIME part.",
-			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails: checks.Example{Args: lint, Files: awsPool(
-				"= local.user_data", `= base64encode(yamlencode(merge(yamldecode(base64decode(var.bootstrap_data)), { labels = local.labels })))`)},
-		},
-		Check: func(in *Input, out *checks.Sink) {
-			view := in.flows().Of(contract.BootstrapData)
-			for _, n := range view.Nodes() {
-				t, edited := editedPayload(n)
-				if !edited {
-					continue
-				}
-				path := t.Steps()
-				at := lastPlace(path)
-				if i := slices.IndexFunc(path, func(s flow.Step) bool { return s.Kind == flow.Parsed }); i >= 0 {
-					at = path[i].Range
-				}
-				f := proved(at, n.Address(), path, "the payload is parsed or edited before it reaches %s, but it is opaque", n.Address())
-				out.Report(cure(f, "pass the payload unchanged", nil))
-				return
-			}
-		},
-	}
-}
-
-// editedPayload is the argument of a resource that gets an edited payload. What
-// only tells one payload from the next (a version, a digest, a trigger) may be
-// made from it in any way.
-func editedPayload(n *flow.Node) (t flow.Taint, edited bool) {
-	if !n.Managed() {
-		return t, false
-	}
-	for _, name := range n.Arguments() {
-		if slices.ContainsFunc(markers, func(m string) bool { return strings.Contains(name, m) }) {
-			continue
-		}
-		if t = n.Written(name); t.Forms()&flow.Edited != 0 {
-			return t, true
-		}
-	}
-	return t, false
-}
-
-// markers are parts of the names of arguments that hold no payload.
-var markers = []string{"version", "hash", "etag", "md5", "sha256", "checksum", "trigger", "keepers"}
-
-func poolBootstrapGzip() Rule {
-	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-gzip", Severity: checks.Info,
-			Title: "A compressed payload cannot be decoded to text",
-			Why: "Some bootstrap providers compress the payload (gzipUserData in RKE2). base64decode supports only text, so the apply fails partway " +
-				"through with an unclear error.",
-			Fix:    "Use an argument that takes base64, or reject payloads that begin with H4sI by a precondition.",
-			Source: "CAPTF MachinePool role, bootstrap_data (input)",
-			Fails: checks.Example{Args: lint, Files: googlePool(
-				"      \"user-data\"          = local.user_data\n      \"user-data-encoding\" = \"base64\"\n", "      \"user-data\" = base64decode(var.bootstrap_data)\n")},
-			Passes: checks.Example{Args: lint, Files: googlePool()},
-		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
-			view := in.flows().Of(contract.BootstrapData)
-			d := view.Delivers(view.Node(sink.Address()), contract.BootstrapData)
-			i := slices.IndexFunc(d.Path, func(s flow.Step) bool { return s.Kind == flow.Decoded })
-			if i < 0 || in.mentions("H4sI") || in.attempts("base64decode") {
-				return
-			}
-			f := proved(d.Path[i].Range, sink.Address(), d.Path, "base64decode fails on a compressed payload, and nothing guards against one")
-			out.Report(cure(f, "use an argument that takes base64, or reject payloads that begin with H4sI", nil))
-		}),
-	}
 }

@@ -70,8 +70,10 @@ func checkUnexpectedRoll(in *Input, sink *flow.Node, out *checks.Sink) {
 
 // expected reports inputs that other rules are about, or that never change.
 func (in *Input) expected(input string) bool {
-	known, ok := in.Contract.Input(input)
-	return ok && known.Identity || slices.Contains([]string{contract.BootstrapData, contract.NodeLabels, contract.Version}, input)
+	if known, ok := in.Contract.Input(input); ok && known.Identity {
+		return true
+	}
+	return slices.Contains([]string{contract.BootstrapData, contract.NodeLabels, contract.Version}, input)
 }
 
 // way is a mechanism together with the argument of the sink that starts it.

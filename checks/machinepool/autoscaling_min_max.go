@@ -120,7 +120,10 @@ func poolScalingPolicy() Rule {
 		},
 		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
 			group := in.scaledGroup(sink)
-			if group == nil || group.Row().Scaling == nil || in.mayBeScaled(group) {
+			if group == nil {
+				return
+			}
+			if group.Row().Scaling == nil || in.mayBeScaled(group) {
 				return
 			}
 			by := group.Row().Scaling.By

@@ -51,16 +51,19 @@ func checkReplicasSource(in *Input, out *checks.Sink) {
 func (in *Input) replicasSource(n shape.Node) string {
 	s := in.flows().Free().SourcesOf(n)
 	call, isCall := n.Expr.(*hclsyntax.FunctionCallExpr)
+	onlyReplicas := len(s.Nodes) == 0 && slices.Equal(s.Inputs, []string{contract.Replicas})
+	isLength := isCall && call.Name == "length"
+
 	switch {
 	case s.Unknown:
 		return ""
-	case len(s.Nodes) == 0 && slices.Equal(s.Inputs, []string{contract.Replicas}) && !slices.ContainsFunc(in.sinks(), isGroup):
+	case onlyReplicas && !slices.ContainsFunc(in.sinks(), isGroup):
 		return "" // without a scaling group, the input is the desired capacity
 	case len(s.Nodes) == 0 && len(s.Inputs) > 0:
 		return "repeats an input"
 	case len(s.Nodes) == 0:
 		return "is a constant"
-	case isCall && call.Name == "length" && s.Single:
+	case isLength && s.Single:
 		return "counts instances"
 	}
 	return ""

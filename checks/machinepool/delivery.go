@@ -21,20 +21,28 @@ func (in *Input) lacks(sink *flow.Node, input string) (out *lacking, open bool) 
 	taken, lost := 0, 0
 	for _, mode := range starts() {
 		format, labelled := strings.CutSuffix(mode, withLabels)
+		if input == contract.NodeLabels && !labelled {
+			continue
+		}
 		refused := in.refuses(mode, sink)
-		if input == contract.NodeLabels && !labelled || refused == flow.Yes {
+		if refused == flow.Yes {
 			continue
 		}
 		taken++
+
 		d := in.delivery(in.flows().OfIn(input, mode), sink, input)
-		open = open || d.Certainty == flow.Maybe || d.Certainty == flow.No && refused == flow.Maybe
-		if d.Certainty == flow.No && refused == flow.No {
+		switch {
+		case d.Certainty == flow.Yes:
+		case d.Certainty == flow.Maybe, refused == flow.Maybe:
+			open = true
+		default:
 			lost++
 			if out == nil {
 				out = &lacking{d, format}
 			}
 		}
 	}
+
 	if out != nil && lost == taken {
 		out.format = ""
 	}
@@ -78,7 +86,7 @@ func (in *Input) aside(view *flow.View, input string) flow.Certainty {
 	remote, _ := view.Remote()
 	out := min(flow.Maybe, max(view.Of(remote, input), view.Of(view.Provisioned(), input)))
 	for _, n := range view.Nodes() {
-		if !n.Managed() || n.Known() || utility(n.Resource().Type) {
+		if !n.Managed() || !unknownCloudType(n) {
 			continue
 		}
 		if view.Of(n.Argument("*"), input) != flow.No {

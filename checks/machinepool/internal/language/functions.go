@@ -1,4 +1,5 @@
-package module
+// Package language has the functions of Terraform and OpenTofu, and limits on their results.
+package language
 
 import (
 	"crypto/md5"
@@ -19,10 +20,10 @@ import (
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 )
 
-// functionTable is the function table of the language. Functions whose result
+// Functions is the function table of the language. Functions whose result
 // depends on files, the clock or an algorithm that no rule needs are there with
 // their result type and yield unknown values.
-var functionTable = newFunctionTable()
+var Functions = newFunctionTable()
 
 func newFunctionTable() map[string]function.Function {
 	table := map[string]function.Function{
@@ -58,10 +59,10 @@ func newFunctionTable() map[string]function.Function {
 		"sensitive": identityFunc, "nonsensitive": identityFunc, "ephemeralasnull": identityFunc,
 	}
 	for _, name := range unknownStrings {
-		table[name] = unknownFunc(cty.String)
+		table[name] = UnknownFunc(cty.String)
 	}
 	for name, result := range unknownOthers {
-		table[name] = unknownFunc(result)
+		table[name] = UnknownFunc(result)
 	}
 	for name, f := range table {
 		table["core::"+name] = f
@@ -89,7 +90,8 @@ var anything = &function.Parameter{
 	Name: "arguments", Type: cty.DynamicPseudoType, AllowNull: true, AllowUnknown: true, AllowDynamicType: true, AllowMarked: true,
 }
 
-func unknownFunc(result cty.Type) function.Function {
+// UnknownFunc takes any arguments, and returns an unknown value of the type.
+func UnknownFunc(result cty.Type) function.Function {
 	return function.New(&function.Spec{
 		VarParam: anything,
 		Type:     function.StaticReturnType(result),

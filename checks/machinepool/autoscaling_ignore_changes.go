@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
 func poolAutoscalingIgnoreChanges() Rule {
@@ -43,7 +42,7 @@ func (in *Input) checkIgnored(address string, out *checks.Sink) {
 	for _, mode := range []string{scaledMode, idleMode, emptyMode} {
 		view := in.flows().In(mode)
 		group := view.Node(address)
-		if !isGroup(group) || group.Row().Size == nil || group.Ignores(group.Row().Size.Argument) {
+		if !hasDesiredCount(group) || group.Ignores(group.Row().Size.Argument) {
 			return
 		}
 		scalers := in.scalersOf(view, group)
@@ -61,7 +60,8 @@ func (in *Input) checkIgnored(address string, out *checks.Sink) {
 func (in *Input) scalersOf(view *flow.View, group *flow.Node) []*flow.Node {
 	var out []*flow.Node
 	for _, n := range in.flows().Free().Nodes() {
-		if n = view.Node(n.Address()); n.Managed() && n.Kind() == provider.Scaler && n.Targets(group) != flow.No {
+		n = view.Node(n.Address())
+		if n.Managed() && scalerOf(n, group) {
 			out = append(out, n)
 		}
 	}
@@ -119,8 +119,7 @@ func poolIgnoreWithoutScaler() Rule {
 			Passes: checks.Example{Args: lint, Files: azurePool()},
 		},
 		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
-			b := in.boundsOf(sink)
-			if b.needed && !b.exist && b.ignored {
+			if in.boundsOf(sink).unsized() {
 				f := found(sink.RangeOf("lifecycle"), sink.Address(),
 					"%s ignores its desired count, and no other resource uses var.replicas while autoscaling is off: changing replicas has no effect", sink.Address())
 				out.Report(cure(f, "pin the size in another way while autoscaling is off", nil))
