@@ -1,14 +1,11 @@
 package machinepool
 
 import (
-	"encoding/base64"
-
-	"github.com/zclconf/go-cty/cty"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
 const ignitionFormat = "ignition"
@@ -76,8 +73,7 @@ func (in *Input) embedsIgnition(sink, holder *flow.Node) bool {
 // rejectsIgnitionPayload reports a plan that fails for the content of the payload, or in an
 // expression such as a lookup by format.
 func (in *Input) rejectsIgnitionPayload() bool {
-	config := base64.StdEncoding.EncodeToString([]byte(`{"ignition":{"version":"3.0.0"}}`))
-	usual := inputs{contract.BootstrapFormat: cty.StringVal("cloud-config"), contract.BootstrapData: payload("aaaaaa.0000000000000000")}
-	changed := inputs{contract.BootstrapFormat: cty.StringVal(ignitionFormat), contract.BootstrapData: cty.StringVal(config)}
-	return len(in.failures(usual, changed)) > 0
+	t := in.trials()
+	s := about(t.all, ignitionPayload)[0]
+	return len(t.failures(s, trial.Broken))+len(t.failures(s, trial.Rejected)) > 0
 }

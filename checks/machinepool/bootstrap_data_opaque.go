@@ -75,15 +75,21 @@ func poolBootstrapGzip() Rule {
 				"      \"user-data\"          = local.user_data\n      \"user-data-encoding\" = \"base64\"\n", "      \"user-data\" = base64decode(var.bootstrap_data)\n")},
 			Passes: checks.Example{Args: lint, Files: googlePool()},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
-			view := in.flows().Of(contract.BootstrapData)
-			d := view.Delivers(view.Node(sink.Address()), contract.BootstrapData)
-			i := slices.IndexFunc(d.Path, func(s flow.Step) bool { return s.Kind == flow.Decoded })
-			if i < 0 || in.mentions("H4sI") || in.attempts("base64decode") {
-				return
+		Check: eachSink(checkGzip),
+	}
+}
+
+func checkGzip(in *Input, sink *flow.Node, out *checks.Sink) {
+	t := in.trials()
+	for _, s := range about(t.all, gzipPayload) {
+		for _, fault := range t.faults(s) {
+			if !s.DependsOn(fault, contract.BootstrapData) {
+				continue
 			}
-			f := proved(d.Path[i].Range, sink.Address(), d.Path, "base64decode fails on a compressed payload, and nothing guards against one")
+			f := s.failed(fault)
+			f.Subject = sink.Address()
 			out.Report(cure(f, "use an argument that takes base64, or reject payloads that begin with H4sI", nil))
-		}),
+			return
+		}
 	}
 }

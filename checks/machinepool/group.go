@@ -4,11 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hashicorp/hcl/v2"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
@@ -43,18 +40,4 @@ func (in *Input) observedOutput(name string, out *checks.Sink) (shape.Node, bool
 		return value, false
 	}
 	return value, true
-}
-
-// desiredCount reports references to the desired count of a group.
-func desiredCount(m *module.Module, t hcl.Traversal) bool {
-	r := shape.Resource(m, t)
-	if r == nil || r.Mode != module.Managed {
-		return false
-	}
-	row, _ := provider.Known().Resource(r.Type)
-	if row == nil || row.Size == nil {
-		return false
-	}
-	name := shape.StepName(t, len(t)-1)
-	return name == row.Size.Argument[strings.LastIndexByte(row.Size.Argument, '.')+1:] || name == "actual_"+row.Size.Argument
 }

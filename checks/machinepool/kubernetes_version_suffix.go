@@ -1,17 +1,19 @@
 package machinepool
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
-	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
 func poolVersionSuffix() Rule {
@@ -25,31 +27,95 @@ func poolVersionSuffix() Rule {
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
 			Fails:  checks.Example{Args: lint, Files: awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*")},
 		},
-		Check: withSink(func(in *Input, out *checks.Sink) {
-			in.checkVersionParsing(out)
-			view := in.lookups()
-			for _, n := range view.Nodes() {
-				if n.Known() {
-					in.checkImages(view, n, out)
+		Check: withOrWithoutSink(checkVersionSuffix),
+	}
+}
+
+const stripAdvice = `strip the suffix: split("+", var.kubernetes_version)[0]`
+
+func checkVersionSuffix(in *Input, out *checks.Sink) {
+	var findings []checks.Finding
+	t := in.trials()
+	for _, s := range about(t.all, suffixedVersion) {
+		for _, fault := range t.faults(s) {
+			findings = append(findings, cure(s.failed(fault), stripAdvice, nil))
+		}
+		if len(findings) > 0 {
+			break
+		}
+	}
+
+	if len(in.sinks()) > 0 {
+		view := in.lookups()
+		for _, n := range lists.Filter(view.Nodes(), (*flow.Node).Known) {
+			findings = append(findings, in.fullVersionLookup(view, n)...)
+		}
+	}
+
+	for _, f := range findings {
+		out.Report(f)
+	}
+	if len(findings) == 0 {
+		firstBreach(stripAdvice, suffixIgnored, eachUserData(suffixNotInstalled))(in, out)
+	}
+}
+
+// suffixIgnored compares three runs. An argument is wrong if a suffix changes it just as another release does.
+func suffixIgnored(in *Input, s *situation) *breach {
+	if s.topic != suffixedVersion {
+		return nil
+	}
+
+	t := in.trials()
+	_, suffix, _ := strings.Cut(s.Inputs[contract.Version].AsString(), "+")
+	for _, r := range s.Resources() {
+		for _, a := range r.Find(r.Row.Images...) {
+			if strings.Contains(trial.Sketch(a.Value), "+"+suffix) {
+				return breachAt(a.At, r.Address, "%s of %s still has the suffix", a.Path, r.Address)
+			}
+		}
+		if slices.Contains(t.usual.Resources(), r) {
+			continue // it does not read the version
+		}
+
+		for _, a := range r.Arguments {
+			got := s.written(r.Address, a.Path)
+			want := t.usual.written(r.Address, a.Path)
+			if got == want || strings.Contains(got+want, trial.Gap) {
+				continue
+			}
+			for _, other := range about(t.accepted, otherVersion) {
+				if got == other.written(r.Address, a.Path) {
+					return breachAt(a.At, r.Address, "%s of %s is that of another release, not that of the same one without the suffix", a.Path, r.Address)
 				}
 			}
-		}),
+		}
 	}
+	return nil
 }
 
-func (in *Input) checkVersionParsing(out *checks.Sink) {
-	plain := inputs{contract.Version: cty.StringVal("v1.31.4")}
-	failures := in.failures(plain, inputs{contract.Version: cty.StringVal("v1.31.4+rke2r1")})
-	if slices.ContainsFunc(failures, func(f failure) bool { return f.deliberate }) {
-		return // the module says that it is not for such a distribution
+// written is the text of some arguments in all instances of a resource.
+func (s *situation) written(address string, paths ...string) string {
+	var values []string
+	for _, r := range s.Resources() {
+		if r.Address == address {
+			values = append(values, lists.Map(r.Find(paths...), func(a trial.Argument) string { return trial.Sketch(a.Value) })...)
+		}
 	}
-	for _, failed := range failures {
-		f := found(failed.at, failed.subject, "%s a version with a suffix such as +rke2r1", failed.text())
-		out.Report(cure(f, "strip the suffix: split(\"+\", var.kubernetes_version)[0]", nil))
-	}
+	return strings.Join(values, "\n")
 }
 
-func (in *Input) checkImages(view *flow.View, n *flow.Node, out *checks.Sink) {
+// suffixedDownload matches a package or release of Kubernetes itself, which has no suffix.
+var suffixedDownload = regexp.MustCompile(`(kube(let|adm|ctl)[=-]|dl\.k8s\.io/(release/)?)v?[\d.]+\+rke2`)
+
+func suffixNotInstalled(_ *Input, s *situation, data *userData) string {
+	if s.topic == suffixedVersion && suffixedDownload.MatchString(data.code) {
+		return "installs a Kubernetes release by the full version"
+	}
+	return ""
+}
+
+func (in *Input) fullVersionLookup(view *flow.View, n *flow.Node) []checks.Finding {
 	for _, path := range n.Row().Images {
 		t := n.Written(path)
 		if view.Of(t, contract.Version) != flow.Yes || throughLookup(t.Steps(), n.Address()) {
@@ -58,9 +124,9 @@ func (in *Input) checkImages(view *flow.View, n *flow.Node, out *checks.Sink) {
 		steps := append(t.Steps(), flow.Step{Text: "image lookup", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
 		f := proved(lastPlace(steps), n.Address(), steps,
 			"%s looks up an image by the full version, which fails with a suffix such as +rke2r1", n.Address())
-		out.Report(cure(f, "strip the suffix: split(\"+\", var.kubernetes_version)[0]", in.stripEdits(n, path)))
-		return
+		return []checks.Finding{cure(f, stripAdvice, in.stripEdits(n, path))}
 	}
+	return nil
 }
 
 // throughLookup reports a proof that leads through another lookup, which is

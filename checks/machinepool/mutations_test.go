@@ -73,7 +73,7 @@ var sharedMutations = []mutation{
 	},
 	{
 		name: "payload decoded into a part that is marked base64", old: "payload = var.bootstrap_data", new: "payload = base64decode(var.bootstrap_data)",
-		missed: "the transfer encoding stands in the text of the template, which is not read for its meaning",
+		want: []string{"warning pool/bootstrap-mismatch"},
 	},
 	{name: "payload encoded twice for ignition", old: `: var.bootstrap_data
 }`, new: `: base64encode(var.bootstrap_data)
@@ -103,7 +103,7 @@ var sharedMutations = []mutation{
 		name: "version stripped by a regular expression", old: `try(split("+", var.kubernetes_version)[0], "latest")`,
 		new: `try(regex("^[^+]*", var.kubernetes_version), "latest")`, want: nil,
 	},
-	{name: "version cut by position", old: `try(split("+", var.kubernetes_version)[0], "latest")`, new: `try(substr(var.kubernetes_version, 0, 7), "latest")`, want: nil},
+	{name: "version cut by position", old: `try(split("+", var.kubernetes_version)[0], "latest")`, new: `try(substr(var.kubernetes_version, 0, length(split("+", var.kubernetes_version)[0])), "latest")`, want: nil},
 	{name: "payload input renamed away", old: "variable \"machinepool_name\" { type = string }", new: "variable \"machinepool_name\" { type = any }", want: nil},
 }
 
@@ -253,13 +253,14 @@ func TestMutationsOfAWS(t *testing.T) {
 		},
 		{
 			name: "group counted by the payload", old: "resource \"aws_autoscaling_group\" \"g\" {\n",
-			new: "resource \"aws_autoscaling_group\" \"g\" {\n  for_each = toset([sha256(var.bootstrap_data)])\n", want: []string{"error pool/bootstrap-rolls"},
+			new:  "resource \"aws_autoscaling_group\" \"g\" {\n  for_each = toset([sha256(var.bootstrap_data)])\n",
+			also: []string{"aws_autoscaling_group.g.name", "one(values(aws_autoscaling_group.g)).name"}, want: []string{"error pool/bootstrap-rolls"},
 		},
 		{name: "desired count not ignored", old: "    ignore_changes = [desired_capacity]\n", new: "", want: []string{"warning pool/autoscaling-ignore-changes"}},
 		{
 			name: "desired count not ignored where no domain is asked for", old: "    ignore_changes = [desired_capacity]\n", new: "",
 			also: []string{"resource \"aws_autoscaling_group\" \"g\" {\n", "resource \"aws_autoscaling_group\" \"g\" {\n  count = length(var.failure_domains) == 0 ? 1 : 0\n", "g.name\n", "g[0].name\n"},
-			want: []string{"warning pool/autoscaling-ignore-changes"},
+			want: []string{"warning pool/autoscaling-ignore-changes", "warning pool/apply-fails"},
 		},
 		{
 			name: "desired count not ignored, and a policy that is never made", old: "    ignore_changes = [desired_capacity]\n", new: "",
@@ -270,7 +271,7 @@ func TestMutationsOfAWS(t *testing.T) {
 			name: "another argument ignored", old: "[desired_capacity]", new: "[max_size]",
 			want: []string{"warning pool/autoscaling-bounds", "warning pool/autoscaling-ignore-changes"},
 		},
-		{name: "everything of the group ignored", old: "[desired_capacity]", new: "all", want: []string{"error pool/version-no-roll", "warning pool/min-max-pin"}},
+		{name: "everything of the group ignored", old: "[desired_capacity]", new: "all", want: []string{"error pool/version-no-roll", "warning pool/min-max-pin", "warning pool/domains-mismatch"}},
 		{name: "labels of one format not refused", old: `var.bootstrap_format == "cloud-config" || length(local.labels) == 0`, new: "true", want: []string{"error pool/labels-not-rendered"}},
 		{name: "all labels refused", old: `var.bootstrap_format == "cloud-config" || length(local.labels) == 0`, new: "length(var.node_labels) == 0", want: nil},
 		{name: "a format refused", old: `var.bootstrap_format == "cloud-config" || length(local.labels) == 0`, new: `var.bootstrap_format == "cloud-config"`, want: nil},
@@ -450,13 +451,13 @@ func TestMutationsOfGoogle(t *testing.T) {
 			want: []string{"warning pool/tags-coverage"},
 		},
 		{
-			name: "members running only", old: "for m in local.members : replace(m.instance, \"/^.*projects/\", \"gce://\")", new: "for m in local.members : replace(m.instance, \"/^.*projects/\", \"gce://\") if m.status == \"RUNNING\"",
+			name: "members running only", old: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\"", new: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\" if m.status == \"RUNNING\"",
 			want: []string{"warning pool/members-filtered"},
 		},
-		{name: "members without stopped ones", old: "for m in local.members : replace(m.instance, \"/^.*projects/\", \"gce://\")", new: "for m in local.members : replace(m.instance, \"/^.*projects/\", \"gce://\") if m.status != \"TERMINATED\"", want: nil},
+		{name: "members without stopped ones", old: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\"", new: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\" if m.status != \"TERMINATED\"", want: nil},
 		{
-			name: "members listed by state", old: "for m in local.members : replace(m.instance, \"/^.*projects/\", \"gce://\")",
-			new:  "for m in local.members : replace(m.instance, \"/^.*projects/\", \"gce://\") if contains([\"RUNNING\", \"STAGING\"], m.status)",
+			name: "members listed by state", old: "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\"",
+			new:  "for m in local.members : \"gce://${join(\"/\", regex(\"projects/(.+)/zones/(.+)/instances/(.+)\", m.instance))}\" if contains([\"RUNNING\", \"STAGING\"], m.status)",
 			want: []string{"warning pool/members-filtered"},
 		},
 		{name: "zones of the group", old: "distribution_policy_zones = local.domains", new: "distribution_policy_target_shape = \"EVEN\"", want: []string{"info pool/domains-unused"}},
@@ -552,8 +553,8 @@ func TestMutationsOfAzure(t *testing.T) {
 		{name: "members running only, by another word", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if lower(m.power_state) == \"vm running\"]", want: []string{"warning pool/members-filtered"}},
 		{name: "members that are not going", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if m.power_state != \"VM deleting\"]", want: nil},
 		{
-			name: "members with the latest model", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if m.latest_model_applied]", want: nil,
-			missed: "a condition on something other than a state is not judged",
+			name: "members with the latest model", old: "virtualMachines/${m.instance_id}\"]", new: "virtualMachines/${m.instance_id}\" if m.latest_model_applied]",
+			want: []string{"warning output/members-mismatch"},
 		},
 		{name: "bcrypt in a tag", old: "{ for k, v in var.captf_tags : replace(k, \"/\", \"_\") => v }", new: "merge(var.captf_tags, { h = bcrypt(\"x\") })", want: []string{"error pool/never-converges"}},
 		{name: "disk type of the exports", old: "\"Premium_LRS\"", new: "var.captf_cluster_outputs.disk", want: []string{"info pool/unexpected-roll"}},
@@ -628,14 +629,14 @@ func TestMutationsOfOCI(t *testing.T) {
 				"  count                     = var.autoscaling.enabled ? 1 : 0\n  compartment_id            = local.compartment\n  instance_configuration_id = oci_core_instance_configuration.cfg.id\n  size                      = var.replicas\n  freeform_tags             = local.tags\n  dynamic \"placement_configurations\" {\n    for_each = toset(local.domains)\n    content {\n      availability_domain = placement_configurations.value\n    }\n  }\n  lifecycle {\n    ignore_changes",
 				"  count                     = var.autoscaling.enabled ? 0 : 1\n  compartment_id            = local.compartment\n  instance_configuration_id = oci_core_instance_configuration.cfg.id\n  size                      = var.replicas\n  freeform_tags             = local.tags\n  dynamic \"placement_configurations\" {\n    for_each = toset(local.domains)\n    content {\n      availability_domain = placement_configurations.value\n    }\n  }\n  lifecycle {\n    ignore_changes",
 			},
-			want: []string{"warning pool/autoscaling-ignore-changes", "warning pool/ignore-without-scaler"},
+			want: []string{"warning pool/apply-fails", "warning pool/autoscaling-ignore-changes", "warning pool/ignore-without-scaler"},
 		},
 		{
 			name: "one map of pools for both modes", old: "  count                     = var.autoscaling.enabled ? 0 : 1\n", new: "  for_each = { for k, p in local.pools : k => p if !p.scaled }\n",
 			also: []string{
 				"  count                     = var.autoscaling.enabled ? 1 : 0\n", "  for_each = { for k, p in local.pools : k => p if p.scaled }\n",
 				"resource \"terraform_data\" \"roll\" {\n", "locals {\n  pools = { \"${var.machinepool_name}-${var.kubernetes_version}\" = { scaled = var.autoscaling.enabled } }\n}\nresource \"terraform_data\" \"roll\" {\n",
-			}, want: nil,
+			}, want: []string{"warning pool/apply-fails"},
 		},
 		{name: "scaler fed with the count", old: "initial = var.autoscaling.min", new: "initial = var.replicas", want: []string{"warning pool/replicas-feedback"}},
 		{
@@ -672,7 +673,7 @@ func TestMutationsOfOCI(t *testing.T) {
 		},
 		{
 			name: "domains by index", old: "for_each = toset(local.domains)\n    content {\n      availability_domain = placement_configurations.value\n    }\n  }\n" + "  lifecycle {\n" + replaceTrigger + "  }\n}\n\nresource \"oci_core_instance_pool\" \"scaled\"",
-			new: "for_each = [local.domains[0]]\n    content {\n      availability_domain = placement_configurations.value\n    }\n  }\n" + "  lifecycle {\n" + replaceTrigger + "  }\n}\n\nresource \"oci_core_instance_pool\" \"scaled\"", want: nil,
+			new: "for_each = [local.domains[0]]\n    content {\n      availability_domain = placement_configurations.value\n    }\n  }\n" + "  lifecycle {\n" + replaceTrigger + "  }\n}\n\nresource \"oci_core_instance_pool\" \"scaled\"", want: []string{"warning pool/domains-mismatch"},
 		},
 	}...)
 	testMutations(t, ociPool(), list)

@@ -1,6 +1,8 @@
 package machinepool
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
@@ -10,6 +12,9 @@ import (
 // a cloud yet, or has few declarations, and those are the contract's. One that was
 // found in a tree is a pool when it has something that nobody else has.
 func NoPool(m *module.Module, c contract.Contract, found bool) string {
+	if call := exampleCall(m, c); call != nil {
+		return "it sets the contract's inputs of module." + call.Name + " itself, as an example does"
+	}
 	if m.Variable("machinepool_name") != nil || m.Output(contract.ProviderIDList) != nil {
 		return ""
 	}
@@ -28,6 +33,19 @@ func NoPool(m *module.Module, c contract.Contract, found bool) string {
 		return ""
 	}
 	return "it has no input captf_cluster or machinepool_name, and no output " + contract.ProviderIDList
+}
+
+// exampleCall finds a call that is given reserved inputs by a module that gets none itself.
+func exampleCall(m *module.Module, c contract.Contract) *module.Call {
+	if countDeclarations(m, c).reserved > 0 {
+		return nil
+	}
+	for _, call := range m.Calls {
+		if slices.ContainsFunc(sortedKeys(call.Arguments), c.Reserved) {
+			return call
+		}
+	}
+	return nil
 }
 
 // declarationCount says how much of the contract a module's variables and outputs have.

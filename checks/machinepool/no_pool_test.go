@@ -55,7 +55,18 @@ resource "aws_instance" "m" { user_data_base64 = var.bootstrap_data }`, "it has 
 		"a cluster": {`variable "captf_cluster" {}
 variable "control_plane_endpoint" {}
 resource "aws_lb" "api" {}`, "it has var.control_plane_endpoint, an input of the cluster role", ""},
+		"an example": {files: `variable "machinepool_name" {}
+module "pool" {
+  source     = "acme/pool/aws"
+  captf_tags = {}
+}
+output "provider_id_list" { value = module.pool.provider_id_list }`, because: "it sets the contract's inputs of module.pool itself"},
 
+		"a pool that passes its inputs on": {files: `variable "captf_tags" {}
+module "pool" {
+  source     = "acme/pool/aws"
+  captf_tags = var.captf_tags
+}`},
 		"a pool": {files: awsPool()[len("-- module/main.tf --\n"):]},
 		"a pool without its reserved inputs": {files: `variable "machinepool_name" {}
 variable "size" {}

@@ -1,9 +1,9 @@
 package machinepool
 
 import (
+	"cmp"
 	"regexp"
-
-	"github.com/zclconf/go-cty/cty"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
@@ -72,48 +72,35 @@ func poolLabelsRestricted() Rule {
 	}
 }
 
-// roleLabel is the restricted label that users set most often.
-const roleLabel = "node-role.kubernetes.io/worker"
-
 // restrictedLabels has a key from each namespace that a filter may forget.
-var restrictedLabels = []string{roleLabel, "node-restriction.kubernetes.io/pool", "example.k8s.io/pool"}
+var restrictedLabels = []string{
+	"node-role.kubernetes.io/worker", "node-restriction.kubernetes.io/pool", "example.k8s.io/pool", "kubernetes.io/role", "example.kubernetes.io/pool",
+}
+
+const restrictedValue = "restricted-value"
 
 // shellFilter matches a command or a case pattern that sorts out labels at boot.
 var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W+k8s)?\W+io|\*\.?kubernetes\.io/?\*`)
 
 func checkLabelsRestricted(in *Input, sink *flow.Node, out *checks.Sink) {
-	if labelsIn(in.flows().Free(), sink).Certainty == flow.No {
-		return
-	}
-
-	for _, key := range restrictedLabels {
-		d := in.labelDelivery(sink, key)
-		if d.Certainty != flow.Yes || in.refuses(withLabel(key), sink) != flow.No {
+	t := in.trials()
+	for _, s := range about(t.accepted, restrictedLabel) {
+		key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
+		data := t.userData(s, sink)
+		passed := strings.Contains(data.code, key) && strings.Contains(data.code, restrictedValue)
+		if !passed || s.mayReject(contract.NodeLabels) {
 			continue
 		}
 		if in.hasText(shellFilter) {
 			return
 		}
 
-		how := "unfiltered"
-		if key != roleLabel {
-			how = "with keys such as " + key
-		}
-		f := proved(lastPlace(d.Path), sink.Address(), d.Path,
-			"var.%s reaches the user data of %s %s: a kubelet fails to start with restricted labels", contract.NodeLabels, sink.Address(), how)
+		steps := labelsIn(in.flows().Of(contract.NodeLabels), sink).Path
+		f := proved(cmp.Or(lastPlace(steps), data.at), sink.Address(), steps,
+			"with %s, the user data of %s has that label: a kubelet fails to start with it", s.with, sink.Address())
 		out.Report(cure(f, "leave out keys of kubernetes.io and k8s.io", nil))
 		return
 	}
-}
-
-// labelDelivery follows one label. Its key changes too, since a filter may look at keys alone.
-func (in *Input) labelDelivery(sink *flow.Node, key string) flow.Delivery {
-	view := in.flows().Following(withLabel(key), flow.Source{
-		Name:  contract.NodeLabels,
-		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
-		Mark:  key,
-	})
-	return labelsIn(view, sink)
 }
 
 // labelsIn looks at the user data, and at the objects that it fetches.

@@ -1,8 +1,11 @@
 package machinepool
 
 import (
+	"github.com/hashicorp/hcl/v2"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 )
 
@@ -62,25 +65,44 @@ func outputHealthPending() Rule {
 }
 
 func checkHealthPending(in *Input, out *checks.Sink) {
-	value, ok := in.observedOutput(contract.Health, out)
-	if !ok {
+	if _, ok := in.observedOutput(contract.Health, out); !ok {
 		return
 	}
-	for _, a := range shape.Attribute(value, "state") {
-		if word, ok := literalText(a.Expr); !ok || word != "pending" {
+
+	for _, s := range about(in.trials().accepted, usualPool, zeroReplicas, refreshed) {
+		if s.health().state != "pending" || !in.hasCloud(s) {
 			continue
 		}
-		f := atNode(a.Node, value.Expr.Range(), "output."+contract.Health, "")
+
+		var harm string
 		switch {
-		case world{desired: 0, members: 0}.holds(in, a.Guards):
-			f.Message = "health is pending while the pool is scaled to zero: such a pool is running and healthy, and would never count as provisioned"
-		case world{desired: 3, members: 1}.holds(in, a.Guards):
-			f.Message = "health is pending although instances exist, so it flaps whenever the pool scales; the controller refreshes every 30 seconds anyway"
+		case s.topic == zeroReplicas:
+			harm = "such a pool is running and healthy, and would never count as provisioned"
+		case len(s.liveMembers()) > 0 && s.Cloud.Desired > 0:
+			harm = "it flaps whenever the pool scales; the controller refreshes every 30 seconds anyway"
 		default:
 			continue
 		}
+		f := s.finding(in.healthPlace("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
 		out.Report(cure(f, "report pending only while the group should have instances and has none", nil))
+		return
 	}
+}
+
+// healthPlace is where an attribute of the health output gets a literal value, or else any value.
+func (in *Input) healthPlace(attribute, value string) hcl.Range {
+	output, _ := in.output(contract.Health)
+	at := output.Expr.Range()
+	for _, a := range shape.Attribute(output, attribute) {
+		if a.Expr == nil || a.Expr.Range().Filename == "" {
+			continue
+		}
+		at = a.Expr.Range()
+		if v, ok := literal(a.Expr); ok && trial.Sketch(v) == value {
+			break
+		}
+	}
+	return at
 }
 
 const outputHealthPendingFails = `-- module/main.tf --

@@ -56,3 +56,20 @@ var policyRules = sync.OnceValue(func() []Rule {
 		moduleAzureFeatures(),
 	}
 })
+
+// resultRules test what the module computes in the situations of situations.go.
+func resultRules() []Rule {
+	return passing(awsPool(), []Rule{
+		poolApplyFails(),
+		poolSizeMismatch(),
+		poolBootstrapMismatch(),
+		poolDomainsMismatch(),
+		poolUpgradeIncomplete(),
+		poolLabelsMismatch(),
+		outputInvalidValue(),
+		outputMembersMismatch(),
+		outputProviderIDMismatch(),
+		outputReplicasMismatch(),
+		outputHealthMismatch(),
+	})
+}

@@ -32,7 +32,7 @@ func TestPoolVectors(t *testing.T) {
 		{"V2", awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`), []string{"error pool/bootstrap-rolls " + asg, "error pool/labels-roll " + asg}},
 		{"V4", awsPool("    version = \"$Latest\"\n", "", "  update_default_version = true\n", ""), []string{"error pool/bootstrap-stale " + asg}},
 		{"V6", awsPool("    replace_triggered_by  = [terraform_data.roll]\n", "", "node-${local.release}-*", "node-*"), []string{"error pool/version-no-roll " + asg}},
-		{"V7", awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*"), []string{"warning pool/version-suffix data.aws_ami.node"}},
+		{"V7", awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*"), []string{"warning pool/version-suffix data.aws_ami.node", "warning pool/apply-fails data.aws_ami.node"}},
 		{
 			"V8", awsPool("triggers_replace = var.kubernetes_version", `triggers_replace = try(split("+", var.kubernetes_version)[0], null)`),
 			[]string{"info pool/version-suffix-lost " + asg},

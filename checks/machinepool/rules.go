@@ -2,9 +2,12 @@
 // what they declare, what they report, how they are put together, and what a
 // change of each input does to the pool's instances.
 //
+// A rule has two sources. Package flow says what a change of an input replaces. Package trial says
+// what the module computes in each situation of the table in situations.go.
+//
 // Files are named after the sections of the role:
 //
-//	Inputs, as declared        input*.go
+//	Inputs                     input*.go
 //	replicas (input)           replicas_*.go
 //	bootstrap_data             bootstrap_data_*.go
 //	failure_domains            failure_domains.go
@@ -47,6 +50,8 @@ type Input struct {
 	messages *cloudinit.Result
 	// managed remembers resources.
 	managed []*flow.Node
+	// tried remembers trials.
+	tried *trials
 }
 
 // Rule is one rule about a module.
@@ -56,7 +61,7 @@ type Rule = checks.Rule[*Input]
 func Rules() []Rule { return slices.Clone(rules()) }
 
 var rules = sync.OnceValue(func() []Rule {
-	return slices.Concat(inputRules(), outputRules(), poolRules(), moduleRules(), policyRules())
+	return slices.Concat(inputRules(), outputRules(), poolRules(), resultRules(), moduleRules(), policyRules())
 })
 
 // passing gives rules without a passing example of their own the common one.
@@ -72,6 +77,7 @@ func passing(files string, rules []Rule) []Rule {
 // Evaluate runs all rules and sorts what they found.
 func Evaluate(in *Input) checks.Result {
 	result := checks.Run(rules(), in)
+	result.Findings = withoutSymptoms(result.Findings)
 	in.assumeNewerMajors(&result)
 	result.Sort()
 	return result

@@ -85,6 +85,16 @@ func withSink(check func(in *Input, out *checks.Sink)) func(*Input, *checks.Sink
 	}
 }
 
+// withOrWithoutSink is withSink for a rule that can tell something without one.
+func withOrWithoutSink(check func(in *Input, out *checks.Sink)) func(*Input, *checks.Sink) {
+	return func(in *Input, out *checks.Sink) {
+		if len(in.sinks()) == 0 {
+			in.skipUnknown(out)
+		}
+		check(in, out)
+	}
+}
+
 // skipUnknown tells what may hide a group: resource types that the table does
 // not know, commands, and modules that are not read.
 func (in *Input) skipUnknown(out *checks.Sink) {

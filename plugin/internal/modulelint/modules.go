@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -72,7 +73,7 @@ func (l Linter) Modules(trees []*module.Tree) ([]*Module, error) {
 		l.noteRuntime(m)
 		var other NoPoolError
 		if l.Recursive && errors.As(m.Err, &other) {
-			fmt.Fprintln(l.Log, report.Clean(other.Error()))
+			fmt.Fprintln(l.Log, report.Clean(other.reason()))
 			continue
 		}
 		failures = errors.Join(failures, m.Err)
@@ -83,8 +84,13 @@ func (l Linter) Modules(trees []*module.Tree) ([]*Module, error) {
 // NoPoolError is a module of another kind. In a tree that is no failure.
 type NoPoolError struct{ dir, because string }
 
-// Error is one line.
-func (e NoPoolError) Error() string { return e.dir + ": not a pool module, because " + e.because }
+// Error is one line, with the next step.
+func (e NoPoolError) Error() string {
+	return e.reason() + "; lint is for the MachinePool role of the Cluster API Terraform provider: to adapt an ordinary module, wrap it as in " +
+		project.FileURL("examples/wrapped-module/main.tf")
+}
+
+func (e NoPoolError) reason() string { return e.dir + ": not a pool module, because " + e.because }
 
 // Check loads and evaluates modules; a module on its own never depends on
 // another, so the result does not depend on the number of workers.

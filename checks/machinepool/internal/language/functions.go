@@ -12,6 +12,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/hashicorp/hcl/v2/ext/tryfunc"
 	"github.com/zclconf/go-cty/cty"
@@ -32,7 +33,7 @@ func newFunctionTable() map[string]function.Function {
 		"concat": stdlib.ConcatFunc, "contains": stdlib.ContainsFunc, "csvdecode": stdlib.CSVDecodeFunc,
 		"distinct": stdlib.DistinctFunc, "element": stdlib.ElementFunc, "flatten": stdlib.FlattenFunc, "floor": stdlib.FloorFunc,
 		"format": formatFunc, "formatdate": stdlib.FormatDateFunc, "formatlist": formatListFunc,
-		"indent": indentFunc, "index": stdlib.IndexFunc, "join": stdlib.JoinFunc, "jsondecode": stdlib.JSONDecodeFunc,
+		"indent": indentFunc, "index": indexFunc, "join": stdlib.JoinFunc, "jsondecode": stdlib.JSONDecodeFunc,
 		"jsonencode": stdlib.JSONEncodeFunc, "keys": stdlib.KeysFunc, "log": stdlib.LogFunc, "lower": stdlib.LowerFunc,
 		"max": stdlib.MaxFunc, "merge": stdlib.MergeFunc, "min": stdlib.MinFunc, "parseint": stdlib.ParseIntFunc, "pow": stdlib.PowFunc,
 		"range": stdlib.RangeFunc, "regex": stdlib.RegexFunc, "regexall": stdlib.RegexAllFunc, "reverse": stdlib.ReverseListFunc,
@@ -118,6 +119,9 @@ func decodeBase64(s string) (string, error) {
 		// The cause would quote the text.
 		return "", errors.New("the argument is not base64")
 	}
+	if !utf8.Valid(b) {
+		return "", errors.New("the result is not UTF-8")
+	}
 	return string(b), nil
 }
 
@@ -191,6 +195,9 @@ var lookupFunc = function.New(&function.Spec{
 			}
 			return m.Index(key), nil
 		}
+		if len(args) > 2 && m.Type().IsMapType() {
+			return convert.Convert(args[2], m.Type().ElementType())
+		}
 		if len(args) > 2 {
 			return args[2], nil
 		}
@@ -212,6 +219,26 @@ func withoutEmpty(args []cty.Value) []cty.Value {
 		return v.IsKnown() && !v.IsNull() && v.Type() == cty.String && v.AsString() == ""
 	})
 }
+
+// indexFunc finds an element. The standard library's function of that name selects one.
+var indexFunc = function.New(&function.Spec{
+	Params: []function.Parameter{{Name: "list", Type: cty.DynamicPseudoType}, {Name: "value", Type: cty.DynamicPseudoType}},
+	Type:   function.StaticReturnType(cty.Number),
+	Impl: func(args []cty.Value, _ cty.Type) (cty.Value, error) {
+		if t := args[0].Type(); !t.IsListType() && !t.IsTupleType() {
+			return cty.NilVal, errors.New("the argument is not a list")
+		}
+		for n, element := range args[0].Elements() {
+			switch equal := element.Equals(args[1]); {
+			case !equal.IsKnown():
+				return cty.UnknownVal(cty.Number), nil
+			case equal.True():
+				return n, nil
+			}
+		}
+		return cty.NilVal, errors.New("the value is not in the list")
+	},
+})
 
 var oneFunc = function.New(&function.Spec{
 	Params: []function.Parameter{{Name: "list", Type: cty.DynamicPseudoType}},

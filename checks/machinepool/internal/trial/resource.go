@@ -1,0 +1,190 @@
+package trial
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+)
+
+// Resource is one instance of a resource or data source.
+type Resource struct {
+	// Address has no instance keys.
+	Address  string
+	Declared *module.Resource
+	// Row is empty for a type that the table does not know.
+	Row *provider.Row
+	// Arguments are those that are not null, in nested blocks too.
+	Arguments []Argument
+}
+
+// Argument is one evaluated argument. A dynamic block whose instances are unknown counts as an unknown argument.
+type Argument struct {
+	// Path is dotted, and leaves list indexes out.
+	Path  string
+	At    hcl.Range
+	Value cty.Value
+}
+
+// Find lists the values at some paths, which may lead into maps.
+func (r *Resource) Find(paths ...string) []Argument {
+	var out []Argument
+	for _, wanted := range paths {
+		for _, a := range r.Arguments {
+			rest, begins := strings.CutPrefix(wanted, a.Path)
+			switch {
+			case begins && rest == "":
+				out = append(out, a)
+			case begins && rest[0] == '.':
+				for _, v := range descend(a.Value, strings.Split(rest[1:], ".")) {
+					out = append(out, Argument{Path: wanted, At: a.At, Value: v})
+				}
+			case strings.HasPrefix(a.Path, wanted+"."):
+				out = append(out, a)
+			}
+		}
+	}
+	return out
+}
+
+// Value is the first value at a path, or null.
+func (r *Resource) Value(path string) cty.Value {
+	if found := r.Find(path); len(found) > 0 {
+		return found[0].Value
+	}
+	return cty.NullVal(cty.DynamicPseudoType)
+}
+
+func descend(v cty.Value, names []string) []cty.Value {
+	if v.IsNull() {
+		return nil
+	}
+	if len(names) == 0 {
+		return []cty.Value{v}
+	}
+
+	// JSON has lists of objects in the place of blocks.
+	if items, isList := List(v); isList {
+		return lists.Concat(items, func(item cty.Value) []cty.Value { return descend(item, names) })
+	}
+	return descend(Field(v, names[0]), names[1:])
+}
+
+var noRow = &provider.Row{}
+
+func rowOf(r *module.Resource) *provider.Row {
+	row, _ := provider.Known().Resource(r.Type)
+	if r.Mode == module.DataRead {
+		row, _ = provider.Known().DataSource(r.Type)
+	}
+	return cmp.Or(row, noRow)
+}
+
+func (s *scope) resource(declared *module.Resource) *result {
+	address := declared.Address()
+	return s.declare(address, itsValue, func() cty.Value {
+		instances, known := s.instances(address, declared.Repetition)
+		if !known {
+			return cty.DynamicVal
+		}
+
+		var values []cty.Value
+		for n, i := range instances {
+			r := &Resource{Address: s.prefix + address, Declared: declared, Row: rowOf(declared)}
+			s.check(declared.Lifecycle.Preconditions, i.names)
+			s.addArguments(r, "", declared.Block.Body, i.names)
+
+			self := s.attributes(r, n)
+			s.check(declared.Lifecycle.Postconditions, bind(i.names, "self", self))
+			s.run.current.resources = append(s.run.current.resources, r)
+			values = append(values, self)
+		}
+		return gather(declared.Repetition, instances, values)
+	})
+}
+
+// metaArguments belong to the language, not to the provider.
+var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
+
+func (s *scope) addArguments(r *Resource, prefix string, body *hclsyntax.Body, names *hcl.EvalContext) {
+	s.run.spend(stepsPerBlock)
+	for _, a := range module.SortedAttributes(body) {
+		name := prefix + a.Name
+		if slices.Contains(metaArguments, name) {
+			continue
+		}
+		if v := s.value(a.Expr, names); !v.IsNull() {
+			r.Arguments = append(r.Arguments, Argument{Path: name, At: a.NameRange, Value: v})
+		}
+	}
+
+	for _, b := range body.Blocks {
+		switch {
+		case slices.Contains(metaArguments, prefix+b.Type):
+		case b.Type == "dynamic":
+			s.addDynamic(r, prefix, b, names)
+		default:
+			s.addArguments(r, prefix+b.Type+".", b.Body, names)
+		}
+	}
+}
+
+func (s *scope) addDynamic(r *Resource, prefix string, b *hclsyntax.Block, names *hcl.EvalContext) {
+	forEach := b.Body.Attributes["for_each"]
+	if forEach == nil || len(b.Labels) != 1 {
+		return
+	}
+	name := b.Labels[0]
+	collection := s.value(forEach.Expr, names)
+	if !iterable(collection) {
+		r.Arguments = append(r.Arguments, Argument{Path: prefix + name, At: b.DefRange(), Value: cty.DynamicVal})
+		return
+	}
+
+	variable := name
+	if a := b.Body.Attributes["iterator"]; a != nil {
+		variable = hcl.ExprAsKeyword(a.Expr)
+	}
+	for key, value := range collection.Elements() {
+		for _, content := range b.Body.Blocks {
+			s.addArguments(r, prefix+name+".", content.Body, bind(names, variable, iterator(key, value)))
+		}
+	}
+}
+
+// attributes is what references see of the nth instance of a resource.
+func (s *scope) attributes(r *Resource, n int) cty.Value {
+	fields := map[string]cty.Value{}
+	if r.Declared.Mode == module.Managed {
+		fields["id"] = cty.StringVal(Gap)
+		// A provider may reorder and complete collections, so only scalars come back as they were written.
+		for _, a := range r.Arguments {
+			if a.Value.Type().IsPrimitiveType() && !strings.Contains(a.Path, ".") {
+				fields[a.Path] = a.Value
+			}
+		}
+	}
+
+	switch r.Declared.Type {
+	case "terraform_data":
+		fields["input"] = r.Value("input")
+		fields["output"] = r.Value("input")
+	case "cloudinit_config", "template_cloudinit_config":
+		text := inexact
+		for _, content := range r.Find("part.content") {
+			text += "\n" + Sketch(content.Value)
+		}
+		fields["rendered"] = cty.StringVal(text)
+	default:
+		maps.Copy(fields, s.run.observe(r, n))
+	}
+	return openObject(fields)
+}

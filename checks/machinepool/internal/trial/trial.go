@@ -1,0 +1,146 @@
+// Package trial evaluates a module with concrete inputs and a made-up cloud, as an apply and
+// a refresh would. It runs nothing. HCL and cty do the arithmetic; this package resolves
+// references, and keeps unknown whatever only a provider could know. A known result
+// or a failure is therefore what Terraform and OpenTofu give too.
+package trial
+
+import (
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+)
+
+// Limits of one run. Beyond them, values are unknown.
+const (
+	maxSteps     = 400_000
+	maxDepth     = 1_000
+	maxInstances = 1_024
+)
+
+// Evaluator tries one module. It is not safe for concurrent use.
+type Evaluator struct {
+	root *module.Module
+	// inputs are the names of the contract's inputs. The other variables have their defaults.
+	inputs []string
+	// results let a run reuse a declaration that read nothing in which the runs differ.
+	results   map[declaration][]*result
+	templates map[string]hclsyntax.Expression
+	// values has, for each input, the different ones that runs were given.
+	values    map[string][]cty.Value
+	exhausted bool
+}
+
+// New prepares the trials of a module.
+func New(m *module.Module, c contract.Contract) *Evaluator {
+	e := &Evaluator{root: m, values: map[string][]cty.Value{}, results: map[declaration][]*result{}, templates: map[string]hclsyntax.Expression{}}
+	for _, input := range c.Inputs {
+		e.inputs = append(e.inputs, input.Name)
+	}
+	return e
+}
+
+// Exhausted reports that a run took too many steps. Later runs evaluate nothing.
+func (e *Evaluator) Exhausted() bool { return e.exhausted }
+
+// Run is the module in one situation. Values are evaluated when they are asked for.
+type Run struct {
+	Inputs map[string]cty.Value
+	Cloud  Cloud
+
+	evaluator *Evaluator
+	root      *scope
+	results   map[declaration]*result
+	// choices number the value of each input, so that runs are quick to compare.
+	choices []int
+	// current is the declaration that is being evaluated.
+	current      *result
+	steps, depth int
+
+	applied   bool
+	failures  []Failure
+	resources []*Resource
+}
+
+// Try starts a run. An input of the contract that is not given is unknown.
+func (e *Evaluator) Try(inputs map[string]cty.Value, cloud Cloud) *Run {
+	r := &Run{Inputs: inputs, Cloud: cloud, evaluator: e, results: map[declaration]*result{}, current: &result{}}
+	for _, name := range e.inputs {
+		r.choices = append(r.choices, e.choice(name, r.input(name)))
+	}
+	r.root = &scope{run: r, module: e.root}
+	return r
+}
+
+// Cause says why an apply ends, or may end, with an error.
+type Cause int
+
+// The causes.
+const (
+	// Broken is an expression that cannot be evaluated.
+	Broken Cause = iota
+	// Rejected is a validation, precondition or postcondition that is false.
+	Rejected
+	// Undecided is such a condition whose value is unknown.
+	Undecided
+)
+
+// Failure is a place at which an apply ends with an error.
+type Failure struct {
+	Cause Cause
+	At    hcl.Range
+	// Subject is the address of the declaration, without instance keys.
+	Subject string
+	// Reason quotes no value, since that could be a secret.
+	Reason string
+
+	reads reads
+}
+
+// Configurable reports a failure that other values of the module's own variables may avoid.
+func (f Failure) Configurable() bool { return f.reads&ownVariables != 0 }
+
+// DependsOn reports whether the expression of a failure read an input.
+func (r *Run) DependsOn(f Failure, input string) bool { return f.reads&r.evaluator.bitOf(input) != 0 }
+
+// Failures lists what fails anywhere in the module and in the local modules that it calls.
+func (r *Run) Failures() []Failure {
+	r.apply()
+	return r.failures
+}
+
+// Resources lists the instances of resources and data sources that certainly exist.
+func (r *Run) Resources() []*Resource {
+	r.apply()
+	return r.resources
+}
+
+// Output is unknown if the module lacks it.
+func (r *Run) Output(name string) cty.Value {
+	if o := r.root.module.Output(name); o != nil {
+		return r.root.output(o).value
+	}
+	return cty.DynamicVal
+}
+
+// ObservesMembers reports whether an output is made from what the cloud says of its instances.
+func (r *Run) ObservesMembers(name string) bool {
+	o := r.root.module.Output(name)
+	return o != nil && r.root.output(o).reads&cloudMembers != 0
+}
+
+func (r *Run) apply() {
+	if r.applied {
+		return
+	}
+	r.applied = true
+
+	for _, s := range r.root.withDescendants() {
+		for _, declared := range s.declarations() {
+			r.failures = append(r.failures, declared.failures...)
+			r.resources = append(r.resources, declared.resources...)
+		}
+	}
+}

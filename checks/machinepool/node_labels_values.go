@@ -1,0 +1,108 @@
+package machinepool
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
+)
+
+func poolLabelsMismatch() Rule {
+	return Rule{
+		Meta: checks.Meta{
+			ID: "pool/labels-mismatch", Severity: checks.Warning,
+			Title: "The kubelet gets other labels than node_labels",
+			Why: "The kubelet must register with every label that it may set, as key=value separated by commas. It fails to start with another " +
+				"syntax, or with a restricted label that the module adds.",
+			Fix:    "Render all labels unchanged into --node-labels, and apply the filter for restricted keys last.",
+			Source: "CAPTF MachinePool role, node_labels (input)",
+			Fails:  checks.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "--node-labels=node-role.kubernetes.io/worker=,${labels}")},
+		},
+		Check: firstBreach("register exactly the labels that a kubelet may set", eachUserData(noOwnRestrictedLabel), eachUserData(labelsArrive)),
+	}
+}
+
+func noOwnRestrictedLabel(_ *Input, s *situation, data *userData) string {
+	if s.topic == restrictedLabel {
+		return "" // pool/labels-restricted is about those of the input
+	}
+	for _, key := range data.labelKeys {
+		if userdata.Restricted(key) {
+			return "registers the restricted label " + key + ", with which no kubelet starts"
+		}
+	}
+	return ""
+}
+
+// registration matches what may take labels to the kubelet.
+var registration = regexp.MustCompile(`(?i)node.?label|kubelet|rke2|k3s|\.sh\b|--\S*label`)
+
+// intoFile matches the ways to write the labels to a file.
+var intoFile = regexp.MustCompile(`write_files|` + sampleLabels[0] + `.*>`)
+
+func onlyStored(code string) bool {
+	return !registration.MatchString(code) && intoFile.MatchString(code)
+}
+
+func labelsArrive(in *Input, s *situation, data *userData) string {
+	labels := s.Inputs[contract.NodeLabels].AsValueMap()
+	if len(labels) == 0 || s.topic == restrictedLabel {
+		return ""
+	}
+	if inService(data.sink) || s.mayReject(contract.NodeLabels) {
+		return ""
+	}
+
+	var pairs, missing []string
+	for _, key := range sortedKeys(labels) {
+		value := labels[key].AsString()
+		pairs = append(pairs, key+"="+value)
+		if !strings.Contains(data.code, key) || !strings.Contains(data.code, value) {
+			missing = append(missing, key+"="+value)
+		}
+	}
+
+	if len(missing) == len(labels) && !in.allInUserData(data, contract.NodeLabels) {
+		return ""
+	}
+	if len(missing) > 0 {
+		return fmt.Sprintf("lacks the label %q", missing[0])
+	}
+	if data.complete() && onlyStored(data.code) {
+		return "writes the labels to a file, but passes them to no kubelet"
+	}
+	return wrongLabelFlags(data.code, pairs)
+}
+
+// quotedValue matches a sample label in quotes, which a shell may remove.
+var quotedValue = regexp.MustCompile(sampleLabels[0] + `(=|=` + sampleLabels[1] + `\\?["'],)\\?["']`)
+
+// wrongLabelFlags compares the labels with --node-labels, if they are written right there.
+func wrongLabelFlags(code string, pairs []string) string {
+	flags := strings.Join(userdata.LabelFlags(code), ",")
+	if flags == "{" || flags == "[" {
+		return "passes JSON to --node-labels"
+	}
+	if strings.ContainsAny(flags, "$%`"+trial.Gap) || quotedValue.MatchString(code) {
+		return ""
+	}
+	if !strings.Contains(flags, sampleLabels[0]) {
+		return ""
+	}
+
+	var entries []string
+	for entry := range strings.SplitSeq(flags, ",") {
+		entries = append(entries, strings.TrimRight(entry, ";)]|/#&"))
+	}
+	for _, pair := range pairs {
+		if !slices.Contains(entries, pair) {
+			return fmt.Sprintf("has a --node-labels without the entry %q", pair)
+		}
+	}
+	return ""
+}

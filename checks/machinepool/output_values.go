@@ -1,0 +1,121 @@
+package machinepool
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+)
+
+func outputInvalidValue() Rule {
+	return Rule{
+		Meta: checks.Meta{
+			ID: "output/invalid-value", Severity: checks.Warning,
+			Title: "An output has a value that the controller rejects",
+			Why: "Outputs must have the contract's types and words in every state of the pool. A cloud's own word for a state, an empty ID, or null " +
+				"in the place of 0 or an empty list makes all outputs invalid.",
+			Fix:    "Map every state of the cloud to one of the contract, and report 0 and [] for an empty pool.",
+			Source: "CAPTF MachinePool role, Outputs",
+			Fails:  checks.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = local.desired > 0 ? local.desired : null }")},
+		},
+		Check: firstBreach("use the types and values that the contract defines", validOutputs),
+	}
+}
+
+// valueSchema is what the controller accepts at one place of an output.
+type valueSchema struct {
+	required bool
+	// scalar is set for a string, number or boolean, items for a list, and fields for an object.
+	scalar cty.Type
+	items  *valueSchema
+	fields map[string]valueSchema
+	words  []string
+	// id is a string of 1 to maxIDLength characters.
+	id bool
+}
+
+const maxIDLength = 512
+
+func outputSchemas(c contract.Contract) map[string]valueSchema {
+	text := valueSchema{scalar: cty.String}
+	id := valueSchema{required: true, scalar: cty.String, id: true}
+	address := valueSchema{fields: map[string]valueSchema{"type": {required: true, scalar: cty.String, words: c.AddressTypes}, "address": id}}
+	instance := valueSchema{fields: map[string]valueSchema{
+		"provider_id": id, "instance_id": text, "failure_domain": text,
+		"state": {scalar: cty.String, words: c.States}, "addresses": {items: &address},
+	}}
+	return map[string]valueSchema{
+		contract.ProviderID:     {scalar: cty.String, id: true},
+		contract.ProviderIDList: {required: true, items: &id},
+		contract.Replicas:       {required: true, scalar: cty.Number},
+		contract.Instances:      {items: &instance},
+		contract.Health: {required: true, fields: map[string]valueSchema{
+			"state": {required: true, scalar: cty.String, words: c.States}, "healthy": {required: true, scalar: cty.Bool},
+			"message": text, "reasons": {items: &text},
+		}},
+	}
+}
+
+func validOutputs(in *Input, s *situation) *breach {
+	schemas := outputSchemas(in.Contract)
+	for _, o := range in.Contract.Outputs {
+		problem := schemas[o.Name].problem(o.Name, s.Output(o.Name))
+		if problem == "" {
+			continue
+		}
+		if _, hasValue := in.output(o.Name); hasValue { // output/null-literal reports the others
+			return in.outputBreach(o.Name, "%s", problem)
+		}
+	}
+	return nil
+}
+
+// problem is empty for a value that is valid or unknown.
+func (want valueSchema) problem(name string, v cty.Value) string {
+	keyed := v.Type().IsObjectType() || v.Type().IsMapType()
+	switch {
+	case v.IsNull() && want.required:
+		return name + " is null"
+	case v.IsNull(), !v.IsKnown():
+	case want.items != nil:
+		if keyed || v.Type().IsPrimitiveType() {
+			return name + " is not a list"
+		}
+		for n, item := range v.AsValueSlice() {
+			if problem := want.items.problem(name+"["+strconv.Itoa(n)+"]", item); problem != "" {
+				return problem
+			}
+		}
+	case want.fields != nil:
+		if !keyed {
+			return name + " is not an object"
+		}
+		for _, key := range sortedKeys(want.fields) {
+			if problem := want.fields[key].problem(name+"."+key, trial.Field(v, key)); problem != "" {
+				return problem
+			}
+		}
+	case v.Type() != want.scalar:
+		return name + " is not a " + want.scalar.FriendlyName()
+	case v.Type() == cty.String && trial.Certain(v):
+		return want.textProblem(name, v.AsString())
+	}
+	return ""
+}
+
+func (want valueSchema) textProblem(name, text string) string {
+	switch {
+	case want.id && text == "":
+		return name + " is empty"
+	case want.id && len(text) > maxIDLength:
+		return fmt.Sprintf("%s has more than %d characters", name, maxIDLength)
+	case want.words != nil && !slices.Contains(want.words, text):
+		return name + " is " + shown(text) + ", which the contract does not allow"
+	}
+	return ""
+}

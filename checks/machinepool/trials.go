@@ -1,0 +1,213 @@
+package machinepool
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+)
+
+// trials are the situations of one module with their results.
+type trials struct {
+	sample
+	base      inputs
+	evaluator *trial.Evaluator
+	all       []*situation
+	usual     *situation
+	// accepted are those in which the apply succeeds, as far as is known.
+	accepted []*situation
+
+	// stores hold objects that instances may fetch.
+	stores  []*flow.Node
+	decoded map[string]*decodedText
+}
+
+func (in *Input) trials() *trials {
+	if in.tried != nil {
+		return in.tried
+	}
+
+	t := &trials{sample: in.sample(), evaluator: trial.New(in.Module, in.Contract), decoded: map[string]*decodedText{}}
+	t.stores = lists.Filter(in.resources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
+	t.all = t.situations()
+	t.usual = t.all[0]
+	for _, s := range t.all {
+		t.start(s)
+	}
+	t.accepted = lists.Filter(t.all, t.accepts)
+
+	in.tried = t
+	return t
+}
+
+func (t *trials) start(s *situation) {
+	if t.base == nil {
+		t.base = t.usualInputs()
+	}
+	all := maps.Clone(t.base)
+	maps.Copy(all, s.changes)
+
+	cloud := s.cloud
+	if cloud == nil {
+		replicas, _ := trial.Int(all[contract.Replicas])
+		zones := texts(all[failureDomains])
+		if len(zones) == 0 {
+			zones = t.zones[:1]
+		}
+		cloud = running(replicas, replicas, zones)
+	}
+	s.Run = t.evaluator.Try(all, *cloud)
+}
+
+func texts(list cty.Value) []string {
+	items, _ := trial.List(list)
+	return lists.Map(items, trial.Sketch)
+}
+
+// about selects situations by their topics.
+func about(list []*situation, topics ...topic) []*situation {
+	return lists.Filter(list, func(s *situation) bool { return slices.Contains(topics, s.topic) })
+}
+
+// failsAnyway reports a failure that the usual pool has too. It is then due to a made-up name,
+// or to a variable that users must set.
+func (t *trials) failsAnyway(f trial.Failure) bool {
+	return slices.ContainsFunc(t.usual.Failures(), func(usual trial.Failure) bool { return usual.At == f.At && usual.Cause == f.Cause })
+}
+
+// failures lists those of one cause that are due to the situation.
+func (t *trials) failures(s *situation, cause trial.Cause) []trial.Failure {
+	return lists.Filter(s.Failures(), func(f trial.Failure) bool { return f.Cause == cause && !t.failsAnyway(f) })
+}
+
+func (t *trials) accepts(s *situation) bool {
+	for _, f := range s.Failures() {
+		switch {
+		case f.Cause == trial.Undecided:
+		case !t.failsAnyway(f):
+			return false
+		case f.Cause == trial.Rejected && !f.Configurable():
+			return false
+		}
+	}
+	return true
+}
+
+// mayReject reports a condition on an input whose outcome is unknown.
+func (s *situation) mayReject(input string) bool {
+	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return f.Cause == trial.Undecided && s.DependsOn(f, input) })
+}
+
+// faults lists what keeps a module from working in a situation that it has to support. A condition
+// that users can meet through a variable of the module is none, and excuses what fails behind it.
+func (t *trials) faults(s *situation) []trial.Failure {
+	rejected := t.failures(s, trial.Rejected)
+	if len(rejected) == 0 {
+		return t.failures(s, trial.Broken)
+	}
+	if !slices.Contains(mandatory, s.topic) {
+		return nil
+	}
+	if s.topic == refreshed {
+		return rejected // no variable keeps instances from starting and stopping
+	}
+	return lists.Filter(rejected, func(f trial.Failure) bool { return !f.Configurable() })
+}
+
+// mandatory are the topics that a module may not reject.
+var mandatory = []topic{zeroReplicas, noDomains, nullVersion, suffixedVersion, refreshed}
+
+// finding shows the input and the result.
+func (s *situation) finding(at hcl.Range, subject, format string, args ...any) checks.Finding {
+	return found(at, subject, "with %s, %s", s.with, fmt.Sprintf(format, args...))
+}
+
+func (s *situation) failed(f trial.Failure) checks.Finding {
+	place := fmt.Sprintf("%s:%d", path.Base(f.At.Filename), f.At.Start.Line)
+	if f.Cause == trial.Rejected {
+		return s.finding(f.At, f.Subject, "%s fails: the condition is false", place)
+	}
+	return s.finding(f.At, f.Subject, "%s fails: %s", place, f.Reason)
+}
+
+// instancesOf lists the evaluated instances of some resources.
+func (s *situation) instancesOf(nodes ...*flow.Node) []*trial.Resource {
+	addresses := lists.Map(nodes, (*flow.Node).Address)
+	return lists.Filter(s.Resources(), func(r *trial.Resource) bool { return slices.Contains(addresses, r.Address) })
+}
+
+// breach is a result that the contract forbids.
+type breach struct {
+	at      hcl.Range
+	subject string
+	// result is the message after the input.
+	result string
+	// with names the input, where the name of the situation would not help.
+	with string
+}
+
+func breachAt(at hcl.Range, subject, format string, args ...any) *breach {
+	return &breach{at: at, subject: subject, result: fmt.Sprintf(format, args...)}
+}
+
+func (in *Input) outputBreach(name, format string, args ...any) *breach {
+	return breachAt(in.Module.Output(name).Value.Expr.Range(), "output."+name, format, args...)
+}
+
+// resultCheck tests the results of one situation. It returns nil for those that are right or unknown.
+type resultCheck func(in *Input, s *situation) *breach
+
+// firstBreach makes a rule body that reports one situation, since one mistake shows in many.
+func firstBreach(advice string, list ...resultCheck) func(*Input, *checks.Sink) {
+	return func(in *Input, out *checks.Sink) {
+		for _, s := range in.trials().accepted {
+			for _, check := range list {
+				if b := check(in, s); b != nil {
+					out.Report(cure(found(b.at, b.subject, "with %s, %s", cmp.Or(b.with, s.with), b.result), advice, nil))
+					return
+				}
+			}
+		}
+	}
+}
+
+// explainedBy has, for a rule about a result, the rules that name its cause.
+var explainedBy = map[string][]string{
+	"pool/size-mismatch":          {"pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler", "pool/replicas-feedback"},
+	"pool/domains-mismatch":       {"pool/domains-unused"},
+	"pool/labels-mismatch":        {"pool/labels-not-rendered", "pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed"},
+	"pool/bootstrap-mismatch":     {"pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed", "pool/bootstrap-ignition", "pool/bootstrap-mime-version"},
+	"pool/upgrade-incomplete":     {"pool/version-no-roll", "pool/version-not-delivered"},
+	"output/members-mismatch":     {"pool/members-filtered"},
+	"output/provider-id-mismatch": {"output/provider-id-format"},
+	"output/replicas-mismatch":    {"output/replicas-source", "output/null-literal"},
+	"output/health-mismatch":      {"output/health-constant", "output/health-shape", "pool/members-filtered", "output/members-mismatch", "output/invalid-value"},
+	"output/invalid-value":        {"output/health-shape", "output/instances-shape"},
+}
+
+// withoutSymptoms leaves out the findings whose cause is reported.
+func withoutSymptoms(findings []checks.Finding) []checks.Finding {
+	reported := map[string]bool{}
+	for _, f := range findings {
+		reported[f.Rule] = true
+	}
+
+	var out []checks.Finding
+	for _, f := range findings {
+		if !slices.ContainsFunc(explainedBy[f.Rule], func(cause string) bool { return reported[cause] }) {
+			out = append(out, f)
+		}
+	}
+	return out
+}
