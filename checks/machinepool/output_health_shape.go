@@ -68,8 +68,14 @@ func (c *shapeChecker) reasons(form shape.Alternative) {
 		if !shape.IsCollection(a.Expr) {
 			continue
 		}
+		_, written := a.Expr.(*hclsyntax.TupleConsExpr)
 		for _, e := range shape.Elements(a.Node) {
-			if v, ok := literal(e.Expr); ok && (v.IsNull() || v.Type() != cty.String) {
+			v, ok := literal(e.Expr)
+			if !ok || v.Type() == cty.String {
+				continue
+			}
+			// A filter or compact() may remove a null; output/invalid-value sees whether it does.
+			if written || !v.IsNull() {
 				c.report(e, "an entry of health.reasons must be a string", "", "")
 			}
 		}

@@ -2,6 +2,7 @@ package machinepool
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -144,7 +145,9 @@ func listsOwnMembers(in *Input, s *situation) *breach {
 	if s.topic != usualPool || !declared {
 		return nil
 	}
-	sources := lists.Filter(in.flows().Free().SourcesOf(list).Nodes, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
+	read := in.flows().Free().SourcesOf(list).Nodes
+	read = lists.Distinct(slices.Concat(read, lists.Concat(read, (*flow.Node).Behind)))
+	sources := lists.Filter(read, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
 	if len(sources) != 1 {
 		return nil
 	}

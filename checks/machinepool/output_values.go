@@ -56,7 +56,7 @@ func outputSchemas(c contract.Contract) map[string]valueSchema {
 		contract.Instances:      {items: &instance},
 		contract.Health: {required: true, fields: map[string]valueSchema{
 			"state": {required: true, scalar: cty.String, words: c.States}, "healthy": {required: true, scalar: cty.Bool},
-			"message": text, "reasons": {items: &text},
+			"message": text, "reasons": {items: &valueSchema{required: true, scalar: cty.String}},
 		}},
 	}
 }
