@@ -22,7 +22,7 @@ func poolVersionSuffix() Rule {
 			ID: "pool/version-suffix", Severity: checks.Warning,
 			Title: "The version is looked up or parsed with its suffix",
 			Why: "The version is passed verbatim and may have a distribution suffix, such as v1.31.4+rke2r1. Image names do not contain it, so the " +
-				"lookup fails on such clusters. So does an expression that takes the patch release for a number.",
+				"lookup fails on such clusters. So does an expression that takes the patch release for a number, or a condition that rejects the suffix.",
 			Fix:    "Strip the suffix before the lookup: split(\"+\", var.kubernetes_version)[0].",
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
 			Fails:  checks.Example{Args: lint, Files: awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*")},

@@ -184,9 +184,9 @@ func firstBreach(advice string, list ...resultCheck) func(*Input, *checks.Sink) 
 
 // explainedBy has, for a rule about a result, the rules that name its cause.
 var explainedBy = map[string][]string{
-	"pool/size-mismatch":          {"pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler", "pool/replicas-feedback"},
-	"pool/domains-mismatch":       {"pool/domains-unused"},
-	"pool/labels-mismatch":        {"pool/labels-not-rendered", "pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed"},
+	"pool/size-mismatch":          {"input/required", "pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler", "pool/replicas-feedback"},
+	"pool/domains-mismatch":       {"input/required", "pool/domains-unused"},
+	"pool/labels-mismatch":        {"input/required", "pool/labels-not-rendered", "pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed"},
 	"pool/bootstrap-mismatch":     {"pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed", "pool/bootstrap-ignition", "pool/bootstrap-mime-version"},
 	"pool/upgrade-incomplete":     {"pool/version-no-roll", "pool/version-not-delivered"},
 	"output/members-mismatch":     {"pool/members-filtered"},

@@ -8,6 +8,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
 )
 
 const (
@@ -126,6 +127,9 @@ func (s *scope) step(expr hclsyntax.Expression, names *hcl.EvalContext) (cty.Val
 func (s *scope) paidFor(v cty.Value, diags hcl.Diagnostics) (cty.Value, hcl.Diagnostics) {
 	if diags.HasErrors() || !s.run.spend(weight(v)) {
 		return cty.DynamicVal, diags
+	}
+	if v.Type() == cty.String && language.Oversized(v) {
+		return cty.DynamicVal, nil
 	}
 	return v, nil
 }
