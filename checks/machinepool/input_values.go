@@ -46,7 +46,7 @@ func checkApplyFails(in *Input, out *checks.Sink) {
 		for _, f := range t.faults(s) {
 			if !told[f.At] && !t.excused(s, f) {
 				told[f.At] = true
-				out.Report(cure(s.failed(f), "handle this case", nil))
+				out.Report(cure(s.failed(f), "make the module work in this situation", nil))
 			}
 		}
 	}
@@ -56,7 +56,7 @@ func checkApplyFails(in *Input, out *checks.Sink) {
 		for _, f := range t.usual.Failures() {
 			if f.Cause == trial.Broken && !labelled[0].failsAt(f.At) {
 				unlabelled := situation{with: "node_labels = {}"}
-				out.Report(cure(unlabelled.failed(f), "handle this case", nil))
+				out.Report(cure(unlabelled.failed(f), "make the module work in this situation", nil))
 			}
 		}
 	}
