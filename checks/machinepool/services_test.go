@@ -1,10 +1,13 @@
 package machinepool
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // servicePool is a module with a node pool of a managed service that keeps the contract.
@@ -63,4 +66,10 @@ func TestNodePoolsOfServices(t *testing.T) {
 	} {
 		t.Run(service, func(t *testing.T) { testMutations(t, servicePool(t, service), list) })
 	}
+}
+
+func TestEmptyGKEPoolIsNotPending(t *testing.T) {
+	files := strings.Replace(servicePool(t, "gke"), `state = "running"`, `state = length(data.google_compute_instance_group.m.instances) == 0 ? "pending" : "running"`, 1)
+	files += `data "google_compute_instance_group" "m" {}`
+	require.Contains(t, ids(Evaluate(input(t, files, module.Terraform)).Findings), "info output/health-pending")
 }

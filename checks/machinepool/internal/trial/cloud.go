@@ -100,6 +100,9 @@ func (r *Run) observe(resource *Resource, n int) map[string]cty.Value {
 
 	p := r.Platform()
 	switch {
+	case r.Group() == "google_container_node_pool" && len(r.members()) == 0:
+		// It has a group in each zone, whose members are known only when there are none.
+		return gceAttributes(computeEngineZone, r, resource)
 	case p == nil:
 		return nil
 	case resource.Declared.Mode == module.DataRead:
