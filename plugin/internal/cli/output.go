@@ -11,10 +11,9 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -271,17 +270,22 @@ func (o *OutputOptions) Style() report.Style {
 	return style
 }
 
-// ExitCode follows the order 2, 1, 3 of the interface.
+// Outcome says what becomes of the run.
+func (o *OutputOptions) Outcome(doc report.Document) coverage.Outcome {
+	policy := coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete}
+	return policy.Judge(doc.Findings(), doc.NotEvaluated())
+}
+
+// ExitCode is that of the outcome.
 func (o *OutputOptions) ExitCode(doc report.Document) int {
-	missing := doc.NotEvaluated()
-	if slices.ContainsFunc(missing, func(n checks.NotEvaluated) bool { return n.ID == checks.InternalError }) {
+	switch o.Outcome(doc).Status {
+	case coverage.Passed:
+		return ExitOK
+	case coverage.Incomplete:
+		return ExitIncomplete
+	case coverage.Failed:
+		return ExitFindings
+	default:
 		return ExitFailed
 	}
-	if slices.ContainsFunc(doc.Findings(), o.Context().Fails) {
-		return ExitFindings
-	}
-	if o.RequireComplete && evidence.Incomplete(missing) {
-		return ExitIncomplete
-	}
-	return ExitOK
 }

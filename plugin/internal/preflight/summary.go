@@ -8,8 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evidence"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -30,17 +29,14 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 		noPools = "the revision changes no pool"
 	}
 	s.Verdict = clean(cmp.Or(doc.Effect(), noPools))
-	code := o.flags.Output.ExitCode(doc)
-	if code == cli.ExitOK {
+	outcome := o.flags.Output.Outcome(doc)
+	if outcome.Status == coverage.Passed {
 		s.Status = "PASSED"
 		return s
 	}
-	reasons := lists.Map(lists.Filter(doc.Findings(), o.flags.Output.Context().Fails), blockingReason)
-	for _, n := range doc.NotEvaluated() {
-		fails := code == cli.ExitIncomplete && evidence.Required(n)
-		if fails || n.ID == checks.InternalError {
-			reasons = append(reasons, "not evaluated: "+n.Because)
-		}
+	reasons := lists.Map(outcome.Findings, blockingReason)
+	for _, n := range outcome.Notes {
+		reasons = append(reasons, "not evaluated: "+n.Because)
 	}
 	s.Reasons, s.Approve = lists.Map(reasons, clean), lists.Map(doc.Approve, o.Variables.Mask)
 	return s

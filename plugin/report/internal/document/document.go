@@ -3,6 +3,7 @@ package document
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -63,8 +64,5 @@ type Context struct {
 
 // Fails reports whether a finding fails the run.
 func (c Context) Fails(f *checks.Finding) bool {
-	if f.Suppressed != nil || c.FailOn == "never" {
-		return false
-	}
-	return f.Severity.Rank() <= checks.Severity(c.FailOn).Rank()
+	return coverage.Policy{FailOn: c.FailOn}.Fails(f)
 }
