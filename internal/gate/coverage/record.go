@@ -20,7 +20,7 @@ const (
 	RenderVersions Check = "render versions"
 	Modules        Check = "pool modules"
 	Manifests      Check = "manifests"
-	Plans          Check = "plans"
+	Plans          Check = "planned changes"
 	PoolStates     Check = "pool states"
 )
 
@@ -91,6 +91,12 @@ func (r *Record) Entry(check Check) *Entry {
 		}
 	}
 	return nil
+}
+
+// Lacks reports whether a requested check examined nothing.
+func (r *Record) Lacks(check Check) bool {
+	e := r.Entry(check)
+	return e != nil && e.State() == NotExamined
 }
 
 // Close gives the record to a report, and adds its notes to that report's result.

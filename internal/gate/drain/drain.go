@@ -45,6 +45,8 @@ type Result struct {
 	// Clear has a sentence for each pool without an obstacle, and Undrained for each whose machines go without a drain.
 	Clear     []string
 	Undrained []string
+	// Clusters are those in which Nodes are drained.
+	Clusters []workloadcluster.ID
 }
 
 // Evaluate forecasts the drain of every pool that loses machines.
@@ -82,6 +84,7 @@ func Evaluate(in Input) (Result, error) {
 			return Result{}, errs[i]
 		}
 		result.Merge(results[i].Result)
+		result.Clusters = append(result.Clusters, clusters[i][0].clusterID())
 		result.Clear = append(result.Clear, results[i].Clear...)
 	}
 	if len(result.Clear) > 0 {
@@ -163,10 +166,19 @@ func (r *Result) add(p *pool, plan *forecast.Plan, answer forecast.Result, c *wo
 		r.Findings = append(r.Findings, finding(p, plan, &answer.Obstacles[i]))
 	}
 
+	// What a partial dump shows is certain, but it cannot show that there is nothing else.
+	if sign := c.SignOfPartialDump(); sign != "" {
+		r.notEvaluated(p.definition.Ref(), "the drain of "+p.title()+" is forecast from a partial dump", &unavailable{
+			Because: sign,
+			How:     "write the dump with `" + workloadcluster.DumpCommand + "`",
+		})
+		return
+	}
+
 	noBudgets := len(c.Budgets) == 0
 	drainable := fmt.Sprintf("%s can drain: no obstacle on its %s", p.title(), plural.Count(len(plan.Nodes), "Node"))
-	if sign := c.SignOfPartialDump(); sign != "" {
-		drainable += " (" + sign + ")"
+	if c.IsDumpOfSystemPods() {
+		drainable += " (only pods of kube-system were seen; a dump needs -A)"
 	}
 
 	switch {

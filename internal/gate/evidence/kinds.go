@@ -2,7 +2,9 @@
 // that a report for people shows in full.
 package evidence
 
-import "slices"
+import (
+	"slices"
+)
 
 // Kind describes one id of checks.NotEvaluated.
 type Kind struct {
@@ -199,10 +201,9 @@ var kinds = []Kind{
 		Optional: true,
 	},
 	{
-		ID:       "kubernetes-version",
-		Title:    "The flags and feature gates of a Kubernetes version are not built in",
-		Fix:      "Upgrade rollout-pin, or compare the arguments with the changelog of Kubernetes.",
-		Optional: true,
+		ID:    "kubernetes-version",
+		Title: "The flags and feature gates of a Kubernetes version are not built in",
+		Fix:   "Upgrade rollout-pin, or compare the arguments with the changelog of Kubernetes.",
 	},
 	{
 		ID:       "arguments",

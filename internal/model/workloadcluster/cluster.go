@@ -32,6 +32,8 @@ type Cluster struct {
 	Nodes   []*Node
 	Pods    []*Pod
 	Budgets []*Budget
+	// Dumped is true if a user wrote the objects to a file, and may have left some out.
+	Dumped bool
 
 	nodes      map[string]*Node
 	namespaces map[string]map[string]string
@@ -55,26 +57,36 @@ func (c *Cluster) NamespaceLabels(name string) (labels map[string]string, found 
 	return labels, found
 }
 
-// SignOfPartialDump says why objects seem to be missing, or is empty. A whole cluster can look the same, so it proves nothing.
+// SignOfPartialDump says what shows that a dump lacks objects, or is empty.
 func (c *Cluster) SignOfPartialDump() string {
+	if !c.Dumped {
+		return ""
+	}
 	for _, pod := range c.Pods {
 		if pod.Healthy() && c.Node(pod.NodeName) == nil {
 			return "the Node of pod " + pod.String() + " was not seen"
 		}
 	}
 
-	if c.hasPodsOfOneNamespace() {
-		return "pods of only one Namespace were seen; a dump needs -A"
+	if _, listed := c.namespaces[metav1.NamespaceSystem]; listed && c.systemPods() == 0 {
+		return "it has no pod of kube-system, as when it is made without -A"
 	}
 	return ""
 }
 
-// hasPodsOfOneNamespace is false for a sample without kube-system, which is no real cluster.
-func (c *Cluster) hasPodsOfOneNamespace() bool {
-	if _, found := c.namespaces[metav1.NamespaceSystem]; !found || len(c.Pods) == 0 {
-		return false
+// IsDumpOfSystemPods reports whether a dump has only the pods of kube-system, as that of a new cluster does too.
+func (c *Cluster) IsDumpOfSystemPods() bool {
+	return c.Dumped && c.systemPods() == max(1, len(c.Pods))
+}
+
+func (c *Cluster) systemPods() int {
+	count := 0
+	for _, pod := range c.Pods {
+		if pod.Namespace == metav1.NamespaceSystem {
+			count++
+		}
 	}
-	return c.Pods[0].Namespace == c.Pods[len(c.Pods)-1].Namespace
+	return count
 }
 
 // HasDaemonSet reports whether the DaemonSet exists.

@@ -102,7 +102,7 @@ func (f *Flags) defineRendering(fs *pflag.FlagSet) {
 	fs.StringArrayVar(&f.options.FetchAllow, "fetch-allow", nil, "another host that --fetch may contact, such as charts.example.com or *.example.com; repeatable")
 	fs.BoolVar(&f.rendering.FetchStrict, "fetch-strict", false, "follow redirects, token services and index URLs only to hosts that the base uses or --fetch-allow names")
 	fs.StringArrayVar(&f.rendering.Sources, "source", nil, "local copy of a git or chart repository, as URL=PATH; repeatable")
-	fs.StringArrayVar(&f.options.Unrelated, "unrelated", nil, "glob of units or charts that make no machines, and need not be rendered; repeatable")
+	fs.StringArrayVar(&f.options.Unrelated, "unrelated", nil, "glob of units or charts that make no machines, and need not be rendered; comma-separated or repeatable")
 	fs.StringArrayVar(&f.rendering.Values, "values", nil, "values file for charts that no HelmRelease or Application names; repeatable")
 	fs.StringArrayVar(&f.rendering.Lookup, "lookup", nil, "file with the objects that Helm's lookup finds, as kubectl get -o yaml prints them; repeatable")
 	fs.StringVar(&f.rendering.Capabilities.KubeVersion, "kube-version", "", "Kubernetes version of the management cluster, for .Capabilities in charts")

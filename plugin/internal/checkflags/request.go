@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -107,6 +109,7 @@ func (f *Flags) Options() checkrun.Options {
 	if f.Input.Kustomize != "" {
 		o.Inputs = []string{f.Input.Kustomize}
 	}
+	o.Unrelated = lists.Concat(o.Unrelated, splitGlobs)
 	o.Ignore = f.Input.Ignore
 	o.FailOn = f.Output.FailOn
 	o.RequireComplete = f.Output.RequireComplete
@@ -122,16 +125,61 @@ func (f *Flags) Options() checkrun.Options {
 	return o
 }
 
+// splitGlobs cuts at each comma that is no part of a glob's syntax.
+func splitGlobs(text string) []string {
+	var globs []string
+	start := 0
+	depth := 0
+	for i := 0; i < len(text); i++ {
+		switch text[i] {
+		case '\\':
+			i++
+		case '{', '[':
+			depth++
+		case '}', ']':
+			depth--
+		case ',':
+			if depth == 0 {
+				globs = append(globs, text[start:i])
+				start = i + 1
+			}
+		}
+	}
+
+	globs = lists.Map(append(globs, text[start:]), strings.TrimSpace)
+	return lists.Filter(globs, func(glob string) bool { return glob != "" })
+}
+
+// freeStdin is nil if a side of the change comes from standard input.
+func (f *Flags) freeStdin() io.Reader {
+	if slices.Contains(slices.Concat(f.Input.Filenames, f.Base.Bases), "-") {
+		return nil
+	}
+	return f.Input.In
+}
+
+// warnOfChecksSetting tells a user who expects the setting to add groups to a gate.
+func (f *Flags) warnOfChecksSetting() {
+	listed := f.Input.Loaded.Checks
+	if f.command.Lookup("checks") == nil || len(listed) == 0 {
+		return
+	}
+	if slices.ContainsFunc(listed, func(group string) bool { return !slices.Contains(f.groups, group) }) {
+		fmt.Fprintf(f.Input.ErrOut, "warning: the setting checks is for fn only, and has no effect here: pass --checks %s\n", strings.Join(lists.Distinct(slices.Concat(f.groups, listed)), ","))
+	}
+}
+
 // FindRevision resolves --base-ref. It comes before a request that compares with that revision.
 func (f *Flags) FindRevision(ctx context.Context) error { return f.Base.FindRevision(ctx, &f.Input) }
 
 // Request is that of a gate with these options.
 func (f *Flags) Request(ctx context.Context, options checkrun.Options) (checkrun.Request, error) {
 	f.Input.WarnOfUnusedSettings(append(slices.Clone(f.Input.Filenames), f.Input.Kustomize))
+	f.warnOfChecksSetting()
 	policy, err := checkrun.NewPolicy(ctx, options, f.Input.SettingsRevisions(), f.Base.Ref)
 	req := f.request(ctx, policy)
 	if err == nil && len(f.workloads) > 0 {
-		req.Workloads, err = req.Cluster.Workloads(f.workloads)
+		req.Workloads, err = req.Cluster.Workloads(f.workloads, f.freeStdin())
 	}
 	return req, err
 }
@@ -158,6 +206,7 @@ func (f *Flags) request(ctx context.Context, policy checkrun.Policy) checkrun.Re
 		Checks:       f.groups,
 		Schemas:      f.schemas,
 		Selects:      f.selects,
+		Selectors:    f.selectors(),
 		Affected:     f.affected,
 		Now:          f.Input.Clock,
 		NowGiven:     f.Input.Now != "",

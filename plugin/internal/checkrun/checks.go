@@ -11,8 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -48,13 +51,13 @@ type otherChecks struct {
 
 // checkOthers runs the groups of --checks. They judge a reading of their own, with objects of every
 // kind, so that asking for them changes no verdict about machines.
-func (r reader) checkOthers(ctx context.Context, first *comparison, evaluation *evaluate.Result) (otherChecks, error) {
+func (r reader) checkOthers(ctx context.Context, input *wholeInput, evaluation *evaluate.Result, record *coverage.Record) (otherChecks, error) {
 	from, ok := r.Source.(contentSource)
 	if !ok || !r.runsOtherChecks() {
 		return otherChecks{}, nil
 	}
 	r.everyKind = true
-	all, err := from.contents(ctx, r, first)
+	all, err := from.contents(ctx, r, input.first)
 	if err != nil {
 		return otherChecks{}, err
 	}
@@ -62,27 +65,53 @@ func (r reader) checkOthers(ctx context.Context, first *comparison, evaluation *
 
 	var out otherChecks
 	if r.runs(RenderGroup) {
-		found, err := r.checkRender(ctx, all)
+		found, err := r.coverRender(ctx, all, input, record.Entry(coverage.RenderVersions))
 		if err != nil {
 			return out, fmt.Errorf("--checks render: %w", err)
 		}
 		out.add(found)
 	}
 	if r.runs(LintGroup) {
-		found, err := r.checkLint(ctx, all)
+		found, err := r.checkLint(ctx, all, record.Entry(coverage.Modules))
 		if err != nil {
 			return out, fmt.Errorf("--checks lint: %w", err)
 		}
 		out.add(found)
 	}
 	if r.runs(ExplainGroup) {
-		found, err := r.checkPools(ctx, all)
+		found, err := r.checkPools(ctx, all, record.Entry(coverage.PoolStates))
 		if err != nil {
 			return out, fmt.Errorf("--checks explain: %w", err)
 		}
 		out.Merge(found)
 	}
 	return out, nil
+}
+
+// coverRender runs the group render, and records what it examined.
+func (r reader) coverRender(ctx context.Context, all *contents, input *wholeInput, entry *coverage.Entry) (otherChecks, error) {
+	found, err := r.checkRender(ctx, all)
+	if err != nil {
+		return otherChecks{}, err
+	}
+
+	isSubject := func(o *checks.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) }
+	entry.Examined(len(lists.Filter(all.manifests(), isSubject)) + len(found.Findings))
+	for _, f := range all.folders {
+		entry.Examined(len(f.pins(f.head)))
+	}
+	entry.Missed(found.NotEvaluated...)
+	found.NotEvaluated = nil
+	if !entry.Silent() {
+		return found, nil
+	}
+
+	// The group reads only the units that change.
+	elsewhere, _, err := input.search(isSubject)
+	if elsewhere {
+		entry.NotNeeded()
+	}
+	return found, err
 }
 
 func (o *otherChecks) add(more otherChecks) {
@@ -151,18 +180,20 @@ func unrenderedChanges(gaps []evaluate.Gap) []unseen {
 // state from a dump or, if that is nil, from the live cluster.
 type Explainer func(ctx context.Context, now time.Time, manifests []*checks.Object, dump *checks.Snapshot) (checks.Result, error)
 
-func (r reader) checkPools(ctx context.Context, all *contents) (checks.Result, error) {
+func (r reader) checkPools(ctx context.Context, all *contents, entry *coverage.Entry) (checks.Result, error) {
 	manifests := all.manifests()
-	if all.live {
-		return r.Explain(ctx, r.Now, manifests, nil)
+	var dump *checks.Snapshot
+	if !all.live {
+		dump = cmp.Or(all.plainBase, checks.NewBuilder().Snapshot()).With(lists.Filter(manifests, conditions.HasStatus)...)
+		if !slices.ContainsFunc(dump.All(), conditions.HasStatus) {
+			entry.Missed(checks.NotEvaluated{
+				ID: "explain-check", Because: "the state of pools is not known, since neither side is from a cluster", How: "use --base live, or a dump as --base",
+			})
+			return checks.Result{}, nil
+		}
 	}
 
-	dump := cmp.Or(all.plainBase, checks.NewBuilder().Snapshot()).With(lists.Filter(manifests, conditions.HasStatus)...)
-	if !slices.ContainsFunc(dump.All(), conditions.HasStatus) {
-		return checks.Result{NotEvaluated: []checks.NotEvaluated{{
-			ID: "explain-check", Because: "the state of pools is not known, since neither side is from a cluster", How: "use --base live, or a dump as --base",
-		}}}, nil
-	}
+	entry.Examined(len(lists.Filter(manifests, func(o *checks.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })))
 	return r.Explain(ctx, r.Now, manifests, dump)
 }
 

@@ -1,11 +1,14 @@
 package checkrun
 
 import (
+	"bytes"
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	versions "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -70,8 +73,7 @@ func (s Files) contents(ctx context.Context, r reader, first *comparison) (*cont
 }
 
 func (s Files) objects(ctx context.Context, r reader, first *comparison) (*contents, error) {
-	isGone := func(name string) bool { return name != "-" && isPipe(name) }
-	if slices.ContainsFunc(slices.Concat(r.Input.Files.Filenames, s.Base), isGone) {
+	if !r.canReadAgain() {
 		all := r.contentsOf(first.change)
 		all.unseen = []unseen{{"the objects of a named pipe, except ConfigMaps and machine-related ones", "pass files or standard input"}}
 		return all, nil
@@ -117,7 +119,7 @@ func (s *Sync) contents(ctx context.Context, r reader, _ *comparison) (*contents
 
 // contentsOf pairs the objects of a change within each management cluster.
 func (r reader) contentsOf(change *pipeline.Change) *contents {
-	all := &contents{objects: pairInUnits(change.Units.Entries)}
+	all := &contents{objects: pairInUnits(change.Units.Entries), unseen: brokenFiles(change)}
 	if len(change.Units.Entries) == 0 { // plain manifests have no units
 		for _, o := range change.Scopes[0].Desired.All() {
 			all.objects = append(all.objects, objectChange{head: &render.Object{Object: o}})
@@ -129,6 +131,30 @@ func (r reader) contentsOf(change *pipeline.Change) *contents {
 	}
 	all.objects = lists.Filter(all.objects, func(o objectChange) bool { return r.Selects(o.head.Object) })
 	return all
+}
+
+// brokenFiles lists the changed files that no longer parse, and had a subject of the groups or name one.
+// The gate lets them pass if they hold nothing machine-related.
+func brokenFiles(change *pipeline.Change) []unseen {
+	var out []unseen
+	for _, name := range slices.Sorted(maps.Keys(change.Files)) {
+		file := change.Files[name]
+		if !file.Selected() || file.Ignored() {
+			continue
+		}
+		before, after := file.Manifests()
+		if after == nil || after.Err == nil {
+			continue
+		}
+
+		_, text := file.Texts()
+		hadSubject := before != nil && slices.ContainsFunc(before.Objects, mayBeRenamed)
+		namesVersion := !after.Template && bytes.Contains(text, []byte(versions.DefaultVersionKey))
+		if hadSubject || namesVersion {
+			out = append(out, unseen{name + ", which does not parse", "fix the file, or exclude it with --ignore"})
+		}
+	}
+	return out
 }
 
 func pairInUnits(entries []*target.Entry) []objectChange {

@@ -13,13 +13,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // checkLint judges the pool modules in folders and in ConfigMaps.
-func (r reader) checkLint(ctx context.Context, all *contents) (otherChecks, error) {
+func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.Entry) (otherChecks, error) {
 	inFolders, err := r.lintFolders(ctx, all.folders)
 	if err != nil {
 		return otherChecks{}, err
@@ -37,17 +38,11 @@ func (r reader) checkLint(ctx context.Context, all *contents) (otherChecks, erro
 		out.base.Comments = append(out.base.Comments, m.CommentsIn(func(file string) string { return all.baseText(m, file) })...)
 	}
 
+	entry.Examined(len(modules))
 	for _, part := range all.unseen {
-		out.Merge(notLinted("modules are not linted in "+part.what, part.how))
-	}
-	if len(modules)+len(all.unseen) == 0 {
-		out.Merge(notLinted("there is no pool module to lint", "list its folder in the setting modules, or take lint out of --checks"))
+		entry.Missed(checks.NotEvaluated{ID: "lint-check", Because: "modules are not linted in " + part.what, How: part.how})
 	}
 	return out, nil
-}
-
-func notLinted(because, how string) checks.Result {
-	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "lint-check", Because: because, How: how}}}
 }
 
 func (r reader) linter() modulelint.Linter {

@@ -1,24 +1,30 @@
 package checkrun
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // forecastDrains adds what the workload clusters say about the pools that lose machines.
-func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, change *pipeline.Change, evaluation *evaluate.Result) error {
+func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) error {
 	if req.Workloads == nil {
 		return nil
 	}
 
+	change := input.first.change
 	in := drain.Input{
 		Scopes:    change.Scopes,
 		Rollouts:  evaluation.Rollouts,
@@ -43,8 +49,56 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, chang
 	if err != nil {
 		return err
 	}
-	doc.Merge(result.Result)
+	if err := req.checkWorkloadNames(input.withCluster(ctx, req.Cluster), result.Clusters); err != nil {
+		return err
+	}
+
+	if len(result.Clusters) == 0 {
+		entry.NotNeeded()
+	}
+	entry.Examined(len(result.Findings) + len(result.Clear))
+	entry.Missed(result.NotEvaluated...)
+
+	doc.Merge(checks.Result{Findings: result.Findings})
 	doc.AddNotes(result.Clear)
 	doc.AddNotes(result.Undrained)
 	return nil
+}
+
+// checkWorkloadNames refuses a --workload that names no cluster, while one that drains has none.
+func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadcluster.ID) error {
+	unnamed := slices.IndexFunc(drained, func(id workloadcluster.ID) bool { return !req.Workloads.Selects(id) })
+	if unnamed < 0 {
+		return nil
+	}
+
+	for _, name := range req.Workloads.Names() {
+		found, others, err := input.search(func(o *checks.Object) bool {
+			id := clusterOf(o)
+			return name == id.Name || name == id.String()
+		})
+		if err != nil {
+			return err
+		}
+		if found {
+			continue
+		}
+
+		existing := lists.Pick(lists.Map(others, clusterOf), func(id workloadcluster.ID) (string, bool) { return id.String(), id.Name != "" })
+		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, report.Clean(drained[unnamed].String()), advice(name, existing))
+	}
+	return nil
+}
+
+// clusterOf has no name unless the object is a cluster or one of its pools.
+func clusterOf(o *checks.Object) workloadcluster.ID {
+	id := workloadcluster.ID{Namespace: o.Namespace}
+	switch gk := o.GroupKind(); {
+	case kinds.RoleOf(gk) == kinds.Cluster:
+		id.Name = o.Name
+	case kinds.OwnsMachines(gk):
+		label, _ := o.Label("cluster.x-k8s.io/cluster-name")
+		id.Name = cmp.Or(o.Find("spec", "clusterName").Text(), label)
+	}
+	return id
 }

@@ -74,6 +74,8 @@ type reader struct {
 	// everyKind is true in the reading for --checks. stdin is kept for that reading.
 	everyKind bool
 	stdin     []byte
+	// everyUnit is true in a reading that leaves out no unchanged unit.
+	everyUnit bool
 	// baseHosts are the hosts that the base uses, which a change may use too.
 	baseHosts *sync.Map
 }
@@ -94,9 +96,10 @@ func (r reader) filenames() []string {
 	return r.Input.Files.Filenames
 }
 
-// keepingStdin reads standard input into memory, if --checks will read it again.
+// keepingStdin reads standard input into memory, if --checks or a selector may read it again.
 func (r reader) keepingStdin() (reader, error) {
-	if !r.runsOtherChecks() || !slices.Contains(r.filenames(), "-") {
+	readsAgain := r.runsOtherChecks() || len(r.Selectors) > 0
+	if !readsAgain || !slices.Contains(r.filenames(), "-") {
 		return r, nil
 	}
 
@@ -105,6 +108,16 @@ func (r reader) keepingStdin() (reader, error) {
 		return r, fmt.Errorf("read standard input: %w", err)
 	}
 	return r, nil
+}
+
+// canReadAgain is false if a side comes from a pipe that was not kept.
+func (r reader) canReadAgain() bool {
+	for _, name := range lists.Filter(r.filenames(), isPipe) {
+		if name != "-" || r.stdin == nil {
+			return false
+		}
+	}
+	return true
 }
 
 // machineKinds are the kinds that the settings or a reference make machine-related.
@@ -143,6 +156,9 @@ func (r reader) mode() pipeline.Mode {
 // changedOnly ignores the flag for --checks, whose answer must not depend on it. Only a changed
 // object can lack a bump, but a module in any unit can fail.
 func (r reader) changedOnly() bool {
+	if r.everyUnit {
+		return false
+	}
 	if r.everyKind {
 		return !r.runs(LintGroup) && !r.runs(ExplainGroup)
 	}

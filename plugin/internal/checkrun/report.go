@@ -2,16 +2,12 @@ package checkrun
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -66,33 +62,4 @@ func noteDownloads(doc *report.Check, client *fetch.Client) {
 	if hosts := client.Refused(); len(hosts) > 0 {
 		doc.Notes = append(doc.Notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
 	}
-}
-
-// explainEmpty says why a report has no answer about any pool.
-func (req *Request) explainEmpty(doc *report.Check, change *pipeline.Change, gaps []evaluate.Gap) {
-	explained := slices.ContainsFunc(doc.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "input" || n.ID == "empty-input" }) ||
-		slices.ContainsFunc(gaps, func(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil })
-	if explained || !doc.Empty() || len(doc.Result.Findings) > 0 || change.ChangedOnly {
-		return
-	}
-	objects := lists.Concat(change.Scopes, func(s *pipeline.Scope) []*checks.Object { return lists.Filter(s.Desired.All(), s.Reports) })
-	has := func(kind func(checks.GroupKind) bool) bool {
-		return slices.ContainsFunc(objects, func(object *checks.Object) bool { return kind(object.GroupKind()) })
-	}
-	note := checks.NotEvaluated{ID: "input", Because: "the input has no Cluster with a topology, no NodePool and no MachinePool", How: "name the manifests with --filename or --kustomize"}
-	switch {
-	case len(objects) > 0 && !slices.ContainsFunc(objects, req.Selects):
-		note.Because, note.How = "the filters match no object in the input", "check --namespace, --selector and --field-selector"
-	case has(PoolKind):
-		return
-	case has(func(gk checks.GroupKind) bool {
-		return gk == manifest.ClusterClass || kinds.IsTemplate(gk)
-	}):
-		note.Because = "no Cluster in the input or the base uses these ClusterClasses and templates, so their effect is unknown"
-		note.How = "use --base live, or add the folder of the Clusters with --filename"
-		doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{note}})
-		return
-	}
-	fmt.Fprintln(req.Log, "Nothing to check: "+note.Because+".")
-	doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{note}})
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -35,6 +36,8 @@ type Request struct {
 
 	// Selects is the user's selection by namespace, label or field. Nil selects everything.
 	Selects func(*checks.Object) bool
+	// Selectors are the flags of that selection.
+	Selectors []Selector
 	// Affected adds the Clusters outside the input whose class or templates change.
 	Affected bool
 	// Groups limits the groups of rules about manifests. Empty means all.
@@ -106,17 +109,27 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 
 	doc := req.newReport(compared, evaluation)
 
+	// From here on, a requested check that reports nothing counts as not evaluated.
+	record := req.openRecord()
+	input := newWholeInput(ctx, read, compared)
+	if err := req.checkSelectors(input.withCluster(ctx, req.Cluster), evaluation, record.Entry(coverage.Rollouts)); err != nil {
+		return Result{}, err
+	}
+
 	// Drains come after the gate, so that no approval covers them.
-	if err := req.forecastDrains(ctx, doc, compared.change, evaluation); err != nil {
+	if err := req.forecastDrains(ctx, doc, input, evaluation, record.Entry(coverage.Drains)); err != nil {
 		return Result{}, err
 	}
 
 	// The groups of --checks join the same report, so that there is one verdict and one exit code.
-	others, err := read.checkOthers(ctx, compared, evaluation)
+	others, err := read.checkOthers(ctx, input, evaluation, record)
 	if err != nil {
 		return Result{}, err
 	}
 	others.addTo(doc)
+
+	req.coverRollouts(doc, compared.change, evaluation.Gaps, record.Entry(coverage.Rollouts))
+	record.Close(doc, &doc.Result)
 
 	// Suppressions come after every finding, and what is left to approve after them.
 	if err := req.suppress(doc, compared.change, evaluation.Gate, others); err != nil {

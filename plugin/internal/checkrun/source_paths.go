@@ -45,12 +45,11 @@ type Cluster struct {
 // paths is what these sources share.
 type paths struct{}
 
-func (paths) finish(req *Request, doc *report.Check, c *comparison, evaluation *evaluate.Result) {
+func (paths) finish(req *Request, _ *report.Check, _ *comparison, evaluation *evaluate.Result) {
 	if len(evaluation.OnlyInBase) > 0 && !req.Policy.Gates() {
 		names := lists.Map(evaluation.OnlyInBase, func(o *checks.Object) string { return o.Kind + " " + o.Namespace + "/" + o.Name })
 		fmt.Fprintln(req.Log, "Only in the base: "+lists.Few(names, 1)+". Use --prune to treat such pools as deleted.")
 	}
-	req.explainEmpty(doc, c.change, evaluation.Gaps)
 }
 
 // workTree is the new side of a change, ready to be loaded.

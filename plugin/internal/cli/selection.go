@@ -53,6 +53,18 @@ func (o *SelectionOptions) Matcher() (func(*checks.Object) bool, error) {
 	}, nil
 }
 
+// ByLabel is --selector alone, after Matcher has accepted it. Without the flag, matches is nil.
+func (o *SelectionOptions) ByLabel() (text string, matches func(*checks.Object) bool) {
+	matches, _ = (&SelectionOptions{labels: o.labels}).Matcher()
+	return o.labels, matches
+}
+
+// ByField is ByLabel for --field-selector.
+func (o *SelectionOptions) ByField() (text string, matches func(*checks.Object) bool) {
+	matches, _ = (&SelectionOptions{fields: o.fields}).Matcher()
+	return o.fields, matches
+}
+
 func labelsOf(o *checks.Object) labels.Set {
 	out := labels.Set{}
 	for key, v := range o.Get("metadata", "labels").Fields() {

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/secretstate"
@@ -22,6 +23,10 @@ import (
 // judgePools explains the pools of the items and the base. Of an object that both have,
 // the copy from a cluster counts, because only that one has a status.
 func (o *fnOptions) judgePools(ctx context.Context, _ *checkrun.Request, call *fnCall) (checks.Result, error) {
+	entry := call.record.Open(coverage.PoolStates, checks.NotEvaluated{
+		ID: "input", Because: "the items and the base have no pool to explain", How: "give a dump of the management cluster as spec.base.files",
+	})
+
 	doc, err := o.explainReport(ctx, call)
 	if err != nil {
 		return checks.Result{}, err
@@ -30,9 +35,7 @@ func (o *fnOptions) judgePools(ctx context.Context, _ *checkrun.Request, call *f
 	for _, f := range doc.Findings() {
 		result.Findings = append(result.Findings, *f)
 	}
-	if doc.Count() == 0 {
-		result.Merge(inputMissing(nil, "the items and the base have no pool to explain", "give a dump of the management cluster as spec.base.files"))
-	}
+	entry.Examined(doc.Count())
 	for _, p := range doc.Pools {
 		state := newPoolState(p.Object, pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment), p.Candidates)
 		// kustomize shows only the message, not the tags.

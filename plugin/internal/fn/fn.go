@@ -127,6 +127,7 @@ func (o *fnOptions) judge(ctx context.Context, call *fnCall) (*report.Check, int
 		}
 		doc.Merge(result)
 	}
+	call.record.Close(doc, &doc.Result)
 	doc.Seal()
 	return doc, o.output.ExitCode(doc), nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -23,6 +24,9 @@ import (
 
 // fnCall is one call of the function.
 type fnCall struct {
+	// record has the coverage of the groups that the function runs itself.
+	record coverage.Record
+
 	settings *config.Loaded
 	emit     string
 	// items are prepared trees for the rules, nodes the same items for the echo.

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -14,7 +15,11 @@ import (
 func (c *fnCall) lines(doc *report.Check) string {
 	var lines []string
 	// Without a base everything looks new, which says nothing about running machines.
-	if verdict := doc.Verdict(); verdict != "" && c.hasBase() {
+	verdict := doc.Verdict()
+	if !c.hasBase() {
+		verdict = coverage.Of(doc).Caveat()
+	}
+	if verdict != "" {
 		lines = append(lines, report.Clean("Verdict: "+verdict))
 	}
 	for _, f := range doc.Findings() {

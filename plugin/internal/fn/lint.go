@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -16,6 +17,10 @@ import (
 // judgeModules lints the folders that the functionConfig names, and the ConfigMaps among
 // the items that hold module files.
 func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call *fnCall) (checks.Result, error) {
+	entry := call.record.Open(coverage.Modules, checks.NotEvaluated{
+		ID: "input", Because: "there is no pool module to lint", How: "list its folder under spec.modules, or add a ConfigMap of its .tf files to the items",
+	})
+
 	linter := modulelint.Linter{Runtime: module.Terraform, Ignore: req.Policy.Options().Ignore, Log: o.ErrOut}
 	inFolders, err := lintFolders(linter, lists.Distinct(call.settings.Modules))
 	if err != nil {
@@ -34,11 +39,9 @@ func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call 
 
 	modules := slices.Concat(inFolders, inItems)
 	doc := modulelint.Report(modules)
+	entry.Examined(len(modules))
 	for _, m := range others {
-		doc.Result.Merge(inputMissing(m.ConfigMap.Ref(), m.Err.Error(), "declare the inputs of the contract if it is meant to be one"))
-	}
-	if len(modules) == 0 {
-		doc.Result.Merge(inputMissing(nil, "there is no pool module to lint", "list its folder under spec.modules, or add a ConfigMap of its .tf files to the items"))
+		entry.Missed(checks.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "declare the inputs of the contract if it is meant to be one"})
 	}
 	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Comments: modulelint.Comments(modules)})
 	return doc.Result, err

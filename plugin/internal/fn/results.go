@@ -130,8 +130,3 @@ func itemFile(o *checks.Object) *framework.File {
 	}
 	return nil
 }
-
-// inputMissing says that a group had nothing, or not everything, to evaluate.
-func inputMissing(object *checks.ObjectRef, because, how string) checks.Result {
-	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "input", Object: object, Because: because, How: how}}}
-}

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -183,17 +184,22 @@ func (o *Options) Run(ctx context.Context) error {
 	}
 	doc := &report.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
 	doc.Name = "lint"
+	record := new(coverage.Record)
+	if len(o.Dirs) > 0 {
+		coverModules(record, trees, modules)
+	}
 	told := map[string]bool{}
 	for _, m := range modules {
 		m.AddTo(doc, told)
 	}
-	if err := o.planned(ctx, doc, modules); err != nil {
+	if err := o.planned(ctx, doc, modules, record); err != nil {
 		return errors.Join(failures, err)
 	}
-	snapshot, err := o.manifests(ctx, doc)
+	snapshot, err := o.manifests(ctx, doc, record)
 	if failures = errors.Join(failures, err); failures != nil && len(doc.Modules) == 0 && snapshot == nil {
 		return failures
 	}
+	record.Close(doc, &doc.Result)
 	err = o.Finish(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*checks.Snapshot{snapshot}, Comments: modulelint.Comments(modules)})
 	if failures == nil {
 		return err
@@ -203,6 +209,18 @@ func (o *Options) Run(ctx context.Context) error {
 		failures = errors.Join(failures, err)
 	}
 	return failures
+}
+
+// coverModules expects a pool module in each named folder.
+func coverModules(record *coverage.Record, trees []*module.Tree, modules []*modulelint.Module) {
+	const how = "name a module's own folder, without --recursive"
+	entry := record.Open(coverage.Modules, checks.NotEvaluated{ID: "input", Because: "no pool module was read", How: how})
+	entry.Examined(len(modules))
+	for _, tree := range trees {
+		if !slices.ContainsFunc(modules, func(m *modulelint.Module) bool { return m.Tree.Name == tree.Name }) {
+			entry.Missed(checks.NotEvaluated{ID: "input", Because: "no pool module was checked in " + tree.Name, How: how})
+		}
+	}
 }
 
 // noteUnknownRules tells about ids of --allow-warning that no rule has; they

@@ -6,13 +6,14 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // manifests checks what --filename names; the snapshot is nil without it.
-func (o *Options) manifests(ctx context.Context, doc *report.Lint) (*checks.Snapshot, error) {
+func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *coverage.Record) (*checks.Snapshot, error) {
 	if !o.FromFiles() {
 		return nil, nil
 	}
@@ -32,9 +33,13 @@ func (o *Options) manifests(ctx context.Context, doc *report.Lint) (*checks.Snap
 	doc.Result.Merge(checks.Result{Findings: checks.DuplicateKeys(snapshot.All())})
 	doc.Result.Findings = checks.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
 	doc.Result.Merge(checks.Placeholders(snapshot.All()))
-	if !hasPools {
-		doc.Result.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"}}})
+
+	entry := record.Open(coverage.Manifests, checks.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"})
+	entry.Missed(checkrun.Unread(snapshot.Problems())...)
+	if hasPools {
+		entry.Examined(snapshot.Objects())
 	}
+
 	stats := snapshot.Stats()
 	doc.Summary.Read, doc.Summary.Objects = &stats, snapshot.Objects()
 	return snapshot, nil

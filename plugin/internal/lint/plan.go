@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -29,7 +30,7 @@ func (o *Options) validatePlans() error {
 
 // planned adds what the plans say to the report; positions are those of the
 // modules that were read.
-func (o *Options) planned(ctx context.Context, doc *report.Lint, modules []*modulelint.Module) error {
+func (o *Options) planned(ctx context.Context, doc *report.Lint, modules []*modulelint.Module, record *coverage.Record) error {
 	if len(o.plans) == 0 {
 		return nil
 	}
@@ -57,6 +58,10 @@ func (o *Options) planned(ctx context.Context, doc *report.Lint, modules []*modu
 			return told.Rule == f.Rule && (f.Subject == told.Subject || strings.HasSuffix(f.Subject, "."+told.Subject))
 		})
 	})
-	doc.Result.Merge(result)
+	doc.Result.Merge(checks.Result{Findings: result.Findings})
+
+	entry := record.Open(coverage.Plans, checks.NotEvaluated{ID: "plan", Because: "no plan was read", How: "name it with --plan"})
+	entry.Examined(len(in.Plans))
+	entry.Missed(result.NotEvaluated...)
 	return nil
 }

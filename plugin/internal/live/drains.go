@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 
 	"k8s.io/cli-runtime/pkg/genericclioptions"
@@ -38,8 +39,8 @@ func NewWorkloadReader(flags *genericclioptions.ConfigFlags, options workload.Op
 }
 
 // Workloads returns the reader for the values of --workload.
-func (conn *Connection) Workloads(values []string) (*workload.Reader, error) {
-	return NewWorkloadReader(conn.flags, workload.Options{Values: values})
+func (conn *Connection) Workloads(values []string, stdin io.Reader) (*workload.Reader, error) {
+	return NewWorkloadReader(conn.flags, workload.Options{Values: values, Stdin: stdin})
 }
 
 // DrainRules lists the MachineDrainRules of a namespace. A refusal is a *workloadcluster.UnavailableError.

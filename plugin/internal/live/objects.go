@@ -65,3 +65,16 @@ func All(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*c
 	}
 	return reading.Snapshot().All(), nil
 }
+
+// Names lists the metadata of all clusters and pools that the user may see.
+func (conn *Connection) Names(ctx context.Context) ([]*checks.Object, error) {
+	c, err := conn.Open()
+	if err != nil {
+		return nil, err
+	}
+	reading, err := c.List(ctx, listings(slices.Concat(source.ClusterNames(), source.PoolNames()), nil, nil))
+	if err != nil {
+		return nil, err
+	}
+	return reading.Snapshot().All(), nil
+}

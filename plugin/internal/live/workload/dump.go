@@ -1,18 +1,9 @@
 package workload
 
 import (
-	"bufio"
-	"context"
 	"errors"
 	"fmt"
-	"io"
-	"io/fs"
-	"os"
-	"regexp"
 	"strings"
-
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
@@ -26,7 +17,7 @@ const (
 	dumpRemedy = "write the dump with `" + workloadcluster.DumpCommand + "`"
 )
 
-var jsonStart = regexp.MustCompile(`^\s*\{\s*"`)
+var errNoObject = errors.New("this is no Kubernetes object")
 
 // dump reads a file one object at a time. source.Load would hold a whole list, which for Pods
 // is many times what a forecast needs.
@@ -36,45 +27,8 @@ type dump struct {
 	// untyped are the items of the current list that leave their kind to it, as the API's do.
 	untyped []checks.Value
 	scratch []byte
-}
-
-// checkDump does not open the file, which may be a pipe.
-func checkDump(path string) error {
-	info, err := os.Stat(path)
-	if failed, ok := errors.AsType[*fs.PathError](err); ok {
-		return fmt.Errorf("%w: %s, or name a context as context:NAME", failed.Err, dumpRemedy)
-	}
-	if err == nil && info.IsDir() {
-		return errors.New("this is a folder: " + dumpRemedy)
-	}
-	return err
-}
-
-func readDump(ctx context.Context, path string) (*workloadcluster.Cluster, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = file.Close() }()
-
-	stop := context.AfterFunc(ctx, func() { _ = file.Close() })
-	defer stop()
-	return parseDump(path, file)
-}
-
-func parseDump(path string, text io.Reader) (*workloadcluster.Cluster, error) {
-	// PowerShell redirects output as UTF-16.
-	in := bufio.NewReader(transform.NewReader(bufio.NewReaderSize(text, 1<<16), unicode.BOMOverride(transform.Nop)))
-	d := &dump{path: path, builder: workloadcluster.NewBuilder()}
-
-	read := d.readYAML
-	if start, _ := in.Peek(256); jsonStart.Match(start) {
-		read = d.readJSON
-	}
-	if err := read(in); err != nil {
-		return nil, err
-	}
-	return d.builder.Cluster(), nil
+	// objects counts those of any kind.
+	objects int
 }
 
 func (d *dump) fault(line int, problem string) error {
@@ -105,6 +59,10 @@ func (d *dump) addDocuments(text []byte, line int) error {
 }
 
 func (d *dump) addDocument(document checks.Value) error {
+	if document.IsList() {
+		return d.addList(document, "", "")
+	}
+
 	group := checks.GroupOf(document.Find("apiVersion").Text())
 	kind := document.Find("kind").Text()
 	itemKind, isList := strings.CutSuffix(kind, "List")
@@ -115,8 +73,8 @@ func (d *dump) addDocument(document checks.Value) error {
 	case items.Present() && !isList:
 		return errors.New("a list without its kind, which follows its items, so the file is cut off")
 	case kind == "":
-		return errors.New("this is no Kubernetes object")
-	case len(document.Repeats()) > 0:
+		return errNoObject
+	case repeatsKey(document):
 		return errors.New("a key stands twice, as when dumps are joined without ---")
 	case !isList:
 		return d.addObject(document, group, kind)
@@ -125,7 +83,20 @@ func (d *dump) addDocument(document checks.Value) error {
 	case items.Exists() && !items.IsList():
 		return errors.New("the items of a list must be a list")
 	}
+	return d.addList(items, group, itemKind)
+}
 
+// repeatsKey overlooks kubectl's warnings, which parse as keys.
+func repeatsKey(document checks.Value) bool {
+	for _, repeat := range document.Repeats() {
+		if repeat.Key != "Warning" {
+			return true
+		}
+	}
+	return false
+}
+
+func (d *dump) addList(items checks.Value, group, itemKind string) error {
 	for _, item := range items.Items() {
 		if err := d.addItem(item); err != nil {
 			return err
@@ -136,6 +107,9 @@ func (d *dump) addDocument(document checks.Value) error {
 
 func (d *dump) addItem(item checks.Value) error {
 	kind := item.Find("kind").Text()
+	if strings.HasSuffix(kind, "List") && item.Find("items").Present() {
+		return d.addDocument(item) // as from jq --slurp
+	}
 	if kind == "" {
 		d.untyped = append(d.untyped, item)
 		return nil

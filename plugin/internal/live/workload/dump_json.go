@@ -11,8 +11,11 @@ import (
 // batchSize is how much text of items is parsed at once.
 const batchSize = 1 << 20
 
-// itemDepth is the depth between the items of a list.
-const itemDepth = 2
+// The depth between the items of a list, and of a bare array.
+const (
+	listDepth  = 2
+	arrayDepth = 1
+)
 
 var itemsKey = regexp.MustCompile(`"items"\s*:\s*$`)
 
@@ -22,9 +25,10 @@ type jsonCutter struct {
 	dump *dump
 	line int
 
-	depth    int
-	inString bool
-	escaped  bool
+	itemDepth int
+	depth     int
+	inString  bool
+	escaped   bool
 
 	document     []byte
 	documentLine int
@@ -33,8 +37,8 @@ type jsonCutter struct {
 	batchLine int
 }
 
-func (d *dump) readJSON(in *bufio.Reader) error {
-	c := &jsonCutter{dump: d, line: 1, documentLine: 1}
+func (d *dump) readJSON(in *bufio.Reader, firstLine, itemDepth int) error {
+	c := &jsonCutter{dump: d, line: firstLine, documentLine: firstLine, itemDepth: itemDepth}
 	chunk := make([]byte, 1<<16)
 	for {
 		n, readErr := in.Read(chunk)
@@ -78,7 +82,7 @@ func (c *jsonCutter) take(chunk []byte) error {
 		default:
 			continue
 		}
-		if outer > itemDepth {
+		if outer > c.itemDepth {
 			continue
 		}
 
@@ -129,7 +133,10 @@ func (c *jsonCutter) punctuation(char byte) error {
 // atItems reports whether the bracket that was just opened is that of a document's items.
 func (c *jsonCutter) atItems() bool {
 	const lookBack = 64
-	return c.depth == itemDepth && itemsKey.Match(c.document[max(0, len(c.document)-lookBack):])
+	if c.depth != c.itemDepth {
+		return false
+	}
+	return c.depth == arrayDepth || itemsKey.Match(c.document[max(0, len(c.document)-lookBack):])
 }
 
 func (c *jsonCutter) beginBatch() {

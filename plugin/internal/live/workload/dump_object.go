@@ -47,6 +47,7 @@ var (
 
 // addObject decodes by way of JSON, so that no string keeps the object's text in memory.
 func (d *dump) addObject(value checks.Value, group, kind string) error {
+	d.objects++
 	res, wanted := resourceOf(group, kind)
 	if !wanted {
 		return nil

@@ -1,9 +1,13 @@
 package workload
 
 import (
+	"archive/tar"
 	"bytes"
+	"compress/gzip"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 	"testing/iotest"
@@ -94,8 +98,28 @@ func decodeWhole(t *testing.T) (*workloadcluster.Cluster, []string) {
 	return builder.Cluster(), items
 }
 
+func zipped(t *testing.T, text string) string {
+	t.Helper()
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	_, err := io.WriteString(w, text)
+	require.NoError(t, errors.Join(err, w.Close()))
+	return out.String()
+}
+
+func archived(t *testing.T, text string) string {
+	t.Helper()
+	var out bytes.Buffer
+	w := tar.NewWriter(&out)
+	require.NoError(t, w.WriteHeader(&tar.Header{Name: "dump.yaml", Size: int64(len(text))}))
+	_, err := io.WriteString(w, text)
+	require.NoError(t, errors.Join(err, w.Close()))
+	return out.String()
+}
+
 func TestEveryFormOfADumpGivesTheSameCluster(t *testing.T) {
 	want, items := decodeWhole(t)
+	want.Dumped = true
 	compact, err := yaml.YAMLToJSON([]byte(sample))
 	require.NoError(t, err)
 	block, err := yaml.JSONToYAML(compact)
@@ -115,11 +139,16 @@ func TestEveryFormOfADumpGivesTheSameCluster(t *testing.T) {
 		"documents":      "---\n" + strings.Join(items, "\n---\n") + "\n---\n",
 		"JSON":           indented.String(),
 		"compact JSON":   string(compact),
+		"JSON array":     "[" + strings.Join(items, strings.Repeat(" ", batchSize/4)+",") + "]",
+		"array of lists": "[" + string(compact) + "]",
+		"warnings":       "Warning: a: b\nW0102 03:04:05 c\n" + string(compact),
+		"gzip":           zipped(t, sample),
+		"tar.gz":         zipped(t, archived(t, "Warning: a\nWarning: b\n"+string(block))),
 		"JSON lines":     strings.Join(items, "\n"),
 		"JSON documents": strings.Join(items, "\n---\n"),
 		"JSON batches":   `{"kind":"List","items":[` + strings.Join(items, strings.Repeat(" ", batchSize/4)+",") + `]}`,
 	} {
-		got, err := parseDump("dump", iotest.HalfReader(strings.NewReader(text)))
+		got, err := parseDump(t.Context(), "dump", iotest.HalfReader(strings.NewReader(text)))
 		require.NoError(t, err, name)
 		assert.Equal(t, want, got, name)
 		for _, pod := range got.Pods {
@@ -129,7 +158,7 @@ func TestEveryFormOfADumpGivesTheSameCluster(t *testing.T) {
 }
 
 func TestTypedLists(t *testing.T) {
-	c, err := parseDump("dump", strings.NewReader(`{"items":[{"metadata":{"name":"one"}}],"kind":"NodeList","apiVersion":"v1"}
+	c, err := parseDump(t.Context(), "dump", strings.NewReader(`{"items":[{"metadata":{"name":"one"}}],"kind":"NodeList","apiVersion":"v1"}
 		{"kind":"PodList","apiVersion":"v1","items":[]}`))
 	require.NoError(t, err)
 	assert.NotNil(t, c.Node("one"))
@@ -145,13 +174,15 @@ func TestBrokenDumps(t *testing.T) {
 		"dump:6: a Pod has no name":          start + "- kind: Pod\nkind: List\n",
 		"has no kind":                        start + "- hunter2\nkind: List\n",
 		"only one page":                      start + "kind: List\nmetadata: {continue: abc}\n",
+		"is empty":                           "apiVersion: v1\nitems: []\nkind: List\n",
+		"cut off":                            zipped(t, sample)[:400],
 		"stands twice":                       start + "kind: List\n" + start,
 		"no Kubernetes object":               "NAME READY\ndb-0 1/1\n",
 		"dump:2: the JSON is cut off":        "{\"items\": [\n{\"kind\": \"hunter2",
 		"dump:3: a Node has no name":         "{\n\"items\": [\n{\"kind\": \"Node\"}]}",
 		"more than 32 MiB":                   strings.Repeat("a", maxPiece+1),
 	} {
-		_, err := parseDump("dump", strings.NewReader(text))
+		_, err := parseDump(t.Context(), "dump", strings.NewReader(text))
 		require.ErrorContains(t, err, says)
 		assert.NotContains(t, err.Error(), "hunter2")
 	}
@@ -161,7 +192,7 @@ func FuzzDump(f *testing.F) {
 	f.Add(sample)
 	f.Add(`{"items":[{"kind":"Node","metadata":{"name":"one"}}],"kind":"List"}`)
 	f.Fuzz(func(t *testing.T, text string) {
-		if _, err := parseDump("dump", strings.NewReader(text)); err != nil {
+		if _, err := parseDump(t.Context(), "dump", strings.NewReader(text)); err != nil {
 			assert.Contains(t, err.Error(), "dump:")
 		}
 	})

@@ -30,11 +30,11 @@ type yamlCutter struct {
 	dash int
 }
 
-func (d *dump) readYAML(in *bufio.Reader) error {
-	c := &yamlCutter{dump: d, scanner: tree.NewScanner(), documentLine: 1}
+func (d *dump) readYAML(in *bufio.Reader, firstLine int) error {
+	c := &yamlCutter{dump: d, scanner: tree.NewScanner(), documentLine: firstLine}
 
 	var line []byte
-	number := 1
+	number := firstLine
 	for {
 		part, continues, err := in.ReadLine()
 		if errors.Is(err, io.EOF) && len(line) == 0 {

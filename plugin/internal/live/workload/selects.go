@@ -1,9 +1,17 @@
 package workload
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+)
 
 // Selects reports whether any value says how to read a cluster.
 func (r *Reader) Selects(id workloadcluster.ID) bool {
 	_, named := r.originOf(id)
 	return named || r.fromSecrets
 }
+
+// Names lists the clusters that the values name, as CLUSTER or NAMESPACE/CLUSTER.
+func (r *Reader) Names() []string { return slices.Sorted(maps.Keys(r.origins)) }

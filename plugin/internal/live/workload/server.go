@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"os"
@@ -27,7 +28,12 @@ const (
 	pageSize = "500"
 	// maxPages ends a list that never does. It is many times the 150,000 Pods that Kubernetes supports.
 	maxPages = 4000
+	// attempts is how often a cluster is read if its lists keep breaking off.
+	attempts = 3
 )
+
+// errBrokenOff marks a list that failed after it had begun, as when its continue token expires.
+var errBrokenOff = errors.New("the list broke off")
 
 func (r *Reader) connect(config *rest.Config) (*rest.RESTClient, error) {
 	config = rest.CopyConfig(config)
@@ -58,6 +64,19 @@ func (r *Reader) readServer(ctx context.Context, config *rest.Config) (*workload
 		}
 	}
 
+	// Each attempt begins afresh, since objects of the earlier pages may be gone.
+	for attempt := 1; ; attempt++ {
+		c, failed, err := r.listAll(ctx, client)
+		if err == nil {
+			return c, nil
+		}
+		if attempt == attempts || !errors.Is(err, errBrokenOff) {
+			return nil, notListed(failed, err)
+		}
+	}
+}
+
+func (r *Reader) listAll(ctx context.Context, client *rest.RESTClient) (c *workloadcluster.Cluster, failed resource, err error) {
 	builder := workloadcluster.NewBuilder()
 	for _, res := range resources {
 		if res.need == ifPodsNameIt && !builder.PodsName(res.kind) {
@@ -67,10 +86,10 @@ func (r *Reader) readServer(ctx context.Context, config *rest.Config) (*workload
 			continue
 		}
 		if err := list(ctx, client, res, builder); err != nil && res.need != onRequest {
-			return nil, notListed(res, err)
+			return nil, res, err
 		}
 	}
-	return builder.Cluster(), nil
+	return builder.Cluster(), resource{}, nil
 }
 
 func list(ctx context.Context, client *rest.RESTClient, res resource, builder *workloadcluster.Builder) error {
@@ -78,6 +97,9 @@ func list(ctx context.Context, client *rest.RESTClient, res resource, builder *w
 	for range maxPages {
 		page, err := listPage(ctx, client, res, next)
 		if err != nil {
+			if next != "" || errors.Is(err, io.ErrUnexpectedEOF) {
+				return errors.Join(errBrokenOff, err)
+			}
 			return err
 		}
 		items, err := meta.ExtractList(page)

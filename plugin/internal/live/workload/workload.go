@@ -6,7 +6,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -34,6 +36,8 @@ type Options struct {
 	Timeout time.Duration
 	// Events also lists the Warning Events of Nodes.
 	Events bool
+	// Stdin is the dump named "-". It is nil if the command cannot spare it.
+	Stdin io.Reader
 }
 
 // Reader reads workload clusters on demand, and keeps none. It is safe for concurrent use.
@@ -42,6 +46,8 @@ type Reader struct {
 	// origins are keyed by CLUSTER or NAMESPACE/CLUSTER.
 	origins     map[string]origin
 	fromSecrets bool
+	// stdinTaken keeps two clusters from reading standard input.
+	stdinTaken atomic.Bool
 }
 
 // origin is a dump or a context.
@@ -83,7 +89,7 @@ func (r *Reader) add(value string) error {
 		return err
 	}
 	r.origins[cluster] = origin{value: value, path: place}
-	return checkDump(place)
+	return r.checkDump(place)
 }
 
 func isClusterName(text string) bool {
@@ -114,7 +120,7 @@ func (r *Reader) Read(ctx context.Context, id workloadcluster.ID) (*workloadclus
 	case from.context != nil:
 		c, err = r.readServer(ctx, from.context)
 	case named:
-		c, err = readDump(ctx, from.path)
+		c, err = r.readDump(ctx, from.path)
 	case r.fromSecrets:
 		from.value = FromSecrets
 		c, err = r.readWithSecret(ctx, id)

@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -27,6 +27,8 @@ type Verdict struct {
 	severity checks.Severity
 	// failedChecks are those of them that the verdict names.
 	failedChecks failedChecks
+	// unevaluated names the requested checks that did not examine all that they should.
+	unevaluated string
 
 	// refusedClusters are those whose pools the change does not reach, since admission rejects it.
 	refusedClusters int
@@ -68,7 +70,7 @@ type standing int
 const (
 	ungated    standing = iota // it passes, and no limit is set
 	allowed                    // it passes the limits
-	incomplete                 // --require-complete fails it
+	incomplete                 // --require-complete or a bug fails it
 	failed                     // a finding fails it
 	blocked                    // the gate fails it
 )
@@ -93,10 +95,11 @@ func VerdictOf(d *Check) *Verdict {
 func (d *Check) judge() *Verdict {
 	v := &Verdict{
 		Impact:             d.impact(),
+		unevaluated:        coverage.Of(d).Caveat(),
 		unrendered:         len(d.unrendered(true)),
 		unaccounted:        d.unaccounted(),
 		lacksEvidence:      d.noted(inputNotes...) > 0,
-		unreadParts:        d.noted("unreadable-file", "repository", "patched"),
+		unreadParts:        d.noted("unreadable-file", "patched"),
 		unreadFiles:        d.unreadFiles(),
 		controllers:        advisory.Changed(d.Result.Findings),
 		pinned:             d.restingOnPins(),
@@ -118,7 +121,7 @@ func (d *Check) judge() *Verdict {
 	switch {
 	case len(d.Rollouts)+len(d.NodePools) == 0 && d.Files == nil:
 		v.basis = noPools
-	case v.unreadParts == 0 && d.noted("input") > 0 && d.Empty():
+	case v.unreadParts == 0 && coverage.Of(d).Lacks(coverage.Rollouts):
 		v.basis = noPools
 	case d.New:
 		v.basis = nothingExists
@@ -127,28 +130,34 @@ func (d *Check) judge() *Verdict {
 	v.failedChecks = findFailedChecks(d.Findings(), v.severity)
 	v.findRefusals(d)
 	v.readFindings(d.Findings())
-	v.waived = d.FailOn == "never" && v.standing >= failed && !d.failsAsIncomplete()
+	if d.FailOn == "never" && v.standing >= failed {
+		v.waived = d.outcome(d.FailOn).Status == coverage.Passed
+	}
 	return v
 }
 
+// findStanding tells of errors even under --fail-on never.
 func (v *Verdict) findStanding(d *Check) {
-	errors, warnings, infos := checks.Count(d.Result.Findings)
-	switch {
-	case errors > 0:
-		v.standing, v.failing, v.severity = failed, errors, checks.Error
-	case warnings > 0 && (d.FailOn == "warning" || d.FailOn == "info"):
-		v.standing, v.failing, v.severity = failed, warnings, checks.Warning
-	case infos > 0 && d.FailOn == "info":
-		v.standing, v.failing, v.severity = failed, infos, checks.Info
-	case d.failsAsIncomplete():
+	failOn := d.FailOn
+	if failOn == "" || failOn == "never" {
+		failOn = string(checks.Error)
+	}
+
+	switch outcome := d.outcome(failOn); {
+	case len(outcome.Findings) > 0:
+		worst := slices.MinFunc(outcome.Findings, func(a, b *checks.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
+		v.standing = failed
+		v.severity = worst.Severity
+		v.failing = len(lists.Filter(outcome.Findings, func(f *checks.Finding) bool { return f.Severity == worst.Severity }))
+	case outcome.Status != coverage.Passed:
 		v.standing = incomplete
 	case d.gated:
 		v.standing = allowed
 	}
 }
 
-func (d *Check) failsAsIncomplete() bool {
-	return d.RequireComplete && evidence.Incomplete(d.Result.NotEvaluated)
+func (d *Check) outcome(failOn string) coverage.Outcome {
+	return coverage.Policy{FailOn: failOn, RequireComplete: d.RequireComplete}.Judge(d.Findings(), d.NotEvaluated())
 }
 
 // findRefusals counts Clusters apart from their pools, which a changed class may roll all the same.

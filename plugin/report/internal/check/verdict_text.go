@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// String is the verdict in one line. It is empty when the input has no pools.
+// String is the verdict in one line. It is empty if there is nothing to tell.
 func (v *Verdict) String() string {
 	text := v.summary(Extent)
 	if v.standing == blocked {
@@ -86,6 +86,12 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.allClear(), v.unreadText()}
 	}
 
+	if v.standing == incomplete {
+		parts = slices.Insert(parts, 0, v.unevaluated)
+	} else {
+		parts = append(parts, v.unevaluated)
+	}
+
 	parts = slices.Concat(v.failedChecks.texts, parts, v.caveats())
 	if v.cannotDrain {
 		parts = append(parts, "a drain cannot finish")
@@ -124,7 +130,7 @@ func (v *Verdict) failureText() string {
 	switch {
 	case v.failing > v.failedChecks.count:
 		return "the change has " + display.Count(v.failing, string(v.severity))
-	case v.standing == incomplete:
+	case v.standing == incomplete && v.unevaluated == "":
 		return "not everything was evaluated"
 	}
 	return ""

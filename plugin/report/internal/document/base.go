@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -28,7 +29,11 @@ type Base struct {
 	Name    string
 	// groups are the findings that say the same, made when they are first asked for.
 	groups [][]*checks.Finding
+	covered
 }
+
+// covered keeps the name of the embedded field out of the public API.
+type covered = coverage.Holder
 
 // Head is the start of a report in JSON.
 type Head struct {

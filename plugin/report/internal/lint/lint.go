@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -89,8 +90,11 @@ func (d *Lint) MarshalJSON() ([]byte, error) {
 // Text tells of the modules, where there are several, and of the findings.
 func (d *Lint) Text(style display.Style) string {
 	text := ""
+	if caveat := coverage.Of(d).Caveat(); caveat != "" {
+		text = style.Bold("Verdict: "+caveat) + "\n\n"
+	}
 	if len(d.Modules) > 1 {
-		text = d.modulesText(style)
+		text += d.modulesText(style)
 	}
 	if d.Planned != nil {
 		text += d.plannedText(style)

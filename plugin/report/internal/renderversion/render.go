@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -151,6 +152,17 @@ func chartEffect(v rendering.Verdict) string {
 }
 
 func (r *Render) verdict(s display.Style) string {
+	caveat := coverage.Of(r).Caveat()
+	switch {
+	case caveat == "":
+		return r.answer(s)
+	case r.Verdict == rendering.OK:
+		return s.Yellow(caveat)
+	}
+	return r.answer(s) + "; " + caveat
+}
+
+func (r *Render) answer(s display.Style) string {
 	switch r.Verdict {
 	case rendering.OK:
 		return s.Green(string(r.Verdict))

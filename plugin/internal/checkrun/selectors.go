@@ -1,0 +1,60 @@
+package checkrun
+
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// Selector is a flag that narrows a run.
+type Selector struct {
+	Flag, Value string
+	Matches     func(*checks.Object) bool
+	// Choices are values of the flag that would match an object.
+	Choices func(*checks.Object) []string
+}
+
+// checkSelectors finds a selector that matches nothing, and so hides a change. One that matches any
+// object is taken at its word: a job for one team must pass when another's pools change.
+func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result, rollouts *coverage.Entry) error {
+	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
+		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
+	})
+	if len(excluded) == 0 {
+		return nil
+	}
+
+	for _, s := range req.Selectors {
+		found, others, err := input.search(s.Matches)
+		if err != nil {
+			return err
+		}
+		if found {
+			continue
+		}
+
+		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
+		how := advice(s.Value, lists.Concat(others, s.Choices))
+		if hidden := ofMachines(excluded, others); len(hidden) > 0 && req.Policy.Gates() {
+			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0].Title()), how)
+		}
+		rollouts.Missed(checks.NotEvaluated{ID: "input", Because: problem, How: how})
+	}
+	return nil
+}
+
+// ofMachines leaves out the changes of health checks, identities and the like.
+func ofMachines(changes []evaluate.Change, objects []*checks.Object) []evaluate.Change {
+	auxiliary := map[string]bool{}
+	for _, o := range objects {
+		if kinds.RoleOf(o.GroupKind()) == kinds.Auxiliary {
+			auxiliary[o.Kind] = true
+		}
+	}
+	return lists.Filter(changes, func(c evaluate.Change) bool { return !auxiliary[c.Kind] })
+}

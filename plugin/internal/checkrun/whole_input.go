@@ -1,0 +1,112 @@
+package checkrun
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// wholeInput finds objects on either side of a change, also those that the comparison left out as
+// unchanged or of another kind. That tells a check which is not needed from one without a subject.
+type wholeInput struct {
+	first *comparison
+	// readings are in the order of their cost. Each is made when it is first needed.
+	readings []func() ([]*checks.Object, error)
+}
+
+func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput {
+	in := &wholeInput{first: first}
+	in.add(func() ([]*checks.Object, error) { return objectsOf(first.change), nil })
+	if first.rereading == readOnce {
+		return in
+	}
+
+	if r.canReadAgain() {
+		if first.change.ChangedOnly {
+			in.add(func() ([]*checks.Object, error) { return r.allObjects(ctx) })
+		}
+		everyKind := r
+		everyKind.everyKind = true
+		in.add(func() ([]*checks.Object, error) { return everyKind.allObjects(ctx) })
+	}
+	return in
+}
+
+func (in *wholeInput) add(read func() ([]*checks.Object, error)) {
+	in.readings = append(in.readings, sync.OnceValues(read))
+}
+
+// search reports whether any object is wanted. If none is, it returns those that exist.
+func (in *wholeInput) search(wanted func(*checks.Object) bool) (found bool, others []*checks.Object, err error) {
+	for _, read := range in.readings {
+		objects, err := read()
+		if err != nil {
+			return false, nil, err
+		}
+		if slices.ContainsFunc(objects, wanted) {
+			return true, nil, nil
+		}
+		others = append(others, objects...)
+	}
+	return false, others, nil
+}
+
+// withCluster adds the clusters and pools of a live base, of which a comparison reads only what the input names.
+func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection) *wholeInput {
+	wider := &wholeInput{first: in.first, readings: slices.Clone(in.readings)}
+	if in.first.change.Live {
+		wider.add(func() ([]*checks.Object, error) { return cluster.Names(ctx) })
+	}
+	return wider
+}
+
+func (r reader) allObjects(ctx context.Context) ([]*checks.Object, error) {
+	from := r.Source
+	if _, isLive := from.(Cluster); isLive {
+		from = Files{charts: r.Cluster}
+	}
+
+	r.everyUnit = true
+	again, err := from.compare(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	return objectsOf(again.change), nil
+}
+
+func objectsOf(change *pipeline.Change) []*checks.Object {
+	var objects []*checks.Object
+	for _, s := range change.Scopes {
+		objects = append(objects, s.Desired.All()...)
+		if s.Base != nil {
+			objects = append(objects, s.Base.All()...)
+		}
+	}
+	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+		for _, o := range u.Objects {
+			objects = append(objects, o.Object)
+		}
+	}
+	return objects
+}
+
+// advice follows an error about a name that does not exist.
+func advice(name string, existing []string) string {
+	const shown = 20
+
+	existing = lists.Set(existing)
+	if len(existing) == 0 {
+		return "correct the flag, or remove it"
+	}
+	text := "the input has " + report.Clean(lists.Few(existing, shown))
+	if near, ok := checks.Nearest(name, existing); ok && len(existing) > shown {
+		text += "; did you mean " + report.Clean(near) + "?"
+	}
+	return text
+}

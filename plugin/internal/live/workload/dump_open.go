@@ -1,0 +1,157 @@
+package workload
+
+import (
+	"bufio"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"os"
+	"regexp"
+
+	"github.com/bmatcuk/doublestar/v4"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// This file tells the forms of a dump apart. Text and gzip are streamed. The reader of --filename
+// takes folders, globs and archives, which it holds in memory.
+
+const (
+	stdin = "-"
+	// maxUnzipped ends a small file that unpacks without end.
+	maxUnzipped = 4 << 30
+)
+
+var (
+	objectStart = regexp.MustCompile(`^\s*\{\s*"`)
+	arrayStart  = regexp.MustCompile(`^\s*\[\s*\{\s*"`)
+	// warningStart is that of a line which kubectl writes to standard error.
+	warningStart = regexp.MustCompile(`^(Warning: |[IW]\d{4} )`)
+
+	errStdinTaken = errors.New("standard input is not available for this dump: write it to a file")
+)
+
+// checkDump does not open the file, which may be a pipe.
+func (r *Reader) checkDump(name string) error {
+	if name == stdin {
+		if r.options.Stdin == nil {
+			return errStdinTaken
+		}
+		return nil
+	}
+
+	_, err := os.Stat(name)
+	failed, ok := errors.AsType[*fs.PathError](err)
+	if !ok {
+		return err
+	}
+	if matches, _ := doublestar.FilepathGlob(name); len(matches) > 0 {
+		return nil
+	}
+	return fmt.Errorf("%w: %s, or name a context as context:NAME", failed.Err, dumpRemedy)
+}
+
+func (r *Reader) readDump(ctx context.Context, name string) (*workloadcluster.Cluster, error) {
+	if name == stdin {
+		if r.stdinTaken.Swap(true) {
+			return nil, errStdinTaken
+		}
+		return parseDump(ctx, "standard input", r.options.Stdin)
+	}
+	if info, err := os.Stat(name); err != nil || info.IsDir() {
+		return loadDump(ctx, name, source.Options{Filenames: []string{name}, Recursive: true})
+	}
+
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }()
+
+	stop := context.AfterFunc(ctx, func() { _ = file.Close() })
+	defer stop()
+	return parseDump(ctx, name, file)
+}
+
+func parseDump(ctx context.Context, name string, content io.Reader) (*workloadcluster.Cluster, error) {
+	d := &dump{path: name, builder: workloadcluster.NewBuilder()}
+
+	in := bufio.NewReaderSize(content, 1<<16)
+	if hasMagic(in, 0, "\x1f\x8b") {
+		unzipped, err := gzip.NewReader(in)
+		if err != nil {
+			return nil, d.fault(1, err.Error())
+		}
+		// Unlike io.LimitReader, this one fails at its limit.
+		in = bufio.NewReaderSize(http.MaxBytesReader(nil, unzipped, maxUnzipped), 1<<16)
+	}
+	if hasMagic(in, 0, "PK\x03\x04") || hasMagic(in, 257, "ustar") {
+		return loadDump(ctx, name, source.Options{Filenames: []string{stdin}, Stdin: in})
+	}
+
+	// PowerShell redirects output as UTF-16.
+	err := d.readText(bufio.NewReader(transform.NewReader(in, unicode.BOMOverride(transform.Nop))))
+	switch {
+	case errors.As(err, new(*http.MaxBytesError)):
+		return nil, d.fault(1, "it unpacks to more than 4 GiB")
+	case errors.Is(err, io.ErrUnexpectedEOF):
+		return nil, d.fault(1, "the file is cut off")
+	case err != nil:
+		return nil, err
+	}
+	return d.cluster()
+}
+
+func hasMagic(in *bufio.Reader, offset int, magic string) bool {
+	head, err := in.Peek(offset + len(magic))
+	return err == nil && string(head[offset:]) == magic
+}
+
+func (d *dump) readText(in *bufio.Reader) error {
+	for line := 1; ; line++ {
+		start, _ := in.Peek(256) // a short file is no error, and any other comes again
+		switch {
+		case objectStart.Match(start):
+			return d.readJSON(in, line, listDepth)
+		case arrayStart.Match(start):
+			return d.readJSON(in, line, arrayDepth)
+		case !warningStart.Match(start):
+			return d.readYAML(in, line)
+		}
+		if _, _, err := in.ReadLine(); err != nil {
+			return err
+		}
+	}
+}
+
+func loadDump(ctx context.Context, name string, files source.Options) (*workloadcluster.Cluster, error) {
+	documents, err := source.Documents(ctx, files)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+
+	d := &dump{path: name, builder: workloadcluster.NewBuilder()}
+	for _, document := range documents {
+		if err := d.addDocument(document.Value); err != nil && !errors.Is(err, errNoObject) {
+			d.path = document.File
+			return nil, d.fault(document.Line(), err.Error())
+		}
+	}
+	return d.cluster()
+}
+
+func (d *dump) cluster() (*workloadcluster.Cluster, error) {
+	if d.objects == 0 {
+		return nil, d.fault(1, "the dump is empty, as a failed kubectl leaves it")
+	}
+	c := d.builder.Cluster()
+	c.Dumped = true
+	return c, nil
+}
