@@ -28,10 +28,10 @@ func overlaidKinds(text []byte) []string {
 }
 
 // ThroughYtt says how a changed file may reach a machine through ytt. It is empty if it does not.
-func (c *Change) ThroughYtt(name string, hasReader bool) string {
+func (c *Change) ThroughYtt(name string) string {
 	f := c.Files[name]
 	isTaken := func(ref checks.Reference) bool { return c.takesFrom(name, ref) }
-	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, HasReader: hasReader, IsTaken: isTaken}.Reaches()
+	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, IsTaken: isTaken}.Reaches()
 }
 
 // takesFrom reports whether a unit takes its values from an object in a file.

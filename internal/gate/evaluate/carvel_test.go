@@ -39,18 +39,29 @@ func TestTheDataValuesOfYtt(t *testing.T) {
 			change:  replacing(pools+file("envs/a.yaml", secret(release)), secret(release), secret("release: {kubernetes: second}")),
 			blocked: dataValue,
 		},
-		"in a removed file":           {change: removing(pools, file("clusters/a.yaml", dataValues+release)), blocked: dataValue},
-		"in a fragment":               {change: edited("clusters/a.yaml", "#@ def f():\nv: first\n#@ end\n"+dataValues+"region: #@ f()"), blocked: dataValue},
-		"like a comment, in a string": {change: edited("clusters/a.yaml", dataValues+"region: |\n  #! first\n  a"), blocked: dataValue},
-		"shared with an add-on":       {change: edited("addons/dns/a.yaml", dataValues+"region: first\nrelease: {kubernetes: a}"), blocked: dataValue},
+		"in a removed file":              {change: removing(pools, file("clusters/a.yaml", dataValues+release)), blocked: dataValue},
+		"in a fragment":                  {change: edited("clusters/a.yaml", "#@ def f():\nv: first\n#@ end\n"+dataValues+"region: #@ f()"), blocked: dataValue},
+		"like a comment, in a string":    {change: edited("clusters/a.yaml", dataValues+"region: |\n  #! first\n  a"), blocked: dataValue},
+		"beside an add-on that reads it": {change: edited("addons/dns/a.yaml", dataValues+"region: first\nttl: 1"), blocked: dataValue},
+		"a common key in a plain file":   {change: edited("backup/plan/a.yaml", "region: first\nbucket: a\nschedule: b"), blocked: dataValue},
+		"in JSON":                        {change: edited("envs/a.json", `{"region": "first"}`), blocked: dataValue},
+		"in a hidden folder":             {change: edited(".envs/a.yaml", dataValues+release), blocked: dataValue},
+		"plain, in a hidden folder":      {change: edited(".envs/a.yaml", release), blocked: dataValue},
+		"beside a key named kind":        {change: edited("a.yaml", dataValues+"apiVersion: v1\nkind: Settings\n"+release), blocked: dataValue},
+		"plain, beside a key named kind": {change: edited("a.yaml", "kind: prod\n"+release), blocked: dataValue},
+		"through an anchor":              {change: edited("a.yaml", dataValues+"other: &a first\nregion: *a"), blocked: dataValue},
+		"in a second document":           {change: edited("a.yaml", dataValues+"ttl: 1\n"+dataValues+release), blocked: dataValue},
+		"dropped with its parent":        {change: adding(pools, file("a.yaml", dataValues+"#@overlay/replace\nrelease: {notes: a}")), blocked: dataValue},
+		"that a generator reads": {
+			change: editedBeside(pools+file("envs/kustomization.yaml", "secretGenerator: [{name: values, files: [a.yaml]}]"), "envs/a.yaml", release), blocked: dataValue,
+		},
+		"shared with an add-on": {change: edited("addons/dns/a.yaml", dataValues+"region: first\nrelease: {kubernetes: a}"), blocked: dataValue},
 
-		"a comment passes":                   {change: edited("clusters/a.yaml", dataValues+"#! first\nregion: a #! first")},
-		"so does a value beside one":         {change: edited("clusters/a.yaml", dataValues+"release: {kubernetes: a, notes: first}")},
-		"and one that only an add-on reads":  {change: edited("values.yaml", dataValues+"region: a\nttl: first")},
-		"an add-on's own value of that name": {change: edited("addons/dns/a.yaml", dataValues+"region: first\nttl: 1")},
-		"the template of an add-on":          {change: editedBeside(pools, "clusters/dns.yaml", yttOverlay("Deployment", "'first'"))},
-		"one common key in another file":     {change: edited("backup/plan/a.yaml", "region: first\nbucket: a\nschedule: b")},
-		"ytt for add-ons alone":              {change: editedBeside(file("pool.yaml", web)+addOn, "values.yaml", dataValues+"region: first")},
+		"a comment passes":                  {change: edited("clusters/a.yaml", dataValues+"#! first\nregion: a #! first")},
+		"so does a value beside one":        {change: edited("clusters/a.yaml", dataValues+"release: {kubernetes: a, notes: first}")},
+		"and one that only an add-on reads": {change: edited("values.yaml", dataValues+"region: a\nttl: first")},
+		"the template of an add-on":         {change: editedBeside(pools, "clusters/dns.yaml", yttOverlay("Deployment", "'first'"))},
+		"ytt for add-ons alone":             {change: editedBeside(file("pool.yaml", web)+addOn, "values.yaml", dataValues+"region: first")},
 	})
 }
 
@@ -60,32 +71,63 @@ func TestDataValuesThatAreFarFromTheirTemplate(t *testing.T) {
 	}
 	edited := func(files, text string) sides { return editedBeside(files, "envs/prod/a.yaml", text) }
 	addOn := file("envs/prod/dns.yaml", loadData+service+"cluster: #@ data.values.cluster.name")
+	alias := with(reading("version"), "#@ data.values.version", "#@ v.version", "#@overlay", "#@ v = data.values\n#@overlay")
+	template := func(text string) string { return file("base/pool.yaml", web) + file("other/a.yaml", loadData+text) }
 	const others = "\nowner: a\ncost: b"
 	testScenarios(t, revisions, map[string]scenario{
 		"data values":                   {change: edited(reading("version"), dataValues+"version: first"+others), blocked: dataValue},
 		"a plain file":                  {change: edited(reading("NTP_SERVERS"), "NTP_SERVERS: first"+others), blocked: dataValue},
+		"a new file with one key":       {change: adding(reading("clusterName"), file("addons/dns/a.yaml", "clusterName: a"+others)), blocked: dataValue},
+		"through an alias":              {change: edited(alias, "version: first"), blocked: dataValue},
+		"a computed key":                {change: edited(with(reading("version"), "values.version", "values[key]"), "prod: first"), blocked: dataValue},
+		"a computed kind":               {change: edited(template("apiVersion: #@ api\nkind: #@ kind\nspec: #@ data.values.size"), "size: first"), blocked: dataValue},
+		"a pool in a library":           {change: edited(file("_ytt_lib/p/pool.yaml", web)+file("a.yaml", loadData+`--- #@ resize(library.get("p").eval(), data.values.size)`), "size: first"), blocked: dataValue},
+		"a folder that is read":         {change: edited(reading(`a + data.read("/envs/" + name)`), "b: first"), blocked: "ytt gives it"},
 		"a list":                        {change: edited(reading("pools"), "pools: [{version: first}]"+others), blocked: dataValue},
 		"beside the value of an add-on": {change: edited(reading("cluster.version")+addOn, dataValues+"cluster: {name: a, version: first}"), blocked: dataValue},
 		"a string with an anchor":       {change: edited(reading("script"), dataValues+"script: &a |\n  #!/bin/first\n  a"), blocked: dataValue},
 
-		"the value of that add-on passes": {change: edited(reading("cluster.version")+addOn, dataValues+"cluster: {name: first, version: a}")},
-		"so does a new file with one key": {change: adding(reading("clusterName"), file("addons/dns/a.yaml", "clusterName: a"+others))},
+		"the value of that add-on passes":  {change: edited(reading("cluster.version")+addOn, dataValues+"cluster: {name: first, version: a}")},
+		"so does one that an alias leaves": {change: edited(alias, dataValues+"version: a\nttl: first")},
+		"and the file of another tool":     {change: editedBeside(reading("version"), ".github/dependabot.yml", "version: first\nupdates: []")},
+		"and a kustomization":              {change: editedBeside(reading("namespace")+file("dns/a.yaml", service), "dns/kustomization.yaml", "namespace: first\nresources: [a.yaml]")},
 	})
 }
 
-func TestAnOverlayWithoutAKind(t *testing.T) {
-	pool := file("base/pool.yaml", web)
-	beside := pool + file("prod/a.yaml", service)
+func TestAnOverlayMustShowThatItLeavesPoolsAlone(t *testing.T) {
+	const (
+		job     = `overlay.subset({"metadata": {"name": "a,b"}, "kind": "Job"})`
+		head    = "#@ job = " + job + "\n#@ loop = loop\n#@ def named(n):\nkind: Job\nmetadata:\n  name: #@ n\n#@ end\n#@ def labelled():\nmetadata: {labels: {a: b}}\n#@ end\n"
+		blocked = "a ytt overlay for pools"
+	)
+	addOn := file("prod/a.yaml", service)
+	files := file("base/pool.yaml", web) + addOn
 	overlay := func(matcher string) string {
-		return "#@overlay/match by=overlay." + matcher + "\n---\nspec: {version: first}"
+		return head + "#@overlay/match by=" + matcher + ", expects='0+'\n---\n#@overlay/match missing_ok=True\nspec: {version: first}\n"
 	}
-	named := func(name string) string { return overlay(`subset({"metadata": {"name": "` + name + `"}})`) }
-	const blocked = "a ytt overlay for pools"
-	testScenarios(t, revisions, map[string]scenario{
-		"in a tree of overlays": {change: editedBeside(pool, "overlays/prod/b.yaml", overlay("all")), blocked: blocked},
-		"that names a pool":     {change: editedBeside(beside, "prod/b.yaml", named("web")), blocked: blocked},
-		"another name passes":   {change: editedBeside(beside, "prod/b.yaml", named("dns"))},
-	})
+
+	scenarios := map[string]scenario{
+		"after one for an add-on": {change: editedBeside(files, "prod/b.yaml", yttOverlay("Job", "1\n")+overlay("overlay.all")), blocked: blocked},
+		"on the document's line":  {change: editedBeside(files, "prod/b.yaml", "--- #@overlay/match by=overlay.all\nspec: first"), blocked: blocked},
+	}
+	for _, matcher := range []string{
+		"overlay.all", "overlay.index(0)", "loop", "elsewhere", "overlay.subset(labelled())",
+		`overlay.subset({"metadata": {"name": "dns"}})`,
+		`overlay.subset({"spec": {"ref": {"kind": "Job"}}})`,
+		`overlay.subset({"kind": kind})`,
+		"overlay.not_op(job)", "overlay.or_op(job, overlay.all)", job + " if a else overlay.index(0)",
+		`lambda i, left, right: left["kind"] != "Job"`,
+		`lambda i, left, right: left["kind"] == "Job" or i > 0`,
+	} {
+		scenarios[matcher] = scenario{change: editedBeside(files, "prod/b.yaml", overlay(matcher)), blocked: blocked}
+	}
+	for _, matcher := range []string{
+		job, "job", `overlay.subset(named("a"))`, "overlay.and_op(overlay.all, job)", "overlay.or_op(job, job)",
+		`lambda i, left, right: left["kind"] == "Job"`,
+	} {
+		scenarios["passes: "+matcher] = scenario{change: editedBeside(files, "prod/b.yaml", overlay(matcher))}
+	}
+	testScenarios(t, revisions, scenarios)
 }
 
 func TestTheTemplatesOfYtt(t *testing.T) {
@@ -115,7 +157,7 @@ func TestTheTemplatesOfYtt(t *testing.T) {
 			blocked: dataValue,
 		},
 		"an overlay for everything":     {change: values(pool + file("config/a.yaml", "#@overlay/match by=overlay.all\n---\nspec: #@ data.values.size")), blocked: dataValue},
-		"that of an add-on passes":      {change: values(pool + file("dns/a.yaml", service) + file("dns/b.yaml", "#@overlay/match by=overlay.all\n---\nspec: #@ data.values.size"))},
+		"also beside an add-on":         {change: values(pool + file("dns/a.yaml", service) + file("dns/b.yaml", "#@overlay/match by=overlay.all\n---\nspec: #@ data.values.size")), blocked: dataValue},
 		"the Cluster of another API":    {change: editedBeside(pool+database, "db/a.yaml", yttOverlay("Cluster", "'first'"))},
 		"an overlay in a ConfigMap":     {change: editedBeside(pool, "a.yaml", object("v1", "ConfigMap", "a", "data: {a: "+strconv.Quote(yttOverlay("NodePool", "'first'"))+"}")), blocked: "a ytt overlay for pools"},
 		"a comment in an overlay":       {change: editedBeside(pool, "a.yaml", "#! first\n"+yttOverlay("NodePool", "1"))},

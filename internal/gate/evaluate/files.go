@@ -99,7 +99,7 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 			c.suspicion = unread.suspectInChart(name)
 		}
 		if !c.isSettled() {
-			c.suspicion = cmp.Or(unread.suspectYtt(name, c.reader != nil), c.suspicion)
+			c.suspicion = cmp.Or(unread.suspectYtt(name), c.suspicion)
 		}
 		entry := c.entry(name, file)
 		out = append(out, entry)

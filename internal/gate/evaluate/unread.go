@@ -74,8 +74,8 @@ func (f unreadFiles) suspect(name string) *suspicion {
 }
 
 // suspectYtt is also for a file that a unit reads, since the code of ytt is in its comments.
-func (f unreadFiles) suspectYtt(name string, hasReader bool) *suspicion {
-	reason := f.change.ThroughYtt(name, hasReader)
+func (f unreadFiles) suspectYtt(name string) *suspicion {
+	reason := f.change.ThroughYtt(name)
 	if reason == "" {
 		return nil
 	}

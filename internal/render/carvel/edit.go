@@ -17,8 +17,6 @@ type Edit struct {
 	Base, Head *render.Graph
 	// IsTaken reports whether a unit takes a ConfigMap or Secret of the file, and so accounts for it.
 	IsTaken func(checks.Reference) bool
-	// HasReader is true if a unit reads the file. Values without ytt's annotation are then that unit's.
-	HasReader bool
 }
 
 // Reaches says how the edit may reach a machine through ytt. It is empty if it does not.
@@ -37,12 +35,11 @@ func (e Edit) reachesIn(p, other *Project) string {
 		return "ytt gives it to " + p.g.Display(user) + ", which writes machine-related objects"
 	}
 
-	f := p.g.Manifests(e.File)
-	hasTemplates := len(p.machineTemplates()) > 0
-	if f == nil || !isYAML(e.File) {
+	if !isYAML(e.File) {
 		return ""
 	}
-	if f.Ytt || hasTemplates && e.mayBePlainValues(p.g) {
+	hasTemplates := len(p.machineTemplates()) > 0
+	if p.hasCode(e.File) || hasTemplates && e.mayBePlainValues(p) {
 		if why := p.judge(p.sourceOf(e.File), other.sourceOf(e.File)); why != "" {
 			return why
 		}
@@ -62,15 +59,30 @@ func (e Edit) reachesIn(p, other *Project) string {
 	return ""
 }
 
+// hasCode also looks into files that discovery skips, such as hidden ones, if the revision uses ytt.
+func (p *Project) hasCode(name string) bool {
+	if f := p.g.Manifests(name); f != nil {
+		return f.Ytt
+	}
+	return len(p.sources) > 0 && p.sourceOf(name).code != ""
+}
+
 // editsOnlyComments is false for a file that may be read as text.
 func (e Edit) editsOnlyComments(p, other *Project) bool {
 	isLibrary := isYAML(e.File) && strings.Contains(path.Base(e.File), ".lib.")
 	return isLibrary && p.sourceOf(e.File).sameText(other.sourceOf(e.File))
 }
 
-func (e Edit) mayBePlainValues(g *render.Graph) bool {
-	inChart := g.Tree.IsFile(path.Join(path.Dir(e.File), discover.ChartFile))
-	return !e.HasReader && !inChart && len(render.KeysIn(g, g.Tree, e.File)) > 0
+// mayBePlainValues is false for manifests, and for the files that another tool defines.
+func (e Edit) mayBePlainValues(p *Project) bool {
+	inChart := p.g.Tree.IsFile(path.Join(path.Dir(e.File), discover.ChartFile))
+	if inChart || discover.IsMarker(e.File) {
+		return false
+	}
+
+	s := p.sourceOf(e.File)
+	hasKeyKind := len(s.kindsInText()) > 0 && !strings.Contains(s.text, "apiVersion")
+	return hasKeyKind || len(render.KeysIn(p.g, p.g.Tree, e.File)) > 0
 }
 
 // judge compares a source with that of the other revision.
@@ -80,8 +92,7 @@ func (p *Project) judge(s, other *source) string {
 	}
 	if !s.isTemplate() {
 		v := p.valuesIn(s)
-		v.edited = other.text != ""
-		reader, key := p.readerOf(v, v.changedSince(p.valuesIn(other)))
+		reader, key := p.readerOf(v.changedSince(p.valuesIn(other)))
 		if reader == nil {
 			return ""
 		}

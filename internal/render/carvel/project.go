@@ -22,11 +22,10 @@ type Project struct {
 	byFile  manifest.Memo[string, *source]
 	uses    manifest.Memo[*source, []string]
 
-	files                       func() []string
-	machines                    func() machineLayout
+	files func() []string
+	// machineKinds are those of the machine-related objects in the manifests.
+	machineKinds                func() map[string]bool
 	templates, machineTemplates func() []*template
-	// declared has the files of data values, by their top-level keys.
-	declared func() map[string][]string
 	// users names a template for machines for each file that reaches one.
 	users func() map[string]string
 }
@@ -58,12 +57,11 @@ func newProject(g *render.Graph) *Project {
 	}
 
 	p.files = sync.OnceValue(func() []string { return lists.Concat(g.Paths, g.Tree.Files) })
-	p.machines = sync.OnceValue(p.findMachines)
+	p.machineKinds = sync.OnceValue(p.findMachineKinds)
 	p.templates = sync.OnceValue(func() []*template { return lists.Map(lists.Filter(p.sources, (*source).isTemplate), p.newTemplate) })
 	p.machineTemplates = sync.OnceValue(func() []*template {
 		return lists.Filter(p.templates(), func(t *template) bool { return t.writesMachines })
 	})
-	p.declared = sync.OnceValue(p.findDeclared)
 	p.users = sync.OnceValue(p.findUsers)
 	return p
 }
@@ -108,18 +106,8 @@ func sortedEntries(entries map[entry]*source) []entry {
 func (p *Project) newTemplate(s *source) *template {
 	t := &template{source: s, parts: p.withUsed(s)}
 	t.reads = readsOf(strings.Join(lists.Map(t.parts, func(part *source) string { return part.code }), "\n"))
-	t.writesMachines = slices.ContainsFunc(t.parts, p.writesMachines)
+	t.writesMachines = slices.ContainsFunc(t.parts, p.writesMachines) || p.overlaysMachines(t)
 	return t
-}
-
-func (p *Project) findDeclared() map[string][]string {
-	declared := map[string][]string{}
-	for _, s := range lists.Filter(p.sources, (*source).isValues) {
-		for _, key := range p.valuesIn(s).keys() {
-			declared[key] = append(declared[key], s.file)
-		}
-	}
-	return declared
 }
 
 func (p *Project) findUsers() map[string]string {
@@ -137,7 +125,7 @@ func (p *Project) findUsers() map[string]string {
 	}
 	for _, s := range lists.Filter(p.sources, (*source).isValues) {
 		v := p.valuesIn(s)
-		if reader, _ := p.readerOf(v, v.paths()); reader != nil {
+		if reader, _ := p.readerOf(v.paths()); reader != nil {
 			add(p.withUsed(s), reader)
 		}
 	}

@@ -32,7 +32,7 @@ type line struct {
 
 var (
 	codeComment  = regexp.MustCompile(`(?:^|\s)#@((?:\s|[a-z]+/).*)`)
-	textTemplate = regexp.MustCompile(`\(@(.*?)@\)`)
+	textTemplate = regexp.MustCompile(`(?s)\(@(.*?)@\)`)
 	blockScalar  = regexp.MustCompile(`^(\s*(?:- +)*)(?:[^#]*:\s+(?:[&!]\S*\s+)*)?[|>][+\-\d]*(\s+#.*)?\s*$`)
 )
 
@@ -118,6 +118,9 @@ func (s *source) isOverlay() bool { return strings.Contains(s.code, "overlay/mat
 
 // onlyFillsFields reports whether the rest of the text means what it would without ytt.
 func (s *source) onlyFillsFields() bool {
+	if s.isOverlay() {
+		return false
+	}
 	return !slices.ContainsFunc(s.lines, func(l line) bool { return l.isAlone() && !l.isLoad() })
 }
 

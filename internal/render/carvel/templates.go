@@ -17,17 +17,13 @@ import (
 // This file says what one template writes, and which files it uses.
 
 var (
-	kindInCode  = regexp.MustCompile(`\bkind["']?\]?\s*(?::|==?)\s*["'](\w+)`)
-	nameInCode  = regexp.MustCompile(`\bname["']?\]?\s*(?::|==?)\s*["']([\w.-]+)["']`)
-	typeField   = regexp.MustCompile(`^(apiVersion|kind):\s*["']?([\w./-]+)`)
-	kindlessDoc = regexp.MustCompile(`^#@overlay/match\b.*(overlay\.all|subset\(\{)`)
+	kindInCode   = regexp.MustCompile(`\bkind["']?\]?\s*(?::|==?)\s*["'](\w+)`)
+	typeField    = regexp.MustCompile(`^(apiVersion|kind):\s*["']?([\w./-]+)`)
+	computedKind = regexp.MustCompile(`^kind:.*(#@|\(@)`)
 )
 
 // writesMachines reports whether a source holds or selects a machine-related object.
 func (p *Project) writesMachines(s *source) bool {
-	if s.code == "" {
-		return false
-	}
 	if kinds.Mentioned(s.code) || len(kinds.ManifestsInText(s.text)) > 0 || len(p.appsWithPools(s)) > 0 {
 		return true
 	}
@@ -36,22 +32,20 @@ func (p *Project) writesMachines(s *source) bool {
 	for _, gk := range s.documentKinds() {
 		if gk.Group == unknownGroup {
 			selected = append(selected, gk.Kind)
-		} else if isMachineKind(gk) {
+		} else if isMachineKind(gk) || p.configuresNodePools(s, gk) {
 			return true
 		}
 	}
-	if slices.ContainsFunc(selected, p.namesMachineKind) {
-		return true
-	}
-	if !s.overlaysAnyKind(selected) {
-		return false
-	}
-	return p.selectsMachineByName(s) || p.isBesideMachines(s.file)
+	return slices.ContainsFunc(selected, p.namesMachineKind)
 }
 
-func (p *Project) selectsMachineByName(s *source) bool {
-	return slices.ContainsFunc(nameInCode.FindAllStringSubmatch(s.code, -1), func(match []string) bool { return p.machines().names[match[1]] })
+// configuresNodePools reports whether a document may be a ConfigMap with a MachineConfig or the like.
+func (p *Project) configuresNodePools(s *source, gk checks.GroupKind) bool {
+	return gk == manifest.ConfigMap && p.machineKinds()["NodePool"] && strings.Contains(s.text, ".openshift.io/v")
 }
+
+// unknownKind is a computed one.
+const unknownKind = "?"
 
 // unknownGroup is that of a fragment without an apiVersion, or with a computed one.
 const unknownGroup = "?"
@@ -60,7 +54,10 @@ func (s *source) documentKinds() []checks.GroupKind {
 	if s.isValues() {
 		return nil
 	}
+	return s.kindsInText()
+}
 
+func (s *source) kindsInText() []checks.GroupKind {
 	var found []checks.GroupKind
 	group := unknownGroup
 	var names []string
@@ -72,6 +69,8 @@ func (s *source) documentKinds() []checks.GroupKind {
 			}
 			group = unknownGroup
 			names = nil
+		case computedKind.MatchString(l.text):
+			names = append(names, unknownKind)
 		case match == nil:
 		case match[1] == "kind":
 			names = append(names, match[2])
@@ -91,7 +90,9 @@ func isMachineKind(gk checks.GroupKind) bool {
 // repository decide, if it has some.
 func (p *Project) namesMachineKind(kind string) bool {
 	switch {
-	case p.machines().kinds[kind]:
+	case kind == unknownKind:
+		return len(p.machineKinds()) > 0
+	case p.machineKinds()[kind]:
 		return true
 	case !kinds.MayDescribe("", kind):
 		return false
@@ -109,59 +110,19 @@ func (p *Project) namesMachineKind(kind string) bool {
 	return true
 }
 
-// overlaysAnyKind reports whether an overlay selects documents without naming their kind.
-func (s *source) overlaysAnyKind(selected []string) bool {
-	if s.isValues() {
-		return false
-	}
-	for _, l := range s.lines {
-		if !strings.HasPrefix(l.text, "#@overlay/match ") {
-			continue
-		}
-		lacksKind := kindlessDoc.MatchString(l.text) && !kindInCode.MatchString(l.text)
-		if lacksKind || len(selected)+len(s.documentKinds()) == 0 {
-			return true
-		}
-	}
-	return false
-}
-
-// isBesideMachines looks at the nearest folder around a file that has more than overlays.
-func (p *Project) isBesideMachines(file string) bool {
-	for dir := range revision.Ancestors(path.Dir(file)) {
-		if p.machines().foldersWithObjects[dir] {
-			return p.machines().folders[dir]
-		}
-	}
-	return false
-}
-
-// machineLayout says where the manifests of a revision have machine-related objects.
-type machineLayout struct {
-	kinds, names map[string]bool
-	// folders and foldersWithObjects include the folders above them.
-	folders, foldersWithObjects map[string]bool
-}
-
-func (p *Project) findMachines() machineLayout {
-	layout := machineLayout{kinds: map[string]bool{}, names: map[string]bool{}, folders: map[string]bool{}, foldersWithObjects: map[string]bool{}}
+func (p *Project) findMachineKinds() map[string]bool {
+	found := map[string]bool{}
 	for _, name := range p.manifests {
 		f := p.g.Manifests(name)
-		if f.Stats.Documents == 0 || f.Ytt && p.sourceOf(name).isOverlay() {
-			continue
+		all := lists.Map(f.Objects, (*checks.Object).GroupKind)
+		if f.Ytt || f.Relevant { // a template may not parse, or have no name
+			all = append(all, p.sourceOf(name).documentKinds()...)
 		}
-
-		machines := lists.Filter(f.Objects, func(o *checks.Object) bool { return isMachineKind(o.GroupKind()) })
-		for _, o := range machines {
-			layout.kinds[o.Kind] = true
-			layout.names[o.Name] = true
-		}
-		for dir := range revision.Ancestors(path.Dir(name)) {
-			layout.foldersWithObjects[dir] = true
-			layout.folders[dir] = layout.folders[dir] || len(machines) > 0
+		for _, gk := range lists.Filter(all, isMachineKind) {
+			found[gk.Kind] = true
 		}
 	}
-	return layout
+	return found
 }
 
 func (p *Project) appsWithPools(s *source) []*checks.Object {
@@ -174,9 +135,10 @@ func (p *Project) appsWithPools(s *source) []*checks.Object {
 }
 
 var (
-	loadCall    = regexp.MustCompile(`\b(?:load|data\.read)\(\s*["']([^"']+)["']\s*[,)]`)
-	readCall    = regexp.MustCompile(`\bdata\.(?:read|list)\(\s*(["'][^"']+["']\s*\))?`)
-	libraryCall = regexp.MustCompile(`\blibrary\.get\(\s*["']@?([^"']+)["']`)
+	loadCall     = regexp.MustCompile(`\b(?:load|data\.read)\(\s*["']([^"']+)["']\s*[,)]`)
+	readCall     = regexp.MustCompile(`\bdata\.(?:read|list)\(\s*(["'][^"']+["']\s*\))?`)
+	readInFolder = regexp.MustCompile(`\bdata\.read\(\s*["'](/?[\w.-][\w./-]*)/[^"'/]*["']\s*[+.%]`)
+	libraryCall  = regexp.MustCompile(`\blibrary\.get\(\s*["']@?([^"']+)["']`)
 )
 
 const libraryFolder = "_ytt_lib"
@@ -197,6 +159,10 @@ func (p *Project) usedBy(s *source) []string {
 
 	for _, match := range libraryCall.FindAllStringSubmatch(s.code, -1) {
 		files = append(files, p.resolve(s.file, path.Join(libraryFolder, match[1]))...)
+	}
+
+	for _, match := range readInFolder.FindAllStringSubmatch(s.code, -1) {
+		files = append(files, lists.Filter(p.resolve(s.file, match[1]), p.mayBeData)...)
 	}
 
 	for _, match := range readCall.FindAllStringSubmatch(s.code, -1) {
@@ -241,8 +207,4 @@ func (p *Project) withUsed(s *source) []*source {
 		}
 	}
 	return all
-}
-
-func anyWithin(templates []*template, dir string) bool {
-	return slices.ContainsFunc(templates, func(t *template) bool { return revision.Within(t.file, dir) })
 }

@@ -2,7 +2,6 @@ package carvel
 
 import (
 	"maps"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,11 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// Nothing records which values ytt gets with which templates. This file pairs them by their keys
-// and by their folders.
+// Nothing records which values ytt gets with which templates. So any values may reach any template,
+// and only its code can show that it does not read them.
 
 // keyPath leads to a value, as in `aws.ami.id`.
 type keyPath string
@@ -24,8 +22,6 @@ func (k keyPath) top() string {
 	return top
 }
 
-func (k keyPath) isNested() bool { return strings.Contains(string(k), ".") }
-
 // overlaps reports whether one of two paths leads through the other.
 func (k keyPath) overlaps(other keyPath) bool {
 	return strings.HasPrefix(string(k)+".", string(other)+".") || strings.HasPrefix(string(other)+".", string(k)+".")
@@ -34,48 +30,58 @@ func (k keyPath) overlaps(other keyPath) bool {
 // reads are the data values that some code uses.
 type reads struct {
 	paths []keyPath
-	// whole is true if it also takes all of them, as in `values = data.values`.
+	// whole is true if it may take any of them, as in `yaml.encode(data.values)`.
 	whole bool
-	// names are the top-level keys that it evidently uses.
-	names map[string]bool
 }
 
+const steps = `\b((?:\.\w+|\[["'][\w.-]+["']\])*)(\(?)`
+
 var (
-	valuesUse = regexp.MustCompile(`\w\.values\b((?:\.\w+|\[["'][\w.-]+["']\])*)(\(?)`)
-	keyStep   = regexp.MustCompile(`[\w-]+`)
-	fieldName = regexp.MustCompile(`[."']([\w-]+)`)
+	valuesUse    = regexp.MustCompile(`\w\.values` + steps)
+	valuesAlias  = regexp.MustCompile(`(?m)^\s*(\w+)\s*=\s*\w+\.values[ \t]*$`)
+	valuesByName = regexp.MustCompile(`getattr\(\s*\w+\s*,\s*["']values["']`)
+	keyStep      = regexp.MustCompile(`[\w-]+`)
 )
 
 func readsOf(code string) reads {
-	r := reads{names: map[string]bool{}}
-	for _, match := range valuesUse.FindAllStringSubmatch(code, -1) {
-		steps := keyStep.FindAllString(match[1], -1)
-		if isCall := match[2] != ""; isCall {
-			if len(steps) == 0 {
-				continue // the method of a dictionary
-			}
-			steps = steps[:len(steps)-1]
-		}
+	aliases := valuesAlias.FindAllStringSubmatch(code, -1)
+	code = valuesAlias.ReplaceAllString(code, "")
 
-		if len(steps) == 0 {
-			r.whole = true
-			continue
-		}
-		r.paths = append(r.paths, keyPath(strings.Join(steps, ".")))
-		r.names[steps[0]] = true
+	uses := valuesUse.FindAllStringSubmatch(code, -1)
+	for _, alias := range aliases {
+		uses = append(uses, regexp.MustCompile(`\b`+alias[1]+steps).FindAllStringSubmatch(code, -1)...)
 	}
 
-	if r.whole {
-		for _, match := range fieldName.FindAllStringSubmatch(code, -1) {
-			r.names[match[1]] = true
+	r := reads{whole: valuesByName.MatchString(code)}
+	for _, match := range uses {
+		keys := keyStep.FindAllString(match[1], -1)
+		if isCall := match[2] != ""; isCall {
+			if len(keys) == 0 {
+				continue // the method of a dictionary
+			}
+			keys = keys[:len(keys)-1]
+		}
+
+		if len(keys) == 0 {
+			r.whole = true
+		} else {
+			r.paths = append(r.paths, keyPath(strings.Join(keys, ".")))
 		}
 	}
 	return r
 }
 
-// includes reports whether the code evidently uses the value at a path.
-func (r reads) includes(at keyPath) bool {
-	return slices.ContainsFunc(r.paths, at.overlaps) || r.whole && r.names[at.top()]
+// among returns a value that the code may take from one of the paths, or "".
+func (r reads) among(paths []keyPath) keyPath {
+	for _, read := range r.paths {
+		if slices.ContainsFunc(paths, read.overlaps) {
+			return read
+		}
+	}
+	if r.whole && len(paths) > 0 {
+		return keyPath(paths[0].top())
+	}
+	return ""
 }
 
 // values is a source that sets data values, or may be given as a plain file of them.
@@ -83,8 +89,6 @@ type values struct {
 	*source
 	// leaves has the content of each path that leads to no mapping.
 	leaves map[keyPath]string
-	// edited is true if both revisions have the source.
-	edited bool
 }
 
 func (p *Project) valuesIn(s *source) values {
@@ -99,7 +103,8 @@ func (p *Project) valuesIn(s *source) values {
 			v.add(keyPath(key), field)
 		}
 	}
-	if f.Err != nil && s.isValues() {
+	isUnparsed := f.Err != nil || len(s.kindsInText()) > 0 // the parser takes values with a kind for an object
+	if isUnparsed && s.isValues() {
 		for _, match := range topLevelKey.FindAllStringSubmatch(s.text, -1) {
 			v.leaves[keyPath(match[1])] = s.text
 		}
@@ -126,12 +131,16 @@ func (v values) add(at keyPath, field checks.Value) {
 
 func (v values) paths() []keyPath { return slices.Sorted(maps.Keys(v.leaves)) }
 
-func (v values) keys() []string { return lists.Set(lists.Map(v.paths(), keyPath.top)) }
+// dropsSiblings matches the annotations with which values also change keys that they do not have.
+var dropsSiblings = regexp.MustCompile(`overlay/(replace|remove)|schema/(default|nullable)`)
 
 // changedSince lists the paths that may have another value than in another revision of the source.
 func (v values) changedSince(other values) []keyPath {
 	if v.sameText(other.source) {
 		return nil
+	}
+	if !v.sameCode(other.source) && dropsSiblings.MatchString(v.code) {
+		return lists.Map(v.paths(), func(at keyPath) keyPath { return keyPath(at.top()) })
 	}
 	if !v.sameCode(other.source) || slices.ContainsFunc(v.lines, line.isStatement) {
 		return v.paths() // code may take any of them anywhere
@@ -139,108 +148,12 @@ func (v values) changedSince(other values) []keyPath {
 	return lists.Filter(v.paths(), func(at keyPath) bool { return v.leaves[at] != other.leaves[at] })
 }
 
-// readerOf finds a template for machines that gets one of some paths of the values. It is nil if none does.
-func (p *Project) readerOf(v values, paths []keyPath) (reader *template, key keyPath) {
-	if len(paths) == 0 || p.isForAddOn(v) {
-		return nil, ""
-	}
-
+// readerOf finds a template for machines that may read one of the paths. It is nil if none does.
+func (p *Project) readerOf(paths []keyPath) (reader *template, key keyPath) {
 	for _, t := range p.machineTemplates() {
-		if key := t.readAmong(v, paths); key != "" && p.fits(v, t) {
-			return t, key
-		}
-		if key := t.readAmong(v, v.tellingAmong(paths)); key != "" && v.edited {
+		if key := t.reads.among(paths); key != "" {
 			return t, key
 		}
 	}
 	return nil, ""
-}
-
-// commonKeys are at the top of the files of many tools.
-var commonKeys = []string{
-	"annotations", "config", "data", "description", "domain", "enabled", "env", "environment", "image", "labels", "metadata",
-	"name", "namespace", "port", "region", "replicas", "resources", "spec", "tags", "type", "url", "values", "version", "zone",
-}
-
-// tellingAmong lists the paths whose edit pairs the values with any template that reads them, however
-// far away it is. A new or removed file needs more evidence, since all of its keys change.
-func (v values) tellingAmong(paths []keyPath) []keyPath {
-	if v.isValues() {
-		return paths
-	}
-	return lists.Filter(paths, func(at keyPath) bool { return !slices.Contains(commonKeys, at.top()) })
-}
-
-func (t *template) readAmong(v values, paths []keyPath) keyPath {
-	for _, read := range t.reads.paths {
-		if slices.ContainsFunc(paths, read.overlaps) {
-			return read
-		}
-	}
-	if !t.reads.whole {
-		return ""
-	}
-
-	for _, at := range paths {
-		if t.reads.names[at.top()] {
-			return keyPath(at.top())
-		}
-	}
-	if v.isValues() && t.isNear(v.file) {
-		return "data.values"
-	}
-	return ""
-}
-
-// isNear reports whether the template lies in the folder of a file, or in one beside it.
-func (t *template) isNear(file string) bool { return revision.Within(t.file, path.Dir(path.Dir(file))) }
-
-// fits reports whether more than one common key speaks for values being those of a template.
-func (p *Project) fits(v values, t *template) bool {
-	isMeantAsValues := v.isValues() || strings.Contains(path.Base(v.file), "values")
-	if isMeantAsValues && t.isNear(v.file) {
-		return true
-	}
-
-	nested := lists.Filter(v.paths(), keyPath.isNested)
-	for _, read := range t.reads.paths {
-		if read.isNested() && slices.ContainsFunc(nested, read.overlaps) {
-			return true
-		}
-	}
-
-	keys := v.keys()
-	known := lists.Filter(keys, func(key string) bool { return anyNames(p.templates(), key) || p.isDeclaredElsewhere(v, key) })
-	return 2*len(known) > len(keys)
-}
-
-func (p *Project) isDeclaredElsewhere(v values, key string) bool {
-	return slices.ContainsFunc(p.declared()[key], func(file string) bool { return file != v.file })
-}
-
-// isForAddOn reports whether values lie in a folder that has no template for machines, and whose own
-// templates explain every value that such a template reads.
-func (p *Project) isForAddOn(v values) bool {
-	paths := v.paths()
-	for dir := range revision.Ancestors(path.Dir(v.file)) {
-		if anyWithin(p.machineTemplates(), dir) {
-			return false
-		}
-
-		local := lists.Filter(p.templates(), func(t *template) bool { return revision.Within(t.file, dir) })
-		others := lists.Filter(paths, func(at keyPath) bool { return !anyReads(local, at) })
-		isShared := slices.ContainsFunc(others, func(at keyPath) bool { return anyReads(p.machineTemplates(), at) })
-		if len(others) < len(paths) && !isShared {
-			return true
-		}
-	}
-	return false
-}
-
-func anyReads(templates []*template, at keyPath) bool {
-	return slices.ContainsFunc(templates, func(t *template) bool { return t.reads.includes(at) })
-}
-
-func anyNames(templates []*template, key string) bool {
-	return slices.ContainsFunc(templates, func(t *template) bool { return t.reads.names[key] })
 }

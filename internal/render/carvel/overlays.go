@@ -1,0 +1,189 @@
+package carvel
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+)
+
+// An overlay applies to every document that ytt gets with it. Only the forms of a matcher that this
+// file lists show that it leaves machines alone.
+
+var (
+	call        = regexp.MustCompile(`^([\w.]+)\((.*)\)$`)
+	byArgument  = regexp.MustCompile(`^by\s*=\s*(.*)`)
+	kindEntry   = regexp.MustCompile(`^["']kind["']\s*:\s*["'](\w+)["']$`)
+	kindLambda  = regexp.MustCompile(`^lambda \w+,\s*\w+,\s*\w+\s*:\s*\w+\[["']kind["']\]\s*==\s*["'](\w+)["']$`)
+	literalKind = regexp.MustCompile(`^kind:\s*["']?(\w+)["']?$`)
+	assignment  = regexp.MustCompile(`(?m)^\s*(\w+)\s*=\s*(.*)$`)
+)
+
+// maxNesting ends a matcher that is defined by itself.
+const maxNesting = 8
+
+// overlaysMachines reports whether a template has an overlay that may match a machine-related object.
+func (p *Project) overlaysMachines(t *template) bool {
+	for _, matcher := range t.documentMatchers() {
+		if slices.ContainsFunc(t.matchedKinds(matcher, maxNesting), p.namesMachineKind) {
+			return true
+		}
+	}
+	return false
+}
+
+// documentMatchers lists the argument `by` of each overlay of whole documents, "" if it is not understood.
+func (s *source) documentMatchers() []string {
+	var matchers, pending []string
+	for _, l := range s.lines {
+		if arguments, found := strings.CutPrefix(l.code, "overlay/match "); found {
+			pending = append(pending, matcherIn(arguments))
+		}
+		if l.startsDocument() {
+			matchers = append(matchers, pending...)
+		}
+		if !l.isAlone() {
+			pending = nil
+		}
+	}
+	return matchers
+}
+
+func matcherIn(arguments string) string {
+	for _, argument := range splitList(arguments) {
+		if match := byArgument.FindStringSubmatch(argument); match != nil {
+			return match[1]
+		}
+	}
+	return ""
+}
+
+// matchedKinds lists the kinds to which an expression limits a match. It has unknownKind if any may match.
+func (t *template) matchedKinds(expression string, nesting int) []string {
+	if nesting == 0 {
+		return []string{unknownKind}
+	}
+	if match := kindLambda.FindStringSubmatch(expression); match != nil {
+		return match[1:]
+	}
+	if strings.HasPrefix(expression, "{") && strings.HasSuffix(expression, "}") {
+		return []string{kindOfDictionary(expression)}
+	}
+
+	match := call.FindStringSubmatch(expression)
+	if match == nil {
+		return t.kindsOfAll(t.assignedTo(expression), nesting-1)
+	}
+
+	arguments := splitList(match[2])
+	switch function := match[1]; {
+	case len(arguments) == 0:
+		return []string{unknownKind}
+	case function == "overlay.subset", function == "overlay.or_op":
+		return t.kindsOfAll(arguments, nesting-1)
+	case function == "overlay.and_op":
+		for _, argument := range arguments {
+			if found := t.matchedKinds(argument, nesting-1); !slices.Contains(found, unknownKind) {
+				return found
+			}
+		}
+		return []string{unknownKind}
+	default:
+		return []string{t.kindOfFragment(function)}
+	}
+}
+
+func (t *template) kindsOfAll(expressions []string, nesting int) []string {
+	if len(expressions) == 0 {
+		return []string{unknownKind}
+	}
+
+	var found []string
+	for _, expression := range expressions {
+		found = append(found, t.matchedKinds(expression, nesting)...)
+		if slices.Contains(found, unknownKind) {
+			break
+		}
+	}
+	return lists.Set(found)
+}
+
+func kindOfDictionary(text string) string {
+	for _, entry := range splitList(text[1 : len(text)-1]) {
+		if match := kindEntry.FindStringSubmatch(entry); match != nil {
+			return match[1]
+		}
+	}
+	return unknownKind
+}
+
+// assignedTo lists the expressions that a variable is given.
+func (t *template) assignedTo(variable string) []string {
+	var expressions []string
+	for _, part := range t.parts {
+		for _, match := range assignment.FindAllStringSubmatch(part.code, -1) {
+			if match[1] == variable {
+				expressions = append(expressions, match[2])
+			}
+		}
+	}
+	return expressions
+}
+
+// kindOfFragment is that of a function which returns YAML, if no statement comes before it.
+func (t *template) kindOfFragment(function string) string {
+	for _, part := range t.parts {
+		start := slices.IndexFunc(part.lines, func(l line) bool { return strings.HasPrefix(l.code, "def "+function+"(") })
+		if start < 0 {
+			continue
+		}
+
+		for _, l := range part.lines[start+1:] {
+			if l.isAlone() {
+				return unknownKind
+			}
+			if match := literalKind.FindStringSubmatch(l.text); match != nil {
+				return match[1]
+			}
+		}
+	}
+	return unknownKind
+}
+
+// splitList cuts Starlark at its outermost commas. It is nil unless brackets and quotes are balanced.
+func splitList(text string) []string {
+	var items []string
+	var quote byte
+	start := 0
+	depth := 0
+	inParameters := false
+	for i := 0; i < len(text) && depth >= 0; i++ {
+		switch char := text[i]; {
+		case char == '\\':
+			i++
+		case quote != 0:
+			if char == quote {
+				quote = 0
+			}
+		case char == '"', char == '\'':
+			quote = char
+		case char == '(', char == '[', char == '{':
+			depth++
+		case char == ')', char == ']', char == '}':
+			depth--
+		case strings.HasPrefix(text[i:], "lambda "):
+			inParameters = true
+		case inParameters:
+			inParameters = char != ':'
+		case char == ',' && depth == 0:
+			items = append(items, strings.TrimSpace(text[start:i]))
+			start = i + 1
+		}
+	}
+
+	if depth != 0 || quote != 0 {
+		return nil
+	}
+	return append(items, strings.TrimSpace(text[start:]))
+}
