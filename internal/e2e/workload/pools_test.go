@@ -236,17 +236,17 @@ func TestBadValues(t *testing.T) {
 }
 
 func TestDumpOfOneNamespace(t *testing.T) {
-	const caveat = "pods of only one Namespace were seen"
+	const caveat = "is forecast from a partial dump: it has no pod of kube-system"
 	dump := replace(sampleDump(t), "nodeName: web-", "nodeName: cache-") + object("v1", "Namespace", "kube-system", "")
 
 	inFolder(t, deployment, upgraded(deployment), dump)
 	assert.Contains(t, answers(t, check(t, "--workload", "shop=dump.yaml", "-o", "json")), caveat)
 
-	inFolder(t, deployment, upgraded(deployment), dump+object("v1", "Pod", "other", ""))
+	inFolder(t, deployment, upgraded(deployment), dump+"---\n{apiVersion: v1, kind: Pod, metadata: {namespace: kube-system, name: dns}}\n")
 	assert.Equal(t, drains, answers(t, check(t, "--workload", "shop=dump.yaml", "-o", "json")))
 }
 
 func TestDumpWithoutTheNodeOfAPod(t *testing.T) {
 	inFolder(t, deployment, upgraded(deployment), replace(sampleDump(t), "nodeName: web-", "nodeName: other-"))
-	assert.Contains(t, answers(t, check(t, "--workload", "shop=dump.yaml", "-o", "json")), "(the Node of pod billing/ledger")
+	assert.Contains(t, answers(t, check(t, "--workload", "shop=dump.yaml", "-o", "json")), "partial dump: the Node of pod billing/ledger")
 }

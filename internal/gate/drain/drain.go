@@ -177,10 +177,6 @@ func (r *Result) add(p *pool, plan *forecast.Plan, answer forecast.Result, c *wo
 
 	noBudgets := len(c.Budgets) == 0
 	drainable := fmt.Sprintf("%s can drain: no obstacle on its %s", p.title(), plural.Count(len(plan.Nodes), "Node"))
-	if c.IsDumpOfSystemPods() {
-		drainable += " (only pods of kube-system were seen; a dump needs -A)"
-	}
-
 	switch {
 	case len(answer.Obstacles) == 0 && noBudgets:
 		r.Clear = append(r.Clear, drainable+", and no PodDisruptionBudgets were seen.")

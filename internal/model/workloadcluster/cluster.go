@@ -68,15 +68,16 @@ func (c *Cluster) SignOfPartialDump() string {
 		}
 	}
 
-	if _, listed := c.namespaces[metav1.NamespaceSystem]; listed && c.systemPods() == 0 {
+	if _, listed := c.namespaces[metav1.NamespaceSystem]; !listed {
+		return "" // a sample, and no real cluster
+	}
+	switch c.systemPods() {
+	case 0:
 		return "it has no pod of kube-system, as when it is made without -A"
+	case len(c.Pods):
+		return "it has only pods of kube-system, as when it is made without -A"
 	}
 	return ""
-}
-
-// IsDumpOfSystemPods reports whether a dump has only the pods of kube-system, as that of a new cluster does too.
-func (c *Cluster) IsDumpOfSystemPods() bool {
-	return c.Dumped && c.systemPods() == max(1, len(c.Pods))
 }
 
 func (c *Cluster) systemPods() int {

@@ -2,9 +2,11 @@ package checkrun
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -25,7 +27,8 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
 		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
 	})
-	if len(excluded) == 0 {
+	controllers := advisory.Changed(evaluation.Findings) // these may roll pools that do not change
+	if len(excluded)+len(controllers) == 0 {
 		return nil
 	}
 
@@ -40,8 +43,9 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 
 		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
 		how := advice(s.Value, lists.Concat(others, s.Choices))
-		if hidden := ofMachines(excluded, others); len(hidden) > 0 && req.Policy.Gates() {
-			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0].Title()), how)
+		hidden := slices.Concat(lists.Map(ofMachines(excluded, others), evaluate.Change.Title), controllers)
+		if len(hidden) > 0 && req.Policy.Gates() {
+			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0]), how)
 		}
 		rollouts.Missed(checks.NotEvaluated{ID: "input", Because: problem, How: how})
 	}
