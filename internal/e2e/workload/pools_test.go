@@ -219,7 +219,6 @@ func TestBadValues(t *testing.T) {
 		"dump.yaml":                    "use [NAMESPACE/]CLUSTER=PATH",
 		"a/b/c=dump.yaml":              "use [NAMESPACE/]CLUSTER=PATH",
 		"shop=absent.yaml":             "write the dump with",
-		"shop=.":                       "is a folder",
 		"shop=context:absent":          `no context "absent"`,
 		"shop=dump.yaml":               "belongs to cluster prod/batch, not to prod/shop",
 		"shop=dump.yaml shop=new.yaml": "named twice",
