@@ -89,7 +89,9 @@ func (c Case) Merge(o Options) Output {
 			continue
 		}
 		out.Documents = append(out.Documents, agree(same))
-		out.mayHaveFirstLines = out.mayHaveFirstLines || same[0].Object == nil || o.OpenEmbedded
+		if same[0].Object == nil || o.OpenEmbedded {
+			out.mayHaveFirstLines = true
+		}
 	}
 	out.addFiles(c.Files, o)
 	slices.Sort(out.Unequal)
@@ -118,7 +120,8 @@ func (r Render) contents(o Options) []Content {
 func (r Render) opened() Render {
 	return lists.Concat(r, func(doc Document) []Document {
 		v := doc.Root
-		if !strings.HasSuffix(v.Get("kind").Text(), "List") || !v.Get("items").IsList() || v.Get("metadata", "name").Exists() {
+		isList := strings.HasSuffix(v.Get("kind").Text(), "List") && v.Get("items").IsList()
+		if !isList || v.Get("metadata", "name").Exists() {
 			return []Document{doc}
 		}
 		return lists.Map(v.Get("items").Items(), func(item checks.Value) Document {
@@ -165,13 +168,30 @@ func agreeEntries(a, b []Entry) []Entry {
 			out = append(out, varying(*y))
 		case y == nil || x.Kind != y.Kind:
 			out = append(out, varying(*x))
-		case x.Value != y.Value || x.Secret || y.Secret:
-			out = append(out, Entry{Path: x.Path, Kind: x.Kind, Secret: true, Document: x.Document || x.Kind == String && !x.Secret && open(x.Value) != nil})
+		case x.Secret || !x.equals(*y):
+			out = append(out, x.droppedOut())
 		default:
 			out = append(out, *x)
 		}
 	})
 	return out
+}
+
+// droppedOut keeps the key path of a value on which the secrets bundles disagree.
+func (e Entry) droppedOut() Entry {
+	out := Entry{Path: e.Path, Kind: e.Kind, Secret: true, Document: e.Document}
+	if e.Kind == String && !e.Secret {
+		out.Document = open(e.Value) != nil
+	}
+	return out
+}
+
+// equals compares what a fingerprint holds of two entries at one path.
+func (e Entry) equals(other Entry) bool {
+	if e.Kind != other.Kind || e.Secret != other.Secret {
+		return false
+	}
+	return e.Value == other.Value
 }
 
 func varying(e Entry) Entry { return Entry{Path: e.Path, Kind: Varying, Secret: true} }
@@ -181,17 +201,25 @@ func (c Content) key() string { return c.identity }
 
 // walkPairs visits the union of two lists that are sorted by key.
 func walkPairs[T any](a, b []T, key func(T) string, visit func(x, y *T)) {
-	for len(a) > 0 || len(b) > 0 {
-		switch {
-		case len(b) == 0 || len(a) > 0 && key(a[0]) < key(b[0]):
+	for len(a) > 0 && len(b) > 0 {
+		switch order := strings.Compare(key(a[0]), key(b[0])); {
+		case order < 0:
 			visit(&a[0], nil)
 			a = a[1:]
-		case len(a) == 0 || key(b[0]) < key(a[0]):
+		case order > 0:
 			visit(nil, &b[0])
 			b = b[1:]
 		default:
 			visit(&a[0], &b[0])
-			a, b = a[1:], b[1:]
+			a = a[1:]
+			b = b[1:]
 		}
+	}
+
+	for i := range a {
+		visit(&a[i], nil)
+	}
+	for i := range b {
+		visit(nil, &b[i])
 	}
 }

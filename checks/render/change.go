@@ -81,7 +81,7 @@ func diffEntries(name string, base, head Content) []Change {
 			c.Path, c.Kind = y.Path, Added
 		case y == nil:
 			c.Path, c.Kind = x.Path, Removed
-		case x.Kind == y.Kind && x.Value == y.Value && x.Secret == y.Secret:
+		case x.equals(*y):
 			return
 		default:
 			c.Path, c.Kind = y.Path, Changed

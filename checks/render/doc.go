@@ -7,6 +7,9 @@
 // secrets left out, and judges a pair of version and output against a pin or
 // against the output that was there before.
 //
+// Case.Merge keeps the values on which all secrets bundles agree, Digest makes the
+// fingerprint of every key path, and Comparison.Verdict decides.
+//
 // A renderer written in Go can use it in a unit test of its own: see Fingerprint
 // and Verify.
 package render

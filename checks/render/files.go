@@ -139,37 +139,6 @@ func mergeParts(a, b []string, merge func(a, b string) string) []string {
 	return slices.Concat(a[:head], []string{differs}, a[len(a)-tail:])
 }
 
-// HeadAgainst returns the head as it is compared with base: without what a pin of an
-// earlier release does not cover.
-func (c *Comparison) HeadAgainst(base *Side) *Side {
-	head := c.headWithFilesOf(base)
-	if base.mayLackFirstLines && head.Digests.Fingerprint != base.Digests.Fingerprint {
-		return head.withoutFirstLines()
-	}
-	return head
-}
-
-// headWithFilesOf leaves out the files that base lacks, while a pin covers only manifests: they need not be new.
-func (c *Comparison) headWithFilesOf(base *Side) *Side {
-	pinCoversFiles := c.Pinned == nil || c.Pinned.allFiles
-	if pinCoversFiles && !base.withoutFiles {
-		return c.Head
-	}
-	outputs := slices.Clone(c.Head.Outputs)
-	dropped := 0
-	for i, o := range outputs {
-		outputs[i].Documents = lists.Filter(o.Documents, func(doc Content) bool {
-			_, inBase := base.Digests.Documents[o.Case][doc.Label]
-			return !doc.file || inBase
-		})
-		dropped += len(o.Documents) - len(outputs[i].Documents)
-	}
-	if dropped == 0 {
-		return c.Head
-	}
-	return NewSide(c.Head.Version, c.Head.VersionErr, outputs)
-}
-
 func checkFilesUnpinned(c *Comparison, out *checks.Sink) {
 	if c.Pinned == nil || c.Pinned.allFiles {
 		return

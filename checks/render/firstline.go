@@ -40,7 +40,7 @@ func (s *Side) withoutFirstLines() *Side {
 			return doc
 		})
 	}
-	return NewSide(s.Version, s.VersionErr, outputs)
+	return s.withOutputs(outputs)
 }
 
 func (s *Side) documentsWithFirstLine() []string {
@@ -57,7 +57,7 @@ func (s *Side) documentsWithFirstLine() []string {
 
 // onlyFirstLinesDiffer reports a change that a pin without first lines cannot have accepted.
 func (c *Comparison) onlyFirstLinesDiffer() bool {
-	return c.Base.withoutFirstLines().Digests.Fingerprint == c.HeadAgainst(c.Base).withoutFirstLines().Digests.Fingerprint
+	return c.Base.withoutFirstLines().sameFingerprint(c.HeadAgainst(c.Base).withoutFirstLines())
 }
 
 func checkFirstLinesUnpinned(c *Comparison, out *checks.Sink) {

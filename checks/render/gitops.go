@@ -93,8 +93,11 @@ func compareObject(base, head Content, key VersionKey) *Comparison {
 		c.Base = nil // the object begins to carry a version
 		return c
 	}
-	if c.Base.VersionErr != nil && c.Head.VersionErr != nil && c.Base.Digests.Fingerprint == c.Head.Digests.Fingerprint {
-		c.Base.VersionErr, c.Head.VersionErr = nil, nil
+
+	unversioned := c.Base.VersionErr != nil && c.Head.VersionErr != nil
+	if unversioned && c.Head.sameFingerprint(c.Base) {
+		c.Base.VersionErr = nil
+		c.Head.VersionErr = nil
 	}
 	return c
 }

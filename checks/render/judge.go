@@ -2,7 +2,6 @@ package render
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -39,25 +38,6 @@ func Worst(list ...Verdict) Verdict {
 	return OK
 }
 
-// Side is one state of a renderer: its version and what it renders.
-type Side struct {
-	Version Version
-	// VersionErr says why the version cannot be read; the version is then meaningless.
-	VersionErr error
-	Outputs    []Output
-	Digests    Digests
-
-	// withoutFiles is set for a pin that covers only manifests.
-	withoutFiles bool
-	// mayLackFirstLines is set for a pin that does not say that it covers first lines.
-	mayLackFirstLines bool
-}
-
-// NewSide digests outputs.
-func NewSide(v Version, versionErr error, outputs []Output) *Side {
-	return &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: Digest(outputs)}
-}
-
 // Comparison is what the rules judge: a head side against what was there before
 // (Base), against a pin, or both.
 type Comparison struct {
@@ -78,103 +58,141 @@ type Comparison struct {
 // Verdict goes from the worst to the best: what cannot be read or
 // compared comes first, then the worst of the comparisons with base and pin.
 func (c *Comparison) Verdict() Verdict {
-	if c.Head.VersionErr != nil || (c.Base != nil && c.Base.VersionErr != nil) {
+	if c.versionErr() != nil {
 		return VersionUnreadable
 	}
 	if len(c.Unequal()) > 0 {
 		return UnequalBundles
 	}
-	var list []Verdict
-	if c.Base != nil {
-		list = append(list, c.againstBase())
-	}
-	if c.HasPin {
-		list = append(list, c.againstPin())
-	}
-	return Worst(list...)
+	return Worst(c.againstBase(), c.againstPin())
 }
 
+// againstBase holds that a renderer change is a desired-state change, not drift. Machines tell
+// the two apart by the version in their input hash, so it must move exactly when the output does.
 func (c *Comparison) againstBase() Verdict {
-	v := c.against(c.Base)
-	if v == MissingBump && c.accepted() {
+	if c.Base == nil {
 		return OK
 	}
-	return v
-}
 
-// sameOutput reports whether the head renders what base does.
-func (c *Comparison) sameOutput(base *Side) bool {
-	return base.Digests.Fingerprint == c.HeadAgainst(base).Digests.Fingerprint
-}
-
-func (c *Comparison) against(base *Side) Verdict {
-	v := judge(base.Version, c.Head.Version, c.sameOutput(base))
-	if v == NeedlessBump && c.HeadAgainst(base) != c.Head {
-		return OK // what cannot be compared may need the bump
+	output := c.outputSince(c.Base)
+	switch c.Head.Version.since(c.Base.Version) {
+	case lowered:
+		return VersionLowered
+	case unbumped:
+		if output == rendererChanged && !c.acceptedUnbumped() {
+			return MissingBump // every node would look drifted, and none be corrected
+		}
+	case bumped:
+		if output == unchangedRendering {
+			return NeedlessBump // a rebuild with unchanged rendering must not touch nodes
+		}
 	}
-	return v
+	return OK
 }
 
-// accepted reports whether the pin says, with a reason, that this very output
+// againstPin holds that the version and the pinned fingerprint move together.
+func (c *Comparison) againstPin() Verdict {
+	if !c.HasPin {
+		return OK
+	}
+	if c.Pinned == nil {
+		return Unpinned
+	}
+
+	pin := c.Pinned.Side()
+	output := c.outputSince(pin)
+	switch c.Head.Version.since(pin.Version) {
+	case lowered:
+		return VersionLowered
+	case unbumped:
+		if output == rendererChanged {
+			return MissingBump
+		}
+	case bumped:
+		if output == rendererChanged {
+			return StalePin
+		}
+		if output == unchangedRendering {
+			return NeedlessBump
+		}
+	}
+	return OK
+}
+
+// outputChange is how the output of the head relates to an earlier one.
+type outputChange int
+
+const (
+	// rendererChanged means that the same inputs give other output.
+	rendererChanged outputChange = iota
+	unchangedRendering
+	// unchangedWhereCompared leaves a bump to the author's judgment: the rest may need one.
+	unchangedWhereCompared
+)
+
+func (c *Comparison) outputSince(earlier *Side) outputChange {
+	compared := c.HeadAgainst(earlier)
+	switch {
+	case !compared.sameFingerprint(earlier):
+		return rendererChanged
+	case compared != c.Head:
+		return unchangedWhereCompared
+	}
+	return unchangedRendering
+}
+
+// acceptedUnbumped reports whether the pin says, with a reason, that this very output
 // was accepted without a new version.
-func (c *Comparison) accepted() bool {
-	if c.Pinned == nil || c.Pinned.Unbumped == "" || !c.sameOutput(c.Pinned.Side()) {
+func (c *Comparison) acceptedUnbumped() bool {
+	if c.Pinned == nil || c.Pinned.Unbumped == "" {
+		return false
+	}
+
+	pin := c.Pinned.Side()
+	if !c.HeadAgainst(pin).sameFingerprint(pin) {
 		return false
 	}
 	return c.Pinned.firstLines || !c.onlyFirstLinesDiffer()
 }
 
-func (c *Comparison) againstPin() Verdict {
-	if c.Pinned == nil {
-		return Unpinned
-	}
-	v := c.against(c.Pinned.Side())
-	if v == OK && !c.sameOutput(c.Pinned.Side()) {
-		return StalePin
-	}
-	return v
-}
-
-// judge is the table for two versions and whether the output is the same.
-func judge(base, head Version, same bool) Verdict {
-	switch order := head.compareTo(base); {
-	case order < 0:
-		return VersionLowered
-	case order == 0 && !same:
-		return MissingBump
-	case order > 0 && same:
-		return NeedlessBump
-	}
-	return OK
-}
-
 // Skipped returns how many versions were jumped over, 0 for none. Only a changed
 // output counts: a needless bump is told as such.
 func (c *Comparison) Skipped() int64 {
-	var from Version
-	switch {
-	case c.Head.VersionErr != nil:
-		return 0
-	case c.Base != nil && c.Base.VersionErr == nil && !c.sameOutput(c.Base):
-		from = c.Base.Version
-	case c.Base == nil && c.Pinned != nil && !c.sameOutput(c.Pinned.Side()):
-		from = c.Pinned.Side().Version
-	default:
+	earlier := c.Base
+	if earlier == nil && c.Pinned != nil {
+		earlier = c.Pinned.Side()
+	}
+	if earlier == nil || c.versionErr() != nil {
 		return 0
 	}
-	if from.Semantic != "" || c.Head.Version.Semantic != "" {
+
+	if c.outputSince(earlier) != rendererChanged {
 		return 0
 	}
-	return max(0, c.Head.Version.Number-from.Number-1)
+	if earlier.Version.Semantic != "" || c.Head.Version.Semantic != "" {
+		return 0
+	}
+	return max(0, c.Head.Version.Number-earlier.Version.Number-1)
+}
+
+// sides are the base, if there is one, and the head.
+func (c *Comparison) sides() []*Side {
+	return lists.Filter([]*Side{c.Base, c.Head}, func(s *Side) bool { return s != nil })
+}
+
+func (c *Comparison) versionErr() error {
+	for _, side := range c.sides() {
+		if side.VersionErr != nil {
+			return side.VersionErr
+		}
+	}
+	return nil
 }
 
 // Unequal names the documents that only some bundles of a case have.
 func (c *Comparison) Unequal() []string {
 	var out []string
-	for _, side := range []*Side{c.Base, c.Head} {
-		if side == nil {
-			continue
-		}
+	for _, side := range c.sides() {
 		for _, o := range side.Outputs {
 			for _, label := range o.Unequal {
 				out = append(out, inCase(o.Case, label))
@@ -189,58 +207,4 @@ func inCase(name, label string) string {
 		return label
 	}
 	return fmt.Sprintf("%s of case %s", label, name)
-}
-
-// Moved names the documents whose digests differ from the pin's.
-func (c *Comparison) Moved() []Change {
-	if c.Pinned == nil {
-		return nil
-	}
-	return c.HeadAgainst(c.Pinned.Side()).ChangesSince(c.Pinned.Side())
-}
-
-// ChangesSince lists the changed paths, or only the changed documents if base is a pin.
-func (s *Side) ChangesSince(base *Side) []Change {
-	before, after := base.Digests.Documents, s.Digests.Documents
-	if before == nil {
-		return nil
-	}
-	var out []Change
-	for _, name := range keysOf(before, after) {
-		var changes []Change
-		if documents := find(s.Outputs, name); base.Outputs != nil {
-			changes = diffDocuments(name, find(base.Outputs, name), documents)
-		} else {
-			pinned, head := realign(before[name], after[name], documents)
-			changes = moved(name, pinned, head)
-		}
-		if len(changes) == 0 {
-			// Reordering documents without metadata changes the fingerprint, but no path.
-			changes = moved(name, before[name], after[name])
-		}
-		out = append(out, changes...)
-	}
-	return out
-}
-
-// keysOf are the keys that any of the maps has, sorted.
-func keysOf[V any](a, b map[string]V) []string {
-	return lists.Set(slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b)))
-}
-
-func moved(name string, pinned, head map[string]string) []Change {
-	var out []Change
-	for _, label := range keysOf(pinned, head) {
-		was, before := pinned[label]
-		is, now := head[label]
-		switch {
-		case !before:
-			out = append(out, Change{Case: name, Document: label, Kind: Added})
-		case !now:
-			out = append(out, Change{Case: name, Document: label, Kind: Removed})
-		case was != is:
-			out = append(out, Change{Case: name, Document: label, Kind: Changed})
-		}
-	}
-	return out
 }

@@ -37,6 +37,17 @@ func VersionOf(file string, field checks.Value) (Version, error) {
 // Text returns the version without its position.
 func (v Version) Text() string { return cmp.Or(v.Semantic, strconv.FormatInt(v.Number, 10)) }
 
+// versionChange is how a render version relates to an earlier one.
+type versionChange int
+
+const (
+	lowered  versionChange = -1
+	unbumped versionChange = 0
+	bumped   versionChange = 1
+)
+
+func (v Version) since(earlier Version) versionChange { return versionChange(v.compareTo(earlier)) }
+
 // compareTo is positive if v is a bump from base. A switch between integers and semantic
 // versions is one, since it cannot repeat the base's version.
 func (v Version) compareTo(base Version) int {

@@ -24,7 +24,8 @@ func TestChangedOutputUnderSemanticVersions(t *testing.T) {
 		require.NoError(t, err)
 		head, err := ParseVersion(versions[1])
 		require.NoError(t, err)
-		assert.Equal(t, want, judge(base, head, false), versions)
+		changed := Comparison{Base: &Side{Version: base}, Head: &Side{Version: head, Digests: Digests{Fingerprint: "other"}}}
+		assert.Equal(t, want, changed.Verdict(), versions)
 	}
 	for _, text := range []string{"", "+1", "latest", "1.2.3.4"} {
 		_, err := ParseVersion(text)

@@ -1,0 +1,124 @@
+package render
+
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+)
+
+// finding fills in what all findings of a comparison share.
+func (c *Comparison) finding(message string) checks.Finding {
+	return checks.Finding{Message: message, Object: c.Object, Position: c.Where}
+}
+
+// withFix is for a finding whose message does not say what to do.
+func withFix(f checks.Finding, action string) checks.Finding {
+	f.Fix = &checks.Fix{Description: action}
+	return f
+}
+
+// before describes the state whose comparison with the head decided.
+func (c *Comparison) before() (base *Side, what string) {
+	if c.Base != nil && c.againstBase() == c.Verdict() {
+		return c.Base, "the base"
+	}
+	return c.Pinned.Side(), "the pin"
+}
+
+// fewMoved is how many documents a message names.
+const fewMoved = 3
+
+// moved names the documents that differ from others, for a message about all of them.
+func (c *Comparison) moved(base *Side) string {
+	if c.Object != nil {
+		return ""
+	}
+
+	changes := c.HeadAgainst(base).ChangesSince(base)
+	if len(changes) == 0 {
+		return ""
+	}
+	return " (" + lists.Few(lists.Distinct(lists.Map(changes, func(ch Change) string { return inCase(ch.Case, ch.Document) })), fewMoved) + ")"
+}
+
+// onVerdict makes the function of a rule that speaks exactly when the verdict is its own.
+func onVerdict(v Verdict, message func(c *Comparison) string) func(*Comparison, *checks.Sink) {
+	return func(c *Comparison, out *checks.Sink) {
+		if c.Verdict() == v {
+			out.Report(c.finding(message(c)))
+		}
+	}
+}
+
+// skipDropped tells which documents inside strings drop out as a whole for a secret in
+// them, so that an output which changed there does not pass for the same.
+func skipDropped(c *Comparison, out *checks.Sink) {
+	var dropped []string
+	for _, o := range c.Head.Outputs {
+		for _, d := range o.Documents {
+			for _, e := range d.Entries {
+				if e.Document {
+					dropped = append(dropped, e.Path+" of "+inCase(o.Case, d.Label))
+				}
+			}
+		}
+	}
+	if len(dropped) > 0 {
+		out.Skip(checks.NotEvaluated{
+			ID: "embedded", Because: "these values are embedded documents that contain a secret, so other changes in them are not detected: " + lists.Few(dropped, fewMoved),
+			How: "set spec.openEmbedded: true in the pin, or use --open-embedded",
+		})
+	}
+}
+
+func checkMissingBump(c *Comparison, out *checks.Sink) {
+	skipDropped(c, out)
+	if c.Verdict() != MissingBump {
+		return
+	}
+
+	base, what := c.before()
+	out.Report(c.finding(fmt.Sprintf("the output%s differs from %s but the render version is %s on both sides, so machines may not get the change; raise it%s",
+		c.moved(base), what, base.Version.Text(), c.Head.Version.place())))
+}
+
+func checkNeedlessBump(c *Comparison, out *checks.Sink) {
+	if c.Verdict() != NeedlessBump {
+		return
+	}
+
+	base, what := c.before()
+	f := c.finding(fmt.Sprintf("the version was raised from %s to %s but the output equals that of %s", base.Version.Text(), c.Head.Version.Text(), what))
+	out.Report(withFix(f, "revert the bump, unless it is for a change that this output does not show"))
+}
+
+func checkSingleBundle(c *Comparison, out *checks.Sink) {
+	reported := map[string]bool{}
+	for _, side := range []*Side{c.Head, c.Base} {
+		if side == nil {
+			continue
+		}
+		for i, o := range side.Outputs {
+			if !o.Single || reported[o.Case] {
+				continue
+			}
+			reported[o.Case] = true
+			f := c.finding("there is only one render, so secrets cannot be detected and are part of the fingerprint")
+			f.Subject = o.Case
+			f.Order = i
+			out.Report(withFix(f, c.singleRenderAction(side, o)))
+		}
+	}
+}
+
+// singleRenderAction depends on where the render comes from: only a case can have a second one.
+func (c *Comparison) singleRenderAction(side *Side, o Output) string {
+	switch {
+	case side != c.Head:
+		return "none is needed: only the base lacks a second render"
+	case c.HasPin, o.Case != "":
+		return "render the case again with other secrets, and add the result to its renders in the pin"
+	}
+	return "if the output has secrets, leave each out with --ignore-path, such as --ignore-path /data/token; otherwise ignore this warning"
+}
