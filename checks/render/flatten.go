@@ -101,6 +101,10 @@ func (f *flattener) embedded(path string, docs Render, opened int) {
 }
 
 func (f *flattener) add(path string, kind Kind, value string) {
+	if len(f.entries) == cap(f.entries) {
+		// By itself, append grows a long list by only a quarter, and so copies it five times.
+		f.entries = slices.Grow(f.entries, len(f.entries))
+	}
 	f.entries = append(f.entries, Entry{Path: path, Kind: kind, Value: value})
 }
 

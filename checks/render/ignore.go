@@ -24,6 +24,9 @@ func (g Globs) Validate() error {
 // Match reports whether the path, or a map or list above it, is covered.
 func (g Globs) Match(path string) bool {
 	for _, pattern := range g {
+		if !mayMatch(pattern, path) {
+			continue
+		}
 		for at := path; at != ""; at = at[:strings.LastIndexByte(at, '/')] {
 			if doublestar.MatchUnvalidated(pattern, at) {
 				return true
@@ -31,6 +34,20 @@ func (g Globs) Match(path string) bool {
 		}
 	}
 	return false
+}
+
+// mayMatch is false if the plain beginning of a pattern already differs from the path.
+func mayMatch(pattern, path string) bool {
+	for i := range min(len(pattern), len(path)) {
+		switch pattern[i] {
+		case '*', '?', '[', '{', '\\':
+			return true
+		case path[i]:
+		default:
+			return false
+		}
+	}
+	return true
 }
 
 // dropIgnored removes covered paths, and containers that held nothing else:
@@ -57,7 +74,7 @@ func dropIgnored(entries []Entry, globs Globs) []Entry {
 			left[parent]++
 		}
 	}
-	var out []Entry
+	out := make([]Entry, 0, len(entries))
 	for i, e := range entries {
 		if keep[i] {
 			out = append(out, e)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/bmatcuk/doublestar/v4"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -70,5 +71,19 @@ func TestAPlainTextIsWrittenAsTheEncoderWritesIt(t *testing.T) {
 
 		writeString(&got, text)
 		assert.Equal(t, want.String(), got.String()+"\n")
+	}
+}
+
+func TestAGlobIsSkippedOnlyIfItCannotMatch(t *testing.T) {
+	parts := []string{"", "/", "/a", "/ab", "b", "*", "/**", "?", "[ab]", "{a,/b}", `\*`}
+	paths := []string{"/a", "/ab", "/b", "/a/b", "/a/ab/a", "/a*", "/", "//a"}
+	for n := range len(parts) * len(parts) * len(parts) {
+		pattern := parts[n%len(parts)] + parts[n/len(parts)%len(parts)] + parts[n/len(parts)/len(parts)]
+		for _, path := range paths {
+			if doublestar.MatchUnvalidated(pattern, path) {
+				assert.True(t, Globs{pattern}.Match(path+"/below"), "%s %s", pattern, path)
+				assert.True(t, Globs{pattern}.Match(path), "%s %s", pattern, path)
+			}
+		}
 	}
 }
