@@ -38,7 +38,7 @@ func Diff(base, head []Output) []Change {
 	var out []Change
 	for _, name := range caseNames(base, head) {
 		b, h := find(base, name), find(head, name)
-		out = append(out, diffDocuments(name, b, h)...)
+		out = append(out, diffDocuments(name, b, h, withValues)...)
 	}
 	return out
 }
@@ -56,7 +56,15 @@ func find(outputs []Output, name string) []Content {
 	return nil
 }
 
-func diffDocuments(name string, base, head []Content) []Change {
+// detail is how much a change tells. Values are costly, since each is searched for secrets.
+type detail int
+
+const (
+	pathsOnly detail = iota
+	withValues
+)
+
+func diffDocuments(name string, base, head []Content, level detail) []Change {
 	var out []Change
 	for _, p := range pairHashedNames(pairDocuments(base, head)) {
 		switch b, h := p.base, p.head; {
@@ -65,14 +73,16 @@ func diffDocuments(name string, base, head []Content) []Change {
 		case b == nil:
 			out = append(out, Change{Case: name, Document: h.Label, Kind: Added})
 		default:
-			out = append(out, diffEntries(name, *b, *h)...)
+			out = append(out, diffEntries(name, *b, *h, level)...)
 		}
 	}
-	maskCopies(out, slices.Concat(base, head))
+	if level == withValues {
+		maskCopies(out, slices.Concat(base, head))
+	}
 	return out
 }
 
-func diffEntries(name string, base, head Content) []Change {
+func diffEntries(name string, base, head Content, level detail) []Change {
 	var out []Change
 	walkPairs(base.Entries, head.Entries, Entry.key, func(x, y *Entry) {
 		c := Change{Case: name, Document: head.Label}
@@ -89,11 +99,11 @@ func diffEntries(name string, base, head Content) []Change {
 				c.FromKind, c.ToKind = x.Kind, y.Kind
 			}
 		}
-		if head.file && c.Path == "" {
-			out = append(out, c) // a text, which is not shown
-			return
+
+		isTextFile := head.file && c.Path == ""
+		if level == withValues && !isTextFile {
+			c.values(x, y)
 		}
-		c.values(x, y)
 		out = append(out, c)
 	})
 	return out

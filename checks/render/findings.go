@@ -2,6 +2,8 @@ package render
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -26,20 +28,49 @@ func (c *Comparison) before() (base *Side, what string) {
 	return c.Pinned.Side(), "the pin"
 }
 
-// fewMoved is how many documents a message names.
+// fewMoved is how many documents a message names, and how many fields of each.
 const fewMoved = 3
 
-// moved names the documents that differ from others, for a message about all of them.
-func (c *Comparison) moved(base *Side) string {
-	if c.Object != nil {
-		return ""
+// moved names the documents and fields that differ from an earlier side. A pin has no fields to name.
+func (c *Comparison) moved(earlier *Side) string {
+	changes := c.HeadAgainst(earlier).changesSince(earlier, pathsOnly)
+
+	var documents []string
+	for len(changes) > 0 {
+		first := changes[0]
+		end := slices.IndexFunc(changes, func(ch Change) bool { return ch.Document != first.Document || ch.Case != first.Case })
+		if end < 0 {
+			end = len(changes)
+		}
+
+		document := inCase(first.Case, first.Document)
+		switch fields := lists.Few(changedFields(changes[:end]), fewMoved); {
+		case fields == "":
+			documents = append(documents, document)
+		case c.Object != nil:
+			documents = append(documents, fields)
+		default:
+			documents = append(documents, fields+" in "+document)
+		}
+		changes = changes[end:]
 	}
 
-	changes := c.HeadAgainst(base).ChangesSince(base)
-	if len(changes) == 0 {
+	if len(documents) == 0 {
 		return ""
 	}
-	return " (" + lists.Few(lists.Distinct(lists.Map(changes, func(ch Change) string { return inCase(ch.Case, ch.Document) })), fewMoved) + ")"
+	return " (" + lists.Few(documents, fewMoved) + ")"
+}
+
+// changedFields lets a map or list that comes or goes stand for all that is in it.
+func changedFields(changes []Change) []string {
+	fields := make([]string, 0, len(changes))
+	for _, ch := range changes {
+		inLast := len(fields) > 0 && strings.HasPrefix(ch.Path, fields[len(fields)-1]+"/")
+		if ch.Path != "" && !inLast {
+			fields = append(fields, ch.Path)
+		}
+	}
+	return fields
 }
 
 // onVerdict makes the function of a rule that speaks exactly when the verdict is its own.
@@ -74,6 +105,7 @@ func skipDropped(c *Comparison, out *checks.Sink) {
 
 func checkMissingBump(c *Comparison, out *checks.Sink) {
 	skipDropped(c, out)
+	skipNewCases(c, out)
 	if c.Verdict() != MissingBump {
 		return
 	}
@@ -81,6 +113,28 @@ func checkMissingBump(c *Comparison, out *checks.Sink) {
 	base, what := c.before()
 	out.Report(c.finding(fmt.Sprintf("the output%s differs from %s but the render version is %s on both sides, so machines may not get the change; raise it%s",
 		c.moved(base), what, base.Version.Text(), c.Head.Version.place())))
+}
+
+// skipNewCases names the cases for which nothing shows whether they need a bump.
+func skipNewCases(c *Comparison, out *checks.Sink) {
+	if c.Base == nil || c.Head.Version.since(c.Base.Version) != unbumped {
+		return
+	}
+	if added := c.Head.casesAddedSince(c.Base); len(added) > 0 && c.Verdict() != MissingBump {
+		out.Skip(checks.NotEvaluated{
+			ID: "base", Because: "the base has no output for these new cases: " + lists.Few(added, fewMoved),
+			How: "raise the version if the change alters what their inputs render",
+		})
+	}
+}
+
+func stalePinMessage(c *Comparison) string {
+	pin := c.Pinned.Side()
+	if c.outputSince(pin) == inputsWidened {
+		return fmt.Sprintf("the pin lacks new cases (%s), which alone need no new version: run %s", lists.Few(c.Head.casesAddedSince(pin), fewMoved), c.PinCommand)
+	}
+	return fmt.Sprintf("the version was raised from %s to %s and the output%s changed, but the pin was not updated: run %s",
+		pin.Version.Text(), c.Head.Version.Text(), c.moved(pin), c.PinCommand)
 }
 
 func checkNeedlessBump(c *Comparison, out *checks.Sink) {

@@ -84,20 +84,42 @@ func Objects(base, head Output, key VersionKey) []*Comparison {
 }
 
 func compareObject(base, head Content, key VersionKey) *Comparison {
-	sideOf := func(doc Content) *Side {
-		v, err := key.Of(doc)
-		return NewSide(v, err, []Output{{Documents: []Content{doc}}})
-	}
-	c := &Comparison{Base: sideOf(base), Head: sideOf(head), Object: head.Object, Where: head.Position}
-	if c.Head.VersionErr == nil && !key.path.In(base.root).Exists() {
-		c.Base = nil // the object begins to carry a version
+	c := &Comparison{Base: key.sideOf(base), Head: key.sideOf(head), Object: head.Object, Where: head.Position}
+
+	beginsVersioning := c.Head.VersionErr == nil && !key.path.In(base.root).Exists()
+	if beginsVersioning {
+		c.Base = nil
 		return c
 	}
 
-	unversioned := c.Base.VersionErr != nil && c.Head.VersionErr != nil
+	// Only a changed object needs a version, so a change may end the versioning if it does nothing else.
+	neverReadable := c.Base.VersionErr != nil && c.Head.VersionErr != nil
+	unversioned := neverReadable || !key.path.In(head.root).Present()
 	if unversioned && c.Head.sameFingerprint(c.Base) {
-		c.Base.VersionErr = nil
-		c.Head.VersionErr = nil
+		for _, side := range c.sides() {
+			side.Version = Version{}
+			side.VersionErr = nil
+		}
 	}
 	return c
+}
+
+// toolFields speak to this gate, to kustomize and kpt, or to SOPS, which rewrites them with any edit.
+var toolFields = Globs{
+	"/metadata/annotations/rollout-pin.dev~1*",
+	"/metadata/annotations/{,internal.}config.kubernetes.io~1*",
+	"/metadata/annotations/{,kustomize.}config.k8s.io~1*",
+	"/sops",
+}
+
+// sideOf is an object's version, and the part of the object that needs a bump.
+func (k VersionKey) sideOf(doc Content) *Side {
+	// For Kubernetes, empty labels and annotations are the same as none.
+	doc.Entries = slices.DeleteFunc(dropIgnored(doc.Entries, toolFields), func(e Entry) bool {
+		return e.Path == "/metadata/labels" || e.Path == "/metadata/annotations"
+	})
+	outputs, _ := withoutBuildVersion([]Output{{Documents: []Content{doc}}})
+
+	version, err := k.Of(doc)
+	return NewSide(version, err, outputs)
 }

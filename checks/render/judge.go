@@ -108,8 +108,11 @@ func (c *Comparison) againstPin() Verdict {
 		if output == rendererChanged {
 			return MissingBump
 		}
+		if output == inputsWidened {
+			return StalePin
+		}
 	case bumped:
-		if output == rendererChanged {
+		if output == rendererChanged || output == inputsWidened {
 			return StalePin
 		}
 		if output == unchangedRendering {
@@ -128,15 +131,26 @@ const (
 	unchangedRendering
 	// unchangedWhereCompared leaves a bump to the author's judgment: the rest may need one.
 	unchangedWhereCompared
+	// inputsWidened means that there are new cases, and that the others render as before.
+	inputsWidened
 )
 
 func (c *Comparison) outputSince(earlier *Side) outputChange {
 	compared := c.HeadAgainst(earlier)
+	if len(compared.casesAddedSince(earlier)) > 0 {
+		if compared.inCasesOf(earlier).rendersAs(earlier) {
+			return inputsWidened
+		}
+		return rendererChanged
+	}
+
 	switch {
-	case !compared.sameFingerprint(earlier):
+	case !compared.rendersAs(earlier):
 		return rendererChanged
 	case compared != c.Head:
 		return unchangedWhereCompared
+	case c.HasPin && !compared.sameFingerprint(earlier):
+		return unchangedWhereCompared // a pin that covers the build version asks for the bump
 	}
 	return unchangedRendering
 }

@@ -16,7 +16,9 @@ func (c *Comparison) Moved() []Change {
 }
 
 // ChangesSince lists the changed paths, or only the changed documents if base is a pin.
-func (s *Side) ChangesSince(base *Side) []Change {
+func (s *Side) ChangesSince(base *Side) []Change { return s.changesSince(base, withValues) }
+
+func (s *Side) changesSince(base *Side, level detail) []Change {
 	before, after := base.Digests.Documents, s.Digests.Documents
 	if before == nil {
 		return nil
@@ -25,7 +27,7 @@ func (s *Side) ChangesSince(base *Side) []Change {
 	for _, name := range keysOf(before, after) {
 		var changes []Change
 		if documents := find(s.Outputs, name); base.Outputs != nil {
-			changes = diffDocuments(name, find(base.Outputs, name), documents)
+			changes = diffDocuments(name, find(base.Outputs, name), documents, level)
 		} else {
 			pinned, head := realign(before[name], after[name], documents)
 			changes = moved(name, pinned, head)

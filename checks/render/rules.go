@@ -81,17 +81,14 @@ var rules = []checks.Rule[*Comparison]{
 	{
 		Meta: checks.Meta{
 			ID: "render/stale-pin", Severity: checks.Error,
-			Title:  "The version and the output changed, but the pin was not updated",
+			Title:  "The pin was not updated for a new version or a new case",
 			Why:    "With an outdated pin, the next change would be compared with the wrong output.",
 			Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file.",
 			Source: source,
 			Fails:  pinExample(8, 7, zeroFingerprint),
 			Passes: pinExample(7, 7, exampleFingerprint),
 		},
-		Check: onVerdict(StalePin, func(c *Comparison) string {
-			return fmt.Sprintf("the version was raised from %s to %s and the output%s changed, but the pin was not updated: run %s",
-				c.Pinned.Side().Version.Text(), c.Head.Version.Text(), c.moved(c.Pinned.Side()), c.PinCommand)
-		}),
+		Check: onVerdict(StalePin, stalePinMessage),
 	},
 	{
 		Meta: checks.Meta{

@@ -1,7 +1,9 @@
 package render
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
@@ -14,6 +16,8 @@ type Side struct {
 	Outputs    []Output
 	Digests    Digests
 
+	// rendering is the fingerprint without the build version, if the output has one.
+	rendering string
 	// withoutFiles is set for a pin that covers only manifests.
 	withoutFiles bool
 	// mayLackFirstLines is set for a pin that does not say that it covers first lines.
@@ -22,7 +26,56 @@ type Side struct {
 
 // NewSide digests outputs.
 func NewSide(v Version, versionErr error, outputs []Output) *Side {
-	return &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: Digest(outputs)}
+	s := &Side{Version: v, VersionErr: versionErr, Outputs: outputs, Digests: Digest(outputs)}
+	if rest, found := withoutBuildVersion(outputs); found {
+		s.rendering = Digest(rest).Fingerprint
+	}
+	return s
+}
+
+// chartLabel ends the path of the label in which a chart repeats its build version.
+const chartLabel = "/labels/helm.sh~1chart"
+
+func withoutBuildVersion(outputs []Output) (rest []Output, found bool) {
+	rest = slices.Clone(outputs)
+	for i := range rest {
+		rest[i].Documents = slices.Clone(rest[i].Documents)
+		for j, doc := range rest[i].Documents {
+			if slices.ContainsFunc(doc.Entries, func(e Entry) bool { return strings.HasSuffix(e.Path, chartLabel) }) {
+				rest[i].Documents[j].Entries = dropIgnored(doc.Entries, Globs{"/**" + chartLabel})
+				found = true
+			}
+		}
+	}
+	return rest, found
+}
+
+// rendersAs is sameFingerprint, but leaves the build version out of two renders. A pin has only its fingerprint.
+func (s *Side) rendersAs(earlier *Side) bool {
+	if s.sameFingerprint(earlier) {
+		return true
+	}
+	if earlier.Outputs == nil {
+		return false
+	}
+	return cmp.Or(s.rendering, s.Digests.Fingerprint) == cmp.Or(earlier.rendering, earlier.Digests.Fingerprint)
+}
+
+// covers is true for any case if a pin has only a fingerprint, which does not name its cases.
+func (s *Side) covers(o Output) bool {
+	_, has := s.Digests.Documents[o.Case]
+	return has || len(s.Digests.Documents) == 0
+}
+
+func (s *Side) casesAddedSince(earlier *Side) []string {
+	if s.sameFingerprint(earlier) {
+		return nil
+	}
+	return lists.Pick(s.Outputs, func(o Output) (string, bool) { return o.Case, !earlier.covers(o) })
+}
+
+func (s *Side) inCasesOf(earlier *Side) *Side {
+	return s.withOutputs(lists.Filter(s.Outputs, earlier.covers))
 }
 
 // sameFingerprint reports whether two sides have the same output.

@@ -6,9 +6,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	rendering "github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )
+
+// renderChecks is the result of the render check, with what may suppress its findings.
+type renderChecks struct {
+	rendercheck.Result
+	head, base suppression.Judged
+}
 
 // checkRender judges the objects that have a render version on either side, and the RenderPins.
 func (r reader) checkRender(ctx context.Context, all *contents) (otherChecks, error) {
@@ -25,25 +34,56 @@ func (r reader) checkRender(ctx context.Context, all *contents) (otherChecks, er
 
 	out, err := checkVersions(objects)
 	if err != nil {
-		return out, err
+		return otherChecks{}, err
 	}
 	out.Merge(unread)
 
 	for _, f := range all.folders {
-		found, err := rendercheck.Pins(ctx, f.pins(f.head), f.pins(f.base), f.head.pin)
+		found, err := r.checkPins(ctx, f)
 		if err != nil {
-			return out, err
+			return otherChecks{}, err
 		}
-		out.Merge(found)
+		out.Add(found)
 	}
 	for _, part := range all.unseen {
 		out.Merge(rendercheck.NotCompared(nil, "render versions are not checked in "+part.what, part.how))
 	}
-	return out, nil
+	return otherChecks{Result: out.Result.Result, head: out.head, base: out.base}, nil
 }
 
-func checkVersions(objects []objectChange) (otherChecks, error) {
-	var out otherChecks
+// checkPins gives the charts of pins their dependencies as any other chart gets them.
+func (r reader) checkPins(ctx context.Context, f folder) (rendercheck.Result, error) {
+	charts, err := r.newRenderer(ctx, nil)
+	if err != nil {
+		return rendercheck.Result{}, err
+	}
+
+	download := func(ctx context.Context, d helm.Dependency) ([]byte, error) {
+		return charts.downloads.Chart(ctx, d.Repository, d.Name, d.Version)
+	}
+	f.head.reader.Dependencies = download
+	f.base.reader.Dependencies = func(ctx context.Context, d helm.Dependency) ([]byte, error) {
+		r.trustURL(d.Repository)
+		return download(ctx, d)
+	}
+
+	head := rendercheck.Checkout{Pins: f.pins(f.head), Place: f.head.pin}
+	var base rendercheck.Checkout
+	if f.base.tree != nil {
+		base = rendercheck.Checkout{Pins: f.pins(f.base), Place: f.base.pin}
+	}
+	return rendercheck.Pins(ctx, head, base)
+}
+
+// CheckVersions is the gate's render check for plain objects, such as the items of the function.
+func CheckVersions(head, base []*checks.Object) (rendercheck.Result, error) {
+	objects := lists.Map(head, func(o *checks.Object) objectChange { return objectChange{head: &rendering.Object{Object: o}} })
+	found, err := checkVersions(pairByName(objects, base))
+	return found.Result, err
+}
+
+func checkVersions(objects []objectChange) (renderChecks, error) {
+	var out renderChecks
 	heads := checks.NewBuilder()
 	bases := checks.NewBuilder()
 	for _, o := range objects {
@@ -51,10 +91,13 @@ func checkVersions(objects []objectChange) (otherChecks, error) {
 		if base == nil {
 			base = rendercheck.Renamed(o.head, o.removed)
 		}
-		if base == nil {
+
+		hadVersion := base != nil && rendercheck.HasVersion(base.Value)
+		if !hadVersion && !rendercheck.HasVersion(o.head.Value) {
 			continue
 		}
-		if !rendercheck.HasVersion(o.head.Value) && !rendercheck.HasVersion(base.Value) {
+		out.Subjects++
+		if base == nil {
 			continue
 		}
 

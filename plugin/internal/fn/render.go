@@ -2,6 +2,7 @@ package fn
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -32,26 +33,27 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 	if err != nil {
 		return checks.Result{}, err
 	}
-	doc := &report.Render{}
-	doc.Name = "fn"
-	if pin != nil {
-		if err := call.compareWithPin(ctx, pin, name, &doc.Result); err != nil {
-			return checks.Result{}, err
-		}
+	found, err := call.compareVersions(ctx, req.Input.Files.Namespace)
+	if err != nil {
+		return checks.Result{}, err
 	}
-	versioned := slices.ContainsFunc(call.items, rendercheck.HasVersion)
+
 	switch {
-	case versioned && call.hasBase():
-		if err := call.compareVersions(ctx, &doc.Result); err != nil {
+	case pin != nil:
+		found.Subjects++
+		if err := call.compareWithPin(ctx, pin, name, &found.Result); err != nil {
 			return checks.Result{}, err
 		}
-	case pin != nil:
-	case versioned:
-		doc.Result.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
-	case call.lists("render"):
-		doc.Result.Merge(renderNotCompared(nil, "there is no RenderPin to compare the items with",
+	case found.Subjects > 0 && !call.hasBase():
+		found.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
+	case found.Subjects == 0 && call.lists("render"):
+		found.Merge(renderNotCompared(nil, "there is no RenderPin to compare the items with",
 			"give spec.renderPin in the functionConfig, or a RenderPin among the items"))
 	}
+
+	doc := &report.Render{}
+	doc.Name = "fn"
+	doc.Result = found.Result
 	if len(doc.Result.Findings) == 0 {
 		return doc.Result, nil
 	}
@@ -67,44 +69,99 @@ func renderNotCompared(object *checks.ObjectRef, because, how string) checks.Res
 	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "base", Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
 }
 
-// compareVersions judges each object that has the version annotation on either side, as
-// render-version diff does.
-func (c *fnCall) compareVersions(ctx context.Context, out *checks.Result) error {
-	names, stdin, err := c.baseInput()
-	if err != nil {
-		return err
+// compareVersions gives the items and the base to the gate's render check.
+func (c *fnCall) compareVersions(ctx context.Context, namespace string) (rendercheck.Result, error) {
+	var out rendercheck.Result
+	versioned := slices.ContainsFunc(c.items, rendercheck.HasVersion)
+	base, err := c.baseObjects(ctx)
+	switch {
+	case err != nil && versioned:
+		return out, err
+	case err != nil && c.lists("render"):
+		// The other groups take a base that must be rendered first, such as a chart.
+		out.Merge(renderNotCompared(nil, "the base is not plain manifests, so the removal of a render version would go unnoticed", "give the previous build as the base"))
 	}
-	base, err := readObjects(ctx, names, stdin)
-	if err != nil {
-		return err
+	if !versioned && !slices.ContainsFunc(base, hasVersion) {
+		return out, nil
 	}
+
 	head, err := readObjects(ctx, []string{"-"}, c.manifests)
 	if err != nil {
-		return err
+		return out, err
 	}
-	compared := map[checks.Reference]bool{}
-	for _, o := range slices.Concat(head, base) {
-		if rendercheck.HasVersion(o.Value) {
-			compared[o.Reference()] = true
+	alignNamespaces(base, head, cmp.Or(namespace, "default"))
+	if !c.lists("render") {
+		base = withoutStored(base, &out.Result)
+	}
+
+	bases := byOccurrence(base)
+	heads := byOccurrence(head)
+	for n := range len(heads) {
+		found, err := checkrun.CheckVersions(heads[n], bases[n])
+		if err != nil {
+			return out, err
 		}
+		out.Add(found)
 	}
-	for _, o := range base {
-		// An API server adds defaults, which would look like changed output.
-		if compared[o.Reference()] && !o.Rendered() && !c.lists("render") {
-			delete(compared, o.Reference())
-			out.Merge(renderNotCompared(o.Ref(), "the base of an object with a render version is from a cluster, not a render",
-				"give the previous build as the base, or list render under checks to compare anyway"))
-		}
-	}
-	key, _ := render.ParseVersionKey(render.DefaultVersionKey) // a valid constant
-	options := key.Options(render.Options{Ignore: orchestratorFields})
-	for _, comparison := range render.Objects(outputOf(base, compared, options), outputOf(head, compared, options), key) {
-		out.Merge(checks.Run(render.Rules(), comparison))
-	}
-	return nil
+	return out, nil
 }
 
-// readObjects reads whole objects of any kind, also those in a List.
+func hasVersion(o *checks.Object) bool { return rendercheck.HasVersion(o.Value) }
+
+// alignNamespaces spells the default namespace in the base as the items do, whose spelling is in stored baselines.
+func alignNamespaces(base, head []*checks.Object, namespace string) {
+	resolved := func(o *checks.Object) checks.Reference {
+		ref := o.Reference()
+		ref.Namespace = cmp.Or(ref.Namespace, namespace)
+		return ref
+	}
+
+	written := map[checks.Reference]string{}
+	for _, o := range head {
+		written[resolved(o)] = o.Namespace
+	}
+	for _, o := range base {
+		if spelling, found := written[resolved(o)]; found {
+			o.Namespace = spelling
+		}
+	}
+}
+
+// withoutStored leaves out the versioned objects of a cluster, whose defaults may look like changed output.
+func withoutStored(base []*checks.Object, out *checks.Result) []*checks.Object {
+	var rendered []*checks.Object
+	for _, o := range base {
+		if hasVersion(o) && !o.Rendered() {
+			out.Merge(renderNotCompared(o.Ref(), "the base of an object with a render version is from a cluster, not a render",
+				"give the previous build as the base, or list render under checks to compare anyway"))
+			continue
+		}
+		rendered = append(rendered, o)
+	}
+	return rendered
+}
+
+// byOccurrence has the first object of each name under 0, the second under 1, and so on. The folders of a kpt package may repeat a name.
+func byOccurrence(objects []*checks.Object) map[int][]*checks.Object {
+	out := map[int][]*checks.Object{}
+	seen := map[checks.Reference]int{}
+	for _, o := range objects {
+		n := seen[o.Reference()]
+		seen[o.Reference()]++
+		out[n] = append(out[n], o)
+	}
+	return out
+}
+
+func (c *fnCall) baseObjects(ctx context.Context) ([]*checks.Object, error) {
+	names, stdin, err := c.baseInput()
+	if err != nil || len(names) == 0 {
+		return nil, err
+	}
+	return readObjects(ctx, names, stdin)
+}
+
+// readObjects reads whole objects of any kind, also those in a List. The items are in no file of the user, so none has an origin.
 func readObjects(ctx context.Context, names []string, stdin []byte) ([]*checks.Object, error) {
 	docs, err := source.Documents(ctx, source.Options{Filenames: names, Recursive: true, Stdin: bytes.NewReader(stdin)})
 	if err != nil {
@@ -117,41 +174,46 @@ func readObjects(ctx context.Context, names []string, stdin []byte) ([]*checks.O
 			values = d.Get("items").Items()
 		}
 		for _, v := range values {
-			out = append(out, checks.NewObject(v.Node(), checks.Origin{File: d.File}))
+			out = append(out, checks.ObjectOf(v.Alone(), checks.Origin{}))
 		}
 	}
 	return out, nil
-}
-
-func outputOf(objects []*checks.Object, wanted map[checks.Reference]bool, options render.Options) render.Output {
-	var docs render.Render
-	for _, o := range objects {
-		if wanted[o.Reference()] {
-			docs = append(docs, render.Document{Root: o.Value})
-		}
-	}
-	return render.Case{Renders: []render.Render{docs}}.Merge(options)
 }
 
 func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name string, out *checks.Result) error {
 	if len(pin.Spec.Cases) != 1 {
 		return fmt.Errorf("%s: the items of a function are one render: the pin must have one case, not %d", name, len(pin.Spec.Cases))
 	}
-	opts := pin.Options()
-	opts.Ignore = append(slices.Clone(orchestratorFields), opts.Ignore...)
-	output := render.Case{Name: pin.Spec.Cases[0].Name, Renders: []render.Render{c.rendered()}}.Merge(opts)
 	version, err := rendercheck.Reader{}.Version(ctx, ".", name, pin.Spec.VersionFrom)
-	out.Merge(checks.Run(render.Rules(), &render.Comparison{
-		Head: render.NewSide(version, err, []render.Output{output}), Pinned: pin.Pinned, HasPin: true,
+	items := lists.Map(c.built, func(item builtItem) checks.Value { return item.Value })
+	comparison := &render.Comparison{
+		Head: render.NewSide(version, err, pinnedOutput(pin, items)), Pinned: pin.Pinned, HasPin: true,
 		PinCommand: "`kubectl rollout-pin render-version pin` over the built stream",
-	}))
+	}
+	if comparison.Verdict() == render.MissingBump {
+		comparison.Base = c.pinnedBase(ctx, pin)
+	}
+	out.Merge(checks.Run(render.Rules(), comparison))
 	return nil
 }
 
-// rendered are the items without the pin.
-func (c *fnCall) rendered() render.Render {
-	items := lists.Filter(c.built, func(item builtItem) bool { return !render.IsPin(item.Value) })
-	return lists.Map(items, func(item builtItem) render.Document { return render.Document{Root: item.Value} })
+// pinnedBase is the base if that is the pinned output, and else nil. Unlike the pin, it can name the changed fields.
+func (c *fnCall) pinnedBase(ctx context.Context, pin *render.Pin) *render.Side {
+	objects, _ := c.baseObjects(ctx) // no objects do not match the pin
+	values := lists.Map(objects, func(o *checks.Object) checks.Value { return o.Value })
+	base := render.NewSide(pin.Pinned.Side().Version, nil, pinnedOutput(pin, values))
+	if base.Digests.Fingerprint != pin.Pinned.Fingerprint {
+		return nil
+	}
+	return base
+}
+
+// pinnedOutput is a build without the pin, as the pin's only case.
+func pinnedOutput(pin *render.Pin, build []checks.Value) []render.Output {
+	docs := lists.Pick(build, func(v checks.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
+	opts := pin.Options()
+	opts.Ignore = slices.Concat(orchestratorFields, opts.Ignore)
+	return []render.Output{render.Case{Name: pin.Spec.Cases[0].Name, Renders: []render.Render{docs}}.Merge(opts)}
 }
 
 func (o *fnOptions) renderPin(ctx context.Context, call *fnCall) (pin *render.Pin, name string, err error) {

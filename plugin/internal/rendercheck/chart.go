@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -23,13 +24,13 @@ func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec)
 	if err != nil {
 		return nil, nil, err
 	}
-	chart, err := tree.load(ctx, spec.Chart.Path)
+	chart, err := tree.load(ctx, spec.Chart.Path, r.dependency)
 	if err != nil {
 		return nil, nil, tree.relocate(err)
 	}
 	for i, c := range spec.Cases {
 		release := helm.Release{KubeVersion: spec.Chart.KubeVersion, APIVersions: spec.Chart.APIVersions, IncludeCRDs: true}
-		if release.Values, err = r.chartValues(ctx, dir, c.Values); err != nil {
+		if release.Values, err = r.chartValues(ctx, dir, spec.Chart, c.Values); err != nil {
 			return nil, nil, fmt.Errorf("case %s: %w", c.Name, err)
 		}
 		out, err := chart.Render(ctx, release)
@@ -52,14 +53,46 @@ func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec)
 	return cases, unused, nil
 }
 
-func (r Reader) chartValues(ctx context.Context, dir string, files []string) (map[string]any, error) {
+// missingDependencyError is the failure to get a remote chart.
+type missingDependencyError struct{ error }
+
+func (missingDependencyError) Is(target error) bool { return target == helm.ErrNotVendored }
+
+func (r Reader) dependency(ctx context.Context, d helm.Dependency) ([]byte, error) {
+	if r.Dependencies != nil {
+		archive, err := r.Dependencies(ctx, d)
+		if err != nil {
+			return nil, missingDependencyError{err}
+		}
+		return archive, nil
+	}
+
+	archive, err := fetch.New(fetch.Options{}).Chart(ctx, d.Repository, d.Name, d.Version)
+	if err != nil {
+		return nil, helm.ErrNotVendored // the cache's own advice names flags of the gate
+	}
+	return archive, nil
+}
+
+func (r Reader) readValues(ctx context.Context, dir string, chart *render.PinChart, file string) ([]byte, error) {
+	// The chart's defaults are a part of the renderer, even if a case names them.
+	isInput := filepath.Clean(file) != filepath.Join(chart.Path, "values.yaml")
+	if r.laterPin != nil && isInput {
+		return r.laterPin.readBeside(ctx, file)
+	}
+
+	data, err := r.readFile(ctx, filepath.Join(dir, file))
+	if errors.Is(err, fs.ErrNotExist) && r.formerPin != nil {
+		return r.formerPin.readBeside(ctx, file)
+	}
+	return data, err
+}
+
+func (r Reader) chartValues(ctx context.Context, dir string, chart *render.PinChart, files []string) (map[string]any, error) {
 	var merged map[string]any
 	for _, file := range files {
 		name := filepath.Join(dir, file)
-		data, err := r.readFile(ctx, name)
-		if errors.Is(err, fs.ErrNotExist) && r.formerPin != nil {
-			data, err = r.formerPin.Reader.readFile(ctx, filepath.Join(filepath.Dir(r.formerPin.Name), file))
-		}
+		data, err := r.readValues(ctx, dir, chart, file)
 		if err != nil {
 			return nil, err
 		}
@@ -106,12 +139,12 @@ func (r Reader) chartTree(ctx context.Context, dir string) (chartTree, error) {
 	return tree, err
 }
 
-func (t chartTree) load(ctx context.Context, chartPath string) (*helm.Chart, error) {
+func (t chartTree) load(ctx context.Context, chartPath string, remote helm.Resolver) (*helm.Chart, error) {
 	name := filepath.ToSlash(filepath.Join(t.prefix, chartPath))
 	if !fs.ValidPath(name) {
 		return nil, fmt.Errorf("the chart %s is outside the pin's repository; keep the pin with the chart", chartPath)
 	}
-	return helm.Load(ctx, t.files, name, nil)
+	return helm.Load(ctx, t.files, name, remote)
 }
 
 func (t chartTree) displayPath(name string) string {

@@ -15,14 +15,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// noOutputFields are the annotations that speak to the gate, and what SOPS rewrites with any edit.
-var noOutputFields = render.Globs{"/metadata/annotations/rollout-pin.dev~1*", "/sops"}
-
 // deliveryFields are what Flux, Helm and Argo CD add to a manifest when they apply it.
 var deliveryFields = render.Globs{
 	"/metadata/labels/*.toolkit.fluxcd.io~1*", "/metadata/labels/app.kubernetes.io~1{instance,managed-by}",
 	"/metadata/labels/argocd.argoproj.io~1instance", "/metadata/annotations/meta.helm.sh~1*",
-	"/metadata/annotations/argocd.argoproj.io~1{tracking-id,installation-id}", "/metadata/annotations/*config.kubernetes.io~1*",
+	"/metadata/annotations/argocd.argoproj.io~1{tracking-id,installation-id}",
 }
 
 // fewFields is how many fields a note names.
@@ -42,7 +39,7 @@ func Renamed(head *rendering.Object, removed []*rendering.Object) *rendering.Obj
 		if base.Kind != head.Kind || base.Namespace != head.Namespace {
 			continue
 		}
-		if len(render.Objects(outputOf(base.Object, nil), outputOf(head.Object, nil), versionKey)) > 0 {
+		if len(render.Objects(nameOf(base), nameOf(head), versionKey)) > 0 {
 			found = append(found, base)
 		}
 	}
@@ -56,13 +53,32 @@ func Renamed(head *rendering.Object, removed []*rendering.Object) *rendering.Obj
 	})
 }
 
+// nameOf is an output with no more of an object than pairing needs.
+func nameOf(o *rendering.Object) render.Output {
+	root := &yaml.Node{Kind: yaml.MappingNode}
+	manifest.Set(root, []string{"apiVersion"}, manifest.String(o.APIVersion))
+	manifest.Set(root, []string{"kind"}, manifest.String(o.Kind))
+	manifest.Set(root, []string{"metadata", "name"}, manifest.String(o.Name))
+	if version, ok := o.Annotation(render.DefaultVersionKey); ok {
+		manifest.Set(root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.String(version))
+	}
+
+	only := render.Case{Renders: []render.Render{{{Root: checks.NewValue(root)}}}}
+	return only.Merge(render.Options{Ignore: render.Globs{"/*"}})
+}
+
 // Object judges an object that has a version on either side, as render-version diff does.
 // Of a base from a cluster, only what was applied counts.
 func Object(head, base *rendering.Object) (checks.Result, error) {
+	if head.APIVersion != base.APIVersion && hasSameVersion(head, base) {
+		return NotCompared(head.Ref(), "the render version is not raised, and the fields of "+head.APIVersion+" are not compared with those of "+base.APIVersion,
+			"raise the version if the output changes"), nil
+	}
+
 	unknown, doubtful := unknownFields(head, base)
 	now := head.Object
 	before := base.Object
-	ignored := noOutputFields
+	var ignored render.Globs
 
 	if ownership.Stored(before) && !ownership.Stored(now) {
 		next, err := asSent(now, before)
@@ -75,7 +91,7 @@ func Object(head, base *rendering.Object) (checks.Result, error) {
 
 		applied := ownership.AppliedTo(before, render.DefaultVersionKey, now.Value)
 		doubtful = append(doubtful, next.doubts(applied)...)
-		ignored = slices.Concat(ignored, deliveryFields)
+		ignored = deliveryFields
 		if before, err = withContent(before, applied.Manifest); err != nil {
 			return checks.Result{}, err
 		}
@@ -90,18 +106,24 @@ func Object(head, base *rendering.Object) (checks.Result, error) {
 		if at := head.Origin.At(version.Line(), version.Column()); at.Line > 0 && !ownership.Stored(base.Object) {
 			c.Head.Version.Position = at
 		}
-		out.Merge(judgeObject(c, version.Present(), doubtful))
+		out.Merge(judgeObject(c, doubtful))
 	}
 	return out, nil
 }
 
+func hasSameVersion(head, base *rendering.Object) bool {
+	now, _ := head.Annotation(render.DefaultVersionKey)
+	before, _ := base.Annotation(render.DefaultVersionKey)
+	return now == before
+}
+
 // judgeObject runs the rules, unless the output is the same as far as is known and that settles it.
-func judgeObject(c *render.Comparison, hasVersion bool, doubtful []string) checks.Result {
+func judgeObject(c *render.Comparison, doubtful []string) checks.Result {
 	if c.Base == nil || c.Base.Digests.Fingerprint != c.Head.Digests.Fingerprint {
 		return checks.Run(render.Rules(), c)
 	}
 
-	passes := !hasVersion || c.Verdict() == render.OK // a change may end the versioning, if it does nothing else
+	passes := c.Verdict() == render.OK
 	inDoubt := len(doubtful) > 0
 	switch {
 	case passes && inDoubt:
@@ -163,10 +185,6 @@ func withContent(o *checks.Object, content any) (*checks.Object, error) {
 func outputOf(o *checks.Object, ignored render.Globs) render.Output {
 	whole := manifest.Edited(o, func(root *yaml.Node) {
 		manifest.Set(root, []string{"metadata", "namespace"}, manifest.String(o.Namespace))
-		// Else a map would count for being empty, or for having held only ignored keys.
-		for _, field := range []string{"labels", "annotations"} {
-			manifest.Set(root, []string{"metadata", field, ""}, manifest.String(""))
-		}
 	})
 	only := render.Case{Renders: []render.Render{{{Root: whole.Value}}}}
 	return only.Merge(versionKey.Options(render.Options{Ignore: ignored}))

@@ -4,11 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 var errNotCommitted = errors.New("not committed")
@@ -21,34 +20,23 @@ func AgainstPin(name string, pin *render.Pin, head *render.Side) *render.Compari
 	}
 }
 
-// BaseSide is PinnedSide for a base, which must have all that its pin covers.
-func (r Reader) BaseSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
-	base, err := r.PinnedSide(ctx, name, pin)
-	if err == nil && pin.Spec.Chart == nil {
-		err = checkCommitted(base, pin.Pinned)
-	}
-	return base, err
-}
-
-// Unavailable reports whether an error of BaseSide says that a revision lacks what its output is made of.
-func Unavailable(err error) bool {
-	return isAny(err, helm.ErrChart, errNotCommitted, source.ErrAbsent, helm.ErrNotVendored)
-}
-
 func isAny(err error, targets ...error) bool {
 	return slices.ContainsFunc(targets, func(target error) bool { return errors.Is(err, target) })
 }
 
-// checkCommitted detects a folder of renders of which git ignores some, such as the Secrets.
-func checkCommitted(base *render.Side, pinned *render.Pinned) error {
-	if pinned == nil || base.Version.Text() != pinned.Side().Version.Text() {
-		return nil
-	}
-	covered := (&render.Comparison{Head: base}).HeadAgainst(pinned.Side())
-	for _, output := range covered.Outputs {
-		if len(output.Documents) < len(pinned.Documents[output.Case]) {
-			return fmt.Errorf("case %s: some pinned documents are %w", output.Case, errNotCommitted)
-		}
-	}
-	return nil
+// PinFile is a file with a RenderPin, on one side of a change.
+type PinFile struct {
+	// Path is the same on both sides. Name is what the Reader takes.
+	Path, Name string
+	Reader     Reader
+}
+
+func (f PinFile) readBeside(ctx context.Context, name string) ([]byte, error) {
+	return f.Reader.readFile(ctx, filepath.Join(filepath.Dir(f.Name), name))
+}
+
+// loadedPin is a pin with its file.
+type loadedPin struct {
+	PinFile
+	*render.Pin
 }

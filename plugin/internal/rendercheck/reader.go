@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
@@ -26,9 +27,13 @@ type Reader struct {
 	OpenEmbedded   bool
 	// UnusedTemplates, if set, receives the templates of a chart that no case renders.
 	UnusedTemplates func([]string)
+	// Dependencies supplies the remote charts that a chart has not vendored. The default is the download cache.
+	Dependencies helm.Resolver
 
 	// formerPin, if set, supplies the values files that a change removes with that pin.
 	formerPin *PinFile
+	// laterPin, if set, has added the cases, and supplies their values files.
+	laterPin *PinFile
 }
 
 // Options adds those of the reader.

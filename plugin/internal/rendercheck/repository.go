@@ -23,16 +23,22 @@ import (
 // Evidence is the id under which a gate lists what it could not compare.
 const Evidence = "render-check"
 
+// Result is that of the render check. What it could not read is in NotEvaluated.
+type Result struct {
+	checks.Result
+	// Subjects counts the RenderPins and the objects with a render version on either side, changed or not.
+	Subjects int
+}
+
+// Add merges another result.
+func (r *Result) Add(more Result) {
+	r.Merge(more.Result)
+	r.Subjects += more.Subjects
+}
+
 // NotCompared says that a missing bump may go unnoticed.
 func NotCompared(object *checks.ObjectRef, because, how string) checks.Result {
 	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: Evidence, Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
-}
-
-// PinFile is a file with a RenderPin, on one side of a change.
-type PinFile struct {
-	// Path is the same on both sides. Name is what the Reader takes.
-	Path, Name string
-	Reader     Reader
 }
 
 var pinKind = regexp.MustCompile(`(?m)^kind: *["']?` + render.PinKind + `\b`)
@@ -53,26 +59,27 @@ func HoldsPin(tree *revision.Tree, name string) bool {
 	return slices.ContainsFunc(docs, func(d source.Document) bool { return render.IsPin(d.Value) })
 }
 
-// loadedPin is a pin with its file.
-type loadedPin struct {
-	PinFile
-	*render.Pin
+// Checkout is one side of a change.
+type Checkout struct {
+	Pins []PinFile
+	// Place gives the file that a pin would have. It is nil if there is no such side.
+	Place func(path string) PinFile
 }
 
 // Pins judges the pins of a change, as render-version check does. A pin that the change removes,
-// or points at another chart, still counts: inHead gives the place that it would have.
-func Pins(ctx context.Context, head, base []PinFile, inHead func(path string) PinFile) (checks.Result, error) {
+// or points at another chart, still counts.
+func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	var unpaired []*loadedPin
-	for _, file := range base {
+	for _, file := range base.Pins {
 		// A change that repairs a pin must be able to pass.
 		if pin, err := file.Reader.Pin(ctx, file.Name); err == nil {
 			unpaired = append(unpaired, &loadedPin{file, pin})
 		}
 	}
 
-	var out checks.Result
+	var out Result
 	var redirected []*loadedPin
-	for _, file := range head {
+	for _, file := range head.Pins {
 		pin, err := file.Reader.Pin(ctx, file.Name)
 		if err != nil && file.isForFunction(ctx) {
 			out.Merge(NotCompared(nil, file.Name+" pins the items of the KRM function", "run the function in that build, or exclude the file with --ignore"))
@@ -82,21 +89,29 @@ func Pins(ctx context.Context, head, base []PinFile, inHead func(path string) Pi
 		}
 
 		now := &loadedPin{file, pin}
-		before := predecessor(now, unpaired, head)
+		before := predecessor(now, unpaired, head.Pins)
 		unpaired = slices.DeleteFunc(unpaired, func(p *loadedPin) bool { return p == before })
 		if before != nil && now.leavesChartOf(before) {
 			redirected = append(redirected, before)
 		}
 
-		result, err := judgePin(ctx, now, before)
+		var earlier Base
+		if before != nil {
+			earlier = ReadBase(ctx, file, pin, before.PinFile, before.Pin)
+		} else if base.Place != nil {
+			earlier = ReadBase(ctx, file, pin, base.Place(file.Path), nil)
+		}
+
+		result, err := judgePin(ctx, now, earlier)
 		if err != nil {
 			return out, fmt.Errorf("%s: %w", file.Name, err)
 		}
 		out.Merge(result)
 	}
 
+	out.Subjects = len(head.Pins) + len(unpaired)
 	for _, removed := range slices.Concat(unpaired, redirected) {
-		result, err := judgeRemovedPin(ctx, &loadedPin{inHead(removed.Path), removed.Pin}, removed)
+		result, err := judgeRemovedPin(ctx, &loadedPin{head.Place(removed.Path), removed.Pin}, removed)
 		if err != nil {
 			return out, err
 		}
@@ -134,29 +149,12 @@ func predecessor(now *loadedPin, base []*loadedPin, head []PinFile) *loadedPin {
 	return moved[0]
 }
 
-// baseSide is the output of a pin of the base, which may be nil. If the output is not committed,
-// its digests stand for it.
-func (p *loadedPin) baseSide(ctx context.Context) (side *render.Side, committed bool) {
-	if p == nil {
-		return nil, false
-	}
-	side, err := p.Reader.BaseSide(ctx, p.Name, p.Pin)
-	switch {
-	case err == nil && side.VersionErr == nil:
-		return side, true
-	case p.Pinned != nil:
-		return p.Pinned.Side(), false
-	}
-	return nil, false
-}
-
-func judgePin(ctx context.Context, now, before *loadedPin) (checks.Result, error) {
-	base, committed := before.baseSide(ctx)
+func judgePin(ctx context.Context, now *loadedPin, base Base) (checks.Result, error) {
 	head, err := now.Reader.PinnedSide(ctx, now.Name, now.Pin)
 
 	// Output that a build writes is missing from any checkout. Output that the base had must not go.
 	notBuilt := isAny(err, fs.ErrNotExist, helm.ErrNotVendored, errNotPlain)
-	if notBuilt && !committed {
+	if notBuilt && !base.committed {
 		return NotCompared(nil, fmt.Sprintf("the output that %s pins is unavailable (%v)", now.Name, err), "commit it, or build it before this check"), nil
 	}
 	if err != nil {
@@ -164,15 +162,21 @@ func judgePin(ctx context.Context, now, before *loadedPin) (checks.Result, error
 	}
 
 	c := AgainstPin(now.Name, now.Pin, head)
-	c.Base = base
-	return checks.Run(render.Rules(), c), nil
+	c.Base = base.Side
+	out := checks.Run(render.Rules(), c)
+	if base.Side == nil && base.Unavailable != nil {
+		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither pinned the output of %s, nor can it be rendered (%v)", now.Name, base.Unavailable),
+			"raise the version if the change alters the output"))
+	}
+	return out, nil
 }
 
 // judgeRemovedPin passes a pin that goes with its output, or while the output stays the same.
 func judgeRemovedPin(ctx context.Context, now, before *loadedPin) (checks.Result, error) {
 	const separately = "remove the pin in a change of its own"
 
-	base, committed := before.baseSide(ctx)
+	earlier := before.asBase(ctx)
+	base := earlier.Side
 	if base == nil || !now.hasOutput() {
 		return checks.Result{}, nil
 	}
@@ -182,7 +186,7 @@ func judgeRemovedPin(ctx context.Context, now, before *loadedPin) (checks.Result
 	head, err := reader.PinnedSide(ctx, now.Name, now.Pin)
 	if err != nil {
 		err = fmt.Errorf("the change removes the pin in %s, whose output cannot be compared (%w)", now.Name, err)
-		if committed && !now.hasOtherVersion(ctx, base) {
+		if earlier.committed && !now.hasOtherVersion(ctx, base) {
 			return checks.Result{}, fmt.Errorf("%w: %s", err, separately)
 		}
 		return NotCompared(nil, err.Error(), separately), nil

@@ -1,9 +1,11 @@
 package renderversion
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -12,46 +14,68 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readBase returns the base, or nil if there is none. If the base revision's output is
+// readBase returns the base of a pin, or nil if there is none. If the base's output is
 // unavailable, its pin stands for it, and gap says why.
-func (o *renderCheckOptions) readBase(ctx context.Context) (base *render.Side, gap string, err error) {
+func (o *renderCheckOptions) readBase(ctx context.Context, pin *render.Pin) (side *render.Side, gap string, err error) {
 	if o.baseRef != "" {
-		return o.readBaseRevision(ctx)
+		return o.readBaseRevision(ctx, pin)
 	}
 	if len(o.bases) == 0 || o.bases[0] == "none" {
 		return nil, "", nil
 	}
-	name, reader := o.bases[0], o.paths.reader("")
-	if info, err := os.Stat(name); err == nil && info.IsDir() {
-		name = filepath.Join(name, filepath.Base(o.pinFile))
-	}
-	pin, err := reader.Pin(ctx, name)
-	if err == nil {
-		base, err = reader.PinnedSide(ctx, name, pin)
-	}
-	return base, "", err
+	side, err = o.readBaseCheckout(ctx, pin)
+	return side, "", err
 }
 
-func (o *renderCheckOptions) readBaseRevision(ctx context.Context) (base *render.Side, gap string, err error) {
+// readBaseCheckout fails on what it cannot read, since the user has named it.
+func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.Pin) (*render.Side, error) {
+	file := o.paths.pinFile(o.bases[0], "")
+	info, err := os.Stat(file.Name)
+	isFolder := err == nil && info.IsDir()
+	if isFolder {
+		file.Name = filepath.Join(file.Name, filepath.Base(o.pinFile))
+	}
+
+	basePin, err := file.Reader.Pin(ctx, file.Name)
+	isFirstPin := isFolder && errors.Is(err, fs.ErrNotExist)
+	if err != nil && !isFirstPin {
+		return nil, err
+	}
+
+	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
+	switch {
+	case isFirstPin && base.Side == nil:
+		return nil, cmp.Or(base.Unavailable, err)
+	case base.Unavailable != nil:
+		return file.Reader.PinnedSide(ctx, file.Name, basePin)
+	}
+	return base.Side, nil
+}
+
+func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.Pin) (side *render.Side, gap string, err error) {
 	ref, err := source.MergeBase(ctx, o.pinFile, o.baseRef)
 	if err != nil {
 		return nil, "", fmt.Errorf("--base-ref: %w", err)
 	}
-	reader := o.paths.reader(ref)
-	pin, err := reader.Pin(ctx, o.pinFile)
-	if errors.Is(err, source.ErrAbsent) {
-		return nil, o.baseRef + " has no " + o.pinFile + ": the output is compared with the pin alone", nil
-	}
-	if err != nil {
+	file := o.paths.pinFile(o.pinFile, ref)
+	basePin, err := file.Reader.Pin(ctx, file.Name)
+	if err != nil && !errors.Is(err, source.ErrAbsent) {
 		return nil, "", err
 	}
-	base, err = reader.BaseSide(ctx, o.pinFile, pin)
-	if !rendercheck.Unavailable(err) {
-		return base, "", err
+
+	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
+	unavailable := fmt.Sprintf("the output at %s is unavailable (%v)", o.baseRef, base.Unavailable)
+	switch {
+	case base.Side == nil && base.Unavailable == nil:
+		gap = o.baseRef + " has no " + o.pinFile + ": the output is compared with the pin alone"
+	case base.Side == nil:
+		gap = unavailable + " and was not pinned"
+	case base.Unavailable != nil:
+		gap = unavailable + ", so its pin is compared, which cannot show the changed paths"
 	}
-	gap = fmt.Sprintf("the output at %s is unavailable (%v)", o.baseRef, err)
-	if pin.Pinned == nil {
-		return nil, gap + " and was not pinned", nil
-	}
-	return pin.Pinned.Side(), gap + ", so its pin is compared, which cannot show the changed paths", nil
+	return base.Side, gap, ctx.Err()
+}
+
+func (o *renderPathOptions) pinFile(name, revision string) rendercheck.PinFile {
+	return rendercheck.PinFile{Name: name, Reader: o.reader(revision)}
 }

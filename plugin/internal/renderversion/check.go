@@ -91,31 +91,31 @@ func (o *renderCheckOptions) Validate() error {
 
 // Run compares and reports.
 func (o *renderCheckOptions) Run(ctx context.Context) error {
-	c, err := o.compareWithPin(ctx)
+	pin, c, err := o.compareWithPin(ctx)
 	if err != nil {
 		return err
 	}
 	var gap string
-	if c.Base, gap, err = o.readBase(ctx); err != nil {
+	if c.Base, gap, err = o.readBase(ctx, pin); err != nil {
 		return err
 	}
 	return o.reportComparison(c, gap)
 }
 
-func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Comparison, error) {
+func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *render.Comparison, error) {
 	if _, err := os.Stat(o.pinFile); errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("%s: no such file; create it with `kubectl rollout-pin render-version init`", o.pinFile)
+		return nil, nil, fmt.Errorf("%s: no such file; create it with `kubectl rollout-pin render-version init`", o.pinFile)
 	}
 	reader := o.paths.reader("")
 	pin, err := reader.Pin(ctx, o.pinFile)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	head, err := reader.PinnedSide(ctx, o.pinFile, pin)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return rendercheck.AgainstPin(o.pinFile, pin, head), nil
+	return pin, rendercheck.AgainstPin(o.pinFile, pin, head), nil
 }
 
 // reportComparison prints the result. gap is why the output of --base-ref was not read, if it was not.

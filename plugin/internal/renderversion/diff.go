@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -131,12 +132,17 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if basePin != nil && headPin != nil {
+		basePin.side = rendercheck.WithNewCases(ctx, basePin.side, headPin.file, headPin.pin, basePin.file, basePin.pin)
+		base = basePin.side.Outputs
+	}
+
 	var doc *report.Render
 	switch {
 	case o.explicit:
 		doc = o.whole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
 	case basePin != nil && headPin != nil:
-		doc = o.whole(basePin, headPin)
+		doc = o.whole(basePin.side, headPin.side)
 	case o.versionFrom != "":
 		doc = o.configMap(base, head)
 	default:
@@ -145,8 +151,15 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
 }
 
-// outputs reads one side. For a RenderPin the second result has its version.
-func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.Output, *render.Side, error) {
+// pinnedSide is a side that is given as a RenderPin.
+type pinnedSide struct {
+	file rendercheck.PinFile
+	pin  *render.Pin
+	side *render.Side
+}
+
+// outputs reads one side. The second result is nil unless it is a RenderPin.
+func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.Output, *pinnedSide, error) {
 	reader := o.paths.reader("")
 	reader.Stdin = o.In
 	docs, err := reader.Render(ctx, name)
@@ -162,7 +175,7 @@ func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.
 		if err != nil {
 			return nil, nil, err
 		}
-		return side.Outputs, side, nil
+		return side.Outputs, &pinnedSide{o.paths.pinFile(docs[0].File, ""), pin, side}, nil
 	}
 	opts := reader.Options(render.Options{})
 	if !o.explicit {

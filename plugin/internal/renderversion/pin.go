@@ -1,6 +1,7 @@
 package renderversion
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -39,7 +40,7 @@ the exit code is 1, unless --allow-unbumped gives a reason, which is stored in t
 
 // Run pins, or refuses and reports why.
 func (o *renderPinOptions) Run(ctx context.Context) error {
-	c, err := o.compareWithPin(ctx)
+	_, c, err := o.compareWithPin(ctx)
 	if err != nil {
 		return err
 	}
@@ -52,16 +53,26 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 		}
 	}
 	state := c.Head.Pinned()
-	if c.Verdict() == render.MissingBump {
-		state.Unbumped = o.allowUnbumped
-	} else if c.Verdict() == render.OK {
-		state.Unbumped = c.Pinned.Unbumped
-	}
+	state.Unbumped = o.unbumpedReason(c)
 	text, err := source.ReadFile(ctx, "", o.pinFile)
 	if err != nil {
 		return err
 	}
 	return o.savePin(text, c, state)
+}
+
+// unbumpedReason also takes a reason that the pin alone does not ask for: with a first pin
+// or a new case, only a base shows the missing bump. A stored reason ends with its output.
+func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
+	switch c.Verdict() {
+	case render.OK:
+		return cmp.Or(c.Pinned.Unbumped, o.allowUnbumped)
+	case render.StalePin, render.NeedlessBump:
+		if c.Head.Version.Text() != c.Pinned.Side().Version.Text() {
+			return ""
+		}
+	}
+	return o.allowUnbumped
 }
 
 // savePin writes the text of the pin file with a new pinned state, and reports that state.

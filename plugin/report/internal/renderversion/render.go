@@ -5,6 +5,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -126,6 +128,10 @@ func (r *Render) machines() string {
 	sameVersion := head != "" && base == head
 	newOutput := r.BaseFingerprint != "" && r.BaseFingerprint != r.HeadFingerprint
 	switch {
+	case newOutput && r.changesNoOutput(sameVersion):
+		return "None: the version stays, and what differs needs no new one."
+	case newOutput && sameVersion && r.lacksBase():
+		return "Unknown where the base has no output to compare with. The version stays."
 	case newOutput && sameVersion:
 		return "The change was accepted without a new version. " + describe(rendering.MissingBump)
 	case r.Chart:
@@ -136,6 +142,37 @@ func (r *Render) machines() string {
 		return "None: version and output stay the same."
 	}
 	return describe(r.Verdict)
+}
+
+// changesNoOutput reports, for the verdict ok, whether only fields such as the label of a chart differ.
+func (r *Render) changesNoOutput(sameVersion bool) bool {
+	for _, o := range r.Objects {
+		sameVersion = o.keepsVersion()
+		if !sameVersion {
+			break
+		}
+	}
+
+	isOutput := func(c rendering.Change) bool {
+		if len(r.Objects) > 0 {
+			return c.Path == "" // any other change was judged with its object
+		}
+		return !strings.HasSuffix(c.Path, "/labels/helm.sh~1chart")
+	}
+	return sameVersion && len(r.Changes) > 0 && !slices.ContainsFunc(r.Changes, isOutput)
+}
+
+func (o RenderObject) keepsVersion() bool {
+	if o.Version.Base != nil && o.Version.Head != nil {
+		return *o.Version.Base == *o.Version.Head
+	}
+	return o.SemanticVersion.Head != "" && o.SemanticVersion.Base == o.SemanticVersion.Head
+}
+
+// lacksBase reports whether all that differs are new documents, and the base could not be rendered for some.
+func (r *Render) lacksBase() bool {
+	edits := slices.ContainsFunc(r.Changes, func(c rendering.Change) bool { return c.Path != "" || c.Kind != rendering.Added })
+	return !edits && slices.ContainsFunc(r.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "base" })
 }
 
 // chartEffect is rendering.Machines for a chart, whose output reaches machines through its releases.
