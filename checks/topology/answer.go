@@ -31,7 +31,7 @@ func (c *Change) stays() []Stay {
 			continue
 		}
 		s := Stay{Pool: p.String(), Version: p.pin, Why: "pinned"}
-		if p.pin.IsZero() {
+		if !p.pinned() {
 			_, s.Why = p.New.keeper()
 			s.Version, _ = c.running(p)
 		}

@@ -67,32 +67,6 @@ type Change struct {
 	plannable bool
 }
 
-// Pool is one entry of the topology on both sides, with the object made of it.
-type Pool struct {
-	Lane     plan.Lane
-	Name     string
-	Old, New *Entry // nil where the side does not have it
-	// oldPin and pin are the pins that count: none under a profile without pins,
-	// and none that is no version.
-	oldPin, pin version.Version
-	worker      *Worker // nil when not observed
-	order       int
-}
-
-// String is the subject of findings, "MachineDeployment/md-0".
-func (p *Pool) String() string { return p.Lane.String() + "/" + p.Name }
-
-// kept reports whether both sides have the pool.
-func (p *Pool) kept() bool { return p.Old != nil && p.New != nil }
-
-// entry is the new side, or the old one of a removed pool.
-func (p *Pool) entry() *Entry {
-	if p.New != nil {
-		return p.New
-	}
-	return p.Old
-}
-
 // From is the persisted topology version, zero without one.
 func (c *Change) From() version.Version {
 	if c.Old == nil {
@@ -107,7 +81,10 @@ func (c *Change) To() version.Version { return c.New.version.Version }
 // bumps reports whether the topology version changes between two that can be
 // read; what Cluster API compares is the printed form.
 func (c *Change) bumps() bool {
-	return !c.From().IsZero() && !c.To().IsZero() && !version.SamePrinted(c.From(), c.To())
+	if c.From().IsZero() || c.To().IsZero() {
+		return false
+	}
+	return !version.SamePrinted(c.From(), c.To())
 }
 
 // creates reports whether nothing is persisted to compare with.
@@ -115,12 +92,12 @@ func (c *Change) creates() bool { return c.Old == nil }
 
 // pins reports whether either side has a pin that counts.
 func (c *Change) pins() bool {
-	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.pin.IsZero() || !p.oldPin.IsZero() })
+	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.clusterManaged() })
 }
 
 // pinned reports whether the new side has a pin that counts.
 func (c *Change) pinned() bool {
-	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.pin.IsZero() })
+	return slices.ContainsFunc(c.Pools, (*Pool).pinned)
 }
 
 // named are the pools of which something holds, as findings name them.
@@ -128,37 +105,12 @@ func (c *Change) named(which func(*Pool) bool) []string {
 	return lists.Map(lists.Filter(c.Pools, which), (*Pool).String)
 }
 
-// repins reports whether any pin is set, changed or removed on an entry that
+// editsPins reports whether any pin is set, changed or removed on an entry that
 // stays or comes.
-func (c *Change) repins() bool { return slices.ContainsFunc(c.Pools, c.repinned) }
+func (c *Change) editsPins() bool { return slices.ContainsFunc(c.Pools, (*Pool).pinEdited) }
 
-// repinned reports whether the pin of a pool changes. The text decides: two
-// spellings of one version make different templates.
-func (c *Change) repinned(p *Pool) bool {
-	return p.New != nil && p.New.pinReadable() && !version.SameString(p.oldPin, p.pin)
-}
-
-// pinReadable is false for a pin that is no version.
-func (e *Entry) pinReadable() bool { return !e.pin.set() || e.pin.valid() }
-
-// firstPin reports whether a pool that follows the topology gets a pin.
-func (p *Pool) firstPin() bool { return p.kept() && p.oldPin.IsZero() && !p.pin.IsZero() }
-
-// unpinned reports whether a pool loses its pin and stays.
-func (p *Pool) unpinned() bool { return p.kept() && !p.oldPin.IsZero() && !p.New.pin.set() }
-
-// moved reports whether an existing pin changes its value.
-func (p *Pool) moved() bool {
-	return p.kept() && !p.oldPin.IsZero() && !p.pin.IsZero() && !version.SameString(p.oldPin, p.pin)
-}
-
-// raised reports whether an existing pin goes up, or to another build.
-func (p *Pool) raised() bool {
-	order := version.Compare(p.pin, p.oldPin, version.BuildTags)
-	return p.moved() && (order == version.Greater || order == version.Unordered)
-}
-
-// running is the version that a pool has now. Where the object was not observed
+// running is the version that a pool has now, the proposal's currentVersion.
+// Where the object was not observed
 // it is what the persisted topology asks for, and assumed is true. It is zero
 // for pools that do not exist yet.
 func (c *Change) running(p *Pool) (v version.Version, assumed bool) {
@@ -167,7 +119,7 @@ func (c *Change) running(p *Pool) (v version.Version, assumed bool) {
 		return version.Version{}, false
 	case p.worker != nil && !p.worker.running.IsZero():
 		return p.worker.running, false
-	case !p.oldPin.IsZero():
+	case p.wasPinned():
 		return p.oldPin, true
 	}
 	return c.From(), true
@@ -175,14 +127,14 @@ func (c *Change) running(p *Pool) (v version.Version, assumed bool) {
 
 // wanted is the version that the persisted topology asks of a pool.
 func (c *Change) wanted(p *Pool) version.Version {
-	if !p.oldPin.IsZero() {
+	if p.wasPinned() {
 		return p.oldPin
 	}
 	return c.From()
 }
 
-// bases are the versions that the control plane has or will have.
-func (c *Change) bases() []version.Version {
+// controlPlaneVersions are the versions that the control plane has or will have.
+func (c *Change) controlPlaneVersions() []version.Version {
 	return slices.DeleteFunc([]version.Version{c.From(), c.To(), c.controlPlane.spec}, version.Version.IsZero)
 }
 

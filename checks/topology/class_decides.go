@@ -15,7 +15,10 @@ var classDecides = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0")),
 	Passes: update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass, "v1.31.4", "v1.32.1", "v1.33.0")),
 }, Check: func(c *Change, out *checks.Sink) {
-	if c.class != nil || c.classMissing() || !c.bumps() || len(c.refused) > 0 {
+	if c.class != nil || c.classMissing() {
+		return
+	}
+	if !c.bumps() || len(c.refused) > 0 {
 		return
 	}
 	if text := c.undecided(); text != "" {

@@ -8,5 +8,8 @@
 // for good news: a rule then says so, and what it concludes nevertheless is
 // marked as assumed.
 //
+// To see why a pin is refused, begin with Rules, which lists the webhook's rules in the
+// terms of the proposal. Pool.pinEdit says which step of its workflow a change takes.
+//
 // This package is kept for compatibility. New programs should use package plugin.
 package topology

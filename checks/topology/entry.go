@@ -61,6 +61,9 @@ type entryKey struct {
 // annotation of the entry's own metadata: the controller reads no other.
 func (e *Entry) annotation(key string) checks.Value { return e.Find("metadata", "annotations", key) }
 
+// defersOrHolds reports whether the entry itself has one of the annotations.
+func (e *Entry) defersOrHolds() bool { return e.deferred || e.holds }
+
 // keeper is the annotation that keeps the entry back and its key.
 func (e *Entry) keeper() (v checks.Value, key string) {
 	switch {

@@ -85,7 +85,7 @@ func (c *Change) lacksGate() checks.NotEvaluated {
 // skipVersions reports persisted versions that are none: then there is nothing
 // to compare with. What waits for a variable is told with its name elsewhere.
 func (c *Change) skipVersions(out *checks.Sink) {
-	unread := lists.Map(c.named(func(p *Pool) bool { return p.Old != nil && !p.Old.pinReadable() && !p.Old.pin.blank }),
+	unread := lists.Map(c.named(func(p *Pool) bool { return p.Old != nil && p.Old.pin.malformed() }),
 		func(pool string) string { return "the pin of " + pool })
 	if c.Old != nil && !c.Old.version.valid() && !c.Old.version.blank {
 		unread = append([]string{"spec.topology.version"}, unread...)

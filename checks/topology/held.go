@@ -26,7 +26,10 @@ func (c *Change) heldAt(p *Pool) version.Version {
 // behind reports whether a pool is held below, or at another build of, the topology version.
 func (c *Change) behind(p *Pool) bool {
 	at := c.heldAt(p)
-	if at.IsZero() || c.To().IsZero() || !version.SameMajor(at, c.To()) {
+	if at.IsZero() || c.To().IsZero() {
+		return false
+	}
+	if !version.SameMajor(at, c.To()) {
 		return false
 	}
 	return !version.SameString(at, c.To()) && !version.Newer(at, c.To(), version.BuildTags)

@@ -135,7 +135,7 @@ func TestPinWaitsForTheTopologyCondition(t *testing.T) {
 	} {
 		base := cluster("v1.32.1", "md-0@v1.31.4").persisted() + "status: {" + status + "}\n"
 		c, _ := evaluate(t, gateOn(), []string{cluster("v1.32.1", "md-0@v1.32.1").manifest()}, base)
-		assert.Equal(t, waits, c.unstable(c.Pools[0]) != "", status)
+		assert.Equal(t, waits, c.whyNotStable(c.Pools[0]) != "", status)
 	}
 }
 
@@ -150,7 +150,7 @@ func TestControlPlaneFromGit(t *testing.T) {
 func TestLongListsAreCounted(t *testing.T) {
 	assert.Equal(t, "a; b; c", enumerate([]string{"a", "b", "c"}))
 	assert.Equal(t, "a; b; c; and 1 more", enumerate([]string{"a", "b", "c", "d"}))
-	assert.Equal(t, "a; b; c", (&Change{stability: stability{followers: []string{"a", "b", "c"}}}).unstable(&Pool{}))
+	assert.Equal(t, "a; b; c", (&Change{stability: stability{clusterManaged: []string{"a", "b", "c"}}}).whyNotStable(&Pool{}))
 }
 
 // A class that changes alone concerns the Clusters of the base that use it.

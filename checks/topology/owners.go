@@ -137,7 +137,7 @@ func (c *Change) moves(p *Pool, o *Owner) {
 	_, why := c.byHand(p)
 	o.From, o.To, o.Manual = running.String(), c.To().String(), why != ""
 	at := c.New.version.Value
-	if !p.pin.IsZero() {
+	if p.pinned() {
 		at, o.To = p.New.pin.Value, p.pin.String()
 	}
 	o.Field, o.Position = at.Path(), c.New.At(at)

@@ -88,7 +88,7 @@ var fieldNotServed = Rule{Meta: checks.Meta{
 			out.Report(fix(f, "%s", c.insteadOfPin(p)))
 		}
 	}
-	unsure := func(p *Pool) bool { return !p.pin.IsZero() && c.servesPin(p.Lane) == servedUnknown }
+	unsure := func(p *Pool) bool { return p.pinned() && c.servesPin(p.Lane) == servedUnknown }
 	if c.Kind != Unchanged && slices.ContainsFunc(c.Pools, unsure) {
 		out.Skip(c.lacks(noSchema, "add the CRD "+crdName+" to --base, or use --base live",
 			"it is unknown whether the CRD of %s keeps spec.topology.workers.*.version", c.New.APIVersion))

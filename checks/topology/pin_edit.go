@@ -55,10 +55,11 @@ var firstPinRolls = Rule{Meta: checks.Meta{
 		return
 	}
 	running, assumed := c.running(p)
-	if !p.firstPin() || version.SameString(p.pin, running) || version.Older(p.pin, running, version.BuildTags) {
+	upgrades := !version.SameString(p.pin, running) && !version.Older(p.pin, running, version.BuildTags)
+	if !p.firstPin() || !upgrades {
 		return
 	}
-	if _, above := c.exceeded(p); above {
+	if _, above := c.exceededCeiling(p); above {
 		return
 	}
 	f := c.findPin(p, "the first pin of %s rolls it from %s to %s at once", p, running, p.pin)
@@ -80,9 +81,9 @@ var pinBelowRunning = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.32.0", "md-0@v1.31.0"), cluster("v1.32.0", "md-0"), runs("md-0", "v1.32.0")),
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), runs("md-0", "v1.32.0")),
 }, Check: func(c *Change, out *checks.Sink) {
-	c.skipRunningOf(out, func(p *Pool) bool { return p.kept() && !p.pin.IsZero() && c.repinned(p) })
+	c.skipRunningOf(out, func(p *Pool) bool { return p.firstPin() || p.pinChanged() })
 	for _, p := range c.Pools {
-		if p.pin.IsZero() || !p.kept() {
+		if !p.pinned() || !p.kept() {
 			continue
 		}
 		if running, assumed := c.running(p); !assumed && version.Older(p.pin, running, version.BuildTags) {
@@ -102,7 +103,7 @@ var pinDowngrade = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	CEL:    eachPinned("p.down", "'the pin goes down from ' + p.old + ' to ' + p.pin"),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if p.moved() && version.Older(p.pin, p.oldPin, version.BuildTags) {
+	if p.pinChanged() && version.Older(p.pin, p.oldPin, version.BuildTags) {
 		out.Report(fix(c.findPin(p, "the pin of %s goes down from %s to %s", p, p.oldPin, p.pin), "keep %s, or raise the pin", p.oldPin))
 	}
 })}
@@ -131,6 +132,8 @@ var unpinMismatch = Rule{Meta: checks.Meta{
 
 func (c *Change) unpinTooEarly(p *Pool) (checks.Finding, bool) {
 	running, assumed := c.running(p)
+	isObserved := !assumed && !running.IsZero()
+
 	switch {
 	case !version.SameString(p.oldPin, c.From()):
 		f := c.findPin(p, "%s cannot be unpinned at %s: the topology is at %s", p, p.oldPin, c.From())
@@ -138,7 +141,7 @@ func (c *Change) unpinTooEarly(p *Pool) (checks.Finding, bool) {
 	case !version.SameString(p.oldPin, c.To()):
 		f := c.findPin(p, "%s cannot be unpinned at %s in the change that upgrades the topology to %s", p, p.oldPin, c.To())
 		return fix(f, "unpin first, and change the topology version after it"), true
-	case !assumed && !running.IsZero() && !version.SameString(running, p.oldPin):
+	case isObserved && !version.SameString(running, p.oldPin):
 		f := c.findPin(p, "%s cannot be unpinned yet: it is pinned to %s and still at %s", p, p.oldPin, running)
 		return fix(f, "wait until the pool runs %s", p.oldPin), true
 	}

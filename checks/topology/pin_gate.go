@@ -14,14 +14,15 @@ var featureGate = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0")),
 }, Check: func(c *Change, out *checks.Sink) {
 	on, known := c.Gates.state(PinningGate)
-	if !known && c.pins() && c.Kind != Unchanged {
+	changesPinnedCluster := c.pins() && c.Kind != Unchanged
+	if !known && changesPinnedCluster {
 		out.Skip(c.lacksGate())
 	}
 	if !known || on {
 		return
 	}
 	for _, p := range c.Pools {
-		if c.repinned(p) {
+		if p.pinEdited() {
 			f := c.findPin(p, "the pin of %s cannot change while the feature gate %s is off: re-enable the gate", p, PinningGate)
 			out.Report(fix(f, "enable %s in the controllers, or leave the pin as it is", PinningGate))
 		}
@@ -40,7 +41,7 @@ var gateOffWithPins = Rule{Meta: checks.Meta{
 	if !c.Gates.off(PinningGate) || c.creates() {
 		return
 	}
-	pinned := c.named(func(p *Pool) bool { return !p.oldPin.IsZero() })
+	pinned := c.named((*Pool).wasPinned)
 	if len(pinned) == 0 {
 		return
 	}
@@ -67,7 +68,7 @@ var pinSyntax = Rule{Meta: checks.Meta{
 	if c.Profile == Released {
 		return
 	}
-	if p.New == nil || !p.New.pin.set() || p.New.pin.valid() || p.New.pin.blank {
+	if p.New == nil || !p.New.pin.malformed() {
 		return
 	}
 	w := p.New.pin

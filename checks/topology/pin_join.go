@@ -114,7 +114,10 @@ var preflightBlocksScale = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 	Passes: update(cluster("v1.31.4", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if p.Lane != MachineDeployment || !c.behind(p) || c.skips(p, "ControlPlaneVersionSkew") {
+	if p.Lane != MachineDeployment || !c.behind(p) {
+		return
+	}
+	if c.skips(p, "ControlPlaneVersionSkew") {
 		return
 	}
 	what := "no scaling up, no remediation"

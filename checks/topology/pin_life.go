@@ -14,7 +14,7 @@ var newPoolBehind = Rule{Meta: checks.Meta{
 	Fails:  creation(cluster("v1.34.0", "md-0@v1.33.0")),
 	Passes: creation(cluster("v1.34.0", "md-0@v1.34.0")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if p.Old == nil && !p.pin.IsZero() && version.Older(p.pin, c.To(), version.BuildTags) {
+	if p.pinEdit() == addedWithPin && version.Older(p.pin, c.To(), version.BuildTags) {
 		f := c.findPin(p, "the new %s starts at %s, behind the topology at %s", p, p.pin, c.To())
 		out.Report(fix(f, "start the pool at %s, unless it must be older", c.To()))
 	}
@@ -29,7 +29,7 @@ var stalePoolRemoved = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1")),
 	Passes: update(cluster("v1.32.1", "md-0@v1.31.4", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if p.New == nil && !p.oldPin.IsZero() {
+	if p.New == nil && p.wasPinned() {
 		f := c.findPin(p, "%s, pinned to %s, is deleted with its Machines; it is not unpinned", p, p.oldPin)
 		out.Report(fix(f, "to unpin the pool instead, keep the entry and remove its version"))
 	}
@@ -46,13 +46,13 @@ var poolReplaced = Rule{Meta: checks.Meta{
 }, Check: func(c *Change, out *checks.Sink) {
 	removed := map[string][]*Pool{}
 	for _, p := range c.Pools {
-		if p.New == nil && !p.oldPin.IsZero() {
+		if p.New == nil && p.wasPinned() {
 			key := p.likeness()
 			removed[key] = append(removed[key], p)
 		}
 	}
 	for _, p := range c.Pools {
-		if p.Old != nil || p.pin.IsZero() || len(removed) == 0 {
+		if p.pinEdit() != addedWithPin || len(removed) == 0 {
 			continue
 		}
 		key := p.likeness()
@@ -78,12 +78,23 @@ var classVersionRemoved = Rule{Meta: checks.Meta{
 	Fails:  example(sampleArgs, []string{classYAML(sampleClass, "v1.32.1", "v1.33.0")}, cluster("v1.32.1", "md-0@v1.31.4").persisted(), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
 	Passes: example(sampleArgs, []string{classYAML(sampleClass, "v1.31.4", "v1.32.1", "v1.33.0")}, cluster("v1.32.1", "md-0@v1.31.4").persisted(), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if !c.classChanges || c.class == nil || c.oldClass == nil || c.creates() || !c.Old.class.same(c.New.class) {
+	if !p.kept() || !p.pinned() {
 		return
 	}
-	if !p.kept() || p.pin.IsZero() || !c.oldClass.lists(p.pin.String()) || c.class.lists(p.pin.String()) {
+	if !c.classDrops(p.pin) {
 		return
 	}
 	f := c.atClass(c.findPin(p, "ClusterClass %s no longer lists %s, to which %s of this Cluster is pinned", c.class.Name, p.pin, p))
 	out.Report(fix(f, "raise the pin first, then remove %s from the class", p.pin))
 })}
+
+// classDrops reports whether the change takes a version out of the class that a persisted Cluster keeps.
+func (c *Change) classDrops(v version.Version) bool {
+	if c.class == nil || c.oldClass == nil {
+		return false
+	}
+	if !c.classChanges || !c.Old.class.same(c.New.class) {
+		return false
+	}
+	return c.oldClass.lists(v.String()) && !c.class.lists(v.String())
+}

@@ -19,8 +19,12 @@ var pinNotInClass = Rule{Meta: checks.Meta{
 	if c.pinned() {
 		c.skipClass(out)
 	}
+	if c.class == nil {
+		return
+	}
+
 	for _, p := range c.Pools {
-		if p.pin.IsZero() || c.class == nil || c.class.lists(p.pin.String()) {
+		if !p.pinned() || c.class.lists(p.pin.String()) {
 			continue
 		}
 		f := c.findPin(p, "the pin %s of %s is not among the kubernetesVersions of ClusterClass %s (%s)", p.pin, p, c.class.Name, names(c.class.versions))
@@ -44,16 +48,16 @@ var pinAboveControlPlane = Rule{Meta: checks.Meta{
 		c.skipControlPlane(out)
 	}
 	for _, p := range c.Pools {
-		if p.pin.IsZero() {
+		if !p.pinned() {
 			continue
 		}
-		if limit, ok := c.exceeded(p); ok {
+		if limit, ok := c.exceededCeiling(p); ok {
 			out.Report(c.above(p, limit))
 		}
 	}
 }}
 
-// mode is how the ceiling of pins is compared: the draft implementation leaves
+// ceilingMode is how the ceiling of pins is compared: the draft implementation leaves
 // pre-releases out.
 func (c *Change) ceilingMode() version.Mode {
 	if c.Profile == DraftImpl {
@@ -62,8 +66,8 @@ func (c *Change) ceilingMode() version.Mode {
 	return version.BuildTags
 }
 
-// exceeded finds the lowest version that the pin is above.
-func (c *Change) exceeded(p *Pool) (limit version.Version, ok bool) {
+// exceededCeiling finds the lowest version that the pin is above.
+func (c *Change) exceededCeiling(p *Pool) (limit version.Version, ok bool) {
 	for _, v := range c.ceilings() {
 		if version.Newer(p.pin, v, c.ceilingMode()) {
 			limit, ok = version.Lowest(limit, v), true
@@ -81,7 +85,7 @@ func (c *Change) above(p *Pool, limit version.Version) checks.Finding {
 	if c.git && !slices.ContainsFunc(observed, func(v version.Version) bool { return !v.IsZero() && version.Newer(p.pin, v, c.ceilingMode()) }) {
 		f = assume(f, "the cluster matches the base")
 	}
-	followers := c.named(func(other *Pool) bool { return other.kept() && other.pin.IsZero() })
+	followers := c.named(func(other *Pool) bool { return other.kept() && !other.pinned() })
 	if len(followers) > 0 && version.Newer(p.pin, c.To(), version.BuildTags) {
 		return fix(f, "pin %s first, or they roll too; then raise the topology version to at least %s, and this pin once the control plane runs it", names(followers), p.pin)
 	}
@@ -118,7 +122,7 @@ var annotationConflict = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.34.0", "md-0@v1.33.0"), cluster("v1.34.0", "md-0@v1.33.0")),
 	CEL:    eachPinned("p.pin != '' && p.keeper != ''", "'it is pinned to ' + p.pin + ' and carries ' + p.keeper + ': they cannot be combined'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if p.pin.IsZero() || !(p.New.deferred || p.New.holds) {
+	if !p.pinned() || !p.New.defersOrHolds() {
 		return
 	}
 	v, key := p.New.keeper()

@@ -25,7 +25,10 @@ var headroom = Rule{Meta: checks.Meta{
 		out.Report(fix(f, "%s before the next upgrade", p.catchUp(c.To().MinorString())))
 		return
 	}
-	if p.pin.IsZero() || c.To().IsZero() || !version.SameMajor(p.pin, c.To()) {
+	if !p.pinned() {
+		return
+	}
+	if c.To().IsZero() || !version.SameMajor(p.pin, c.To()) {
 		return
 	}
 	left := plan.Headroom(c.To(), p.pin)
@@ -57,7 +60,7 @@ var hooksIgnored = Rule{Meta: checks.Meta{
 	if !c.bumps() {
 		return
 	}
-	behind := c.named(func(p *Pool) bool { return !p.pin.IsZero() && version.Older(p.pin, c.To(), version.BuildTags) })
+	behind := c.named(func(p *Pool) bool { return p.pinned() && version.Older(p.pin, c.To(), version.BuildTags) })
 	if len(behind) > 0 {
 		out.Report(c.find(c.New.version.Value, "AfterClusterUpgrade will fire although pinned pools stay behind (%s)", names(behind)))
 	}
@@ -91,12 +94,12 @@ var withTopologyChange = Rule{Meta: checks.Meta{
 	if !c.bumps() {
 		return
 	}
-	if p.kept() && c.repinned(p) {
+	if p.kept() && p.pinEdited() {
 		f := c.findPin(p, "the pin of %s and the topology version change in one request", p)
 		switch {
 		case p.firstPin():
 			f = fix(f, "make two changes: set the pin first, then upgrade the topology to %s: otherwise the pool can roll before it is pinned", c.To())
-		case p.moved() && version.Skew(c.To(), p.oldPin) > version.MaxSkew:
+		case p.pinChanged() && version.Skew(c.To(), p.oldPin) > version.MaxSkew:
 			f = fix(f, "make two changes: raise the pin first, then upgrade the topology to %s", c.To())
 		default:
 			f = fix(f, "make two changes: upgrade the topology to %s first, then edit the pin", c.To())

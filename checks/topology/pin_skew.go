@@ -22,13 +22,13 @@ var pinSkew = Rule{Meta: checks.Meta{
 }, Check: func(c *Change, out *checks.Sink) {
 	if c.Kind == Update && c.pinned() {
 		c.skipControlPlane(out)
-		c.skipRunningOf(out, func(p *Pool) bool { return p.kept() && !p.pin.IsZero() })
+		c.skipRunningOf(out, func(p *Pool) bool { return p.kept() && p.pinned() })
 	}
 	for _, p := range c.Pools {
-		if p.pin.IsZero() {
+		if !p.pinned() {
 			continue
 		}
-		if worst := c.widest(p); worst.excess() > 0 {
+		if worst := c.widestSkew(p); worst.excess() > 0 {
 			out.Report(c.tooFar(p, worst))
 		}
 	}
@@ -55,24 +55,29 @@ func (p pair) newer() bool {
 	return version.SameMajor(p.plane, p.worker) && version.Skew(p.plane, p.worker) < 0
 }
 
-// widest is the worst of the pairs that can coexist.
-func (c *Change) widest(p *Pool) (worst pair) {
-	_, above := c.exceeded(p)
+// widestSkew is the worst of the pairs that can coexist.
+func (c *Change) widestSkew(p *Pool) (worst pair) {
+	_, above := c.exceededCeiling(p)
 	for _, candidate := range c.pairs(p) {
 		// What is above the ceiling is told by that rule, so "newer" is left out then.
-		if !(above && candidate.newer()) && candidate.excess() > worst.excess() {
+		if above && candidate.newer() {
+			continue
+		}
+		if candidate.excess() > worst.excess() {
 			worst = candidate
 		}
 	}
 	return worst
 }
 
-// pairs lists what coexists during the change. A running version that was not
+// pairs lists what coexists during the change of a pinned pool: the persisted and the new values,
+// so that no transition passes through a skew-violating state.
+// A running version that was not
 // observed is the pin so far, which is there anyway.
 func (c *Change) pairs(p *Pool) []pair {
 	var out []pair
 	running, assumed := c.running(p)
-	for _, plane := range c.bases() {
+	for _, plane := range c.controlPlaneVersions() {
 		if !running.IsZero() && !assumed {
 			out = append(out, pair{plane, running, "the running version"}, pair{plane, p.worker.oldest(), "the lowest version that a kubelet reports"})
 		}
@@ -80,7 +85,7 @@ func (c *Change) pairs(p *Pool) []pair {
 			out = append(out, pair{plane, p.pin, "the pin"})
 		}
 	}
-	if !p.oldPin.IsZero() && p.kept() && !c.To().IsZero() {
+	if p.wasPinned() && !c.To().IsZero() {
 		out = append(out, pair{c.To(), p.oldPin, "the previous pin"})
 	}
 	return out
@@ -114,10 +119,10 @@ var skewPinnedWorker = Rule{Meta: checks.Meta{
 	CEL: eachPinned(celLeftBehind,
 		"'it stays at ' + (p.old == '' ? variables.from : p.old) + ', more than 3 minors behind ' + variables.to + ': raise the pin first, wait for the pool, then raise the topology version'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if !c.bumps() {
+	if !c.bumps() || p.New == nil {
 		return
 	}
-	if p.New == nil || (p.pin.IsZero() && p.oldPin.IsZero()) {
+	if p.clusterManaged() {
 		return
 	}
 	running, assumed := c.running(p)
@@ -127,7 +132,8 @@ var skewPinnedWorker = Rule{Meta: checks.Meta{
 	}
 	if version.SameMajor(c.To(), low) && version.Skew(c.To(), low) > version.MaxSkew {
 		f := c.leftBehind(p, low)
-		out.Report(assumeRunning(f, assumed && version.SameString(low, running) && p.oldPin.IsZero()))
+		restsOnRunning := version.SameString(low, running) && !p.wasPinned()
+		out.Report(assumeRunning(f, assumed && restsOnRunning))
 	}
 })}
 
@@ -150,7 +156,8 @@ var legacyKubelet = Rule{Meta: checks.Meta{
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
 	at := c.heldAt(p)
 	skew, supported := version.Skew(c.To(), at), version.PolicySkew(at)
-	if !c.behind(p) || skew <= supported || skew > version.MaxSkew {
+	acceptedButUnsupported := supported < skew && skew <= version.MaxSkew
+	if !c.behind(p) || !acceptedButUnsupported {
 		return
 	}
 	f := c.findHeld(p, "%s is held at %s, %d minors behind %s: Cluster API accepts it, Kubernetes supports only %d for kubelets below 1.25", p, at, skew, c.To(), supported)

@@ -17,16 +17,16 @@ var clusterNotStable = Rule{Meta: checks.Meta{
 	CEL: eachPinned("variables.updates && (!p.set || p.pin != '') && p.pin != p.old && size(variables.unsettled) > 0",
 		"'the pin cannot change while the cluster is not settled: ' + variables.unsettled.join(', ')"),
 }, Check: func(c *Change, out *checks.Sink) {
-	if c.repins() {
+	if c.editsPins() {
 		c.skipControlPlane(out)
 		c.skipStability(out)
 		c.skipKubelets(out)
 	}
 	for _, p := range c.Pools {
-		if !c.repinned(p) {
+		if !p.pinEdited() {
 			continue
 		}
-		reasons := c.unstable(p)
+		reasons := c.whyNotStable(p)
 		if reasons == "" {
 			continue
 		}
@@ -90,9 +90,16 @@ var notHeld = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.32.1"), cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4")),
 	Passes: update(cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4"), cluster("v1.32.1", "md-0+"+holdAnnotation, "md-1@v1.31.4")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if p.pin.IsZero() || p.New.heldBy == nil || !p.New.heldBy.pin.Version.IsZero() || !(c.bumps() || c.repinned(p)) {
+	if !p.pinned() || p.New.heldBy == nil {
 		return
 	}
+	if p.New.heldBy.pin.valid() {
+		return // annotationConflict refuses that hold
+	}
+	if !c.bumps() && !p.pinEdited() {
+		return
+	}
+
 	v, key := p.New.heldBy.annotation(holdAnnotation), holdAnnotation
 	f := c.findPin(p, "%s is pinned, so the annotation %s of %s/%s does not hold it", p, key, p.Lane, p.New.heldBy.name)
 	f.Related = []checks.Related{{Position: c.New.At(v), Message: "the hold"}}

@@ -13,7 +13,12 @@ import (
 // makePlan asks the planner, unless the versions leave nothing to plan with.
 func (c *Change) makePlan() {
 	blank := slices.ContainsFunc(c.New.entries, func(e *Entry) bool { return e.pin.blank })
-	if c.adopted || blank || c.To().IsZero() || (c.Old != nil && c.From().IsZero()) {
+	if c.adopted || blank {
+		return
+	}
+
+	fromUnreadable := !c.creates() && c.From().IsZero()
+	if fromUnreadable || c.To().IsZero() {
 		return
 	}
 	c.plannable = true

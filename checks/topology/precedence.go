@@ -28,10 +28,13 @@ func yield(result checks.Result) checks.Result {
 		found[[2]string{f.Rule, f.Subject}] = true
 		found[[2]string{f.Rule, anywhere}] = true
 	}
-	bad := Refused(result.Findings)
+	refused := Refused(result.Findings)
 	kept := result.Findings[:0]
 	for _, f := range result.Findings {
-		if bad && f.Rule == noRolloutID || superseded(f, found) {
+		if refused && f.Rule == noRolloutID {
+			continue
+		}
+		if superseded(f, found) {
 			continue
 		}
 		kept = append(kept, f)

@@ -19,10 +19,21 @@ func Rules() []Rule {
 		comparing(versionOrderUnknown), comparing(orderChanged), comparing(deferred), comparing(deferStalls), comparing(stallsBehind), comparing(notReconciling),
 		// Whether pins can be written at all.
 		featureGate, gateOffWithPins, fieldNotServed, pinNotImplemented, pinSyntax, pinNull,
-		// What admission would refuse about pins.
-		pinNotInClass, pinAboveControlPlane, comparing(pinFirstSet), comparing(pinBelowRunning), comparing(pinDowngrade),
-		pinSkew, comparing(skewPinnedWorker), comparing(unpinMismatch), comparing(clusterNotStable), annotationConflict,
+
+		// Why the validating webhook refuses a pin. One error refuses the whole Cluster: see Refused.
+		pinNotInClass,
+		pinAboveControlPlane,        // never above the control plane
+		comparing(pinFirstSet),      // the first set never triggers an upgrade
+		comparing(pinBelowRunning),  // never below the current version
+		comparing(pinDowngrade),     // never a downgrade
+		pinSkew,                     // the version skew policy, for the persisted and the new value
+		comparing(skewPinnedWorker), // the same, when the topology version changes
+		comparing(unpinMismatch),    // back to cluster-managed versioning only at the topology version
+		comparing(clusterNotStable), // set or changed only while the cluster is stable
+		annotationConflict,
+		// Refusals by the user's own limit, and by the webhook of the class.
 		maxMinorSkew, classVersionRemoved,
+
 		// What is accepted and hurts.
 		headroom, kubeadmJoin, preflightBlocksScale, comparing(machinePoolNoPreflight), legacyKubelet,
 		comparing(parallelRollout), comparing(withTopologyChange), comparing(firstPinRolls),

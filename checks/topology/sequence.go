@@ -44,7 +44,10 @@ var deferred = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
 	running, _ := c.running(p)
-	if !c.bumps() || !p.keptBack() || version.SamePrinted(running, c.To()) {
+	if !c.bumps() || !p.keptBack() {
+		return
+	}
+	if version.SamePrinted(running, c.To()) {
 		return
 	}
 	v, key := p.New.keeper()
@@ -53,11 +56,11 @@ var deferred = Rule{Meta: checks.Meta{
 })}
 
 // keptBack reports whether an annotation holds a pool that follows the topology.
-func (p *Pool) keptBack() bool { return p.kept() && p.pin.IsZero() && p.New.back }
+func (p *Pool) keptBack() bool { return p.kept() && !p.pinned() && p.New.back }
 
 // onWhom says where a hold stands that is not the entry's own.
 func (e *Entry) onWhom() string {
-	if e.deferred || e.holds || e.heldBy == nil {
+	if e.defersOrHolds() || e.heldBy == nil {
 		return ""
 	}
 	return " of " + e.lane.String() + "/" + e.heldBy.name

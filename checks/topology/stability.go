@@ -25,8 +25,8 @@ type stability struct {
 	pools map[*Pool]string
 	// strays are workers that the persisted topology does not have any more.
 	strays []stray
-	// followers lists what moves among the pools without a pin.
-	followers []string
+	// clusterManaged lists what moves among the pools without a pin.
+	clusterManaged []string
 	// missing names the evidence that is not there, unread the MachinePools whose
 	// Nodes are not.
 	missing, unread []string
@@ -77,7 +77,7 @@ func (c *Change) settleUpgrade(s *stability) {
 			s.upgrade = append(s.upgrade, fmt.Sprintf("status.%s.upgradePlan still has %d steps", part, len(steps)))
 		}
 		// What workers with a pin of their own run says nothing about the others.
-		if part == "workers" && slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.oldPin.IsZero() }) {
+		if part == "workers" && slices.ContainsFunc(c.Pools, (*Pool).wasPinned) {
 			continue
 		}
 		for _, v := range c.reported(part) {
@@ -111,8 +111,8 @@ func (c *Change) settlePool(s *stability, p *Pool) {
 	}
 	if state := p.worker.unsettled(c.wanted(p)); state != "" {
 		s.pools[p] = state
-		if p.oldPin.IsZero() {
-			s.followers = append(s.followers, p.String()+" "+state)
+		if !p.wasPinned() {
+			s.clusterManaged = append(s.clusterManaged, p.String()+" "+state)
 		}
 		return
 	}
@@ -145,7 +145,7 @@ func (c *Change) settleStrays(s *stability) {
 		}
 		if state := c.inventory.workers[key].unsettled(c.From()); state != "" {
 			s.strays = append(s.strays, stray{key.lane, key.name, state})
-			s.followers = append(s.followers, s.strays[len(s.strays)-1].String()+" "+state)
+			s.clusterManaged = append(s.clusterManaged, s.strays[len(s.strays)-1].String()+" "+state)
 		}
 	}
 }
@@ -180,25 +180,25 @@ func (c *Change) holdsAll(gk checks.GroupKind) bool {
 	return c.inventory.complete(gk, clusterKey{c.New.Namespace, c.New.Name})
 }
 
-// unstable says why the pin of a pool cannot be changed now, "" when it can: what concerns the
+// whyNotStable says why the pin of a pool cannot be changed now, "" when it can: what concerns the
 // whole cluster, pools without a pin, and the pool itself. Other pinned pools may
 // roll.
-func (c *Change) unstable(p *Pool) string {
+func (c *Change) whyNotStable(p *Pool) string {
 	var out []string
 	if c.stability.controlPlane != "" {
 		out = append(out, c.stability.controlPlane)
 	}
 	out = append(out, c.stability.upgrade...)
-	if state := c.stability.pools[p]; state != "" && !p.oldPin.IsZero() {
+	if state := c.stability.pools[p]; state != "" && p.wasPinned() {
 		out = append(out, p.String()+" "+state)
 	}
-	out = append(out, c.stability.followers[:min(enumerated, len(c.stability.followers))]...)
+	out = append(out, c.stability.clusterManaged[:min(enumerated, len(c.stability.clusterManaged))]...)
 	if len(out) == 0 {
 		return c.stability.condition
 	}
 
 	text := enumerate(out)
-	if more := len(c.stability.followers) - enumerated; more > 0 {
+	if more := len(c.stability.clusterManaged) - enumerated; more > 0 {
 		text += fmt.Sprintf("; and %d more pools", more)
 	}
 	return text

@@ -29,6 +29,12 @@ func (w written) set() bool { return w.Value.Exists() }
 // valid reports whether a version was read.
 func (w written) valid() bool { return !w.Version.IsZero() }
 
+// unreadable reports whether what is written gives no version.
+func (w written) unreadable() bool { return w.set() && !w.valid() }
+
+// malformed is unreadable for a value that is no placeholder.
+func (w written) malformed() bool { return w.unreadable() && !w.blank }
+
 // readTopologyVersion reads spec.topology.version as the mutating webhook leaves
 // it: a missing "v" is put in front of any text. Source: webhooks of Cluster API.
 func readTopologyVersion(v checks.Value) written {

@@ -79,7 +79,7 @@ var versionOrderUnknown = Rule{Meta: checks.Meta{
 		out.Report(c.find(c.New.version.Value, "%s and %s differ only in unordered build identifiers: this is neither an upgrade nor a downgrade, but machines roll", c.From(), c.To()))
 	}
 	for _, p := range c.Pools {
-		if p.moved() && unordered(p.pin, p.oldPin) {
+		if p.pinChanged() && unordered(p.pin, p.oldPin) {
 			out.Report(c.findPin(p, "the pins %s and %s of %s differ only in unordered build identifiers: this is neither an upgrade nor a downgrade, but the pool rolls", p.oldPin, p.pin, p))
 		}
 	}

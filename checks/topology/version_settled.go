@@ -51,7 +51,7 @@ var kubeletSuffix = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.33.2+k0s", "md-0"), cluster("v1.33.1+k0s", "md-0"), runs("md-0", "v1.33.1+k0s"), machine("md-0", "v1.33.1+k0s", "v1.33.1+k0s.0")),
 	Passes: update(cluster("v1.33.2+k0s", "md-0"), cluster("v1.33.1+k0s", "md-0"), runs("md-0", "v1.33.1+k0s"), machine("md-0", "v1.33.1+k0s", "v1.33.1+k0s")),
 }, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
-	if !c.bumps() && !c.repins() {
+	if !c.bumps() && !c.editsPins() {
 		return
 	}
 	if c.stability.pools[p] == "" || p.worker.suffixed() == "" {
