@@ -84,6 +84,9 @@ func (d draw) annotations() map[string]any {
 	if d.IntN(15) == 0 {
 		out["runtime.cluster.x-k8s.io/pending-hooks"] = d.pick([]string{"AfterClusterUpgrade", "Other,AfterClusterUpgrade", "Other", ""})
 	}
+	if d.IntN(10) == 0 {
+		out["unsafe.topology.cluster.x-k8s.io/disable-update-version-check"] = ""
+	}
 	if d.IntN(25) == 0 {
 		out["topology.internal.cluster.x-k8s.io/upgrade-step"] = "v1.32.0"
 	}

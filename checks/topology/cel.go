@@ -163,19 +163,20 @@ var celSkewed = "(p.pin != '' && (" +
 	"(variables.from != '' && (" + celTooFar("variables.fromMinor", "p.minor") + ")) || " +
 	"(variables.to != '' && p.old != '' && (" + celTooFar("variables.toMinor", "p.oldMinor") + " || (p.oldMinor > variables.toMinor && !p.above)))))"
 
-// Enforced lists the rules that the API server can decide, with the severity that they
-// have under the profile.
+// Enforced lists the rules that the API server can decide, as they are under the profile.
 func Enforced(profile Profile) []checks.Meta {
+	if profile == Released {
+		return nil
+	}
+
 	var out []checks.Meta
 	for _, m := range checks.Metas(Rules()) {
-		draft := profile == DraftImpl
-		if m.CEL == "" || profile == Released || (draft && m.ID == "pin/first-set-mismatch") {
-			continue
+		if profile == DraftImpl {
+			m.CEL = draftCEL(m)
 		}
-		if draft && m.ID == "pin/cluster-not-stable" {
-			m.Severity = checks.Warning
+		if m.CEL != "" {
+			out = append(out, m)
 		}
-		out = append(out, m)
 	}
 	return out
 }

@@ -9,7 +9,8 @@
 // marked as assumed.
 //
 // To see why a pin is refused, begin with Rules, which lists the webhook's rules in the
-// terms of the proposal. Pool.pinEdit says which step of its workflow a change takes.
+// terms of the proposal. Pool.pinEdit says which step of its workflow a change takes,
+// and draft.go where the draft implementation decides otherwise.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package topology

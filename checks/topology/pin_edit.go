@@ -6,7 +6,7 @@ import (
 )
 
 var pinFirstSet = Rule{Meta: checks.Meta{
-	ID: "pin/first-set-mismatch", Severity: checks.Error,
+	ID: firstSetID, Severity: checks.Error,
 	Title:  "The first pin differs from the running version",
 	Why:    "Setting a pin must not roll anything: it only excludes the pool from topology upgrades. It must match the running version exactly, because a different spelling or build changes the machine template.",
 	Fix:    "Pin the running version first, and raise the pin in a later change.",
@@ -45,7 +45,7 @@ func (c *Change) wrongFirst(p *Pool, running version.Version) checks.Finding {
 var firstPinRolls = Rule{Meta: checks.Meta{
 	ID: "pin/first-pin-rolls", Severity: checks.Warning,
 	Title:  "The first pin rolls the pool",
-	Why:    "The draft implementation accepts a first pin above the running version if the control plane already runs it; the pool then rolls immediately. The proposal refuses it.",
+	Why:    "If the update checks are disabled, the draft implementation accepts a first pin above the running version; the pool then rolls immediately. The proposal refuses it.",
 	Fix:    "Pin the running version first.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  drafted(cluster("v1.32.0", "md-0@v1.32.0")),
@@ -66,14 +66,14 @@ var firstPinRolls = Rule{Meta: checks.Meta{
 	out.Report(fix(assumeRunning(f, assumed), "pin %s first, and raise the pin in a later change", running))
 })}
 
-// drafted pins a pool that an annotation kept back.
+// drafted pins a pool that an annotation kept back, with the update checks disabled.
 func drafted(to sample) checks.Example {
-	kept := update(to, cluster("v1.32.0", "md-0+"+deferAnnotation), controlPlane("v1.32.0", "v1.32.0"), runs("md-0", "v1.31.0"))
+	kept := update(to.annotated(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+deferAnnotation), controlPlane("v1.32.0", "v1.32.0"), runs("md-0", "v1.31.0"))
 	return flagged(kept, "--profile "+string(DraftImpl))
 }
 
 var pinBelowRunning = Rule{Meta: checks.Meta{
-	ID: "pin/below-running", Severity: checks.Error,
+	ID: belowRunningID, Severity: checks.Error,
 	Title:  "A pin is below the running version",
 	Why:    "A pin must not downgrade a pool. This check needs the MachineDeployment or MachinePool in the base.",
 	Fix:    "Pin the running version, or a newer one that the control plane has.",
@@ -94,7 +94,7 @@ var pinBelowRunning = Rule{Meta: checks.Meta{
 }}
 
 var pinDowngrade = Rule{Meta: checks.Meta{
-	ID: "pin/downgrade", Severity: checks.Error,
+	ID: pinDowngradeID, Severity: checks.Error,
 	Title:  "A pin is lowered",
 	Why:    "A pin cannot be lowered. Pre-releases and numeric build identifiers count in the comparison; other build identifiers have no order.",
 	Fix:    "Keep the pin, or raise it.",
@@ -109,7 +109,7 @@ var pinDowngrade = Rule{Meta: checks.Meta{
 })}
 
 var unpinMismatch = Rule{Meta: checks.Meta{
-	ID: "pin/unpin-mismatch", Severity: checks.Error,
+	ID: unpinMismatchID, Severity: checks.Error,
 	Title:  "A pool is unpinned before it has caught up",
 	Why:    "A pin can be removed only if it exactly matches the topology version before and after the change, and the pool runs that version.",
 	Fix:    "Raise the pin to the topology version, wait for the rollout, then remove the pin.",
@@ -119,6 +119,10 @@ var unpinMismatch = Rule{Meta: checks.Meta{
 	CEL: eachPinned("p.old != '' && !p.set && (p.old != variables.from || p.old != variables.to)",
 		"'it cannot be unpinned at ' + p.old + ': the topology version is ' + variables.change"),
 }, Check: func(c *Change, out *checks.Sink) {
+	if c.mustUnpin() {
+		return
+	}
+
 	c.skipRunningOf(out, (*Pool).unpinned)
 	for _, p := range c.Pools {
 		if !p.unpinned() {

@@ -2,12 +2,13 @@ package topology
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 var featureGate = Rule{Meta: checks.Meta{
 	ID: "pin/feature-gate", Severity: checks.Error,
 	Title:  "A pin is edited while the feature gate is off",
-	Why:    "With " + PinningGate + " off, which is its default, the webhook refuses every change of a pin and still allows other edits.",
+	Why:    "With " + PinningGate + " off, which is its default, the webhook refuses every change of a pin and still allows other edits. The draft implementation instead refuses every update that keeps a pin, and allows its removal.",
 	Fix:    "Enable the feature gate in the controllers, or leave the pin as it is.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior and Test Plan",
 	Fails:  unpinning(update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"))),
@@ -21,6 +22,11 @@ var featureGate = Rule{Meta: checks.Meta{
 	if !known || on {
 		return
 	}
+	if c.mustUnpin() {
+		c.refuseKeptPins(out)
+		return
+	}
+
 	for _, p := range c.Pools {
 		if p.pinEdited() {
 			f := c.findPin(p, "the pin of %s cannot change while the feature gate %s is off: re-enable the gate", p, PinningGate)
@@ -28,6 +34,16 @@ var featureGate = Rule{Meta: checks.Meta{
 		}
 	}
 }}
+
+func (c *Change) refuseKeptPins(out *checks.Sink) {
+	if !c.writesCluster() {
+		return
+	}
+	for _, p := range lists.Filter(c.Pools, (*Pool).pinned) {
+		f := c.findPin(p, "the Cluster cannot be written with a pin on %s while the feature gate %s is off: re-enable the gate", p, PinningGate)
+		out.Report(fix(f, "enable %s in the controllers, or remove the pin, which takes the pool to the topology version", PinningGate))
+	}
+}
 
 var gateOffWithPins = Rule{Meta: checks.Meta{
 	ID: "pin/gate-off-with-pins", Severity: checks.Warning,
@@ -45,6 +61,14 @@ var gateOffWithPins = Rule{Meta: checks.Meta{
 	if len(pinned) == 0 {
 		return
 	}
+	if c.mustUnpin() {
+		if !c.writesCluster() {
+			f := c.find(c.New.topology.Get("workers"), "the feature gate %s is off while pins exist (%s): they still hold, but any update that keeps them is refused", PinningGate, names(pinned))
+			out.Report(fix(f, "re-enable the feature gate, or unpin with the next update"))
+		}
+		return
+	}
+
 	if c.Kind != Unchanged {
 		out.Skip(checks.NotEvaluated{
 			ID: noGate, How: "enable the feature gate, or try the change in a test environment of the same build",

@@ -51,6 +51,9 @@ func (c *Change) howToJoin(p *Pool) string {
 	if p.Lane == MachinePool {
 		return how + ", then suppress this warning"
 	}
+	if c.skipsControlPlaneSkew(p) {
+		return how + ", and have Cluster API skip its version check: " + c.howToSkip(p, "KubeadmVersionSkew")
+	}
 	// Another minor fails both checks.
 	return how + ", and have Cluster API skip its version checks: " + c.howToSkip(p, "ControlPlaneVersionSkew", "KubeadmVersionSkew")
 }
@@ -108,7 +111,7 @@ var preflightBlocksScale = Rule{Meta: checks.Meta{
 	ID: "pin/preflight-blocks-scale", Severity: checks.Warning,
 	Title: "A preflight check stops new Machines of a pinned or deferred pool",
 	Why: "ControlPlaneVersionSkew compares a MachineSet with the control plane as text, so every pool that differs, even by a patch, gets no new Machine: no scaling up, no remediation. " +
-		"During an upgrade ControlPlaneIsStable stops it as well. A later Cluster API skips the first check for pins.",
+		"During an upgrade ControlPlaneIsStable stops it as well. The draft implementation skips the first check for pins.",
 	Fix:    "Skip the check for this pool with the annotation " + skipPreflight + ". A deferred pool gets no updates, so set it before the upgrade.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
@@ -117,7 +120,7 @@ var preflightBlocksScale = Rule{Meta: checks.Meta{
 	if p.Lane != MachineDeployment || !c.behind(p) {
 		return
 	}
-	if c.skips(p, "ControlPlaneVersionSkew") {
+	if c.skipsControlPlaneSkew(p) || c.skips(p, "ControlPlaneVersionSkew") {
 		return
 	}
 	what := "no scaling up, no remediation"

@@ -57,15 +57,6 @@ var pinAboveControlPlane = Rule{Meta: checks.Meta{
 	}
 }}
 
-// ceilingMode is how the ceiling of pins is compared: the draft implementation leaves
-// pre-releases out.
-func (c *Change) ceilingMode() version.Mode {
-	if c.Profile == DraftImpl {
-		return version.CoreOnly
-	}
-	return version.BuildTags
-}
-
 // exceededCeiling finds the lowest version that the pin is above.
 func (c *Change) exceededCeiling(p *Pool) (limit version.Version, ok bool) {
 	for _, v := range c.ceilings() {

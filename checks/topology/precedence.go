@@ -15,6 +15,7 @@ var precedence = []struct {
 }{
 	{rule: "pin/skew", yields: []string{"topology/skew-pinned-worker"}},
 	{rule: "pin/headroom", yields: []string{"pin/skew", "topology/skew-pinned-worker"}},
+	{rule: "pin/first-pin-rolls", yields: []string{notStableID}},
 	{rule: noRolloutID, yields: []string{"pin/with-topology-change"}},
 	{rule: "pin/not-in-class-versions", yields: []string{"pin/class-version-removed"}},
 	{rule: unplannableID, yields: []string{versionSyntaxID, notInClassID, downgradeID, ceilingID, hookPendingID}, cluster: true},

@@ -22,14 +22,14 @@ func Rules() []Rule {
 
 		// Why the validating webhook refuses a pin. One error refuses the whole Cluster: see Refused.
 		pinNotInClass,
-		pinAboveControlPlane,        // never above the control plane
-		comparing(pinFirstSet),      // the first set never triggers an upgrade
-		comparing(pinBelowRunning),  // never below the current version
-		comparing(pinDowngrade),     // never a downgrade
-		pinSkew,                     // the version skew policy, for the persisted and the new value
-		comparing(skewPinnedWorker), // the same, when the topology version changes
-		comparing(unpinMismatch),    // back to cluster-managed versioning only at the topology version
-		comparing(clusterNotStable), // set or changed only while the cluster is stable
+		pinAboveControlPlane,                        // never above the control plane
+		comparing(pinFirstSet),                      // the first set never triggers an upgrade
+		unlessBypassed(comparing(pinBelowRunning)),  // never below the current version
+		unlessBypassed(comparing(pinDowngrade)),     // never a downgrade
+		pinSkew,                                     // the version skew policy, for the persisted and the new value
+		comparing(skewPinnedWorker),                 // the same, when the topology version changes
+		unlessBypassed(comparing(unpinMismatch)),    // back to cluster-managed versioning only at the topology version
+		unlessBypassed(comparing(clusterNotStable)), // set or changed only while the cluster is stable
 		annotationConflict,
 		// Refusals by the user's own limit, and by the webhook of the class.
 		maxMinorSkew, classVersionRemoved,

@@ -29,6 +29,35 @@ func sameTopology(a, b *Cluster) bool {
 	return canonical(a.topology, rest...) == canonical(b.topology, rest...)
 }
 
+// writesCluster reports whether the change edits the Cluster, also outside of its topology.
+func (c *Change) writesCluster() bool {
+	if c.Kind != Unchanged || c.creates() {
+		return true
+	}
+	// The rest of the spec is filled in by controllers, or is fixed once the cluster exists.
+	for _, path := range [][]string{{"metadata", "labels"}, {"metadata", "annotations"}, {"spec", "paused"}, {"spec", "availabilityGates"}} {
+		now := c.New.Get(path...)
+		before := c.Old.Get(path...)
+		removes := c.git && setsOtherValue(before, now) // a stored Cluster also has what others wrote
+		if removes || setsOtherValue(now, before) {
+			return true
+		}
+	}
+	return false
+}
+
+func setsOtherValue(v, other checks.Value) bool {
+	if !v.IsMap() {
+		return v.Exists() && !same(v, other)
+	}
+	for key, field := range v.Fields() {
+		if !same(field, other.Get(key)) {
+			return true
+		}
+	}
+	return false
+}
+
 // same compares two values as an API server would store them.
 func same(a, b checks.Value) bool { return canonical(a) == canonical(b) }
 

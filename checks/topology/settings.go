@@ -14,7 +14,7 @@ type Profile string
 const (
 	// CAEP is the text of the proposal.
 	CAEP Profile = "caep"
-	// DraftImpl is what the tests of the open implementation show.
+	// DraftImpl is the newest draft of the implementation.
 	DraftImpl Profile = "draft-impl"
 	// Released has no pins: only the rules in force today.
 	Released Profile = "released"

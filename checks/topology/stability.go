@@ -25,8 +25,8 @@ type stability struct {
 	pools map[*Pool]string
 	// strays are workers that the persisted topology does not have any more.
 	strays []stray
-	// clusterManaged lists what moves among the pools without a pin.
-	clusterManaged []string
+	// clusterManaged lists what moves among the pools without a pin, and pinned among the others.
+	clusterManaged, pinned []string
 	// missing names the evidence that is not there, unread the MachinePools whose
 	// Nodes are not.
 	missing, unread []string
@@ -111,7 +111,9 @@ func (c *Change) settlePool(s *stability, p *Pool) {
 	}
 	if state := p.worker.unsettled(c.wanted(p)); state != "" {
 		s.pools[p] = state
-		if !p.wasPinned() {
+		if p.wasPinned() {
+			s.pinned = append(s.pinned, p.String()+" "+state)
+		} else {
 			s.clusterManaged = append(s.clusterManaged, p.String()+" "+state)
 		}
 		return

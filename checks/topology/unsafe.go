@@ -24,7 +24,9 @@ var unsafeAnnotation = Rule{Meta: checks.Meta{
 		f.Message += "; it bypasses " + list(ids) + ": " + enumerate(reasons)
 		f.Related = lists.Map(ids, func(id string) checks.Related { return checks.Related{Rule: id, Message: "bypassed"} })
 	}
-	if c.pins() {
+	if c.pins() && c.Profile == DraftImpl {
+		f.Message += "; for pins, it skips " + list(draftBypassable)
+	} else if c.pins() {
 		f.Message += "; whether it also bypasses the update rules about pins depends on the build, so those stay errors"
 	}
 	out.Report(fix(f, "remove the annotation as soon as you no longer need it"))

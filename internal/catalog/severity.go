@@ -23,7 +23,6 @@ var OtherSeverities = map[string]string{
 	"output/null-literal":           "It is an info if the contract allows that output to be null.",
 	"output/provider-id-format":     "It is a warning if the IDs have no scheme at all.",
 	"output/provider-id-list-shape": "It is an error if the output is missing, and an info if the list is sorted in a value that the output references.",
-	"pin/cluster-not-stable":        "It is a warning with --profile draft-impl.",
 	"pin/headroom":                  upgradable,
 	"pin/nodepool-headroom":         upgradable,
 	"pool/bootstrap-replaced":       "It is an info if the payload is kept, and only your own part is lost.",

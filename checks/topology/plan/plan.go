@@ -42,10 +42,14 @@ func Compute(in Input) (Plan, error) {
 // Bumps reports whether the topology version changes.
 func (in Input) Bumps() bool { return !in.Create && !version.SamePrinted(in.From, in.To) }
 
-// released lists the pools that an annotation kept back and no longer does.
+// released lists the pools that an annotation or a pin kept back and no longer does.
 func released(in Input) []Pool {
 	return lists.Filter(in.Pools, func(p Pool) bool {
-		return p.follows() && p.WasBack && !p.Back
+		if !p.follows() || p.Back {
+			return false
+		}
+		wasPinnedBehind := !p.OldPin.IsZero() && !version.SamePrinted(p.OldPin, in.To)
+		return p.WasBack || wasPinnedBehind
 	})
 }
 
