@@ -149,6 +149,10 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
+	if before != nil && r.lacksBase(head, before) {
+		return nil, fmt.Errorf("--base %s holds nothing that the rules compare with: name the current state, or use --base none if nothing exists yet", strings.Join(s.Base, " "))
+	}
+
 	change, err := pipeline.Compare(head, before, r.mode())
 	if err != nil {
 		return nil, err
@@ -191,10 +195,16 @@ func (s Files) load(ctx context.Context, options pipeline.Options, in pipeline.I
 	if err != nil {
 		return nil, s.Hint(err)
 	}
-	if isEmpty(side) {
-		return nil, fmt.Errorf("--base %s holds nothing that the rules compare with: name the current state, or use --base none if nothing exists yet", strings.Join(s.Base, " "))
-	}
 	return side, nil
+}
+
+// lacksBase leaves two empty sides to the second reading of the render check, since any kind may have a render version.
+func (r reader) lacksBase(head, base *pipeline.Side) bool {
+	readsAgain := r.runs(RenderGroup) && !r.everyKind
+	if readsAgain && isEmpty(head) {
+		return false
+	}
+	return isEmpty(base)
 }
 
 func isEmpty(side *pipeline.Side) bool {
