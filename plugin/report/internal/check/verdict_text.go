@@ -257,7 +257,7 @@ func (v *Verdict) caveats() []string {
 	} else if len(v.controllers) > 1 {
 		parts = append(parts, "the controllers "+lists.Few(v.controllers, 2)+" change")
 	}
-	const unreleased = ", which no release does yet"
+	const unreleased = ", which no release does yet (in a release, pinned pools follow the topology version)"
 	if len(v.pinned) == 1 {
 		parts = append(parts, "assumes that Cluster API honors the pin of "+v.pinned[0]+unreleased)
 	} else if len(v.pinned) > 1 {

@@ -1,0 +1,78 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+)
+
+// restingOnPins names the pools that a pin keeps from an upgrade, upgrades by itself, or gets
+// refused. No release of Cluster API is known to act on pins.
+func (d *Check) restingOnPins() []string {
+	var out []string
+	refusals := d.pinRefusals()
+	for _, c := range d.Clusters {
+		if c.Refused {
+			out = append(out, refusedPins(c.Change, refusals[*c.New.Ref()])...)
+			continue
+		}
+		if c.Headroom == nil {
+			continue
+		}
+		var pools []string
+		for _, stay := range c.Stays {
+			if stay.Why == "pinned" {
+				_, name, _ := strings.Cut(stay.Pool, "/")
+				pools = append(pools, name)
+			}
+		}
+		out = append(out, lists.Distinct(append(pools, raisedPins(c.Change)...))...)
+	}
+	return out
+}
+
+// raisedPins names the pools that roll to a version of their own.
+func raisedPins(c *topology.Change) (pools []string) {
+	if c.Old == nil { // a new fleet would pay for owners of which none rolls
+		return nil
+	}
+	for _, owner := range c.Owners() {
+		if strings.HasPrefix(owner.Field, "spec.topology.workers.") {
+			pools = append(pools, owner.Pool)
+		}
+	}
+	return pools
+}
+
+// pinRefusals names, by Cluster, the pools that an error about pins concerns.
+func (d *Check) pinRefusals() map[checks.ObjectRef][]string {
+	out := map[checks.ObjectRef][]string{}
+	for _, f := range d.Findings() {
+		if f.Severity != checks.Error || f.Object == nil {
+			continue
+		}
+		if strings.HasPrefix(f.Rule, "pin/") || f.Rule == "topology/skew-pinned-worker" {
+			out[*f.Object] = append(out[*f.Object], f.Subject)
+		}
+	}
+	return out
+}
+
+// refusedPins leaves out deferred pools, to which some of the same rules apply.
+func refusedPins(c *topology.Change, subjects []string) (pools []string) {
+	if c.Profile == topology.Released {
+		return nil
+	}
+
+	hasPin := func(e *topology.Entry) bool { return e != nil && e.Get("version").Exists() }
+	for _, p := range c.Pools {
+		pinned := hasPin(p.Old) || hasPin(p.New)
+		if pinned && slices.Contains(subjects, p.String()) {
+			pools = append(pools, p.Name)
+		}
+	}
+	return pools
+}
