@@ -95,6 +95,10 @@ func embedsSecret(text string) bool {
 // pairNames finds the names that stand beside values, as in the environment of a
 // container: {name: DB_PASSWORD, value: ...}.
 func pairNames(entries []Entry) map[string][]string {
+	if !slices.ContainsFunc(entries, func(e Entry) bool { return strings.HasSuffix(e.Path, "/value") }) {
+		return nil
+	}
+
 	out := map[string][]string{}
 	for _, e := range entries {
 		start := strings.LastIndexByte(e.Path, '/') + 1
@@ -111,7 +115,7 @@ func pairNames(entries []Entry) map[string][]string {
 
 // maskCopies hides the changes that show a value which is secret elsewhere in the documents.
 func maskCopies(changes []Change, documents []Content) {
-	if len(changes) == 0 {
+	if !slices.ContainsFunc(changes, func(c Change) bool { return c.From != nil || c.To != nil }) {
 		return
 	}
 	var secrets masking.Secrets
