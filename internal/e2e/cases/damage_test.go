@@ -177,3 +177,18 @@ func (r failingRun) fileDamages(t *testing.T, dir string, args []string) []damag
 	}
 	return out
 }
+
+// These cases passed with some damage, so they do not depend on the sample.
+func TestDamageOfKnownCases(t *testing.T) {
+	known := []string{"np-leftover-baseline-any-pool-a", "render-hash-named", "chart-semver"}
+	tried := 0
+	for _, runs := range failingRuns(t) {
+		for _, r := range runs {
+			if slices.Contains(known, filepath.Base(r.dir)) {
+				r.tryDamages(t)
+				tried++
+			}
+		}
+	}
+	require.Equal(t, len(known), tried)
+}

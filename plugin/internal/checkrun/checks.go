@@ -88,26 +88,15 @@ func (r reader) checkOthers(ctx context.Context, input *wholeInput, evaluation *
 	return out, nil
 }
 
-// coverRender runs the group render, and records what it examined.
+// coverRender runs the group render, and looks further if that finds no subject.
 func (r reader) coverRender(ctx context.Context, all *contents, input *wholeInput, entry *coverage.Entry) (otherChecks, error) {
-	found, err := r.checkRender(ctx, all)
-	if err != nil {
-		return otherChecks{}, err
-	}
-
-	isSubject := func(o *checks.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) }
-	entry.Examined(len(lists.Filter(all.manifests(), isSubject)) + len(found.Findings))
-	for _, f := range all.folders {
-		entry.Examined(len(f.pins(f.head)))
-	}
-	entry.Missed(found.NotEvaluated...)
-	found.NotEvaluated = nil
-	if !entry.Silent() {
-		return found, nil
+	found, err := r.checkRender(ctx, all, entry)
+	if err != nil || !entry.Silent() {
+		return found, err
 	}
 
 	// The group reads only the units that change.
-	elsewhere, _, err := input.search(isSubject)
+	elsewhere, _, err := input.search(func(o *checks.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) })
 	if elsewhere {
 		entry.NotNeeded()
 	}

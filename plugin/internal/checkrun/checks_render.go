@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -20,7 +21,7 @@ type renderChecks struct {
 }
 
 // checkRender judges the objects that have a render version on either side, and the RenderPins.
-func (r reader) checkRender(ctx context.Context, all *contents) (otherChecks, error) {
+func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.Entry) (otherChecks, error) {
 	objects := all.objects
 	var unread checks.Result
 	if all.live {
@@ -48,7 +49,10 @@ func (r reader) checkRender(ctx context.Context, all *contents) (otherChecks, er
 	for _, part := range all.unseen {
 		out.Merge(rendercheck.NotCompared(nil, "render versions are not checked in "+part.what, part.how))
 	}
-	return otherChecks{Result: out.Result.Result, head: out.head, base: out.base}, nil
+
+	entry.Examined(out.Subjects + len(out.Findings)) // a finding may be about a removed pin
+	entry.Missed(out.NotEvaluated...)
+	return otherChecks{Result: checks.Result{Findings: out.Findings}, head: out.head, base: out.base}, nil
 }
 
 // checkPins gives the charts of pins their dependencies as any other chart gets them.

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -26,6 +27,13 @@ var orchestratorFields = render.Globs(append(lists.Map(orchestratorPrefixes, fun
 	return "/metadata/annotations/" + strings.ReplaceAll(prefix, "/", "~1") + "*"
 }), "/metadata/annotations/rollout-pin.dev~1checked"))
 
+var noRenderPin = checks.NotEvaluated{
+	ID:      "base",
+	Rules:   []string{"render/missing-bump"},
+	Because: "there is no RenderPin to compare the items with",
+	How:     "give spec.renderPin in the functionConfig, or a RenderPin among the items",
+}
+
 // judgeRender compares the items with a RenderPin, and those that carry a render version
 // with the base.
 func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call *fnCall) (checks.Result, error) {
@@ -38,6 +46,7 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 		return checks.Result{}, err
 	}
 
+	entry := call.record.Open(coverage.RenderVersions, noRenderPin)
 	switch {
 	case pin != nil:
 		found.Subjects++
@@ -46,14 +55,16 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 		}
 	case found.Subjects > 0 && !call.hasBase():
 		found.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
-	case found.Subjects == 0 && call.lists("render"):
-		found.Merge(renderNotCompared(nil, "there is no RenderPin to compare the items with",
-			"give spec.renderPin in the functionConfig, or a RenderPin among the items"))
+		found.Subjects = 0
+	case !call.lists("render"):
+		entry.NotNeeded() // a group that runs by default needs no subject
 	}
+	entry.Examined(found.Subjects)
+	entry.Missed(found.NotEvaluated...)
 
 	doc := &report.Render{}
 	doc.Name = "fn"
-	doc.Result = found.Result
+	doc.Result.Findings = found.Findings
 	if len(doc.Result.Findings) == 0 {
 		return doc.Result, nil
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -121,18 +122,35 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 // reportComparison prints the result. gap is why the output of --base-ref was not read, if it was not.
 func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) error {
 	doc := renderDocument(o.Command, c)
+	var missed []checks.NotEvaluated
+	baseNote := checks.NotEvaluated{ID: "base", Because: gap, How: "render the base in another checkout and give it with --base PATH"}
 	switch {
-	case gap != "" && (c.Base == nil || doc.BaseFingerprint != doc.HeadFingerprint):
-		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
-			ID: "base", Because: gap, How: "render the base in another checkout and give it with --base PATH",
-		})
+	case gap != "" && c.Base == nil:
+		missed = append(missed, baseNote)
+	case gap != "" && doc.BaseFingerprint != doc.HeadFingerprint: // only the changed paths are missing
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, baseNote)
 	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
 			ID: "base", Because: "a pin stores only digests, so it cannot show the changed paths",
 			How: "run `render-version check` with --base-ref REVISION or --base PATH",
 		})
 	}
+	cover(doc, missed...)
 	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+}
+
+// cover records what a comparison examined. Output that is empty, or has no counterpart, shows nothing.
+func cover(doc *report.Render, missed ...checks.NotEvaluated) {
+	var record coverage.Record
+	entry := record.Open(coverage.RenderVersions, checks.NotEvaluated{
+		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
+	})
+	entry.Examined(doc.Summary.Objects)
+	if doc.Verdict != render.OK {
+		entry.Examined(1) // the loss of all output can be a missing bump
+	}
+	entry.Missed(missed...)
+	record.Close(doc, &doc.Result)
 }
 
 // renderDocument reports the head against the base, or else against the pin.

@@ -148,6 +148,7 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	default:
 		doc = o.objects(base, head)
 	}
+	cover(doc)
 	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
 }
 

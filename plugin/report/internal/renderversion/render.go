@@ -193,7 +193,7 @@ func (r *Render) verdict(s display.Style) string {
 	switch {
 	case caveat == "":
 		return r.answer(s)
-	case r.Verdict == rendering.OK:
+	case coverage.Of(r).Lacks(coverage.RenderVersions):
 		return s.Yellow(caveat)
 	}
 	return r.answer(s) + "; " + caveat
