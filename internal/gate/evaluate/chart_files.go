@@ -25,7 +25,7 @@ func notInOutput(change *pipeline.Change, name string, machineKinds []kinds.Link
 	var edits []*objectChange
 	for _, c := range changesBetween(objectsOf(before), objectsOf(after)) {
 		onlyMetadata := c.action == updated && !slices.ContainsFunc(c.fields, c.mayAct)
-		if describesMachines(c.object(), machineKinds) && !onlyMetadata {
+		if kinds.ShapesMachines(c.object(), machineKinds) && !onlyMetadata {
 			edits = append(edits, c)
 		}
 	}

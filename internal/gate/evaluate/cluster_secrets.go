@@ -22,7 +22,7 @@ func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []ki
 		if !isGeneratedForClusters(u) || !u.Definition.Mentions(standIn) {
 			continue
 		}
-		if mayDeliverMachines(u, machineKinds) {
+		if !u.Excluded && target.MayDeliverPools(u, target.ShapesMachines(machineKinds)) {
 			return "it may register another cluster with Argo CD, to which " + u.String() + " would then deliver its machines"
 		}
 	}
@@ -32,22 +32,4 @@ func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []ki
 func isGeneratedForClusters(u *target.Unit) bool {
 	isGenerated := u.Definition != nil && u.Parent != nil
 	return isGenerated && slices.Contains(u.Parent.Reads, render.ClusterSecrets)
-}
-
-func mayDeliverMachines(u *target.Unit, machineKinds []kinds.Link) bool {
-	switch {
-	case u.Excluded:
-		return false
-	case u.Pending:
-		return u.Content.Has(manifest.Clusters | manifest.Machines)
-	case target.MayHidePools(u.Unit):
-		return true
-	}
-
-	for _, child := range u.Children {
-		if mayDeliverMachines(child, machineKinds) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return describesMachines(o.Object, machineKinds) })
 }

@@ -213,7 +213,7 @@ func stricterReader(known *reader, other reader) *reader {
 func strayObject(change *pipeline.Change, file pipeline.ChangedFile, machineKinds []kinds.Link) string {
 	before, after := file.Manifests()
 	for _, o := range objectsOf(after) {
-		if !describesMachines(o, machineKinds) {
+		if !kinds.ShapesMachines(o, machineKinds) {
 			continue
 		}
 		if sameName(before, o) == nil && !inBase(change, o) {
@@ -231,7 +231,7 @@ func strayObject(change *pipeline.Change, file pipeline.ChangedFile, machineKind
 		changed := sameName(after, old)
 		edited := changed != nil && len(changedFields(old, changed)) > 0
 		editedOrRemoved := edited || changed == nil
-		if describesMachines(old, machineKinds) && editedOrRemoved {
+		if kinds.ShapesMachines(old, machineKinds) && editedOrRemoved {
 			return old.Kind + " " + old.Name
 		}
 		if manifest.IsUnit(old) && edited {
@@ -259,14 +259,6 @@ func inBase(change *pipeline.Change, o *checks.Object) bool {
 		}
 	}
 	return false
-}
-
-func describesMachines(object *checks.Object, machineKinds []kinds.Link) bool {
-	gk := object.GroupKind()
-	if kinds.RoleOf(gk) == kinds.Auxiliary {
-		return false
-	}
-	return kinds.MachineRelated(object) || kinds.AnyHasKind(machineKinds, gk)
 }
 
 func sameName(file *manifest.File, o *checks.Object) *checks.Object {

@@ -90,7 +90,7 @@ func (f *gapFinder) facts(g Gap) gapChange {
 	u := g.Unit
 	c := gapChange{
 		reason: g.Reason, named: g.Excluded, changed: g.Changed, classChanges: slices.ContainsFunc(g.classes, mayRoll), firstApply: !f.HasBase(),
-		hidesVisiblePools: g.Cause == render.Latent && showsPools(u), stays: u.Stays, newCluster: f.isNewCluster(u),
+		hidesVisiblePools: g.Cause == render.Latent && target.HoldsPools(u.Unit, target.OwnsMachines), stays: u.Stays, newCluster: f.isNewCluster(u),
 	}
 	switch {
 	case g.Extent == render.NothingApplied, u.Idle && u.Peer == nil:
@@ -130,10 +130,6 @@ func mayRoll(edit pipeline.ClassEdit) bool {
 	}
 	c.role = kinds.RoleOf(edit.Object.GroupKind())
 	return c.doubt != "" || !c.harmless()
-}
-
-func showsPools(u *target.Unit) bool {
-	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })
 }
 
 func (f *gapFinder) findInUse() []checks.Reference {

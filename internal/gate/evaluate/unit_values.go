@@ -79,7 +79,7 @@ func (f *gapFinder) findValues() []unitValues {
 }
 
 func (f *gapFinder) reachesMachines(o *checks.Object) bool {
-	if describesMachines(o, f.machineKinds) {
+	if kinds.ShapesMachines(o, f.machineKinds) {
 		return true
 	}
 	return o.GroupKind() == manifest.ConfigMap && slices.Contains(f.inUse(), o.Reference())

@@ -150,7 +150,7 @@ type machineChart struct {
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var known, unknown []machineChart
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
-		hasMachines := slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return describesMachines(o.Object, machineKinds) })
+		hasMachines := target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds))
 		if u.Pending {
 			continue
 		}
@@ -196,7 +196,7 @@ func withValuesOf(u *target.Unit, keys *valuesfile.Chart) machineChart {
 // clusters without one.
 func deliversMachines(units []*target.Unit, machineKinds []kinds.Link) bool {
 	for _, u := range units {
-		if !u.IsDeclared() && slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return describesMachines(o.Object, machineKinds) }) {
+		if !u.IsDeclared() && target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds)) {
 			return true
 		}
 	}

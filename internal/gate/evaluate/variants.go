@@ -27,7 +27,7 @@ func showsEdit(u *target.Unit) bool {
 	}
 
 	for _, side := range []*target.Unit{u, u.Peer} {
-		if !side.Rendered() || !showsPools(side) {
+		if !side.Rendered() || !target.HoldsPools(side.Unit, target.OwnsMachines) {
 			return false
 		}
 	}

@@ -79,7 +79,7 @@ func appendManifests(out []Link, v checks.Value) []Link {
 		return append(out, ManifestsInText(v.Text())...)
 	}
 	hasSpec := v.Find("spec").Exists() || v.Find("data", "spec").Exists() // as in a generate rule of Kyverno
-	if apiVersion, kind := v.Find("apiVersion").Text(), v.Find("kind").Text(); hasSpec && describesMachines(apiVersion, kind) {
+	if apiVersion, kind := v.Find("apiVersion").Text(), v.Find("kind").Text(); hasSpec && isMachineManifest(apiVersion, kind) {
 		out = append(out, manifestLink(apiVersion, kind, v.Find("metadata", "name").Text()))
 	}
 	for _, field := range v.Fields() {
@@ -189,7 +189,7 @@ func (m *mapping) manifests() []Link {
 	var out []Link
 	for _, apiVersion := range apiVersions {
 		for _, kind := range kinds {
-			if describesMachines(apiVersion, kind) {
+			if isMachineManifest(apiVersion, kind) {
 				out = append(out, manifestLink(apiVersion, kind, name))
 			}
 		}
@@ -197,7 +197,7 @@ func (m *mapping) manifests() []Link {
 	return out
 }
 
-func describesMachines(apiVersion, kind string) bool {
+func isMachineManifest(apiVersion, kind string) bool {
 	switch RoleOf(checks.GroupKind{Group: checks.GroupOf(apiVersion), Kind: kind}) {
 	case Unrelated, Auxiliary, Unclassified, NodeManager:
 		return false

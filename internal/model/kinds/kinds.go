@@ -124,6 +124,14 @@ func MachineRelated(o *checks.Object) bool {
 	return InAPI(o.Group()) || RoleOf(o.GroupKind()) == Product || Embeds(o)
 }
 
+// ShapesMachines is MachineRelated without the auxiliary kinds, and with those of the setting machineKinds.
+func ShapesMachines(o *checks.Object, machineKinds []Link) bool {
+	if RoleOf(o.GroupKind()) == Auxiliary {
+		return false
+	}
+	return MachineRelated(o) || AnyHasKind(machineKinds, o.GroupKind())
+}
+
 // MayDescribe is for a selector, which may name the group, the kind or both.
 func MayDescribe(group, kind string) bool {
 	if group != "" {

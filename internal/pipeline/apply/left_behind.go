@@ -1,8 +1,7 @@
 package apply
 
 import (
-	"slices"
-
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -46,18 +45,10 @@ func startsPruning(u *target.Unit) bool {
 	if !certainly && !perhaps {
 		return false
 	}
-	return deliversMachines(u) || deliversMachines(u.Peer)
+	return target.MayDeliverPools(u, accompaniesPools) || target.MayDeliverPools(u.Peer, accompaniesPools)
 }
 
-// deliversMachines reports whether a unit, or one below it, may deliver pools or clusters.
-func deliversMachines(u *target.Unit) bool {
-	if u.Content.Has(manifest.Clusters|manifest.Machines) && u.Pending {
-		return true
-	}
-	for _, o := range u.Objects {
-		if manifest.ContentOf(o.GroupKind()).Has(manifest.Clusters|manifest.Machines) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
-			return true
-		}
-	}
-	return target.MayHidePools(u.Unit) || slices.ContainsFunc(u.Children, deliversMachines)
+// accompaniesPools is true even for a MachineHealthCheck, whose pool may have left git.
+func accompaniesPools(o *checks.Object) bool {
+	return kinds.Describes(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product
 }

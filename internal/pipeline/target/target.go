@@ -28,7 +28,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
@@ -73,18 +72,6 @@ type Unit struct {
 	// Dropped are the objects of a unit of the base that it stops delivering if it gets the files
 	// of the head before its new definition.
 	Dropped map[checks.Reference]bool
-}
-
-// MayHidePools reports whether a unit may deliver pools that its output lacks.
-func MayHidePools(u *render.Unit) bool {
-	for _, gap := range u.Gaps {
-		switch {
-		case gap.Excluded, gap.Extent == render.OnlyListed, gap.Extent == render.NothingApplied:
-		case gap.Cause != render.Latent, gap.Extent == render.AnyObjects, u.Kind == manifest.ApplicationSet.Kind:
-			return true
-		}
-	}
-	return false
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.

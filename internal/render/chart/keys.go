@@ -86,7 +86,7 @@ var calledTemplate = regexp.MustCompile(`\b(?:include|template)\s+"([^"]*)"`)
 // templates that they call. It is empty if the chart has no such object.
 func textsBehindPools(templates map[string]string) []string {
 	all := slices.Collect(maps.Values(templates))
-	if !slices.ContainsFunc(all, describesMachines) {
+	if !slices.ContainsFunc(all, mayGiveMachines) {
 		return nil
 	}
 
@@ -98,7 +98,7 @@ func textsBehindPools(templates map[string]string) []string {
 	defined := definitions{}
 	for _, text := range all {
 		defined.add(text)
-		if describesMachines(text) || manifest.Mentioned(text).Has(related) {
+		if mayGiveMachines(text) || manifest.Mentioned(text).Has(related) {
 			texts = append(texts, text)
 		}
 	}

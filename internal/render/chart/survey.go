@@ -32,7 +32,7 @@ func surveyOf(g *render.Graph, c *helm.Chart) survey {
 	return render.OncePerRenderer(g, surveyKey{c}, func() survey {
 		s := survey{machines: map[string]bool{}}
 		for name, text := range c.Templates() {
-			if describesMachines(text) {
+			if mayGiveMachines(text) {
 				s.machines[name] = true
 			}
 			if strings.Contains(text, "APIVersions") {
@@ -48,8 +48,8 @@ func surveyOf(g *render.Graph, c *helm.Chart) survey {
 	})
 }
 
-// describesMachines reports whether a template may give a machine-related object.
-func describesMachines(template string) bool {
+// mayGiveMachines reports whether a template may give a machine-related object.
+func mayGiveMachines(template string) bool {
 	computesVersion := strings.Contains(template, kinds.ClusterAPI+"/{{") || strings.Contains(template, kinds.HyperShift+"/{{")
 	return computesVersion || kinds.Mentioned(template)
 }

@@ -1,0 +1,55 @@
+package target
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file answers whether a unit has pools. The three answers differ on purpose:
+//
+//	HoldsPools       its output has some
+//	MayHidePools     a part that was not rendered may have some
+//	MayDeliverPools  either of those, for the unit or one below it
+
+// PoolTest selects the objects that stand for a pool in a question.
+type PoolTest func(*checks.Object) bool
+
+// OwnsMachines selects the objects with which machines are deleted.
+func OwnsMachines(o *checks.Object) bool { return kinds.OwnsMachines(o.GroupKind()) }
+
+// ShapesMachines also selects templates, embedded pools and the kinds of the setting machineKinds.
+func ShapesMachines(machineKinds []kinds.Link) PoolTest {
+	return func(o *checks.Object) bool { return kinds.ShapesMachines(o, machineKinds) }
+}
+
+// HoldsPools reports whether the output of a unit has a pool.
+func HoldsPools(u *render.Unit, isPool PoolTest) bool {
+	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return isPool(o.Object) })
+}
+
+// MayHidePools reports whether a unit may deliver pools that its output lacks.
+func MayHidePools(u *render.Unit) bool {
+	for _, gap := range u.Gaps {
+		switch {
+		case gap.Excluded, gap.Extent == render.OnlyListed, gap.Extent == render.NothingApplied:
+		case gap.Cause != render.Latent, gap.Extent == render.AnyObjects, u.Kind == manifest.ApplicationSet.Kind:
+			return true
+		}
+	}
+	return false
+}
+
+// MayDeliverPools reports whether a unit, or one below it, holds or may hide a pool.
+func MayDeliverPools(u *Unit, isPool PoolTest) bool {
+	switch {
+	case u.Pending:
+		return u.Content.Has(manifest.Clusters | manifest.Machines)
+	case HoldsPools(u.Unit, isPool), MayHidePools(u.Unit):
+		return true
+	}
+	return slices.ContainsFunc(u.Children, func(child *Unit) bool { return MayDeliverPools(child, isPool) })
+}
