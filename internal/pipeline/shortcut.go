@@ -24,6 +24,9 @@ func (c *Change) neededContext(units []*target.Unit) []*render.Unit {
 	if !c.readsEveryFile(units) || slices.ContainsFunc(units, hasChangedGap) {
 		return c.withoutAddOns(pending(units, full))
 	}
+	if slices.ContainsFunc(c.Units.Head, func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }) {
+		return c.withoutAddOns(pending(units, full)) // any unit with pools may wait for it
+	}
 	read := map[checks.Reference]bool{}
 	for _, ref := range lists.Concat(units, func(u *target.Unit) []checks.Reference { return u.Reads }) {
 		read[ref] = true

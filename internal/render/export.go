@@ -127,6 +127,7 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 		}
 		u.Objects = append(u.Objects, o)
 	}
+	g.exportStops(out, u)
 	for _, gap := range out.Gaps {
 		// A chart that nothing installs is discovered through its templates. Any other unit
 		// reads its files whatever --ignore says.

@@ -24,6 +24,8 @@ type Output struct {
 	UnevaluatedValues []string
 	// Unbounded is true if other values may give something machine-related.
 	Unbounded bool
+
+	stops []Stop
 }
 
 // holdsForOnePair reports whether the output may depend on the other revision. That decides the

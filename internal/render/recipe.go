@@ -40,6 +40,8 @@ type Recipe struct {
 	charts []Chart
 	// namesKind, if set, answers MayGive.
 	namesKind func(kind string) bool
+	// wouldTake, if set, answers WouldTake.
+	wouldTake func(name string) bool
 	// variant is nil for any other unit.
 	variant *variant
 	// summary is nil unless an earlier run has stored one. Recalled is true once that is known.

@@ -58,6 +58,8 @@ func (n *node) failsToBuild() bool {
 		return false // that branch has a history of its own
 	case slices.Contains(n.owned.around, n.missingFolder) && n.lacks(n.missingFolder):
 		return true
+	case slices.ContainsFunc(n.output.stops, Stop.IsCertain):
+		return true
 	}
 	return slices.ContainsFunc(n.output.Gaps, n.stopsAt)
 }

@@ -85,7 +85,8 @@ type Unit struct {
 	// Idle is true for manifests that the unit around them does not deliver.
 	Idle bool
 
-	node *node
+	node  *node
+	stops []Stop
 }
 
 // Bundle is a folder that Rancher Fleet installs as one Helm release.

@@ -102,6 +102,7 @@ func (p *fileParser) take(f *manifest.File, name string, index int, d yamlscan.D
 		return
 	}
 	c := collector{kinds: p.kinds, origin: checks.Origin{File: name, Document: index, Template: d.Template}}
+	c.skip = func(o *checks.Object) { manifest.Skip(f, o) }
 	if c.document(d); c.err != nil {
 		recordError(f, name, c.err, true)
 	}

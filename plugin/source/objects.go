@@ -48,7 +48,9 @@ type collector struct {
 	origin    checks.Origin
 	// shapes are those of the objects before; nil shares none.
 	shapes *tree.Shapes
-	out    harvest
+	// skip, if set, is given each object of an unwanted kind.
+	skip func(*checks.Object)
+	out  harvest
 	// err is the first problem of a list, or of documents inside of an object.
 	err error
 }
@@ -109,6 +111,9 @@ func (c *collector) filled(o *checks.Object) {
 		return
 	}
 	if !c.wants(o) {
+		if c.skip != nil {
+			c.skip(o)
+		}
 		return
 	}
 	if manifest.ClusterScoped(o.GroupKind()) {

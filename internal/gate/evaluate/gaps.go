@@ -88,6 +88,9 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error)
 				return nil, err
 			}
 		}
+		if err := f.addStops(u); err != nil {
+			return nil, err
+		}
 	}
 	blocked := unitSet{}
 	for _, g := range f.found {

@@ -47,9 +47,19 @@ func MayHidePools(u *render.Unit) bool {
 func MayDeliverPools(u *Unit, isPool PoolTest) bool {
 	switch {
 	case u.Pending:
-		return u.Content.Has(manifest.Clusters | manifest.Machines)
+		return !u.IsAddOn() && u.Content.Has(manifest.Clusters|manifest.Machines)
 	case HoldsPools(u.Unit, isPool), MayHidePools(u.Unit):
 		return true
 	}
 	return slices.ContainsFunc(u.Children, func(child *Unit) bool { return MayDeliverPools(child, isPool) })
+}
+
+// IsExcludedWhole reports whether --ignore or --unrelated holds for a unit and for all below it.
+func IsExcludedWhole(u *Unit) bool {
+	for _, child := range u.Children {
+		if !IsExcludedWhole(child) {
+			return false
+		}
+	}
+	return u.Excluded
 }

@@ -3,8 +3,6 @@
 package flux
 
 import (
-	"path"
-
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -37,7 +35,7 @@ func planKustomization(r *render.Recipe) {
 	spec := def.Find("spec")
 	r.RecordField(spec, append([]string{"path", "sourceRef"}, render.Scheduling...)...)
 	r.NoteUnmodeled(def, spec, kustomizationFields)
-	substitute := planPostBuild(r, spec.Find("postBuild"))
+	substitution := planPostBuild(r, spec.Find("postBuild"))
 	s, err := openSource(r, sourceRef(def, spec.Find("sourceRef")), spec.Find("path").Text())
 	if err != nil {
 		r.AddGap(render.UnavailableGap(err))
@@ -52,13 +50,18 @@ func planKustomization(r *render.Recipe) {
 	if file := kustomize.File(s.Tree, dir); file != "" {
 		k.Base = r.Graph.Store().File(s.Tree, file).Document()
 	} else {
-		k.SetList("resources", lists.Map(scan(r, s, dir, "."), manifest.String))
+		k.SetList("resources", lists.Map(scanFolder(r, s, dir), manifest.String))
 	}
 	k.Replace("namespace", spec.Find("targetNamespace"))
 	addPatches(&k, spec, s.Tree, dir)
-	kustomization.Plan(r, s, dir, kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), DisableHelm: true})
-	if substitute != nil {
-		r.AddStep(substitute)
+	options := kustomization.Options{Root: k.Value(), Patches: spec.Find("patches").Items(), ByFlux: true}
+	if substitution != nil && substitution.runs != never {
+		options.TryVariables = substitution.try
+		substitution.refuseInvalidNames(r, s)
+	}
+	kustomization.Plan(r, s, dir, options)
+	if substitution != nil {
+		r.AddStep(substitution.step(r.Graph))
 	} else {
 		r.FillVariables()
 	}
@@ -82,28 +85,6 @@ func addPatches(k *kustomization.Overlay, from checks.Value, t *revision.Tree, d
 func inlinePatch(v checks.Value) *yaml.Node {
 	text, _ := manifest.JSON(v) // kustomize refuses the empty patch
 	return manifest.String(string(text) + "\n")
-}
-
-// scan lists the resources of a folder that has no kustomization.
-func scan(r *render.Recipe, s *render.Source, dir, below string) []string {
-	entries, _ := s.Tree.ReadDir(path.Join(dir, below)) // discovery reports a folder that cannot be read
-	var out []string
-	for _, e := range entries {
-		relative := below + "/" + e.Name()
-		switch name := path.Join(dir, relative); {
-		case e.IsDir() && kustomize.File(s.Tree, name) != "":
-			out = append(out, relative)
-		case e.IsDir():
-			out = append(out, scan(r, s, dir, relative)...)
-		case path.Ext(name) == ".yaml" || path.Ext(name) == ".yml":
-			// Flux fails on YAML that is no object. Since the repository is in use, a source
-			// that is not in it must ignore such a file.
-			if f := r.Graph.Store().File(s.Tree, name); f.Stats.Documents > 0 || f.Err != nil {
-				out = append(out, relative)
-			}
-		}
-	}
-	return out
 }
 
 func commonMetadata(r *render.Recipe, metadata checks.Value) {

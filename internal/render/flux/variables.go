@@ -20,23 +20,49 @@ type postBuild struct {
 	// is not at hand may override it. Unknown says the same of all other variables.
 	hidden  map[string]render.Opaque
 	unknown render.Opaque
+	// given are the variables that the user states.
+	given map[string]string
+	runs  likelihood
 }
 
-// planPostBuild returns the step that substitutes variables, nil if Flux does not.
-func planPostBuild(r *render.Recipe, spec checks.Value) func(*render.Output) {
+// likelihood says whether Flux substitutes at all. Without any variable it does not.
+type likelihood int
+
+const (
+	never likelihood = iota
+	perhaps
+	certainly
+)
+
+// planPostBuild finds the variables. It returns nil for a Kustomization without postBuild.
+func planPostBuild(r *render.Recipe, spec checks.Value) *postBuild {
 	if !spec.Exists() {
 		return nil
 	}
-	g, def := r.Graph, r.Definition()
-	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hidden: map[string]render.Opaque{}}
+	def := r.Definition()
+	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hidden: map[string]render.Opaque{}, given: r.Graph.Variables}
 	for _, from := range spec.Find("substituteFrom").Items() {
 		ref := checks.Reference{GroupKind: checks.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
-		p.read(ref, r.LookUp(ref))
+		switch complete := p.read(ref, r.LookUp(ref)); {
+		case complete:
+		case manifest.True(from.Find("optional")):
+			p.runs = max(p.runs, perhaps)
+		default:
+			p.runs = certainly
+		}
 	}
 	for name, v := range spec.Find("substitute").Fields() {
 		p.set(name, v.Text(), def, v.Path())
 	}
-	if len(p.hidden)+len(g.Variables) == 0 && p.unknown.Token == "" && spec.Find("substituteStrategy").Text() != "Always" {
+	if len(p.hidden) > 0 || spec.Find("substituteStrategy").Text() == "Always" {
+		p.runs = certainly
+	}
+	return p
+}
+
+// step substitutes the variables.
+func (p *postBuild) step(g *render.Graph) func(*render.Output) {
+	if p.runs == never && len(p.given) == 0 {
 		return func(*render.Output) {}
 	}
 	scope := variables.Scope{
@@ -61,7 +87,8 @@ func planPostBuild(r *render.Recipe, spec checks.Value) func(*render.Output) {
 	}
 }
 
-func (p *postBuild) read(ref checks.Reference, found render.Found) {
+// read takes the variables of a ConfigMap or Secret, and reports whether those are all that it has.
+func (p *postBuild) read(ref checks.Reference, found render.Found) bool {
 	complete := found.Absent || found.Object != nil
 	if o := found.Object; o != nil {
 		for name, value := range manifest.Data(o.Object) {
@@ -70,13 +97,14 @@ func (p *postBuild) read(ref checks.Reference, found render.Found) {
 		}
 	}
 	if complete {
-		return
+		return true
 	}
 	reason := "may come from " + ref.Kind + " " + ref.Name + ", which is not in the repository"
 	p.unknown = render.Opaque{Token: p.unknown.Token + found.Token, Reason: reason}
 	for name, old := range p.hidden {
 		p.hidden[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
 	}
+	return false
 }
 
 // set takes a variable from a field of an object, with what is hidden about that field.

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -19,8 +21,10 @@ type Options struct {
 	Root checks.Value
 	// Patches are those of the definition that went into Root.
 	Patches []checks.Value
-	// DisableHelm leaves helmCharts out, as Flux does.
-	DisableHelm bool
+	// ByFlux is true for kustomize-controller, which runs neither plugins nor Helm.
+	ByFlux bool
+	// TryVariables, if set, is given the built objects of all kinds that may have a placeholder.
+	TryVariables func(*checks.Object) []render.Stop
 }
 
 // folderBuild is the planned build of a folder.
@@ -58,6 +62,10 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 		b.named = append(b.named, named)
 		b.suppliers = append(b.suppliers, supplierOf(r, s, o, options))
 	}
+	if options.ByFlux {
+		b.refusePlugins()
+	}
+	plan.KeepVariables = options.TryVariables != nil
 	remotePatches(r, plan)
 	remoteGeneratorFiles(r, s, plan)
 	r.AddStep(b.run)
@@ -77,12 +85,39 @@ func (b *folderBuild) run(out *render.Output) {
 		text := patch.Get("patch")
 		patches = append(patches, kustomize.InlinePatch(g.Tree, g.Store(), b.recipe.Definition().At(text), text.Text())...)
 	}
-	objects, err := b.plan.Objects(patches)
-	part.Add(objects)
+	built, err := b.plan.Build(patches)
+	part.Add(built.Objects)
+	b.tryVariables(built, out)
 	if err != nil {
 		part.Gaps = append(part.Gaps, b.failure(err, part.Gaps))
 	}
 	out.Merge(part, b.source)
+}
+
+func (b *folderBuild) refusePlugins() {
+	for _, at := range b.plan.Plugins() {
+		render.PlanStop(b.recipe, b.source, render.Stop{
+			Position: at, Kind: render.UsesPlugin,
+			Reason: "Flux runs no kustomize plugins, functions or helmCharts",
+			How:    "remove the entry, or move it to an overlay that only CI builds",
+		})
+	}
+}
+
+func (b *folderBuild) tryVariables(built kustomize.Result, out *render.Output) {
+	if b.options.TryVariables == nil {
+		return
+	}
+
+	objects := slices.Clone(built.Objects)
+	for _, o := range built.Skipped {
+		if o.WithVariables != nil {
+			objects = append(objects, o.WithVariables)
+		}
+	}
+	for _, stop := range lists.Concat(objects, b.options.TryVariables) {
+		render.AddStop(out, b.source, stop)
+	}
 }
 
 // supply gives the plan an omitted part, or returns the gap in its place.

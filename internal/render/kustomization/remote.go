@@ -19,7 +19,7 @@ type supplier func(*kustomize.Plan) error
 func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, options Options) supplier {
 	g := r.Graph
 	switch {
-	case o.Chart != nil && !options.DisableHelm:
+	case o.Chart != nil && !options.ByFlux:
 		return inflation(r, s, o)
 	case o.Base != nil:
 		g.NoteURL(o.Base.URL)

@@ -20,27 +20,57 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Objects builds the kustomization and returns the objects that matter, each with the
-// documents that it was made from. Patches lists further such documents.
-func (p *Plan) Objects(patches []checks.Source) ([]*checks.Object, *manifest.Error) {
+// Result is the output of a build.
+type Result struct {
+	// Objects are those that matter, each with the documents that it was made from.
+	Objects []*checks.Object
+	Skipped []manifest.Skipped
+}
+
+func (r *Result) add(f *manifest.File) {
+	r.Objects = append(r.Objects, f.Objects...)
+	r.Skipped = append(r.Skipped, manifest.SkippedIn(f)...)
+}
+
+// Build builds the kustomization. Patches lists further documents that objects may be made from.
+func (p *Plan) Build(patches []checks.Source) (Result, *manifest.Error) {
 	if p.Err != nil {
-		return nil, p.Err
+		return Result{}, p.Err
 	}
-	if objects, ok := p.concatenate(); ok {
-		return objects, nil
+	if joined, ok := p.concatenate(); ok {
+		return joined, nil
 	}
-	var out []*checks.Object
-	for _, part := range p.batches() {
+
+	batches := p.batches()
+	out, err := buildEach(batches, patches)
+	if err == nil && len(batches) > 1 && !out.hasDistinctNames() {
+		out, err = buildEach([]*Plan{p}, patches)
+	}
+	if err != nil {
+		return Result{}, err
+	}
+
+	for _, secret := range p.encrypted {
+		out.Objects = slices.DeleteFunc(out.Objects, func(o *checks.Object) bool { return o.Reference() == secret.Reference() })
+		out.Objects = append(out.Objects, secret)
+	}
+	return out, nil
+}
+
+func buildEach(parts []*Plan, patches []checks.Source) (Result, *manifest.Error) {
+	var out Result
+	for _, part := range parts {
 		text, err := part.run(true)
 		if err != nil {
 			text, err = part.run(false) // a patch may need what was trimmed
 		}
 		if err != nil {
-			return nil, part.explain(err)
+			return Result{}, part.explain(err)
 		}
-		f := p.store.Parse(path.Dir(p.root.file), text, 0)
+
+		f := part.store.Parse(path.Dir(part.root.file), text, 0)
 		if f.Relevant || f.Unsafe {
-			return nil, cmp.Or(part.syntaxError(), f.Err)
+			return Result{}, cmp.Or(part.syntaxError(), f.Err)
 		}
 		if len(f.Objects) > 0 {
 			sources := append(part.sources(), patches...)
@@ -48,10 +78,7 @@ func (p *Plan) Objects(patches []checks.Source) ([]*checks.Object, *manifest.Err
 				o.Sources = sourcesOf(o, sources)
 			}
 		}
-		out = append(out, f.Objects...)
-	}
-	for _, secret := range p.encrypted {
-		out = append(slices.DeleteFunc(out, func(o *checks.Object) bool { return o.Reference() == secret.Reference() }), secret)
+		out.add(f)
 	}
 	return out, nil
 }
@@ -68,25 +95,6 @@ func (p *Plan) YAML() ([]byte, *manifest.Error) {
 	return text, nil
 }
 
-// concatenate skips kustomize where it would only join files: its time grows with the
-// square of their number.
-func (p *Plan) concatenate() (out []*checks.Object, ok bool) {
-	if p.transforms {
-		return nil, false
-	}
-	seen := map[checks.Reference]bool{}
-	for _, name := range p.resources {
-		for _, o := range p.store.File(p.tree, name).Objects {
-			if seen[o.Reference()] || o.Name == "" || len(o.Duplicates) > 0 || o.Mentions("config.kubernetes.io/") {
-				return nil, false
-			}
-			seen[o.Reference()] = true
-			out = append(out, o)
-		}
-	}
-	return out, true
-}
-
 const batchSize = 50
 
 // batches splits a long list of resources if no resource can affect another.
@@ -99,7 +107,9 @@ func (p *Plan) batches() []*Plan {
 	root := p.root.value.Node()
 	for batch := range slices.Chunk(resources, batchSize) {
 		manifest.Set(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(batch, checks.Value.Node)})
-		out = append(out, Load(p.tree, p.store, path.Dir(p.root.file), checks.NewValue(root)))
+		part := Load(p.tree, p.store, path.Dir(p.root.file), checks.NewValue(root))
+		part.KeepVariables = p.KeepVariables
+		out = append(out, part)
 	}
 	return out
 }

@@ -16,10 +16,10 @@ func FuzzKustomization(f *testing.F) {
 		for _, name := range plan.Inputs {
 			require.True(t, filepath.IsLocal(name), name)
 		}
-		if objects, err := plan.Objects(nil); err != nil {
+		if built, err := plan.Build(nil); err != nil {
 			require.NotEmpty(t, err.Problem)
 		} else {
-			require.NotContains(t, objects, nil)
+			require.NotContains(t, built.Objects, nil)
 		}
 	})
 }

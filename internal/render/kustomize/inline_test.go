@@ -40,13 +40,13 @@ func TestObjectsAreWhatKustomizePrints(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			store := pipelinetest.Store()
 			plan := kustomize.Load(pipelinetest.Tree(tc.files), store, "app", checks.Value{})
-			got, err := plan.Objects(nil)
+			got, err := plan.Build(nil)
 			text, refused := plan.YAML()
 			require.Equal(t, tc.fails, refused != nil)
 			require.Equal(t, tc.fails, err != nil)
-			require.Equal(t, tc.fails, len(got) == 0)
+			require.Equal(t, tc.fails, len(got.Objects) == 0)
 			canonical := func(o *checks.Object) string { return manifest.Canonical(o.Value) }
-			require.Equal(t, lists.Map(store.Parse("app", text, 0).Objects, canonical), lists.Map(got, canonical))
+			require.Equal(t, lists.Map(store.Parse("app", text, 0).Objects, canonical), lists.Map(got.Objects, canonical))
 		})
 	}
 }

@@ -34,6 +34,8 @@ type Plan struct {
 	Err *manifest.Error
 	// Cyclic is true if the cause is a cycle, Remote if it is a remote patch.
 	Cyclic, Remote bool
+	// KeepVariables is set by a caller that substitutes variables, so that no text with one is trimmed.
+	KeepVariables bool
 
 	tree  *revision.Tree
 	store *manifest.Store

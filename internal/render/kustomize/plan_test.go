@@ -33,10 +33,10 @@ k=v
 -- app/unused.yaml --
 `)
 	require.Equal(t, []string{"app/kustomization.yaml", "base/kustomization.yaml", "base/pool.yaml", "app/rename.yaml", "app/s.env"}, plan.Inputs)
-	objects, err := plan.Objects(nil)
+	built, err := plan.Build(nil)
 	require.Nil(t, err)
-	require.Len(t, objects, 2)
-	secret, pool := objects[0], objects[1]
+	require.Len(t, built.Objects, 2)
+	secret, pool := built.Objects[0], built.Objects[1]
 	require.Contains(t, manifest.Data(secret)["kept-out-of-git"], kustomize.Unavailable)
 	require.Equal(t, "last/b", pool.Namespace+"/"+pool.Name)
 	require.Equal(t, "base/pool.yaml", pool.At(pool.Get("spec", "replicas")).File)

@@ -102,7 +102,7 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 	case l != nil:
 		return l.text()
 	case s.trim && slices.ContainsFunc(s.plan.layers, func(l *layer) bool { return slices.Contains(l.supplied, path.Base(name)) }):
-		return trimCRDs(s.plan.supplied[name]), nil
+		return s.trimCRDs(s.plan.supplied[name]), nil
 	case strings.HasPrefix(path.Base(name), suppliedPrefix):
 		return s.plan.supplied[name], nil
 	case s.plan.tree.IsDir(name):
@@ -112,7 +112,7 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 	}
 	text, err := s.plan.tree.ReadFile(name)
 	if s.trim && len(text) > 8<<10 && slices.Contains(s.plan.resources, name) {
-		text = trimCRDs(text)
+		text = s.trimCRDs(text)
 	}
 	return text, err
 }
@@ -165,9 +165,12 @@ func (l *layer) filter(v checks.Value) *yaml.Node {
 
 // trimCRDs cuts the schema out of CRDs that no rule reads. Kustomize needs seconds for
 // those that install Flux.
-func trimCRDs(text []byte) []byte {
+func (s *sandbox) trimCRDs(text []byte) []byte {
 	documents := strings.Split(string(text), "\n---")
 	for i, document := range documents {
+		if s.plan.KeepVariables && strings.Contains(document, "${") {
+			continue
+		}
 		head, _, _ := strings.Cut(document, "\nspec:\n")
 		if strings.Contains(head, "\nkind: CustomResourceDefinition\nmetadata:\n") && !strings.Contains(head, manifest.ClusterAPI) && !strings.Contains(head, manifest.HyperShift) {
 			documents[i] = head

@@ -52,9 +52,7 @@ func (s Scope) Fill(o *checks.Object) *checks.Object {
 	if !o.Mentions("$") || o.Repeated() || s.Flux == nil && (o.Kind == "Secret" || !o.Mentions("${")) {
 		return o
 	}
-	label, _ := o.Label(switchKey)
-	annotation, _ := o.Annotation(switchKey)
-	if label == "disabled" || annotation == "disabled" {
+	if Disabled(o) {
 		return o
 	}
 	root := o.Node()
@@ -66,6 +64,13 @@ func (s Scope) Fill(o *checks.Object) *checks.Object {
 	out.APIVersion, out.Kind = cmp.Or(out.APIVersion, o.APIVersion), cmp.Or(out.Kind, o.Kind)
 	out.Placeholders, out.Sources = f.found, o.Sources
 	return out
+}
+
+// Disabled reports whether an object opts out of substitution.
+func Disabled(o *checks.Object) bool {
+	label, _ := o.Label(switchKey)
+	annotation, _ := o.Annotation(switchKey)
+	return label == "disabled" || annotation == "disabled"
 }
 
 // value prefers what Flux is known to substitute: a given value holds for both sides of a

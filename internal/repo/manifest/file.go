@@ -34,6 +34,8 @@ type File struct {
 	Ytt bool
 	// SkipRendering is true if the text has Argo CD's marker for files to skip.
 	SkipRendering bool
+
+	skipped []Skipped
 }
 
 // YttMarker starts the comments that hold the code of Carvel's ytt.

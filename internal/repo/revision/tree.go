@@ -215,3 +215,6 @@ func Diff(base, head *Tree) []string {
 	})
 	return lists.Set(slices.AppendSeq(changed, maps.Keys(old)))
 }
+
+// WouldHide reports whether a view of a tree would lack a new regular file.
+func WouldHide(t *Tree, name string) bool { return t.hide != nil && t.hide(name, 0) }

@@ -222,6 +222,7 @@ func (o *setupOptions) finish(ctx context.Context, out *Report) error {
 		return nil
 	}
 	o.setup.Proposals = out.Proposals
+	o.setup.Units = out.units
 	o.setup.DefaultBranch = defaultBranch(ctx, o.setup.Root)
 	if o.setup.CI = cmp.Or(o.ci, DetectCI(ctx, o.setup.Root)); o.setup.CI == "" {
 		o.setup.CI = GitHub

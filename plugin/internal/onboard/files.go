@@ -11,6 +11,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/fluxcd/pkg/sourceignore"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
@@ -69,6 +72,8 @@ type Setup struct {
 	// GuardsNothing is true if no pool was found. ValuesFile is then one that no unit reads, if there is any.
 	GuardsNothing bool
 	ValuesFile    string
+	// Units are all those of the repository.
+	Units []*render.Unit
 }
 
 // File is a file of the setup. Its path starts at the root of the repository.
@@ -100,7 +105,16 @@ func (s Setup) Write() (files []File, notes []string, err error) {
 		}
 		files[i].Written = true
 	}
-	return files, s.nextSteps(root, files, pipeline), nil
+
+	hidden, err := hideFromFlux(root, s.Units, files)
+	if err != nil {
+		return nil, nil, errors.Join(fmt.Errorf("write %s: %w", sourceignore.IgnoreFile, err), remove(root, files))
+	}
+	if hidden {
+		files = append(files, File{Path: sourceignore.IgnoreFile, Written: true})
+		notes = append(notes, hiddenFromFlux)
+	}
+	return files, append(notes, s.nextSteps(root, files, pipeline)...), nil
 }
 
 // files lists the settings, the job and what the job needs, in this order.

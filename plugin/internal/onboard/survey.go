@@ -30,6 +30,8 @@ type Survey struct {
 	unreadValues []string
 	// toolWarnings are about the tools that make or deliver pools, and that the gate does not run.
 	toolWarnings []string
+	// units also has those outside the folder to check.
+	units []*render.Unit
 }
 
 // KindCount is the number of objects of a kind.
@@ -76,7 +78,7 @@ type Unreadable struct {
 
 // NewSurvey describes a rendered revision. mask hides the values of Secrets in names and messages.
 func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string) string) Survey {
-	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}}
+	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}, units: side.Units()}
 	byName := map[string]*ManagementCluster{}
 	installed := map[string]*checks.Builder{}
 	units := target.Compare(side.Selected(), nil, false).Head

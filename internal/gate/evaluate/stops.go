@@ -1,0 +1,79 @@
+package evaluate
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// This file fails a change that stops Flux from delivering pools, although it renders here.
+
+// addStops returns an error for a certain stop. One that the cluster may avert can be approved.
+func (f *gapFinder) addStops(u *target.Unit) error {
+	stops := target.NewStops(u)
+	switch {
+	case len(stops) == 0:
+		return nil
+	case f.Unchanged != nil && f.Unchanged(u.Unit):
+		return nil
+	case !f.holdsUpPools(u):
+		return nil
+	}
+
+	if i := slices.IndexFunc(stops, render.Stop.IsCertain); i >= 0 {
+		stop := stops[i]
+		return manifest.Errorf(stop.Position, "%s does not build: %s; %s", u.String(), stop.Reason, stop.How)
+	}
+
+	// Only a rendered base shows that the repository has done without the fault so far.
+	if u.Peer == nil || u.Peer.Observed {
+		return nil
+	}
+	stop := stops[0]
+	gap := render.Gap{
+		Position: stop.Position, Cause: render.Latent, Extent: render.OnlyFields, Digest: string(stop.Kind),
+		Reason: stop.Reason,
+		How:    stop.How + ", or approve the change if " + stop.Unless,
+	}
+	f.add(Gap{Gap: gap, Unit: u, Message: u.String() + " may not build: " + stop.Reason, Changed: true, approval: approvalDigest(u, gap)})
+	return nil
+}
+
+// holdsUpPools reports whether a unit may deliver pools, or one that waits for it.
+func (f *gapFinder) holdsUpPools(stopped *target.Unit) bool {
+	held := unitSet{stopped: true}
+	for queue := []*target.Unit{stopped}; len(queue) > 0; queue = queue[1:] {
+		if !target.IsExcludedWhole(queue[0]) && target.MayDeliverPools(queue[0], target.ShapesMachines(f.machineKinds)) {
+			return true
+		}
+
+		for _, u := range f.Units.Head {
+			if !held[u] && waitsFor(u, queue[0]) {
+				held[u] = true
+				queue = append(queue, u)
+			}
+		}
+	}
+	return false
+}
+
+// waitsFor reports whether a unit takes its values or its source from another, or names it in dependsOn.
+func waitsFor(u, other *target.Unit) bool {
+	if slices.Contains(u.Providers, other.Unit) {
+		return true
+	}
+	if u.Definition == nil {
+		return false
+	}
+
+	for _, ref := range u.Definition.Find("spec", "dependsOn").Items() {
+		named := render.ID{Kind: u.Kind, Namespace: cmp.Or(ref.Find("namespace").Text(), u.Namespace), Name: ref.Find("name").Text()}
+		if named == other.ID {
+			return true
+		}
+	}
+	return false
+}

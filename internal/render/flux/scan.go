@@ -1,0 +1,91 @@
+package flux
+
+import (
+	"path"
+
+	"sigs.k8s.io/kustomize/api/provider"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// folderScan finds the resources of a folder that has no kustomization.
+type folderScan struct {
+	r      *render.Recipe
+	source *render.Source
+	dir    string
+}
+
+func scanFolder(r *render.Recipe, s *render.Source, dir string) []string {
+	scan := folderScan{r: r, source: s, dir: dir}
+	if s.Own {
+		render.SetScan(r, scan.wouldTake)
+	}
+	return scan.resources(".")
+}
+
+func isYAML(name string) bool { return path.Ext(name) == ".yaml" || path.Ext(name) == ".yml" }
+
+func (s folderScan) resources(below string) []string {
+	t := s.source.Tree
+	entries, _ := t.ReadDir(path.Join(s.dir, below)) // discovery reports a folder that cannot be read
+
+	var out []string
+	for _, e := range entries {
+		relative := below + "/" + e.Name()
+		switch name := path.Join(s.dir, relative); {
+		case e.IsDir() && kustomize.File(t, name) != "":
+			out = append(out, relative)
+		case e.IsDir():
+			out = append(out, s.resources(relative)...)
+		case !isYAML(name):
+		case s.mayHoldObjects(name):
+			out = append(out, relative)
+		case !s.isEmpty(name):
+			render.PlanStop(s.r, s.source, s.notAnObject(name))
+		}
+	}
+	return out
+}
+
+func (s folderScan) mayHoldObjects(name string) bool {
+	f := s.r.Graph.Store().File(s.source.Tree, name)
+	return f.Stats.Documents > 0 || f.Err != nil
+}
+
+// isEmpty asks the decoder that Flux uses.
+func (s folderScan) isEmpty(name string) (empty bool) {
+	defer func() { _ = recover() }() // Flux, too, takes a panic for invalid input
+
+	text, _ := s.source.Tree.ReadFile(name) // it has been parsed
+	objects, err := provider.NewDefaultDepProvider().GetResourceFactory().SliceFromBytes(text)
+	return err == nil && len(objects) == 0
+}
+
+func (s folderScan) notAnObject(name string) render.Stop {
+	stop := render.Stop{
+		Position: checks.Position{File: name, Line: 1}, Kind: render.NotAnObject,
+		Reason: "Flux takes every YAML file below its path for a manifest, and this one holds no Kubernetes object",
+		How:    "move the file, or list it in .sourceignore",
+	}
+	if !s.knowsArtifact() {
+		stop.Unless = "its source leaves the file out"
+	}
+	return stop
+}
+
+// knowsArtifact reports whether the rules are at hand by which the source omits files.
+func (s folderScan) knowsArtifact() bool {
+	for ref, found := range s.r.Lookups() {
+		if ref.Kind == "GitRepository" && len(found) == 1 {
+			return true
+		}
+	}
+	return false
+}
+
+func (s folderScan) wouldTake(name string) bool {
+	return isYAML(name) && revision.Within(name, s.dir) && !revision.WouldHide(s.source.Tree, name)
+}

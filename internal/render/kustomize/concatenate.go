@@ -1,0 +1,70 @@
+package kustomize
+
+import (
+	"cmp"
+	"slices"
+
+	"sigs.k8s.io/kustomize/api/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// concatenate skips kustomize where it would only join files: its time grows with the
+// square of their number. Whatever kustomize may refuse is left to it.
+func (p *Plan) concatenate() (out Result, ok bool) {
+	if p.transforms || slices.ContainsFunc(p.layers, (*layer).hasUnusualType) {
+		return Result{}, false
+	}
+
+	for _, name := range p.resources {
+		f := p.store.File(p.tree, name)
+		if !passesUnchanged(f) {
+			return Result{}, false
+		}
+		out.add(f)
+	}
+	return out, out.hasDistinctNames()
+}
+
+func (l *layer) hasUnusualType() bool {
+	kind := cmp.Or(l.field("kind").Text(), types.KustomizationKind)
+	apiVersion := cmp.Or(l.field("apiVersion").Text(), types.KustomizationVersion)
+	return kind != types.KustomizationKind || apiVersion != types.KustomizationVersion
+}
+
+// passesUnchanged reports whether a file has only well-formed objects without instructions for kustomize.
+func passesUnchanged(f *manifest.File) bool {
+	for _, o := range f.Objects {
+		if len(o.Duplicates) > 0 || o.Mentions("config.kubernetes.io/") {
+			return false
+		}
+	}
+	for _, o := range manifest.SkippedIn(f) {
+		if o.RepeatsKey {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(f.Other, checks.Value.Exists)
+}
+
+// hasDistinctNames reports whether every object has a name of its own.
+func (r *Result) hasDistinctNames() bool {
+	names := lists.Map(r.Objects, (*checks.Object).Reference)
+	for _, o := range r.Skipped {
+		names = append(names, o.Reference)
+	}
+
+	seen := make(map[checks.Reference]bool, len(names))
+	for _, ref := range names {
+		if ref.Namespace == "default" || manifest.ClusterScoped(ref.GroupKind) {
+			ref.Namespace = ""
+		}
+		if ref.Name == "" || seen[ref] {
+			return false
+		}
+		seen[ref] = true
+	}
+	return true
+}

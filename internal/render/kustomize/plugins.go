@@ -1,0 +1,58 @@
+package kustomize
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/kustomize/api/konfig"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// Plugins lists the entries at which a kustomize without external plugins and without Helm stops.
+func (p *Plan) Plugins() []checks.Position {
+	var found []checks.Position
+	for _, l := range p.layers {
+		for _, field := range []string{"generators", "transformers", "validators"} {
+			for _, item := range l.field(field).Items() {
+				if slices.ContainsFunc(p.configurations(l, item.Text()), configuresPlugin) {
+					found = append(found, manifest.At(l.file, item))
+				}
+			}
+		}
+
+		for _, item := range slices.Concat(l.field("helmCharts").Items(), l.field("helmChartInflationGenerator").Items()) {
+			found = append(found, manifest.At(l.file, item))
+		}
+	}
+	return found
+}
+
+// configurations parses an entry, which is a text, a file or a kustomization.
+func (p *Plan) configurations(l *layer, entry string) []*manifest.File {
+	name := path.Join(path.Dir(l.file), entry)
+	switch {
+	case strings.Contains(entry, "\n"):
+		return []*manifest.File{p.store.Parse(l.file, []byte(entry), 0)}
+	case p.tree.IsFile(name):
+		return []*manifest.File{p.store.File(p.tree, name)}
+	case p.tree.IsDir(name):
+		resources := Load(p.tree, p.store, name, checks.Value{}).resources
+		return lists.Map(resources, func(file string) *manifest.File { return p.store.File(p.tree, file) })
+	}
+	return nil
+}
+
+func configuresPlugin(f *manifest.File) bool {
+	builtIn := 0
+	for _, v := range f.Other {
+		runsHelm := strings.HasPrefix(v.Get("kind").Text(), "Helm")
+		if v.Get("apiVersion").Text() == konfig.BuiltinPluginApiVersion && !runsHelm {
+			builtIn++
+		}
+	}
+	return f.Stats.Documents > builtIn
+}

@@ -1,0 +1,23 @@
+package manifest
+
+import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+
+// Skipped is an object of a kind that no rule reads. It can still stop the build that delivers a pool.
+type Skipped struct {
+	checks.Reference
+	RepeatsKey bool
+	// WithVariables is the whole object if it may have a placeholder. Others are not worth their memory.
+	WithVariables *checks.Object
+}
+
+// Skip records an object that a parser leaves out of a file.
+func Skip(f *File, o *checks.Object) {
+	skipped := Skipped{Reference: o.Reference(), RepeatsKey: o.Repeated()}
+	if o.Mentions("${") {
+		skipped.WithVariables = o
+	}
+	f.skipped = append(f.skipped, skipped)
+}
+
+// SkippedIn lists the objects that were left out of a file.
+func SkippedIn(f *File) []Skipped { return f.skipped }

@@ -1,0 +1,77 @@
+package onboard
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"strings"
+
+	"github.com/fluxcd/pkg/sourceignore"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+// A Flux Kustomization that applies the top of a repository takes every YAML file for a manifest,
+// and stops at one that is none. The files of the setup must stay out of its source.
+
+// fluxDefaults are the patterns that Flux applies only while a source has none of its own.
+var fluxDefaults = strings.Split(sourceignore.ExcludeExt+","+sourceignore.ExcludeCI+","+sourceignore.ExcludeExtra, ",")
+
+// omittedByDefault is a file that shows whether those apply.
+const omittedByDefault = ".flux.yaml"
+
+// ignoreRules is the text to add to .sourceignore, "" if Flux reads none of the files.
+func ignoreRules(units []*render.Unit, files []File, existing string) string {
+	var own, defaults []string
+	for _, f := range files {
+		for _, u := range units {
+			if !render.WouldTake(u, f.Path) {
+				continue
+			}
+			own = append(own, "/"+f.Path)
+			if !render.WouldTake(u, omittedByDefault) {
+				defaults = fluxDefaults
+			}
+		}
+	}
+	if len(own) == 0 {
+		return ""
+	}
+
+	text := "# These files of kubectl rollout-pin are no manifests.\n" + strings.Join(lists.Distinct(own), "\n") + "\n"
+	hasPatterns := len(sourceignore.ReadPatterns(strings.NewReader(existing), nil)) > 0
+	if defaults != nil && !hasPatterns {
+		text += "\n# Flux's default patterns, which any other pattern switches off.\n" + strings.Join(defaults, "\n") + "\n"
+	}
+	if existing != "" {
+		text = "\n" + text
+	}
+	return text
+}
+
+// hideFromFlux creates or extends .sourceignore if that is needed.
+func hideFromFlux(root *os.Root, units []*render.Unit, files []File) (written bool, err error) {
+	existing, readErr := root.ReadFile(sourceignore.IgnoreFile)
+	rules := ignoreRules(units, files, string(existing))
+	switch {
+	case rules == "":
+		return false, nil
+	case errors.Is(readErr, fs.ErrNotExist):
+		return true, create(root, File{Path: sourceignore.IgnoreFile, text: rules})
+	case readErr != nil:
+		return false, pathCause(readErr)
+	}
+
+	f, err := root.OpenFile(sourceignore.IgnoreFile, os.O_WRONLY|os.O_APPEND, 0)
+	if err != nil {
+		return false, pathCause(err)
+	}
+	if _, err := f.WriteString(rules); err != nil {
+		return false, errors.Join(err, f.Truncate(int64(len(existing))), f.Close())
+	}
+	return true, f.Close()
+}
+
+const hiddenFromFlux = "Flux applies the top of this repository and would stop at these files, so they were added to .sourceignore: commit it with them. " +
+	"A Flux preflight cannot read the settings then, and needs them as flags."
