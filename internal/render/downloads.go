@@ -2,6 +2,7 @@ package render
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"strings"
 
@@ -50,10 +51,15 @@ func (s LayerSelection) Artifact(url, version string) fetch.Artifact {
 
 // DownloadArtifact gets the selected layer of an OCI artifact.
 func (g *Graph) DownloadArtifact(a fetch.Artifact) ([]byte, error) {
+	return GetArtifact(g.ctx, g, a)
+}
+
+// GetArtifact is DownloadArtifact with another context.
+func GetArtifact(ctx context.Context, g *Graph, a fetch.Artifact) ([]byte, error) {
 	if g.Remote == nil || g.Remote.Artifact == nil {
 		return nil, fetch.ErrDisabled
 	}
-	return g.Remote.Artifact(g.ctx, a)
+	return g.Remote.Artifact(ctx, a)
 }
 
 // DownloadSource gets the files of a git repository or an OCI artifact.

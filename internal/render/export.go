@@ -62,7 +62,7 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 		u.Inputs = append(u.Inputs, lists.Map(g.Values, func(f File) string { return f.Name })...)
 	}
 	u.Bundles = lists.Map(n.Bundles, func(b Bundle) Bundle { return Bundle{Folder: g.Display(b.Folder), Name: b.Name} })
-	u.Excluded = g.excludes(u)
+	g.exclude(u)
 	if n.def == nil && g.exportIdle(n, u) {
 		return u
 	}
@@ -71,44 +71,11 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 		return u
 	}
 	if u.Excluded && u.Pending && n.Remote {
-		u.Pending, u.Gaps = false, []Gap{{Position: u.Position(), Reason: "it is excluded by --ignore or --unrelated", Digest: n.digest, Excluded: true}}
+		u.Pending, u.Gaps = false, []Gap{{Position: u.Position(), Reason: notDownloaded, Digest: n.digest, Excluded: true}}
 	} else if n.output != nil {
 		g.exportOutput(n.output, u)
 	}
 	return u
-}
-
-// excludes reports whether --ignore or --unrelated names a unit, or one above it.
-func (g *Graph) excludes(u *Unit) bool {
-	switch {
-	case u.node.ignored:
-		return true
-	case u.Parent != nil && u.Parent.Excluded:
-		return true
-	case len(g.Unrelated) == 0:
-		return false
-	}
-	return g.IsUnrelated(u.names()...)
-}
-
-// names are those by which --unrelated excludes the whole unit.
-func (u *Unit) names() []string {
-	names := []string{u.Name, u.Namespace + "/" + u.Name, u.Kind + "/" + u.Name, u.Key()}
-	if u.node != nil {
-		names = append(names, u.node.Names...)
-	}
-	return names
-}
-
-// NamedBy reports whether a glob of --unrelated would exclude the unit or a part of it.
-func (u *Unit) NamedBy(glob string) bool {
-	r := &Renderer{Unrelated: []string{glob}}
-	for above := u; above != nil; above = above.Parent {
-		if r.IsUnrelated(above.names()...) {
-			return true
-		}
-	}
-	return r.IsUnrelated(lists.Map(u.Gaps, func(gap Gap) string { return gap.Name })...)
 }
 
 func (g *Graph) exportOutput(out *Output, u *Unit) {
@@ -129,10 +96,7 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 	}
 	g.exportStops(out, u)
 	for _, gap := range out.Gaps {
-		// A chart that nothing installs is discovered through its templates. Any other unit
-		// reads its files whatever --ignore says.
-		ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
-		gap.Excluded = u.Excluded || g.IsUnrelated(gap.Name) || ignored
+		g.excludeGap(u, &gap)
 		g.exportOwned(u, &gap)
 		gap.File = g.position(gap.File)
 		if gap.File == "" {

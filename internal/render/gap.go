@@ -41,7 +41,7 @@ type Gap struct {
 	Named []string
 	// OwnsFiles is true for a part that owns files although it is Latent.
 	OwnsFiles bool
-	// Excluded is true if --ignore or --unrelated names the part, whatever its cause and extent.
+	// Excluded is true if --ignore or --unrelated holds for the part; see unrelated.go.
 	Excluded bool
 	// Holds is the list of OnlyListed: ConfigMaps, Secrets and Namespaces that a pool may refer
 	// to, and kinds that the setting machineKinds may name.
@@ -109,8 +109,8 @@ const (
 
 // Advice that several gaps share.
 const (
-	ReviewIt = "review the change and approve it, or name the unit with --unrelated if it makes no machines"
-	RenderIt = "render it and pipe the result to -f -, or name it with --unrelated if it makes no machines"
+	ReviewIt = "review the change and approve it" + OrNameUnit
+	RenderIt = "render it and pipe the result to -f -" + OrNameIt
 	repairIt = "repair the file, or leave it out with --ignore"
 )
 
@@ -129,9 +129,6 @@ type RemoteError struct {
 	How string
 	Err error
 }
-
-// ErrNeededForMachines accompanies a RemoteError whose name does not excuse the gap under --unrelated.
-var ErrNeededForMachines = errors.New("the rest of the chart makes machines")
 
 // UnavailableGap describes a source or chart that could not be had.
 func UnavailableGap(err error) Gap {
@@ -153,11 +150,7 @@ func UnavailableGap(err error) Gap {
 	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
 		how = "allow the host with --fetch-allow"
 	}
-	if errors.Is(err, ErrNeededForMachines) {
-		return Gap{Reason: remote.Error(), Missing: remote.Missing, Err: remote.Err, How: how}
-	}
-
-	how += ", or name it with --unrelated if it makes no machines"
+	how += OrNameIt
 	return Gap{Reason: remote.Error(), Missing: remote.Missing, Name: remote.Name, Err: remote.Err, How: how, MayBeUnrelated: true}
 }
 

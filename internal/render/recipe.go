@@ -38,6 +38,8 @@ type Recipe struct {
 
 	node   *node
 	charts []Chart
+	// partCharts are those among the resources of a kustomization.
+	partCharts []PoolChart
 	// namesKind, if set, answers MayGive.
 	namesKind func(kind string) bool
 	// wouldTake, if set, answers WouldTake.

@@ -71,7 +71,7 @@ type Unit struct {
 	Pending bool
 	// Selected is true if --filename names the unit or what it delivers.
 	Selected bool
-	// Excluded is true if --ignore or --unrelated names the unit.
+	// Excluded is true if --ignore names the unit, or --unrelated does and it shows no pools.
 	Excluded bool
 	// SourceSuspended is true if a Flux source of the unit is suspended.
 	SourceSuspended bool
@@ -85,8 +85,11 @@ type Unit struct {
 	// Idle is true for manifests that the unit around them does not deliver.
 	Idle bool
 
-	node  *node
-	stops []Stop
+	node      *node
+	stops     []Stop
+	exclusion exclusion
+	// evidence is nil for a unit that no graph made.
+	evidence func() evidence
 }
 
 // Bundle is a folder that Rancher Fleet installs as one Helm release.
@@ -158,19 +161,4 @@ func (u *Unit) SharesChart(other *Unit) bool {
 		return false
 	}
 	return slices.ContainsFunc(u.node.Names, func(name string) bool { return slices.Contains(other.node.Names, name) })
-}
-
-// InputManifests parses the manifests that a unit reads. They show what it holds even if it does not build.
-func InputManifests(u *Unit) []*manifest.File {
-	if u.node == nil {
-		return nil
-	}
-
-	var files []*manifest.File
-	for _, name := range u.node.inputs {
-		if f := u.node.Graph.Manifests(name); f != nil {
-			files = append(files, f)
-		}
-	}
-	return files
 }

@@ -22,7 +22,7 @@ func clusterSecretHazard(c *objectChange, head []*target.Unit, machineKinds []ki
 		if !isGeneratedForClusters(u) || !u.Definition.Mentions(standIn) {
 			continue
 		}
-		if !u.Excluded && target.MayDeliverPools(u, target.ShapesMachines(machineKinds)) {
+		if !target.IsExcludedWhole(u) && target.MayDeliverPools(u, target.ShapesMachines(machineKinds)) {
 			return "it may register another cluster with Argo CD, to which " + u.String() + " would then deliver its machines"
 		}
 	}

@@ -40,7 +40,7 @@ func Transitions(u *target.Unit) []render.Gap {
 
 // transition makes a gap whose reason is also its digest, which approvals store.
 func transition(u *target.Unit, reason, how string) render.Gap {
-	return render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: reason, Cause: render.Latent, Excluded: u.Excluded}
+	return render.Gap{Position: u.Position(), Reason: reason, How: how, Digest: reason, Cause: render.Latent, Excluded: target.IsExcludedWhole(u)}
 }
 
 // unmodeledChanges is one gap for all changed fields that are not modeled, if there are any.
@@ -59,8 +59,11 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 		return nil
 	}
 
-	gap := transition(u, "the effect of changing "+lists.Few(changed, 3)+" is unknown",
-		"review the change and approve it, or name the unit with --unrelated if it makes no machines")
+	how := "review the change and approve it"
+	if !render.ShowsPools(u.Unit) {
+		how += render.OrNameUnit
+	}
+	gap := transition(u, "the effect of changing "+lists.Few(changed, 3)+" is unknown", how)
 	gap.Digest = manifest.Hash(digests...)
 	return []render.Gap{gap}
 }

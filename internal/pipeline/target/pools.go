@@ -14,6 +14,8 @@ import (
 //	HoldsPools       its output has some
 //	MayHidePools     a part that was not rendered may have some
 //	MayDeliverPools  either of those, for the unit or one below it
+//
+// render.ShowsPools comes before them: it decides whether --unrelated holds.
 
 // PoolTest selects the objects that stand for a pool in a question.
 type PoolTest func(*checks.Object) bool

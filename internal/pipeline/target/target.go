@@ -174,6 +174,8 @@ func (c *Comparison) pair() {
 			if k := keyOf(u); len(waiting[k]) > 0 {
 				u.Peer, waiting[k] = waiting[k][0], waiting[k][1:]
 				u.Peer.Peer = u
+				render.RefuteByPeer(u.Unit, u.Peer.Unit)
+				render.RefuteByPeer(u.Peer.Unit, u.Unit)
 			}
 		}
 	}

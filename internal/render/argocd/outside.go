@@ -51,7 +51,7 @@ func (set *applicationSet) recordRest(generated []appset.Application, err error)
 			gap.Cause, gap.Extent = render.Latent, render.OnlyFields
 		}
 	case needsData && external.Generator == "clusters":
-		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials, or name the set with --unrelated if it makes no machines"}
+		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials" + render.OrNameSet}
 		gap.MayBeUnrelated = true
 	default:
 		gap = render.UnavailableGap(err)

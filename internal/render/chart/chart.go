@@ -4,6 +4,7 @@ package chart
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"path"
 	"regexp"
@@ -14,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/valuesfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -34,6 +36,11 @@ type Chart struct {
 	anyText func(matches func(text string) bool) bool
 	// machineKeys answers KeysOf.
 	machineKeys func() (keys *valuesfile.Chart, ok bool)
+	// poolsAtHand answers PoolsAtHand, and is nil if Load downloads nothing. poolsInParts, if set,
+	// searches a chart that does not load.
+	poolsAtHand, poolsInParts func() bool
+	// loadedPools keeps the search of the loaded chart, which many units share.
+	loadedPools manifest.Memo[*helm.Chart, bool]
 	// The rest is known only of a chart in a git source.
 	// loadLocked, if set, follows a Chart.lock that is out of date, as Flux does.
 	loadLocked func() (*helm.Chart, error)
@@ -170,11 +177,16 @@ func inspect(g *render.Graph, t *revision.Tree, dir string) *Chart {
 			keys, ok := keysInPackage(g, c)
 			return cmp.Or(keys, c.ownKeys()), ok || c.ownKeys() != nil
 		})
+		showsPools := func(ctx context.Context) bool {
+			return c.ownKeys() != nil || !whole && dependenciesShowPools(ctx, g, t, dir)
+		}
+		c.poolsAtHand = sync.OnceValue(func() bool { return showsPools(fetch.Offline(g.Context())) })
+		c.poolsInParts = sync.OnceValue(func() bool { return showsPools(g.Context()) })
 		declared := dependenciesOf(g, t, dir)
 		c.downloads = func() (string, bool) { return declared.digest(g) }
-		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return c.loadFolder(g, helm.Load, t, dir, declared) })
+		c.Load = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.Load, t, dir, declared) })
 		if t.IsFile(path.Join(dir, "Chart.lock")) || t.IsFile(path.Join(dir, "requirements.lock")) {
-			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return c.loadFolder(g, helm.LoadLocked, t, dir, declared) })
+			c.loadLocked = sync.OnceValues(func() (*helm.Chart, error) { return loadFolder(g, helm.LoadLocked, t, dir, declared) })
 		}
 		return c
 	})

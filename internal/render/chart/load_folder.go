@@ -3,7 +3,6 @@ package chart
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"maps"
 	"slices"
@@ -17,22 +16,23 @@ import (
 type chartLoader func(context.Context, fs.FS, string, helm.Resolver) (*helm.Chart, error)
 
 // loadFolder loads a chart with its remote dependencies. One that is missing keeps all of the chart
-// from rendering. So --unrelated excuses it only if it names every missing one, and the rest makes no machines.
-func (c *Chart) loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string, declared *declaredDependencies) (*helm.Chart, error) {
-	got := &resolver{g: g, declared: declared, archives: map[string][]byte{}, unexcused: map[string]error{}}
+// from rendering, so the error is about one that --unrelated does not name, if there is any.
+func loadFolder(g *render.Graph, load chartLoader, t *revision.Tree, dir string, declared *declaredDependencies) (*helm.Chart, error) {
+	got := newResolver(g, declared)
 	loaded, err := load(g.Context(), t, dir, got.resolve)
-	first, isMissing := errors.AsType[*render.RemoteError](err)
-	if !isMissing {
-		return loaded, err
-	}
 
-	if g.IsUnrelated(first.Name) && len(got.unexcused) > 0 {
-		err = got.unexcused[slices.Min(slices.Collect(maps.Keys(got.unexcused)))]
+	first, isMissing := errors.AsType[*render.RemoteError](err)
+	if isMissing && g.IsUnrelated(first.Name) && len(got.unexcused) > 0 {
+		return nil, got.unexcused[slices.Min(slices.Collect(maps.Keys(got.unexcused)))]
 	}
-	if c.ownKeys() != nil || got.makesMachines() {
-		return nil, fmt.Errorf("%w; %w", err, render.ErrNeededForMachines)
-	}
-	return nil, err
+	return loaded, err
+}
+
+// dependenciesShowPools searches the remote dependencies that can be had.
+func dependenciesShowPools(ctx context.Context, g *render.Graph, t *revision.Tree, dir string) bool {
+	got := newResolver(g, new(declaredDependencies))
+	_, _ = helm.LoadLocked(ctx, t, dir, got.resolve) // it asks for all, also if one is missing
+	return slices.ContainsFunc(slices.Collect(maps.Values(got.archives)), archiveShowsPools)
 }
 
 // resolver downloads dependencies, and keeps the results by name and version.
@@ -46,9 +46,13 @@ type resolver struct {
 	unexcused map[string]error
 }
 
-func (r *resolver) resolve(_ context.Context, d helm.Dependency) ([]byte, error) {
+func newResolver(g *render.Graph, declared *declaredDependencies) *resolver {
+	return &resolver{g: g, declared: declared, archives: map[string][]byte{}, unexcused: map[string]error{}}
+}
+
+func (r *resolver) resolve(ctx context.Context, d helm.Dependency) ([]byte, error) {
 	r.declared.note(d)
-	archive, err := download(r.g, "its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
+	archive, err := download(ctx, r.g, "its chart depends on the remote chart "+d.Name, d.Repository, d.Name, d.Version)
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -60,15 +64,4 @@ func (r *resolver) resolve(_ context.Context, d helm.Dependency) ([]byte, error)
 		r.unexcused[key] = err
 	}
 	return archive, err
-}
-
-// makesMachines reports whether a dependency that is at hand may do so.
-func (r *resolver) makesMachines() bool {
-	for _, archive := range r.archives {
-		loaded, err := helm.LoadArchive(archive)
-		if err != nil || len(textsBehindPools(loaded.Templates())) > 0 {
-			return true
-		}
-	}
-	return false
 }

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"path"
 	"slices"
@@ -38,8 +39,8 @@ func published(r *render.Recipe, url, name, version string) *Chart {
 	if entry, ok := r.Release(); !ok || entry.State != render.Adopted { // a change must not bring its own host
 		g.NoteURL(url)
 	}
-	return fromArchive(g, manifest.Hash(url, name, version), func() ([]byte, error) {
-		archive, err := download(g, "its chart is remote", url, name, version)
+	return fromArchive(g, manifest.Hash(url, name, version), func(ctx context.Context) ([]byte, error) {
+		archive, err := download(ctx, g, "its chart is remote", url, name, version)
 		if remote, ok := errors.AsType[*render.RemoteError](err); ok {
 			remote.Missing = chartTitle(url, name, version)
 		}
@@ -53,8 +54,8 @@ func FromArtifact(r *render.Recipe, a fetch.Artifact) *Chart {
 	g := r.Graph
 	a.Chart = true
 	r.Record(render.InDigest, manifest.Hash(cmp.Or(a.Version, "latest"), a.TagFilter, a.MediaType))
-	return fromArchive(g, manifest.Hash("artifact", a.URL, a.Version, a.TagFilter, a.MediaType), func() ([]byte, error) {
-		archive, err := g.DownloadArtifact(a)
+	return fromArchive(g, manifest.Hash("artifact", a.URL, a.Version, a.TagFilter, a.MediaType), func(ctx context.Context) ([]byte, error) {
+		archive, err := render.GetArtifact(ctx, g, a)
 		if err != nil {
 			return nil, &render.RemoteError{What: "its chart is remote", Missing: chartTitle(a.URL, "", a.Version), Err: err}
 		}
@@ -68,35 +69,39 @@ func chartTitle(url, name, version string) string {
 }
 
 // fromArchive returns the chart with an id, which is downloaded when it is first loaded.
-func fromArchive(g *render.Graph, id string, get func() ([]byte, error)) *Chart {
+func fromArchive(g *render.Graph, id string, get func(context.Context) ([]byte, error)) *Chart {
 	load := func() (*helm.Chart, error) {
-		archive, err := get()
+		archive, err := get(g.Context())
 		if err != nil {
 			return nil, err
 		}
 		return helm.LoadArchive(archive)
 	}
 	downloads := func() (string, bool) {
-		archive, err := get()
+		archive, err := get(g.Context())
 		return manifest.Hash(string(archive)), err == nil
 	}
 	anyText := func(matches func(string) bool) bool {
-		archive, err := get()
+		archive, err := get(g.Context())
 		return err != nil || anyTextOfArchive(archive, matches)
 	}
 	unrelated := func() bool { return !anyText(NamesMachines) }
 	return render.OncePerRenderer(g, chartKey(id), func() *Chart {
 		c := &Chart{Load: sync.OnceValues(load), downloads: sync.OnceValues(downloads), unrelated: sync.OnceValue(unrelated), anyText: anyText}
 		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) { return keysInPackage(g, c) })
+		c.poolsAtHand = sync.OnceValue(func() bool {
+			archive, err := get(fetch.Offline(g.Context()))
+			return err == nil && archiveShowsPools(archive)
+		})
 		return c
 	})
 }
 
-func download(g *render.Graph, what, url, name, version string) ([]byte, error) {
+func download(ctx context.Context, g *render.Graph, what, url, name, version string) ([]byte, error) {
 	if g.Remote == nil {
 		return nil, &render.RemoteError{What: what, Name: name, Err: fetch.ErrDisabled}
 	}
-	archive, err := g.Remote.Chart(g.Context(), url, name, version)
+	archive, err := g.Remote.Chart(ctx, url, name, version)
 	if err != nil {
 		return nil, &render.RemoteError{What: what, Name: name, Err: err}
 	}
@@ -140,7 +145,7 @@ func (declared *declaredDependencies) note(d helm.Dependency) {
 
 func (declared *declaredDependencies) digest(g *render.Graph) (digest string, ok bool) {
 	for _, d := range declared.list {
-		archive, err := download(g, "", d.repository, d.name, d.version)
+		archive, err := download(g.Context(), g, "", d.repository, d.name, d.version)
 		if err != nil {
 			return "", false
 		}

@@ -163,4 +163,4 @@ const (
 	UnusedValues = "this file looks like values for it, but no HelmRelease or Application uses them"
 )
 
-const giveValues = "give the values that you use with --values, or name the chart with --unrelated if it makes no machines"
+const giveValues = "give the values that you use with --values" + render.OrNameChart

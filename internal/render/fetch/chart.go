@@ -27,6 +27,10 @@ func (c *Client) Chart(ctx context.Context, repoURL, name, version string) ([]by
 }
 
 func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
+	if c.options.Enabled && IsOffline(ctx) {
+		return c.offline().chart(ctx, ref)
+	}
+
 	helm.SilenceLog()
 	r := ref.request()
 	data, err := c.contents.get(r, func() ([]byte, error) {

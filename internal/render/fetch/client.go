@@ -62,6 +62,7 @@ type Client struct {
 	cache   cache
 	network network
 	slots   chan struct{}
+	offline func() *Client
 
 	contents  memo[request, []byte]
 	revisions memo[request, gitRevision]
@@ -90,6 +91,7 @@ func (r request) String() string { return strings.TrimSpace(r.source + " " + r.v
 func New(options Options) *Client {
 	c := &Client{options: options, local: map[string]string{}, cache: newCache(options.CacheDir), slots: make(chan struct{}, ParallelDownloads)}
 	c.network = systemNetwork()
+	c.offline = sync.OnceValue(c.newOffline)
 	for url, path := range options.Local {
 		c.local[NormalizeURL(url)] = path
 	}

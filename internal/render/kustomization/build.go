@@ -124,14 +124,16 @@ func (b *folderBuild) tryVariables(built kustomize.Result, out *render.Output) {
 func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
 	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, MayBeUnrelated: true, Name: o.Name}
 	if o.Missing {
-		gap.How = "commit that file, or remove the entry, or name it with --unrelated if it makes no machines"
+		gap.How = "commit that file, or remove the entry" + render.OrNameIt
 	}
-	if supply != nil && !b.recipe.Graph.IsUnrelated(o.Name) {
+	if supply != nil {
 		err := supply(b.plan)
 		if err == nil {
 			return render.Gap{}, false
 		}
-		gap = render.UnavailableGap(err)
+		if !errors.Is(err, errUnrelated) {
+			gap = render.UnavailableGap(err)
+		}
 	}
 	if o.Missing && b.source.Label == "" {
 		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}

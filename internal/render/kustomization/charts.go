@@ -35,11 +35,16 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 	}
 	// The chart is only a part of the unit: the rest is rendered even if it is unrelated.
 	r.Names, r.Remote = names, remote
+	render.UsePartChart(r, c)
 	options := helm.Release{
 		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
 		APIVersions: manifest.Texts(spec.Find("apiVersions")), IncludeCRDs: manifest.True(spec.Find("includeCRDs")),
 	}
 	return func(plan *kustomize.Plan) error {
+		if r.Graph.IsUnrelated(o.Name) && !c.PoolsAtHand() {
+			return errUnrelated
+		}
+
 		loaded, err := c.Load()
 		if err != nil {
 			return err
@@ -120,3 +125,6 @@ func inflated(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([]byte, 
 	}
 	return out.Bytes(), nil
 }
+
+// errUnrelated leaves a chart out of the build.
+var errUnrelated = errors.New("--unrelated names the chart")

@@ -185,7 +185,8 @@ func mayInstallMachines(g *render.Graph, dir string) bool {
 		trial := g.NewRecipe(discover.Candidate{Kind: discover.Fleet, File: file})
 		unrenderedBundle(trial, file)
 		for _, gap := range trial.RunSteps().Gaps {
-			if gap.Extent != render.OnlyListed && !g.IsUnrelated(gap.Name, path.Dir(file)) {
+			excused := g.IsUnrelated(gap.Name, path.Dir(file)) && !render.FilesShowPools(trial)
+			if gap.Extent != render.OnlyListed && !excused {
 				return true
 			}
 		}

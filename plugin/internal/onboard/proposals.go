@@ -6,10 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -57,9 +55,6 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	if gap.Cause == render.Latent || !gap.MayBeUnrelated || machineName.MatchString(u.Name+" "+gap.Name) {
 		return nil
 	}
-	if lacksValues(gap) && describesMachines(u) {
-		return nil
-	}
 	if u.Definition != nil {
 		spec := manifest.Canonical(u.Definition.Find("spec"))
 		if machineValues.MatchString(spec) || kinds.Mentioned(spec) {
@@ -70,7 +65,7 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	if plainName.MatchString(gap.Name) {
 		globs = append(globs, gap.Name)
 	}
-	if holdsMachines(u) || readsPools(u) {
+	if render.ShowsPools(u) {
 		return globs // the missing chart may be unrelated, but not the whole unit
 	}
 	switch {
@@ -82,30 +77,6 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	return append(globs, globEscaper.Replace(u.Kind+"/"+u.Name))
 }
 
-// lacksValues is true for a chart that is at hand, so that the content of its unit comes from its text.
-func lacksValues(gap render.Gap) bool {
-	return gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
-}
-
-// describesMachines is also true for templates that were not rendered.
-func describesMachines(u *render.Unit) bool {
-	return holdsMachines(u) || u.Content.Has(manifest.Clusters|manifest.Machines)
-}
-
-// readsPools finds those of a unit that has no objects, because a patch of its missing part fails.
-func readsPools(u *render.Unit) bool {
-	for _, f := range render.InputManifests(u) {
-		if slices.ContainsFunc(f.Objects, func(o *checks.Object) bool { return kinds.HasVerdict(o.GroupKind()) }) {
-			return true
-		}
-	}
-	return false
-}
-
-func holdsMachines(u *render.Unit) bool {
-	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool { return kinds.MachineRelated(o.Object) })
-}
-
 // proposedGlob is the narrowest entry that excuses a gap and matches no other unit, or "".
 func proposedGlob(u *render.Unit, gap render.Gap, all []*render.Unit) string {
 	var others []*render.Unit
@@ -115,9 +86,6 @@ func proposedGlob(u *render.Unit, gap render.Gap, all []*render.Unit) string {
 		if isCopy {
 			continue
 		}
-		if installsPools(u, other) {
-			return ""
-		}
 		others = append(others, other)
 	}
 	for _, glob := range unrelatedGlobs(u, gap) {
@@ -126,14 +94,6 @@ func proposedGlob(u *render.Unit, gap render.Gap, all []*render.Unit) string {
 		}
 	}
 	return ""
-}
-
-// installsPools reports whether a unit reads a chart that describes machines, as a Fleet bundle may.
-func installsPools(u, chart *render.Unit) bool {
-	if chart.Kind != string(discover.Chart) || !slices.Contains(u.Inputs, chart.File) {
-		return false
-	}
-	return describesMachines(chart)
 }
 
 var globEscaper = strings.NewReplacer(`\`, `\\`, "*", `\*`, "?", `\?`, "[", `\[`, "{", `\{`)
