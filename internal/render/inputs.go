@@ -45,6 +45,14 @@ func (r *Recipe) Record(in Coverage, texts ...string) {
 	}
 }
 
+// OutsideApproval plans a part that a released kind has gained. Its inputs are at most InDigest.
+func OutsideApproval(r *Recipe, plan func()) {
+	released := len(r.inApproval)
+	plan()
+	r.inDigest = append(r.inDigest, r.inApproval[released:]...)
+	r.inApproval = r.inApproval[:released]
+}
+
 // Recorded returns the inputs so far that have a coverage.
 func (r *Recipe) Recorded(in Coverage) []string {
 	switch in {

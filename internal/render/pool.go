@@ -44,6 +44,9 @@ func newPool(g *Graph) pool {
 				}
 				p[ref] = append(p[ref], provided{o, n})
 			}
+			if o.GroupKind() == manifest.ClusterTemplate {
+				p[o.Reference()] = append(p[o.Reference()], provided{o, n})
+			}
 			if o.GroupKind() == manifest.ArtifactGenerator {
 				for _, key := range generatorKeys(o) {
 					p[key] = append(p[key], provided{o, n})

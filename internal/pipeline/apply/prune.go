@@ -19,7 +19,7 @@ func prune(u *target.Unit, o *checks.Object) fate {
 	switch u.Definition.GroupKind() {
 	case manifest.Kustomization:
 		f = pruneByKustomization(u, o)
-	case manifest.HelmRelease:
+	case manifest.HelmRelease, manifest.ClusterDeployment:
 		f = pruneByHelm(o)
 	case manifest.ApplicationSet:
 		f = pruneByApplicationSet(u)

@@ -119,7 +119,7 @@ func replaced(m target.Member, updated bool) string {
 	switch {
 	case !syncs:
 		return ""
-	case deliveredBy(m, manifest.HelmRelease):
+	case deliveredBy(m, manifest.HelmRelease), deliveredBy(m, manifest.ClusterDeployment):
 		return replacedByHelm(m)
 	case deliveredBy(m, manifest.Application):
 		return replacedByArgoCD(m, updated)

@@ -32,13 +32,18 @@ func RemoteByURL(r *render.Recipe, url, label, version string) *Chart {
 }
 
 func published(r *render.Recipe, url, name, version string) *Chart {
+	if entry, ok := r.Release(); !ok || entry.State != render.Adopted { // a change must not bring its own host
+		r.Graph.NoteURL(url)
+	}
+	return Implied(r, url, name, version)
+}
+
+// Implied is a published chart whose URL the repository need not name, so its host does not become trusted.
+func Implied(r *render.Recipe, url, name, version string) *Chart {
 	g := r.Graph
 	r.Record(render.InDigest, url)
 	r.Names = append(r.Names, cmp.Or(name, path.Base(url)))
 	r.Content, r.Remote = render.AnyContent, true
-	if entry, ok := r.Release(); !ok || entry.State != render.Adopted { // a change must not bring its own host
-		g.NoteURL(url)
-	}
 	return fromArchive(g, manifest.Hash(url, name, version), func(ctx context.Context) ([]byte, error) {
 		archive, err := download(ctx, g, "its chart is remote", url, name, version)
 		if remote, ok := errors.AsType[*render.RemoteError](err); ok {

@@ -22,7 +22,7 @@ var (
 	helmReleaseFields = slices.Concat(render.Below("chart.spec", helmChartFields), render.Below("install", helmActionFields), render.Below("upgrade", helmActionFields), strings.Fields(`
 		chartRef kubeConfig releaseName targetNamespace storageNamespace values valuesFrom postRenderers commonMetadata suspend
 		upgrade.preserveValues upgrade.chartNameChangeStrategy upgrade.force upgrade.cleanupOnFail
-		install.replace install.skipCRDs install.createNamespace rollback uninstall test chart.metadata
+		install.replace install.skipCRDs install.createNamespace rollback uninstall test chart.metadata chart.kind
 		interval timeout dependsOn maxHistory serviceAccountName persistentClient driftDetection waitStrategy healthCheckExprs`))
 
 	helmActionFields = strings.Fields(`
@@ -37,6 +37,8 @@ var (
 	// A download from a registry models two more.
 	downloadedSourceFields = slices.Concat(sourceFields, []string{"ref.semverFilter", "layerSelector.mediaType"})
 	chartSourceFields      = slices.Concat(downloadedSourceFields, []string{"layerSelector.operation"})
+
+	inlineOCIReleaseFields = slices.Concat(helmReleaseFields, render.Below("chart.spec", chartSourceFields))
 
 	fluxInstanceFields = strings.Fields(`
 		sync.name sync.kind sync.url sync.ref sync.path sync.interval sync.pullSecret sync.provider kustomize.patches

@@ -34,7 +34,7 @@ func ReleaseName(o *checks.Object) (name, namespace string) {
 }
 
 // HelmRelease is the unit kind of helm-controller.
-var HelmRelease = render.Kind{Plan: planHelmRelease, Supplement: supplementSources}
+var HelmRelease = render.Kind{Plan: planHelmRelease, Supplement: supplementRelease}
 
 // helmRelease is a HelmRelease that is being planned.
 type helmRelease struct {
@@ -45,13 +45,15 @@ type helmRelease struct {
 	helmChartSpec string
 	// perRevision is true if every commit gives the chart another version.
 	perRevision bool
+	// fromOCI is true for the chart of an OCIRepository.
+	fromOCI bool
 }
 
 func planHelmRelease(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
 	r.RecordField(spec, append([]string{"chart", "chartRef"}, render.Scheduling...)...)
-	r.NoteUnmodeled(def, spec, helmReleaseFields)
+	r.NoteUnmodeled(def, spec, knownReleaseFields(spec))
 	rel := &helmRelease{r: r, Release: chart.Release{CanLookUp: true, FollowsLock: true}}
 	rel.Name, rel.Namespace = ReleaseName(def.Object)
 	rel.Upgrade, rel.IncludeCRDs = true, true
@@ -103,8 +105,19 @@ func (rel *helmRelease) namesKind(kind string) bool {
 }
 
 func (rel *helmRelease) findChart(spec checks.Value) error {
-	r, chartSpec := rel.r, spec.Find("chart", "spec")
-	ref := sourceRef(r.Definition(), cmp.Or(spec.Find("chartRef"), chartSpec.Find("sourceRef")))
+	chartSpec := spec.Find("chart", "spec")
+	if hasInlineOCI(spec) {
+		rel.inlineOCI(chartSpec)
+		return nil
+	}
+	return rel.chartOfSource(rel.r.Definition(), spec, chartSpec)
+}
+
+// chartOfSource follows spec.chartRef or the spec of a HelmChart, which are parts of owner.
+func (rel *helmRelease) chartOfSource(owner *render.Object, spec, chartSpec checks.Value) error {
+	r := rel.r
+	ref := sourceRef(owner, cmp.Or(spec.Find("chartRef"), chartSpec.Find("sourceRef")))
+	rel.fromOCI = ref.Kind == "OCIRepository"
 	source := r.LookUp(ref)
 	direct := source.Object
 	if ref.Kind == "HelmChart" && direct != nil {
@@ -139,6 +152,21 @@ func (rel *helmRelease) findChart(spec checks.Value) error {
 		return &render.RemoteError{What: what + " (" + r.Graph.Display(unbuilt[0].Origin.File) + ") is in a kustomization that does not build", Name: name, How: "repair that kustomization", Err: errUnbuiltSource}
 	}
 	return &render.RemoteError{What: what + " is not in the repository", Name: name, How: "add that object to the input and run with --fetch", Err: errNoSource}
+}
+
+// ReleaseOfTemplate starts the release that another controller makes of a chartSpec or chartRef.
+// It has no chart if the source is not known.
+func ReleaseOfTemplate(r *render.Recipe, template *render.Object, spec checks.Value) chart.Release {
+	if !spec.Find("chartSpec").Exists() && !spec.Find("chartRef").Exists() {
+		return chart.Release{}
+	}
+
+	rel := &helmRelease{r: r, Release: chart.Release{FollowsLock: true}}
+	rel.VersionMark = rel.versionMark
+	if rel.chartOfSource(template, spec, spec.Find("chartSpec")) != nil {
+		return chart.Release{}
+	}
+	return rel.Release
 }
 
 // unbuiltSources finds a source that no unit delivers in the files of those that do not build.
@@ -223,7 +251,7 @@ func (rel *helmRelease) versionMark(c *helm.Chart) (mark render.Opaque, changes 
 		return render.Opaque{}, false // the cluster shows it
 	case rel.perRevision:
 		return render.Opaque{Token: r.Digest(), Random: true, Reason: "depends on the chart version, which reconcileStrategy: Revision changes with every commit"}, true
-	case r.Definition().Find("spec", "chartRef", "kind").Text() == "OCIRepository":
+	case rel.fromOCI:
 		return render.Opaque{Token: manifest.Hash("digest", c.Digest()), Reason: "depends on the chart version, to which Flux adds the digest of the OCIRepository"}, true
 	case len(rel.DefaultFiles) == 0:
 		return render.Opaque{}, false

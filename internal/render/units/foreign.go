@@ -11,11 +11,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// foreign plans a definition of another delivery tool. It depends on every ConfigMap and
-// Secret that it may name.
+// foreign plans a definition of another delivery tool.
 func foreign(r *render.Recipe) {
-	def := r.Definition()
 	r.Immediate = true // the gap names inputs that may change while the definition does not
+	r.AddGap(recordForeign(r))
+}
+
+// recordForeign makes a unit depend on every ConfigMap and Secret that it may name, and returns its gap.
+func recordForeign(r *render.Recipe) render.Gap {
+	def := r.Definition()
 	r.RecordField(def.Find("spec"), render.Scheduling...)
 	lookUp := r.LookUp
 	if slices.Contains(installCharts, def.Kind) {
@@ -30,7 +34,7 @@ func foreign(r *render.Recipe) {
 		gap.How = kinds.Manager(def.GroupKind()) + " makes machines from it: review the change and approve it"
 		gap.MayBeUnrelated = false
 	}
-	r.AddGap(gap)
+	return gap
 }
 
 // installCharts are the kinds that take the values of a Helm chart from ConfigMaps and Secrets.

@@ -14,14 +14,15 @@ import (
 
 // definitions are the kinds of objects that define a unit with a planner of its own.
 var definitions = map[checks.GroupKind]render.Kind{
-	manifest.Kustomization:  flux.Kustomization,
-	manifest.HelmRelease:    flux.HelmRelease,
-	manifest.FluxInstance:   flux.Instance,
-	manifest.Application:    argocd.Application,
-	manifest.ApplicationSet: argocd.ApplicationSet,
-	manifest.GitRepo:        {Plan: gitRepo},
-	manifest.KappApp:        {Plan: kappApp},
-	manifest.Release:        {Plan: declaredRelease},
+	manifest.Kustomization:     flux.Kustomization,
+	manifest.HelmRelease:       flux.HelmRelease,
+	manifest.FluxInstance:      flux.Instance,
+	manifest.Application:       argocd.Application,
+	manifest.ApplicationSet:    argocd.ApplicationSet,
+	manifest.ClusterDeployment: {Plan: clusterDeployment},
+	manifest.GitRepo:           {Plan: gitRepo},
+	manifest.KappApp:           {Plan: kappApp},
+	manifest.Release:           {Plan: declaredRelease},
 }
 
 // layout has the planners of what discovery finds, except for charts.

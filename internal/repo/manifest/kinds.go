@@ -22,6 +22,8 @@ var (
 	GitRepo           = checks.GroupKind{Group: "fleet.cattle.io", Kind: "GitRepo"}
 	KappApp           = checks.GroupKind{Group: "kappctrl.k14s.io", Kind: "App"}
 	ArtifactGenerator = checks.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
+	ClusterDeployment = checks.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterDeployment"}
+	ClusterTemplate   = checks.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterTemplate"}
 	ConfigMap         = checks.GroupKind{Kind: "ConfigMap"}
 	Secret            = checks.GroupKind{Kind: "Secret"}
 	Namespace         = checks.GroupKind{Kind: "Namespace"}
@@ -46,14 +48,13 @@ const (
 // ApprovalLabel marks the ConfigMaps that `approve` writes.
 const ApprovalLabel = "rollout-pin.dev/approval"
 
-// unitKinds deliver other objects. Only the first five can be rendered.
+// unitKinds deliver other objects. Only the first six can be rendered.
 var unitKinds = []checks.GroupKind{
-	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, GitRepo, KappApp,
+	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, ClusterDeployment, GitRepo, KappApp,
 	{Group: "application.giantswarm.io", Kind: "App"},
 	{Group: "fleet.cattle.io", Kind: "HelmOp"},
 	{Group: "fluxcd.controlplane.io", Kind: "ResourceSet"},
 	{Group: "helm.cattle.io", Kind: "HelmChart"},
-	{Group: "k0rdent.mirantis.com", Kind: "ClusterDeployment"},
 	{Group: "provisioning.cattle.io", Kind: "Cluster"},
 }
 
@@ -124,6 +125,8 @@ func ContentOf(gk checks.GroupKind) Content {
 	switch {
 	case DefinesUnit(gk), gk.Group == FluxSource, gk == ArtifactGenerator:
 		return Definitions
+	case gk == ClusterTemplate: // the source of a ClusterDeployment
+		return Definitions | Machines
 	case gk == ConfigMap, gk == Secret, MakesSecret(gk):
 		return Values
 	case gk == Cluster:

@@ -1,0 +1,162 @@
+package units
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// k0rdent turns a ClusterDeployment into a HelmRelease of the same name, with the chart of its
+// ClusterTemplate and with spec.config as values.
+
+const (
+	// kcmNamespace has the templates that k0rdent copies into other namespaces.
+	kcmNamespace = "kcm-system"
+	// kcmCharts has the charts of the templates that k0rdent ships.
+	kcmCharts = "oci://ghcr.io/k0rdent/kcm/charts"
+)
+
+// shippedTemplate matches the name of such a template, as in aws-standalone-cp-1-0-12.
+var shippedTemplate = regexp.MustCompile(`^([a-z][a-z0-9-]*)-(\d+)-(\d+)-(\d+)$`)
+
+// addedValues are the keys that the controller sets if a field of the spec names an object.
+var addedValues = []struct{ field, key string }{{"clusterAuth", "auth"}, {"auditPolicy", "audit"}, {"dataSource", "dataSource"}}
+
+func clusterDeployment(r *render.Recipe) {
+	unrendered := recordForeign(r)
+	if r.Graph.Other == nil {
+		unrendered.How += ", or compare with --base-ref, which renders its chart if that is at hand"
+	}
+
+	rel := new(chart.Release)
+	if isComparable(r) {
+		// Without the chart, only the definition counts.
+		unrendered.Digest = manifest.Hash(slices.Concat(r.Recorded(render.InApproval), r.Recorded(render.InDigest), []string{r.Definition().Tokens()})...)
+		render.OutsideApproval(r, func() { unrendered.How += findTemplateChart(r, rel) })
+	}
+	if rel.Chart == nil {
+		r.Immediate = true
+		r.AddGap(unrendered)
+		return
+	}
+
+	planConfig(r, rel)
+	chart.Plan(r, rel)
+	r.AddGap(otherFields(r, unrendered))
+	r.AddStep(func(out *render.Output) {
+		_, err := rel.Chart.Load()
+		if remote, missing := errors.AsType[*render.RemoteError](err); missing {
+			unrendered.Err = remote.Err
+			out.Gaps = []render.Gap{unrendered}
+		}
+	})
+}
+
+// isComparable reports whether a render says what the change does. The controller adds values
+// that git lacks, which cancel out only between two revisions.
+func isComparable(r *render.Recipe) bool {
+	spec := r.Definition().Find("spec")
+	switch {
+	case r.Graph.Other == nil, r.Graph.Live != nil:
+		return false
+	case manifest.True(spec.Find("dryRun")), !spec.Find("config").IsMap():
+		return false // nothing is applied, until a later change applies everything
+	}
+	return spec.Find("ipamClaim").Blank() // its provider may set any value
+}
+
+// findTemplateChart sets the chart of a release if it is known. It returns the remedy for one that is not at hand.
+func findTemplateChart(r *render.Recipe, rel *chart.Release) (remedy string) {
+	def := r.Definition()
+	name := def.Find("spec", "template").Text()
+	templates := r.Find(checks.Reference{GroupKind: manifest.ClusterTemplate, Namespace: def.Namespace, Name: name})
+	if len(templates) == 0 {
+		templates = r.Find(checks.Reference{GroupKind: manifest.ClusterTemplate, Namespace: kcmNamespace, Name: name})
+	}
+
+	shipped := shippedTemplate.FindStringSubmatch(name)
+	switch {
+	case len(templates) == 1:
+		*rel = flux.ReleaseOfTemplate(r, templates[0], templates[0].Find("spec", "helm"))
+		return ", or supply the source of its ClusterTemplate and the chart, with --fetch or --source"
+	case len(templates) == 0 && shipped != nil:
+		rel.Chart = chart.Implied(r, kcmCharts, shipped[1], strings.Join(shipped[2:], "."))
+		return ", or supply its chart with --source " + kcmCharts + "=PATH or --fetch --fetch-allow " + fetch.Host(kcmCharts)
+	}
+	return ", or add its ClusterTemplate to the repository"
+}
+
+func planConfig(r *render.Recipe, rel *chart.Release) {
+	def := r.Definition()
+	r.Record(render.InDigest, manifest.Canonical(def.Find("metadata", "labels")))
+
+	rel.Name = def.Name
+	rel.Namespace = def.Namespace
+	rel.Upgrade = true
+	rel.IncludeCRDs = true
+	rel.CanLookUp = true
+	rel.Incomplete = true
+
+	// The flags of the controller may set these.
+	for _, key := range []string{"registry", "k0sURL", "registryCertSecret", "k0sURLCertSecret", "registryCredentialSecret"} {
+		rel.HiddenKeys = append(rel.HiddenKeys, []string{"global", key})
+	}
+	for _, added := range addedValues {
+		if def.Find("spec", added.field).Text() != "" {
+			rel.HiddenKeys = append(rel.HiddenKeys, []string{added.key})
+		}
+	}
+	r.NoteUnreadable("the values that k0rdent adds")
+	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return chart.Values{}, nil }
+	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return configOf(def) }
+}
+
+func configOf(def *render.Object) (chart.Values, error) {
+	config := def.Find("spec", "config")
+	values := chart.Values{}
+	if manifest.Decode(config, &values) != nil {
+		return nil, manifest.Errorf(def.At(config), "spec.config must be a map of values")
+	}
+
+	identity := chart.Values{}
+	for _, key := range []string{"apiVersion", "kind", "name", "namespace"} {
+		identity[key] = chart.HiddenValue(key + " of Credential " + def.Find("spec", "credential").Text())
+	}
+	values["clusterIdentity"] = identity
+
+	if _, set := values["clusterLabels"]; !set {
+		labels := chart.Values{}
+		for key, label := range def.Find("metadata", "labels").Fields() {
+			labels[key] = label.Text()
+		}
+		values["clusterLabels"] = labels
+	}
+	return values, nil
+}
+
+// otherFields is the gap for what the chart does not show. Services are add-ons of the workload cluster.
+func otherFields(r *render.Recipe, unrendered render.Gap) render.Gap {
+	spec := r.Definition().Find("spec")
+	parts := []string{manifest.Canonical(spec, "template", "config", "dryRun", "serviceSpec", "propagateCredentials", "cleanupOnDeletion")}
+	for key, field := range spec.Find("serviceSpec").Fields() {
+		if key != "services" && key != "priority" {
+			parts = append(parts, key+manifest.Canonical(field))
+		}
+	}
+
+	return render.Gap{
+		Cause: render.Latent, Extent: render.OnlyFields, Digest: manifest.Hash(lists.Set(parts)...), Uses: unrendered.Uses,
+		Reason: "the effect of its fields other than template, config and services is unknown",
+		How:    "review the change and approve it",
+	}
+}
