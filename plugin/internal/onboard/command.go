@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
@@ -170,7 +171,10 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.WithoutPins+", which does not support worker version pins, so the profile released applies.")
 	}
 	o.setup.GuardsNothing = out.guardsNothing()
-	if o.setup.GuardsNothing && len(out.unreadValues) > 0 {
+	if len(out.releases) > 0 {
+		o.setup.Releases = out.releases
+		out.Notes = append(out.Notes, releasesNote(out.releases))
+	} else if o.setup.GuardsNothing && len(out.unreadValues) > 0 {
 		o.setup.ValuesFile = likelyValues(out.unreadValues)
 		out.notesRelease = true
 		out.Notes = append(out.Notes, "No unit reads "+lists.Few(out.unreadValues, fewFiles)+", so an edit of such a file fails the gate. For "+
@@ -191,6 +195,12 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	if out.usesProviders() && len(o.flags.Input.SettingsRevisions().Current.CRDs) == 0 {
 		out.Notes = append(out.Notes, saveCRDsNote)
 	}
+	if sources := r.request.Input.Sources; o.write && len(sources) > 0 {
+		out.Notes = append(out.Notes, r.mask(sourcesNote(sources)))
+	}
+	if o.write && r.request.Input.FetchStrict {
+		out.Notes = append(out.Notes, "The job does not get --fetch-strict: add it to its arguments.")
+	}
 	if err := o.finish(ctx, out); err != nil {
 		return err
 	}
@@ -209,6 +219,16 @@ func checksNote(groups []string) string {
 	found := lists.Map(groups, func(group string) string { return subjects[group] })
 	flag := "--checks " + strings.Join(groups, ",")
 	return "The repository has " + strings.Join(found, " and ") + ", so a new job gets " + flag + ". The replay ran without it: try `check --base-ref HEAD " + flag + "`."
+}
+
+// sourcesNote says what the job lacks. It gets no copy that a pull request could edit.
+func sourcesNote(pairs []string) string {
+	urls := lists.Map(pairs, func(pair string) string {
+		url, _, _ := strings.Cut(pair, "=")
+		return fetch.NormalizeURL(url)
+	})
+	return "The job does not get your copies of " + strings.Join(lists.Set(urls), ", ") + ", and downloads them instead. " +
+		"If CI cannot reach them or needs a login, add a step for that, or one that provides the copies for --source."
 }
 
 // likelyValues picks the file to show in an entry of releases.

@@ -72,6 +72,8 @@ type Setup struct {
 	// GuardsNothing is true if no pool was found. ValuesFile is then one that no unit reads, if there is any.
 	GuardsNothing bool
 	ValuesFile    string
+	// Releases are proposed entries of that setting.
+	Releases []string
 	// Units are all those of the repository.
 	Units []*render.Unit
 }
@@ -226,6 +228,9 @@ fetch: true
 `)
 	if s.WithoutPins != "" {
 		fmt.Fprintf(&b, "\n# Cluster API %s does not support worker version pins. Remove this when you install a release that does.\nprofile: released\n", s.WithoutPins)
+	}
+	if len(s.Releases) > 0 {
+		writeReleases(&b, s.Releases)
 	}
 	if s.ValuesFile != "" {
 		fmt.Fprintf(&b, `

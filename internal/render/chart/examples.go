@@ -1,0 +1,70 @@
+package chart
+
+import (
+	"cmp"
+	"path"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// maxExamples bounds the renders that look for values.
+const maxExamples = 20
+
+// ExampleRelease proposes an entry of releases for a chart that no unit installs. Its values are
+// the first test or example file with which the chart gives pools, if there is one.
+func ExampleRelease(u *render.Unit) (entry render.Release, ok bool) {
+	charts := render.ChartsOf(u)
+	if u.Kind != string(discover.Chart) || len(charts) == 0 {
+		return render.Release{}, false
+	}
+
+	g := render.GraphOf(u)
+	c, _ := charts[0].(*Chart)
+	i := slices.IndexFunc(c.files, func(name string) bool { return g.Display(name) == u.File })
+	if i < 0 || path.Base(u.File) != discover.ChartFile {
+		return render.Release{}, false
+	}
+
+	sc := standalone{file: c.files[i], dir: path.Dir(c.files[i])}
+	entry = render.Release{Name: c.name, Namespace: cmp.Or(g.Namespace, "default"), Chart: sc.dir}
+	for _, name := range sc.exampleFiles(g, c) {
+		trial := g.NewRecipe(discover.Candidate{Kind: discover.Chart, File: sc.file})
+		sc.plan(trial, name)
+		if trial.RunSteps().Content().Has(manifest.Clusters | manifest.Machines) {
+			entry.Values = []string{name}
+			break
+		}
+	}
+	return entry, true
+}
+
+// exampleFiles lists the files that set a value of the chart, those in its folder first.
+func (sc standalone) exampleFiles(g *render.Graph, c *Chart) []string {
+	elsewhere := lists.Filter(g.Tree.Files("."), example.MatchString)
+
+	var found []string
+	for _, name := range lists.Distinct(slices.Concat(g.Tree.Files(sc.dir), elsewhere, g.LooseValues())) {
+		isTemplate := revision.Within(name, path.Join(sc.dir, "templates"))
+		if !isTemplate && name != sc.file && c.readsKeyOf(g.Manifests(name)) {
+			found = append(found, name)
+		}
+	}
+	return found[:min(len(found), maxExamples)]
+}
+
+func (c *Chart) readsKeyOf(f *manifest.File) bool {
+	if f == nil || f.Err != nil {
+		return false
+	}
+	for key := range f.Document().Fields() {
+		if c.keys()[key] {
+			return true
+		}
+	}
+	return false
+}
