@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // handover decides about an object that is still delivered, perhaps by another unit or
@@ -52,7 +51,7 @@ func (options Options) adoption(was target.Member, adopter *target.Unit) fate {
 
 // becomesHelmHook reports whether an ordinary object of a HelmRelease is now one of its hooks.
 func becomesHelmHook(was target.Member, head []target.Member) bool {
-	if !deliveredBy(was, manifest.HelmRelease) || chart.IsHelmHook(was.Object.Object) {
+	if !byHelmController(was.Unit) || chart.IsHelmHook(was.Object.Object) {
 		return false
 	}
 	return slices.ContainsFunc(head, func(m target.Member) bool { return m.Unit == was.Unit.Peer && chart.IsHelmHook(m.Object.Object) })
@@ -60,7 +59,7 @@ func becomesHelmHook(was target.Member, head []target.Member) bool {
 
 // reinstalled says why helm-controller uninstalls a release before it installs it again.
 func reinstalled(was *target.Unit) string {
-	if !definedBy(was, manifest.HelmRelease) {
+	if !byHelmController(was) {
 		return ""
 	}
 

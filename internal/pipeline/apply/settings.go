@@ -43,6 +43,11 @@ func deliveredBy(m target.Member, gk checks.GroupKind) bool {
 	return definedBy(m.Unit, gk)
 }
 
+// byHelmController is also true for a ClusterDeployment, whose HelmRelease has the default settings.
+func byHelmController(u *target.Unit) bool {
+	return definedBy(u, manifest.HelmRelease) || definedBy(u, manifest.ClusterDeployment)
+}
+
 // syncOption returns an option of Argo CD from the object, or else from its Application.
 func syncOption(u *target.Unit, o *checks.Object, name string) string {
 	return optionIn(append(annotatedOptions(o), manifest.Texts(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...), name)
@@ -119,7 +124,7 @@ func replaced(m target.Member, updated bool) string {
 	switch {
 	case !syncs:
 		return ""
-	case deliveredBy(m, manifest.HelmRelease), deliveredBy(m, manifest.ClusterDeployment):
+	case byHelmController(m.Unit):
 		return replacedByHelm(m)
 	case deliveredBy(m, manifest.Application):
 		return replacedByArgoCD(m, updated)
