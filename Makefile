@@ -15,7 +15,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-unit test-integration test-race test-argocd twins hidden oracle controllers drains mutate fuzz bench lint build install generate docs golden trust release-snapshot reproducible clean
+.PHONY: demo test test-unit test-integration test-race test-argocd twins hidden oracle controllers drains replay mutate fuzz bench lint build install generate docs golden trust release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -90,6 +90,12 @@ drains: ROLLOUTS = 200
 drains:
 	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && \
 		go test ./internal/e2e/drains -count 1 -timeout 60m -parallel 8 -v -args -seed $(SEED) -rollouts $(ROLLOUTS)
+
+# The public commits of docs/accuracy.md. CLONES has a mirror OWNER+NAME of each repository in testdata/*.tsv:
+#   make replay CLONES=/path/to/clones SETUP=charts REPOS=k0rdent
+replay: SETUP = both
+replay: build
+	go run -C hack/replay . -program '$(abspath $(BIN))' -clones '$(abspath $(CLONES))' -setup '$(SETUP)' -repos '$(REPOS)'
 
 # Which changed conditions of the rules does no test notice? Another SEED draws others.
 # A change can make a test eat all memory.

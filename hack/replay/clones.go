@@ -1,0 +1,123 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// clones makes working copies in scratch, and leaves the user's folder as it is.
+type clones struct{ folder, scratch string }
+
+var errNoClone = errors.New("there is no clone")
+
+func git(dir string, args ...string) (string, error) {
+	var stderr bytes.Buffer
+	cmd := exec.Command("git", append([]string{"-C", dir}, args...)...)
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("git %s: %w: %s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+// open returns a copy with the public URL as its origin, and nothing checked out.
+func (c clones) open(repo string) (string, error) {
+	name := strings.ReplaceAll(repo, "/", "+")
+	bare, _ := filepath.Glob(filepath.Join(c.folder, name, "HEAD")) // a bad pattern matches nothing
+	nested, _ := filepath.Glob(filepath.Join(c.folder, name, "*", "HEAD"))
+	heads := slices.Concat(bare, nested)
+	if len(heads) == 0 {
+		return "", errNoClone
+	}
+
+	dir, err := os.MkdirTemp(c.scratch, name)
+	if err != nil {
+		return "", err
+	}
+	if _, err := git(dir, "clone", "--shared", "--no-checkout", filepath.Dir(heads[0]), "."); err != nil {
+		return "", err
+	}
+	_, err = git(dir, "remote", "set-url", "origin", "https://github.com/"+repo)
+	return dir, err
+}
+
+// source is a copy for --source.
+type source struct {
+	dir  string
+	urls []string
+	// tip is the newest commit of a git source, and "" for a repository of charts.
+	tip string
+}
+
+func (c clones) openSources(list string) ([]source, error) {
+	rows, err := readTable(list)
+	if err != nil {
+		return nil, err
+	}
+
+	var sources []source
+	for _, row := range rows {
+		s, err := c.openSource(row["repo"], row["used as"])
+		if err != nil {
+			fmt.Printf("without the source %s: %v\n", row["repo"], err)
+			continue
+		}
+		s.urls = strings.Fields(row["urls"])
+		sources = append(sources, s)
+	}
+	return sources, nil
+}
+
+func (c clones) openSource(repo, use string) (s source, err error) {
+	if s.dir, err = c.open(repo); err != nil {
+		return s, err
+	}
+
+	switch use {
+	case "git source":
+		s.tip, err = git(s.dir, "rev-parse", "HEAD")
+	case "published archives":
+		pages, _ := git(s.dir, "rev-parse", "--verify", "origin/gh-pages") // some publish their default branch
+		_, err = git(s.dir, "checkout", "--force", cmp.Or(pages, "HEAD"))
+	default:
+		s.dir = filepath.Join(s.dir, ".git")
+	}
+	return s, err
+}
+
+// flagsAt checks out a git source as it was at a time, and returns the flags for any source.
+func (s source) flagsAt(date string) ([]string, error) {
+	if s.tip != "" {
+		id, err := git(s.dir, "rev-list", "-1", "--first-parent", "--before", date, s.tip)
+		if err != nil || id == "" {
+			return nil, err
+		}
+		if _, err := git(s.dir, "checkout", "--force", id); err != nil {
+			return nil, err
+		}
+	}
+
+	var flags []string
+	for _, url := range s.urls {
+		flags = append(flags, "--source", url+"="+s.dir)
+	}
+	return flags, nil
+}
+
+// mayServe saves the checkout of a git source that neither side of a commit names.
+func (s source) mayServe(dir string) bool {
+	if s.tip == "" {
+		return true
+	}
+	_, err := git(dir, "grep", "--quiet", "--ignore-case", "--fixed-strings", path.Base(s.urls[0]), "HEAD", "HEAD^")
+	return err == nil
+}

@@ -1,0 +1,138 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+)
+
+const runLimit = 10 * time.Minute
+
+type replayer struct {
+	setUp
+	program string
+	clones  clones
+	sources []source
+}
+
+// replay scores the commits of one repository, and prints a line for each.
+func (r *replayer) replay(repo string, commits []commit, total *tally) error {
+	record := func(c commit, outcome result, detail string) {
+		total.add(c, outcome)
+		fmt.Printf("%s\t%s\t%.9s\t%s\t%.200s\n", outcome, repo, c.id, c.truth, detail)
+	}
+
+	dir, openErr := r.clones.open(repo)
+	var present []commit
+	for _, c := range commits {
+		err := openErr
+		if err == nil {
+			_, err = git(dir, "rev-parse", "--verify", c.id+"^")
+		}
+		if err != nil {
+			record(c, missing, err.Error())
+		} else {
+			present = append(present, c)
+		}
+	}
+
+	flags, err := r.setUpFlags(dir, present)
+	if err != nil {
+		return err
+	}
+	for _, c := range present {
+		check := []string{"check", "-f", c.path, "--base-ref", "HEAD^", "--no-rollout"}
+		got, err := r.runAt(dir, c.id, slices.Concat(check, flags))
+		if err != nil {
+			return err
+		}
+		record(c, score(c.truth, got), got.firstLine)
+	}
+	return nil
+}
+
+// setUpFlags are those of the CI job, with what init proposes at the newest commit.
+func (r *replayer) setUpFlags(dir string, commits []commit) ([]string, error) {
+	if r.setUp == (setUp{}) || len(commits) == 0 {
+		return nil, nil
+	}
+	flags := []string{"--changed-only"}
+	if !r.proposals {
+		return flags, nil
+	}
+
+	byDate := []string{"rev-list", "-1"}
+	for _, c := range commits {
+		byDate = append(byDate, c.id)
+	}
+	newest, err := git(dir, byDate...)
+	if err != nil {
+		return nil, err
+	}
+	got, err := r.runAt(dir, newest, []string{"init", "--history", "0"})
+	if err != nil {
+		return nil, err
+	}
+	if got.exitCode != 0 {
+		return nil, fmt.Errorf("init: %s", got.firstLine)
+	}
+
+	for _, proposal := range got.ProposedUnrelated {
+		flags = append(flags, "--unrelated", proposal.Glob)
+	}
+	fmt.Printf("%d proposals for %s\n", len(got.ProposedUnrelated), commits[0].repo)
+	return flags, nil
+}
+
+// runAt runs the plugin on a commit, with the sources of its day.
+func (r *replayer) runAt(dir, id string, args []string) (answer, error) {
+	if _, err := git(dir, "checkout", "--force", id); err != nil {
+		return answer{}, err
+	}
+	date, err := git(dir, "show", "--no-patch", "--format=%cI")
+	if err != nil {
+		return answer{}, err
+	}
+
+	for _, s := range r.sources {
+		if !s.mayServe(dir) {
+			continue
+		}
+		flags, err := s.flagsAt(date)
+		if err != nil {
+			return answer{}, err
+		}
+		args = append(args, flags...)
+	}
+	return r.run(dir, append(args, "--fetch=false", "-o", "json"))
+}
+
+func (r *replayer) run(dir string, args []string) (answer, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), runLimit)
+	defer cancel()
+
+	var stderr bytes.Buffer
+	cmd := exec.CommandContext(ctx, r.program, args...)
+	cmd.Dir = dir
+	cmd.Stderr = &stderr
+	cmd.Env = append(os.Environ(), "KUBECONFIG="+os.DevNull, "ROLLOUT_PIN_CACHE="+filepath.Join(r.clones.scratch, "cache"))
+	out, err := cmd.Output()
+	if cmd.ProcessState == nil {
+		return answer{}, err
+	}
+
+	got := answer{exitCode: cmd.ProcessState.ExitCode()}
+	got.firstLine, _, _ = strings.Cut(stderr.String(), "\n")
+	if got.exitCode != 0 && got.exitCode != 1 {
+		return got, nil
+	}
+	err = json.Unmarshal(out, &got)
+	return got, err
+}
