@@ -79,9 +79,9 @@ func TestHowToAnswerALookup(t *testing.T) {
 		"a cluster-wide one":              {`"example.com/v1" "Widget" "" "a"`, "Widget a", "`kubectl get Widget.v1.example.com a -o yaml`"},
 		"a list":                          {`"v1" "Pod" "team" ""`, "the list of Pod objects", "`kubectl get Pod -n team -o yaml`"},
 		"one of all namespaces":           {`"v1" "Pod" "" ""`, "the list of Pod objects", "`kubectl get Pod -A -o yaml`"},
-		"no command for a Secret":         {`"v1" "Secret" "team" "a"`, "Secret team/a", render.ReviewIt},
-		"no command with a name to quote": {`"v1" "Pod" "" "a b"`, "Pod a b", render.ReviewIt},
-		"no command without the name":     {`"v1" "Pod" "" (dig "data" "a" "" (lookup "v1" "Secret" "team" "a"))`, "a Pod whose name is not known", render.ReviewIt},
+		"no command for a Secret":         {`"v1" "Secret" "team" "a"`, "Secret team/a", "review the change and approve it"},
+		"no command with a name to quote": {`"v1" "Pod" "" "a b"`, "Pod a b", "review the change and approve it"},
+		"no command without the name":     {`"v1" "Pod" "" (dig "data" "a" "" (lookup "v1" "Secret" "team" "a"))`, "a Pod whose name is not known", "review the change and approve it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			gaps := unitOf(t, released(pool("size: {{ if lookup "+tc.arguments+" }}a{{ else }}b{{ end }}"), "")).Gaps

@@ -95,7 +95,12 @@ func (b *folderBuild) run(out *render.Output) {
 }
 
 func (b *folderBuild) refusePlugins() {
-	for _, at := range b.plan.Plugins() {
+	entries := b.plan.Plugins()
+	if !b.source.Partial {
+		entries = append(entries, b.plan.MissingValidators()...)
+	}
+
+	for _, at := range entries {
 		render.PlanStop(b.recipe, b.source, render.Stop{
 			Position: at, Kind: render.UsesPlugin,
 			Reason: "Flux runs no kustomize plugins, functions or helmCharts",

@@ -31,6 +31,20 @@ func (p *Plan) Plugins() []checks.Position {
 	return found
 }
 
+// MissingValidators lists the entries without a file. A build here leaves all validators out.
+func (p *Plan) MissingValidators() []checks.Position {
+	var found []checks.Position
+	for _, l := range p.layers {
+		for _, item := range l.field("validators").Items() {
+			isPath := !strings.Contains(item.Text(), ":")
+			if isPath && !p.tree.Exists(path.Join(path.Dir(l.file), item.Text())) {
+				found = append(found, manifest.At(l.file, item))
+			}
+		}
+	}
+	return found
+}
+
 // configurations parses an entry, which is a text, a file or a kustomization.
 func (p *Plan) configurations(l *layer, entry string) []*manifest.File {
 	name := path.Join(path.Dir(l.file), entry)
