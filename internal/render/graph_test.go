@@ -82,7 +82,7 @@ func TestObjectsThatNoRuleCanRead(t *testing.T) {
 }
 
 func TestWhatUnrelatedNames(t *testing.T) {
-	files := "-- flux.yaml --\n" + fluxUnit("parent", "path: ./units") + "-- units/u.yaml --\n" + fluxUnit("u", "path: ./apps/web") + "-- apps/web/a.yaml --\n" + pipelinetest.Workers("")
+	files := "-- flux.yaml --\n" + fluxUnit("parent", "path: ./units") + "-- units/u.yaml --\n" + fluxUnit("u", "path: ./apps/web") + "-- apps/web/a.yaml --\n"
 	for glob, want := range map[string]bool{
 		"u": true, "default/u": true, "Kustomization/u": true, "apps/web": true, "apps/*": true, "./apps/web/": true, "parent": true,
 		"other": false, "HelmRelease/u": false, "web": false,
@@ -90,6 +90,7 @@ func TestWhatUnrelatedNames(t *testing.T) {
 		options := pipelinetest.Options()
 		options.Unrelated = []string{glob}
 		assert.Equal(t, want, pipelinetest.Unit(t, options, files, "u").Excluded, glob)
+		assert.False(t, pipelinetest.Unit(t, options, files+pipelinetest.Workers(""), "u").Excluded, "%s with a pool", glob)
 	}
 }
 

@@ -193,7 +193,7 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		out.Notes = append(out.Notes, checksNote(o.setup.Checks))
 	}
 	if out.usesProviders() && len(o.flags.Input.SettingsRevisions().Current.CRDs) == 0 {
-		out.Notes = append(out.Notes, saveCRDsNote)
+		out.Notes = append(out.Notes, out.crdsNote())
 	}
 	if sources := r.request.Input.Sources; o.write && len(sources) > 0 {
 		out.Notes = append(out.Notes, r.mask(sourcesNote(sources)))

@@ -1,10 +1,14 @@
 package onboard
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
 
 // saveCRDsNote is for a repository whose settings name no CRDs.
 const saveCRDsNote = "Templates of providers are validated only against their CRDs. Save those of the management cluster with " +
-	"`kubectl get crds -l cluster.x-k8s.io/provider -o yaml > .rollout-pin-crds.yaml`, and add `crds: [.rollout-pin-crds.yaml]` to the settings."
+	"`kubectl get crds -l cluster.x-k8s.io/provider -o yaml > " + savedCRDs + "`, and add `crds: [" + savedCRDs + "]` to the settings."
 
 // usesProviders reports whether a pool is one of Cluster API. The schema of a NodePool is built in.
 func (s Survey) usesProviders() bool {
@@ -15,3 +19,13 @@ func (s Survey) usesProviders() bool {
 	}
 	return false
 }
+
+// crdsNote warns if Flux would apply the saved CRDs, and prune them with the file.
+func (s Survey) crdsNote() string {
+	if slices.ContainsFunc(s.units, func(u *render.Unit) bool { return render.WouldTake(u, savedCRDs) }) {
+		return saveCRDsNote + " Flux must not apply that file: init --write lists it in .sourceignore."
+	}
+	return saveCRDsNote
+}
+
+const savedCRDs = ".rollout-pin-crds.yaml"

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/fluxcd/pkg/sourceignore"
@@ -24,7 +25,7 @@ const omittedByDefault = ".flux.yaml"
 // ignoreRules is the text to add to .sourceignore, "" if Flux reads none of the files.
 func ignoreRules(units []*render.Unit, files []File, existing string) string {
 	var own, defaults []string
-	for _, f := range files {
+	for _, f := range slices.Concat(files, []File{{Path: savedCRDs}}) {
 		for _, u := range units {
 			if !render.WouldTake(u, f.Path) {
 				continue
@@ -39,7 +40,7 @@ func ignoreRules(units []*render.Unit, files []File, existing string) string {
 		return ""
 	}
 
-	text := "# These files of kubectl rollout-pin are no manifests.\n" + strings.Join(lists.Distinct(own), "\n") + "\n"
+	text := "# Flux must not apply these files of kubectl rollout-pin.\n" + strings.Join(lists.Distinct(own), "\n") + "\n"
 	hasPatterns := len(sourceignore.ReadPatterns(strings.NewReader(existing), nil)) > 0
 	if defaults != nil && !hasPatterns {
 		text += "\n# Flux's default patterns, which any other pattern switches off.\n" + strings.Join(defaults, "\n") + "\n"
