@@ -130,6 +130,9 @@ type RemoteError struct {
 	Err error
 }
 
+// ErrComponentOmitted is in the gap of a component. It may change any object of its unit.
+var ErrComponentOmitted = errors.New("a component is not applied")
+
 // UnavailableGap describes a source or chart that could not be had.
 func UnavailableGap(err error) Gap {
 	remote, ok := errors.AsType[*RemoteError](err)

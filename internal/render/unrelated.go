@@ -1,6 +1,7 @@
 package render
 
 import (
+	"errors"
 	"strings"
 	"sync"
 
@@ -67,14 +68,17 @@ func (g *Graph) excludeGap(u *Unit, gap *Gap) {
 	// reads its files whatever --ignore says.
 	ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
 	named := g.IsUnrelated(gap.Name)
+	standsApart := gap.Name != "" && !errors.Is(gap.Err, ErrComponentOmitted)
 
 	switch {
 	case u.Excluded, ignored:
 		gap.Excluded = true
-	case gap.Name != "" && u.evidence() != unrenderedPools:
+	case standsApart && u.evidence() != unrenderedPools:
 		gap.Excluded = named // the part may be an add-on beside pools that are all compared
 	case ShowsPools(u):
 		gap.withdrawOffer(named || u.exclusion == claimRefuted)
+	default:
+		gap.Excluded = named
 	}
 }
 

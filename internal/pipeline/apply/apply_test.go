@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 )
 
 func TestActions(t *testing.T) {
@@ -61,8 +60,8 @@ func TestANewObjectMayExistAlready(t *testing.T) {
 }
 
 func TestAMissingComponentMayExplainADifference(t *testing.T) {
-	component := hasGap(render.Gap{Reason: "a component", Err: kustomization.ErrComponentOmitted})
-	excluded := hasGap(render.Gap{Reason: "a component", Err: kustomization.ErrComponentOmitted, Excluded: true})
+	component := hasGap(render.Gap{Reason: "a component", Err: render.ErrComponentOmitted})
+	excluded := hasGap(render.Gap{Reason: "a component", Err: render.ErrComponentOmitted, Excluded: true})
 	for name, c := range map[string]struct {
 		change change
 		want   apply.Action

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 )
 
 // An object that a unit's output lacks may only be in a part that could not be rendered.
@@ -35,7 +34,7 @@ func lostComponent(u *target.Unit) bool {
 }
 
 func omitsComponent(gap render.Gap) bool {
-	return errors.Is(gap.Err, kustomization.ErrComponentOmitted) && !gap.Excluded
+	return errors.Is(gap.Err, render.ErrComponentOmitted) && !gap.Excluded
 }
 
 func hasUnrenderedPart(u *target.Unit) bool {

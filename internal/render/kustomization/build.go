@@ -144,7 +144,7 @@ func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.
 		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}
 	}
 	if o.Component {
-		gap.Err = errors.Join(ErrComponentOmitted, gap.Err)
+		gap.Err = errors.Join(render.ErrComponentOmitted, gap.Err)
 	}
 	if o.Wrapped != nil {
 		gap.Extent, gap.Holds = render.OnlyListed, o.Wrapped.Objects
@@ -185,6 +185,3 @@ func (b *folderBuild) failure(err *manifest.Error, omitted []render.Gap) render.
 	}
 	return gap
 }
-
-// ErrComponentOmitted is in the gap of a component. It may change any object of its unit.
-var ErrComponentOmitted = errors.New("a component is not applied")

@@ -30,7 +30,9 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 	default:
 		return nil
 	}
-	if g.IsUnrelated(o.Name) {
+
+	mayPatchPools := o.Component && r.Content.Has(manifest.Clusters|manifest.Machines)
+	if g.IsUnrelated(o.Name) && !mayPatchPools {
 		return nil
 	}
 	return func(plan *kustomize.Plan) error { return supplyRemote(g, plan, o, 0) }
