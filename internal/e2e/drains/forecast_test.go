@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	firstSeed = flag.Int("seed", 1, "the first seed")
+	firstSeed = flag.Int("seed", 5001, "the first seed")
 	rollouts  = flag.Int("rollouts", 12, "the number of random rollouts")
 )
 
