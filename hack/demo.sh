@@ -25,11 +25,14 @@ run_function() { # run_function EXIT_CODE INPUT OUTPUT
   [ "$status" = "$1" ]
 }
 
-heading "Management drift: a NodePool keeps its Secrets, and no node rolls"
-run 0 explain --demo np/gpu
+heading "A recorded NodePool, as released operators roll it: which Secrets are kept, and which expire"
+run 0 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
 
-heading "A NodePool in a rollout: which Secrets are kept, and which expire"
-run 0 explain --demo np/batch
+heading "The seven secret states of HyperShift's new design, which no known release has"
+run 0 explain --demo workers gpu rollback batch migrated web infra
+
+heading "Management drift in the new design: a NodePool keeps its Secrets, and no node rolls"
+run 0 explain --demo np/gpu
 
 heading "Version pins, which are a proposal, and skew"
 run 1 check -f examples/pins/new.yaml --base examples/pins/base.yaml
