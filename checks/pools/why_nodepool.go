@@ -1,12 +1,12 @@
 package pools
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
@@ -14,28 +14,46 @@ import (
 )
 
 // WhyOfNodePool lists the edits for which an explained NodePool rolls or is about to, with
-// their authors where managedFields record them.
+// their authors where managedFields record them. Those show who owns a field, not that it changed.
+// So a cause is a field only if a hash or an earlier value shows it, and else the edited object.
 func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	out := []Cause{}
 	if p.Ended() || !p.Hashes.Completed.Set() {
 		return out // the first machines of a pool are no rollout
 	}
-	from, to := p.Versions.Completed, p.Versions.Requested
-	upgrades := from.Set() && to.Set() && from.Value != to.Value
-	if upgrades {
+
+	if changesRelease(p) {
 		c := causeAt(p.Object, "spec.release.image")
-		c.From, c.To = from.Value, to.Value
+		c.From = p.Versions.Completed.Value
+		c.To = p.Versions.Requested.Value
 		out = append(out, c)
 	}
-	if c, ok := templateCause(p); ok {
-		out = append(out, c)
-	}
+	out = append(out, templateCauses(p)...)
+
 	config, _ := p.Conditions.Get(nodepool.UpdatingConfig)
 	updating := config.True() || config.Reason == nodepool.InPlaceFailed
 	// Without a rollout hash, the operator's conditions miss changes to the HostedCluster's configuration.
-	unreported := !upgrades && p.Outdated == nodepool.Yes
+	unreported := !changesRelease(p) && p.Outdated == nodepool.Yes
 	if updating || unreported {
 		out = append(out, configCauses(p, config, updating)...)
+	}
+	return withoutRepeats(out)
+}
+
+func changesRelease(p *nodepool.Pool) bool {
+	from, to := p.Versions.Completed, p.Versions.Requested
+	if !from.Set() || !to.Set() {
+		return false
+	}
+	return from.Value != to.Value
+}
+
+func withoutRepeats(causes []Cause) []Cause {
+	out := []Cause{}
+	for _, c := range causes {
+		if !slices.ContainsFunc(out, func(earlier Cause) bool { return earlier.Path == c.Path }) {
+			out = append(out, c)
+		}
 	}
 	return out
 }
@@ -44,37 +62,59 @@ func causeAt(o *checks.Object, path string) Cause {
 	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(follow(o, path))}, By: editor(o, path)}
 }
 
-// templateCause compares the completed machine template with the one that the operator wants.
-func templateCause(p *nodepool.Pool) (Cause, bool) {
+// templateCauses compares the completed machine template with the one that the operator wants.
+func templateCauses(p *nodepool.Pool) []Cause {
 	condition, _ := p.Conditions.Get(nodepool.UpdatingTemplate)
 	if !condition.True() {
-		return Cause{}, false
+		return nil
 	}
+
 	c := causeAt(p.Object, "spec.platform")
 	_, wanted, named := strings.Cut(condition.Message, "Target template: ")
-	completed, _ := p.Object.Annotation(nodepool.AnnotationTemplate)
-	if !named || completed == "" {
-		return c, true
+	if completed, _ := p.Object.Annotation(nodepool.AnnotationTemplate); named && completed != "" {
+		c.From = completed
+		c.To = wanted
+		c.Via = templateDifferences(p, completed, wanted)
 	}
-	c.From, c.To = completed, wanted
-	if p.Workload != nil {
-		gk := checks.RefKind(p.Workload.Object.Get("spec", "template", "spec", "infrastructureRef"))
-		old, found := p.Snapshot.Get(gk, p.ControlPlaneNamespace, completed)
-		now, both := p.Snapshot.Get(gk, p.ControlPlaneNamespace, wanted)
-		if found && both {
-			c.Via = contentDifferences(old, now)
-		}
+	if setsTemplateField(p, c.Via) {
+		return []Cause{c}
 	}
-	// The template also holds the release's boot image and the HostedCluster's tags.
-	if c.By != nil && !condition.Changed.IsZero() && condition.Changed.Sub(parseTime(c.By.At)) > nodepool.Startup {
-		c.Path, c.By = "machine template", nil
+
+	// The template also holds the release's boot image, and settings of the HostedCluster.
+	c.Path = "machine template"
+	c.By = nil
+	if changesRelease(p) {
+		return []Cause{c}
 	}
-	return c, true
+	return append([]Cause{c}, editsNear(objectEdit(p.Object, "spec.platform"), []time.Time{condition.Changed}, nodepool.Startup)...)
 }
 
-// configCauses finds the edits behind a new configuration. No object keeps the old values,
-// and managedFields have one time for all fields of a manager. So an input counts if its
-// manager wrote it when the rollout began or, failing that, later.
+func templateDifferences(p *nodepool.Pool, completed, wanted string) []string {
+	if p.Workload == nil {
+		return nil
+	}
+
+	gk := checks.RefKind(p.Workload.Object.Get("spec", "template", "spec", "infrastructureRef"))
+	old, found := p.Snapshot.Get(gk, p.ControlPlaneNamespace, completed)
+	now, both := p.Snapshot.Get(gk, p.ControlPlaneNamespace, wanted)
+	if !found || !both {
+		return nil
+	}
+	return contentDifferences(old, now)
+}
+
+// setsTemplateField reports whether one of some fields of the template is a copy from spec.platform.
+func setsTemplateField(p *nodepool.Pool, paths []string) bool {
+	platform := p.Object.Find("spec", "platform", strings.ToLower(p.Platform))
+	for _, path := range paths {
+		if platform.Follow(strings.TrimPrefix(path, "spec.template.spec.")).Exists() {
+			return true
+		}
+	}
+	return false
+}
+
+// configCauses finds the edits behind a new configuration.
 func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []Cause {
 	if _, changed := p.AppendedEndpoint(); changed {
 		return []Cause{{Cause: rollout.Cause{
@@ -82,23 +122,33 @@ func configCauses(p *nodepool.Pool, config nodepool.Condition, updating bool) []
 			Position: p.Object.At(p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline)),
 		}}}
 	}
-	starts := rolloutStarts(p, config, updating)
-	var atStart, later []Cause
-	for _, c := range configInputs(p) {
-		at := parseTime(c.By.At)
-		switch {
-		case slices.ContainsFunc(starts, func(t time.Time) bool { return t.Sub(at).Abs() <= nodepool.Startup }):
-			atStart = append(atStart, c)
-		case len(starts) > 0 && at.After(starts[0]):
-			later = append(later, c)
-		}
+
+	fields := hashedFields(p)
+	if !updating && len(fields) > 0 {
+		return fields
 	}
-	switch {
-	case len(atStart) > 0:
-		return atStart
-	case len(later) > 0:
+
+	// A release changes the configuration by itself, through the image of the nodes' proxy.
+	explained := len(fields) > 0 || changesRelease(p) && !p.Operator.DualHash()
+	edits := configEdits(p, updating, fields)
+	starts := rolloutStarts(p, config, updating)
+	if atStart := editsNear(edits, starts, operatorReaction); explained || len(atStart) > 0 {
+		return append(fields, atStart...)
+	}
+	if near := editsNear(edits, starts, nodepool.Startup); len(near) > 0 {
+		return near
+	}
+
+	// A manager has one time for all of its writes, so a later one hides the edit.
+	later := lists.Filter(edits, func(c Cause) bool { return len(starts) > 0 && parseTime(c.By.At).After(starts[0]) })
+	if len(later) > 0 {
 		return later
 	}
+	return unattributedPayload(p, config)
+}
+
+// unattributedPayload is the cause of a new payload for which no edit is recorded.
+func unattributedPayload(p *nodepool.Pool, config nodepool.Condition) []Cause {
 	c := Cause{Cause: rollout.Cause{Path: "ignition payload", Position: p.Object.At(config.Value)}}
 	if deployed, completed := p.Hashes.Deployed, p.Hashes.Completed; deployed.Set() && deployed.Value != completed.Value {
 		c.From, c.To = completed.Value, deployed.Value
@@ -133,45 +183,5 @@ func rolloutStarts(p *nodepool.Pool, config nodepool.Condition, updating bool) [
 	}
 	out = slices.DeleteFunc(out, time.Time.IsZero)
 	slices.SortFunc(out, time.Time.Compare)
-	return out
-}
-
-// configInputs are the inputs of the node configuration whose last write is recorded.
-func configInputs(p *nodepool.Pool) []Cause {
-	out := written(p.Object, "", "spec.config", "spec.tuningConfig")
-	for _, field := range []string{"config", "tuningConfig"} {
-		for _, ref := range p.Object.Get("spec", field).Items() {
-			if o, ok := p.Snapshot.Get(nodepool.ConfigMapKind, p.Namespace, ref.Get("name").Text()); ok {
-				out = append(out, written(o, "ConfigMap "+o.Name+" ", "data")...)
-			}
-		}
-	}
-	if hc := p.HostedCluster; hc != nil {
-		paths := nodepool.PayloadFields()
-		if !p.Operator.DualHash() {
-			paths = append(paths, "spec.release.image") // it holds the image of the nodes' API server proxy
-		}
-		out = append(out, written(hc, "HostedCluster "+hc.Name+" ", paths...)...)
-	}
-	return out
-}
-
-// written has one cause for each manager of some fields, because its time cannot tell
-// them apart.
-func written(o *checks.Object, prefix string, paths ...string) []Cause {
-	var out []Cause
-	for _, path := range paths {
-		c := causeAt(o, path)
-		if c.By == nil {
-			continue
-		}
-		if i := slices.IndexFunc(out, func(other Cause) bool { return *other.By == *c.By }); i >= 0 {
-			out[i].Path += " or " + path
-			continue
-		}
-		c.Path = prefix + path
-		out = append(out, c)
-	}
-	slices.SortStableFunc(out, func(a, b Cause) int { return cmp.Compare(a.By.At, b.By.At) })
 	return out
 }

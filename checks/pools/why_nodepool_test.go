@@ -54,17 +54,17 @@ func TestWhyOfNodePool(t *testing.T) {
 		edits []string
 		want  string
 	}{
-		"the list of ConfigMaps": {[]string{"2026-01-01", today}, "spec.config changed by argocd"},
-		"a ConfigMap":            {[]string{"2026-01-02", today}, "ConfigMap chrony data changed by kubectl-edit"},
-		"the HostedCluster":      {[]string{"2026-01-03", today}, "HostedCluster demo spec.pullSecret or spec.configuration changed by flux"},
-		"not a later edit":       {[]string{"2026-01-02", today, "2026-01-01T09", today + "T10"}, "ConfigMap chrony data changed by kubectl-edit"},
-		"edited again since":     {[]string{"2026-01-01T09", today + "T10"}, "spec.config changed by argocd"},
+		"the list of ConfigMaps": {[]string{"2026-01-01", today}, "NodePool workers changed by argocd"},
+		"a ConfigMap":            {[]string{"2026-01-02", today}, "ConfigMap chrony changed by kubectl-edit"},
+		"the HostedCluster":      {[]string{"2026-01-03", today}, "HostedCluster demo changed by flux"},
+		"not a later edit":       {[]string{"2026-01-02", today, "2026-01-01T09", today + "T10"}, "ConfigMap chrony changed by kubectl-edit"},
+		"edited again since":     {[]string{"2026-01-01T09", today + "T10"}, "NodePool workers changed by argocd"},
 		"no edit at that time":   {nil, "ignition payload changed"},
 		"the release": {
 			append([]string{"4.19.1-multi", "4.19.2-multi", `UpdatingVersion, status: "False"`, `UpdatingVersion, status: "True"`}, noConfig...),
 			"spec.release.image 4.19.1 -> 4.19.2 by argocd",
 		},
-		"the platform":         {append([]string{"2026-01-01", today}, template...), "spec.platform t1 -> t2 by argocd"},
+		"the platform":         {append([]string{"2026-01-01", today}, template...), "machine template t1 -> t2; NodePool workers changed by argocd"},
 		"an unedited platform": {template, "machine template t1 -> t2"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -80,7 +80,7 @@ func TestWhyOfNodePool(t *testing.T) {
 				}
 				got = append(got, text)
 			}
-			assert.Equal(t, []string{test.want}, got)
+			assert.Equal(t, test.want, strings.Join(got, "; "))
 			assert.Equal(t, nodepool.Undetermined, p.State)
 			assert.Equal(t, nodepool.Yes, p.Rolls())
 			assert.Contains(t, p.Headline(), "The pool is rolling")

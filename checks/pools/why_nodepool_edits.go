@@ -1,0 +1,151 @@
+package pools
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+)
+
+// operatorReaction is how soon after an edit HyperShift's operator normally begins a rollout.
+const operatorReaction = time.Minute
+
+// configEdits are the last writes of the objects that the node configuration is made from,
+// without the objects of which a changed field is known.
+func configEdits(p *nodepool.Pool, updating bool, clusterFields []Cause) []Cause {
+	var out []Cause
+
+	// What the pool itself configures always shows in UpdatingConfig.
+	if updating || p.Operator.DualHash() {
+		if !changesRelease(p) || p.Operator.DualHash() {
+			out = objectEdit(p.Object, "spec.config", "spec.tuningConfig", "spec.osImageStream", "spec.release.image")
+		}
+
+		refs := slices.Concat(p.Object.Get("spec", "config").Items(), p.Object.Get("spec", "tuningConfig").Items())
+		for _, ref := range refs {
+			if o, ok := p.Snapshot.Get(nodepool.ConfigMapKind, p.Namespace, ref.Get("name").Text()); ok {
+				out = append(out, objectEdit(o, "data")...)
+			}
+		}
+	}
+
+	if p.HostedCluster == nil || len(clusterFields) > 0 {
+		return out
+	}
+	paths := nodepool.PayloadFields()
+	if !p.Operator.DualHash() {
+		paths = append(paths, "spec.release.image") // it holds the image of the nodes' API server proxy
+	}
+	return append(out, objectEdit(p.HostedCluster, paths...)...)
+}
+
+// objectEdit names an object once for each manager of some fields, the latest write first.
+func objectEdit(o *checks.Object, paths ...string) []Cause {
+	var out []Cause
+	for _, path := range paths {
+		by := editor(o, path)
+		if by == nil || slices.ContainsFunc(out, func(c Cause) bool { return *c.By == *by }) {
+			continue
+		}
+		out = append(out, Cause{Cause: rollout.Cause{Path: o.Kind + " " + o.Name, Position: o.At(o.Get("metadata", "name"))}, By: by})
+	}
+
+	slices.SortStableFunc(out, func(a, b Cause) int { return cmp.Compare(b.By.At, a.By.At) })
+	return out
+}
+
+// editsNear picks the edits that were made at about one of some times.
+func editsNear(edits []Cause, times []time.Time, within time.Duration) []Cause {
+	var out []Cause
+	for _, edit := range edits {
+		at := parseTime(edit.By.At)
+		if slices.ContainsFunc(times, func(t time.Time) bool { return t.Sub(at).Abs() <= within }) {
+			out = append(out, edit)
+		}
+	}
+	return out
+}
+
+// hashedFields are the fields of the HostedCluster that had another value at the last completion.
+func hashedFields(p *nodepool.Pool) []Cause {
+	if p.HostedCluster == nil || !p.Versions.Completed.Set() {
+		return nil
+	}
+	present := p.Formulas(p.Versions.Completed.Value)
+	if len(present) == 0 {
+		return nil
+	}
+	completed, found := completedInputs(p)
+	if !found {
+		return nil
+	}
+
+	var out []Cause
+	now := present[0].Suffix
+	if completed.PullSecret != now.PullSecret {
+		out = append(out, clusterField(p, "spec.pullSecret.name", completed.PullSecret, now.PullSecret))
+	}
+	if completed.TrustBundle != now.TrustBundle {
+		out = append(out, clusterField(p, "spec.additionalTrustBundle.name", completed.TrustBundle, now.TrustBundle))
+	}
+	if !slices.ContainsFunc(present, func(v payload.Variant) bool { return v.Suffix.GlobalConfig == completed.GlobalConfig }) {
+		out = append(out, clusterField(p, "spec.configuration", "", ""))
+	}
+	return out
+}
+
+func clusterField(p *nodepool.Pool, path, from, to string) Cause {
+	c := causeAt(p.HostedCluster, path)
+	c.Path = "HostedCluster " + p.ClusterName + " " + path
+	c.From = from
+	c.To = to
+	return c
+}
+
+// completedInputs tries earlier values. A completion records two hashes of one machine
+// configuration, and only the right values lead from both back to the same one.
+func completedInputs(p *nodepool.Pool) (payload.Suffix, bool) {
+	full, hasFull := payload.ParseHash(p.Hashes.Completed.Value)
+	short, hasShort := payload.ParseHash(p.Hashes.CompletedConfig.Value)
+	if !hasFull || !hasShort {
+		return payload.Suffix{}, false
+	}
+
+	variants, err := payload.Variants(payload.Inputs{
+		Cluster:           payload.NewCluster(p.HostedCluster),
+		Version:           p.Versions.Completed.Value,
+		Stream:            p.Object.Find("spec", "osImageStream", "name").Text(),
+		OtherPullSecrets:  namesWithKey(p, nodepool.SecretKind, ".dockerconfigjson"),
+		OtherTrustBundles: namesWithKey(p, nodepool.ConfigMapKind, "ca-bundle.crt"),
+	})
+	if err != nil {
+		return payload.Suffix{}, false
+	}
+
+	for _, v := range variants {
+		if v.Suffix.Config(full) == v.Suffix.ConfigOfWithoutVersion(short) {
+			return v.Suffix, true
+		}
+	}
+	return payload.Suffix{}, false
+}
+
+// namesWithKey lists a few objects beside the pool that have a key, or are saved without data.
+func namesWithKey(p *nodepool.Pool, kind checks.GroupKind, key string) []string {
+	const most = 16
+
+	var names []string
+	for _, o := range p.Snapshot.List(kind, p.Namespace) {
+		if data := o.Find("data"); !data.Exists() || data.Find(key).Present() {
+			names = append(names, o.Name)
+		}
+		if len(names) == most {
+			break
+		}
+	}
+	return names
+}
