@@ -74,6 +74,10 @@ func tokensNeeded(p *Pool) []string {
 	if d := p.Evidence.Hashes.Deployed; d.Set() {
 		out = append(out, d.Value)
 	}
+	if p.Paused() {
+		return out // no machine gets another payload before the pause ends
+	}
+
 	for _, v := range p.Verdicts {
 		if v.Role == TokenSecret && v.Fate == Missing && v.Hash == p.EffectiveHash && !slices.Contains(out, v.Hash) {
 			out = append(out, v.Hash)

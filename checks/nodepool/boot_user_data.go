@@ -15,6 +15,11 @@ import (
 func userDataFaults(p *Pool) []health.Fault {
 	const rule = "nodepool/user-data-missing"
 
+	remedy := fix.UserDataMissing
+	if p.held() {
+		remedy = "end the pause, or correct what stops the operator: only a whole reconcile writes the Secrets again"
+	}
+
 	var faults []health.Fault
 	for _, r := range bootReferences(p) {
 		if r.exists(p) {
@@ -32,7 +37,7 @@ func userDataFaults(p *Pool) []health.Fault {
 			subject := u.object.Kind + "/" + u.object.Name
 			f.Related = append(f.Related, checks.Related{Subject: subject, Position: u.object.At(u.at), Message: "references the secret"})
 		}
-		faults = append(faults, p.bootFault(rule, "SecretMissing", fix.UserDataMissing, f))
+		faults = append(faults, p.bootFault(rule, "SecretMissing", remedy, f))
 	}
 	return faults
 }
@@ -90,8 +95,7 @@ func (r bootReference) exists(p *Pool) bool {
 	return ok
 }
 
-// cleanedUp recognises the normal end of user-data: a change was asked for, it
-// belongs to the completed payload or to one that the workload has left since, and
+// cleanedUp recognises the normal end of user-data: the pool has left its payload, and
 // nothing that names it boots another machine with it.
 // KubeVirt machines need it for as long as they live.
 func (r bootReference) cleanedUp(p *Pool) bool {
@@ -100,6 +104,11 @@ func (r bootReference) cleanedUp(p *Pool) bool {
 	}
 	if slices.ContainsFunc(r.users, func(u bootUser) bool { return !u.joined }) {
 		return false
+	}
+
+	// Machines that are updated in place keep the name for good, and others until they are replaced.
+	if p.UpgradeType == "InPlace" || p.Rollout.Active == Yes {
+		return true
 	}
 
 	completed := p.Evidence.Hashes.Completed

@@ -100,6 +100,9 @@ func stateAgainstRollout(p *Pool) string {
 func verdictsAgainstState(p *Pool) string {
 	for _, v := range p.Verdicts {
 		gone := slices.Contains([]Fate{Expiring, ExpiredFate, Deleted, Leftover}, v.Fate)
+		if s, observed := p.SecretNamed(v.Name); observed && s.Marked && !p.nextStop().Step.WritesSecrets() {
+			continue // nothing removes its expiry
+		}
 		switch {
 		case p.EffectiveHash != "" && v.Hash == p.EffectiveHash && gone && !p.ClusterMissing():
 			return fmt.Sprintf("%s is %s although it belongs to the effective hash", v.Name, v.Fate)

@@ -38,7 +38,7 @@ func orphaned(p *Pool, s *Secret, why string) fate {
 	case s.Role == UserDataSecret:
 		return fate{Deleted, "", why + ": secret cleanup deletes it when it next runs"}
 	case s.Marked:
-		return judge{p}.marked(slot{s.Name, s.Role, s.Hash, s})
+		return newJudge(p).marked(slot{s.Name, s.Role, s.Hash, s})
 	}
 	return fate{Expiring, "", why + ": secret cleanup sets it to expire in 2 h when it next runs"}
 }

@@ -66,7 +66,7 @@ func reference(p *Pool, w *possibility) string {
 func templateGate(p *Pool) Answer {
 	c, ok := p.Current(UpdatingTemplate)
 	if !ok {
-		if _, current := p.Current(UpdatingConfig); current && !p.Paused() {
+		if _, current := p.Current(UpdatingConfig); current && !p.held() {
 			return No
 		}
 		return Unknown

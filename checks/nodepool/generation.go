@@ -87,7 +87,7 @@ func judgeByPool(p *Pool) Operator {
 		return Operator{GenerationBC, "condition ConfigUpdatePending is set, and no target was found on the workload"}
 	}
 	_, updating := p.Conditions.Get(UpdatingConfig)
-	if updating && p.reconciled() && len(p.Conditions.Blocking()) == 0 {
+	if updating && p.reconciled() && p.lastStop().ReportsUpdates() {
 		return Operator{GenerationA, "the pool is reconciled, but has no rollout baseline or ConfigUpdatePending condition"}
 	}
 	return Operator{GenerationUnknown, "no annotation or condition identifies the operator"}

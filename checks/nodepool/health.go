@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 var clusterKind = checks.GroupKind{Group: capiGroup, Kind: "Cluster"}
@@ -274,6 +275,9 @@ func (p *Pool) operatorFaults() []health.Fault {
 	}
 	if b, ok := p.Blocked(); ok {
 		out = append(out, b.fault(p.Object))
+	}
+	if p.silentStop.Step != reconcile.None {
+		out = append(out, p.silentStopFault())
 	}
 	if f, ok := p.inPlaceFault(); ok && p.UpgradeType == "InPlace" {
 		out = append(out, f)

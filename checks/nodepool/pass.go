@@ -36,14 +36,15 @@ func (l Pass) when() string {
 }
 
 // lastPassStands reports whether the operator was free to act on all that is requested now.
-func (p *Pool) lastPassStands() bool { return !p.Paused() && p.Pass.edited() == "" }
+func (p *Pool) lastPassStands() bool { return !p.held() && p.Pass.edited() == "" }
 
 func (p *Pool) readPass() {
+	p.silentStop = p.findSilentStop()
 	p.Pass = Pass{At: lastTrace(p)}
 	if behind := unseen(p.Object); behind != "" {
 		p.Pass.PoolEdited = "the NodePool was edited after the operator's last reconcile: " + behind
 	}
-	p.Pass.InputEdited, p.inputEditedAt = editedInput(p, p.Pass.At)
+	p.Pass.InputEdited, p.inputEditedAt = editedInput(p)
 }
 
 // unseen says that an object is at a later generation than any of its conditions, or is "".
@@ -75,6 +76,7 @@ var payloadFields = [][]string{
 	{"imageContentSources"},
 	{"networking", "apiServer"},
 	{"platform", "aws", "endpointAccess"},
+	{"sshKey"},
 }
 
 // PayloadFields lists the paths of the fields of a HostedCluster that a payload is made of.
@@ -82,24 +84,32 @@ func PayloadFields() []string {
 	return lists.Map(payloadFields, func(field []string) string { return "spec." + strings.Join(field, ".") })
 }
 
+// seenWithin is how long the operator may take to react to an edit. A reconcile that changes
+// nothing leaves no trace, so an older edit counts as seen.
+const seenWithin = 30 * time.Minute
+
+func (p *Pool) mayBeUnseen(edit time.Time) bool {
+	return edit.After(p.Pass.At) && !p.Timer().Reached(edit.Add(seenWithin))
+}
+
 // editedInput finds an edit that the pool's generation does not show: of its
 // HostedCluster, of a ConfigMap that it names, or of its own annotation.
-func editedInput(p *Pool, since time.Time) (what string, at time.Time) {
+func editedInput(p *Pool) (what string, at time.Time) {
 	const text = "%s was edited after the operator's last reconcile of the pool (%s)"
 	if hc := p.HostedCluster; hc != nil && unseen(hc) != "" {
 		return fmt.Sprintf(text, "HostedCluster "+hc.Name, unseen(hc)), conditions.Edited(hc, "spec")
 	}
-	if since.IsZero() {
+	if p.Pass.At.IsZero() {
 		return "", at
 	}
 	if hc := p.HostedCluster; hc != nil {
 		for _, field := range payloadFields {
-			if t := conditions.Edited(hc, slices.Concat([]string{"spec"}, field)...); t.After(since) {
-				return fmt.Sprintf(text, "HostedCluster "+hc.Name, "spec."+strings.Join(field, ".")+" at "+t.Format(time.RFC3339)), t
+			if t := conditions.Edited(hc, slices.Concat([]string{"spec"}, field)...); p.mayBeUnseen(t) {
+				return fmt.Sprintf(text, "HostedCluster "+hc.Name, t.Format(time.RFC3339)), t
 			}
 		}
 	}
-	if t := conditions.Edited(p.Object, "metadata", "annotations", AnnotationProxyImage); t.After(since) {
+	if t := conditions.Edited(p.Object, "metadata", "annotations", AnnotationProxyImage); p.mayBeUnseen(t) {
 		return fmt.Sprintf(text, "annotation "+AnnotationProxyImage, t.Format(time.RFC3339)), t
 	}
 	for _, field := range []string{"config", "tuningConfig"} {
@@ -108,7 +118,7 @@ func editedInput(p *Pool, since time.Time) (what string, at time.Time) {
 			if !ok {
 				continue
 			}
-			if t := slices.MaxFunc([]time.Time{conditions.Edited(o, "data"), o.Get("metadata", "creationTimestamp").Time()}, time.Time.Compare); t.After(since) {
+			if t := slices.MaxFunc([]time.Time{conditions.Edited(o, "data"), o.Get("metadata", "creationTimestamp").Time()}, time.Time.Compare); p.mayBeUnseen(t) {
 				return fmt.Sprintf(text, "ConfigMap "+o.Name, t.Format(time.RFC3339)), t
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 // Pool is one NodePool with everything of the input that belongs to it and,
@@ -75,6 +76,8 @@ type Pool struct {
 	// inputEditedAt is the time of Pass.InputEdited, zero if that is not recorded.
 	inputEditedAt time.Time
 	timer         clock.Timer
+	// silentStop fails every reconcile without a condition. It is zero if the input shows none.
+	silentStop reconcile.Stop
 
 	// Evidence and Explanation are filled by Explain.
 	Evidence
@@ -151,11 +154,18 @@ func (p *Pool) Fresh(c Condition) bool {
 }
 
 // Current returns a condition that can be relied on: written for the present
-// generation while no other stopped the pass, and with nothing edited since that
+// generation before anything stopped the pass, and with nothing edited since that
 // it speaks of. Only the version depends on the NodePool alone.
 func (p *Pool) Current(typ string) (Condition, bool) {
 	c, ok := p.Conditions.Get(typ)
-	if !ok || !p.Fresh(c) || len(p.Conditions.Blocking()) > 0 || (typ != UpdatingVersion && p.Pass.InputEdited != "") {
+	stop := p.lastStop()
+
+	switch {
+	case !ok, !p.Fresh(c), !stop.ReportsUpdates():
+		return Condition{}, false
+	case stop != reconcile.None && slices.Contains(afterPause, typ):
+		return Condition{}, false
+	case typ != UpdatingVersion && p.Pass.InputEdited != "":
 		return Condition{}, false
 	}
 	return c, !p.Suspended(typ)

@@ -95,7 +95,7 @@ func (r Rollout) allUpdated() bool {
 // input, but the operator reports an update. It runs after the state is decided, because the
 // conditions do not say whether the workload has been written yet.
 func (p *Pool) rollsByConditions() {
-	if p.Rollout.Active != Unknown || p.Paused() || !p.Hashes.Completed.Set() {
+	if p.Rollout.Active != Unknown || p.held() || !p.Hashes.Completed.Set() {
 		return
 	}
 	if c, _ := p.Current(UpdatingTemplate); c.True() || updateRuns(p) {

@@ -3,6 +3,8 @@ package nodepool
 import (
 	"slices"
 	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 // fate is a verdict in one world.
@@ -13,7 +15,7 @@ type fate struct {
 
 // joinVerdicts judges every secret in every world and keeps what they agree on.
 func joinVerdicts(p *Pool, possible []*possibility) []Verdict {
-	j := judge{p}
+	j := newJudge(p)
 	out := []Verdict{}
 	for _, s := range slots(p, possible) {
 		out = append(out, j.join(s, possible))
@@ -22,7 +24,12 @@ func joinVerdicts(p *Pool, possible []*possibility) []Verdict {
 }
 
 // judge knows the pool that verdicts are about.
-type judge struct{ *Pool }
+type judge struct {
+	*Pool
+	stop reconcile.Stop
+}
+
+func newJudge(p *Pool) judge { return judge{Pool: p, stop: p.nextStop()} }
 
 func (j judge) join(s slot, possible []*possibility) Verdict {
 	v := Verdict{Name: s.name, Role: s.role, Hash: s.hash, Observed: s.observed != nil}
@@ -66,6 +73,8 @@ func (j judge) remarks(s slot) []string {
 // janitor. An expiry mark stays on everything but the effective token.
 func (j judge) fate(s slot, w *possibility) fate {
 	switch {
+	case !j.stop.Step.WritesSecrets():
+		return j.unmaintained(s, w)
 	case s.name == SecretName(s.role, j.Name, w.Effective):
 		return j.effective(s, w)
 	case s.observed == nil:
@@ -84,6 +93,42 @@ func (j judge) fate(s slot, w *possibility) fate {
 	return j.janitor(s, w)
 }
 
+// unmaintained is the fate while reconciles end before they touch a secret. Only the janitor
+// and the ignition server still act.
+func (j judge) unmaintained(s slot, w *possibility) fate {
+	switch {
+	case s.observed == nil:
+		if f, known := j.notWritten(s, w); known {
+			return f
+		}
+	case s.observed.Marked:
+		return j.marked(s)
+	}
+
+	switch {
+	case j.stop.Step.StopsJanitor():
+		return fate{Kept, "", "it is neither refreshed nor cleaned up while " + j.stop.Message}
+	case !w.Janitor:
+		return j.unattended(s, w)
+	}
+	return j.janitor(s, w)
+}
+
+// notWritten is the fate of an unmaintained secret that the input lacks. It is not known for
+// one that is expected to exist.
+func (j judge) notWritten(s slot, w *possibility) (f fate, known bool) {
+	deployed := s.of(w.deployedHash())
+	switch {
+	case deployed && !j.Has.Secrets:
+		return fate{}, false
+	case s.of(w.completedHash()) && !j.Has.Secrets:
+		return j.absent(s, w), true
+	case deployed, s.of(w.Effective):
+		return fate{Missing, "", "it is needed, but is not created while " + j.stop.Message}, true
+	}
+	return j.absent(s, w), true
+}
+
 // effective secrets are made and kept up to date by every pass.
 func (j judge) effective(s slot, w *possibility) fate {
 	switch {
@@ -91,8 +136,6 @@ func (j judge) effective(s slot, w *possibility) fate {
 		return fate{Kept, "", "it belongs to the effective hash: the next reconcile removes the expiry annotation"}
 	case s.observed != nil:
 		return fate{Kept, "", "it belongs to the effective hash, which every reconcile maintains"}
-	case j.Has.Secrets && len(j.Conditions.Blocking()) > 0:
-		return fate{Missing, "", "it belongs to the effective hash, does not exist, and condition " + j.Conditions.Blocking()[0].Type + " prevents the operator from creating it"}
 	case j.Has.Secrets:
 		return fate{Created, "", "it belongs to the effective hash and does not exist yet: the next reconcile creates it"}
 	case w.Effective == w.deployedHash(), w.Effective == w.completedHash():

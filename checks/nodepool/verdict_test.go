@@ -71,7 +71,7 @@ func TestFate(t *testing.T) {
 			if !tt.absent {
 				s.observed = &Secret{Role: tt.role, Marked: !tt.expires.IsZero(), Expires: tt.expires}
 			}
-			f := judge{p}.fate(s, &possibility{tt.w, Decide(tt.w)})
+			f := newJudge(p).fate(s, &possibility{tt.w, Decide(tt.w)})
 			assert.Equal(t, tt.want, f.Fate, f.because)
 			assert.Equal(t, tt.at, f.at != "")
 			assert.NotEmpty(t, f.because)

@@ -82,13 +82,13 @@ func (p *Pool) missedToken() string {
 // wantedTokens reads a complete list of secrets. Generation A marks the token of
 // the completed hash when it wants another one, so a live one is wanted. Else it
 // is the hash that the workload names or, where a pass ended before it wrote the
-// workload, the one selected last; without that any live one. A pause keeps it from
+// workload, the one selected last; without that any live one. A pause or a failure keeps it from
 // marking any, so each that is there can be the one that the condition found.
 func (p *Pool) wantedTokens() []string {
 	if !p.hasAllTokens() {
 		return nil
 	}
-	if p.Paused() {
+	if p.held() {
 		if _, found := p.Current(ValidPayload); !found {
 			return nil
 		}

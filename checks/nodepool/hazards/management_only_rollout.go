@@ -22,6 +22,9 @@ var managementOnlyRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	if p.Operator.Value != nodepool.GenerationA || (p.State != nodepool.Rolling && p.State != nodepool.WillRoll) {
 		return
 	}
+	if v := p.Versions; v.Requested.Set() && !v.Completed.Is(v.Requested.Value) {
+		return // the new release brings its own proxy image
+	}
 	if p.Payload.From == "" {
 		skipPayloads(p, out)
 		return

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 var staleConditions = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
@@ -38,6 +39,10 @@ func oldConditions(p *nodepool.Pool) (types []string, first checks.Value) {
 		if c.ObservedGeneration == 0 || p.Fresh(c) || p.Suspended(c.Type) {
 			continue
 		}
+		if conditions.Condition(c).Final(p.Object) {
+			continue
+		}
+
 		if len(types) == 0 {
 			first = c.Value
 		}

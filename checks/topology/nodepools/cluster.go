@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 // cluster is a HostedCluster with both sides of the change.
@@ -176,10 +177,7 @@ func (c *cluster) sides() (before, now checks.Value) {
 }
 
 // tunesNodes is false when the capability that reads spec.tuningConfig is disabled.
-func (c *cluster) tunesNodes() bool {
-	_, now := c.sides()
-	return !slices.ContainsFunc(now.Follow("spec.capabilities.disabled").Items(), func(v checks.Value) bool { return v.Text() == "NodeTuning" })
-}
+func (c *cluster) tunesNodes() bool { return reconcile.TunesNodes(c.object) }
 
 // edited is the effect of a field of the HostedCluster that goes from a to b.
 func (c *cluster) edited(rolls nodepool.Answer, a, b checks.Value) effect {

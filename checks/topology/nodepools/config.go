@@ -81,6 +81,10 @@ func (p *pool) configVerdict() nodepool.Answer {
 // noteConfig lists ConfigMaps that the pool names anew and neither side holds: a misspelt
 // one is a rollout that is told and never comes.
 func (p *pool) noteConfig() {
+	if base := p.sides.base; base != nil && base.Complete(nodepool.ConfigMapKind, p.object.Namespace) {
+		return // a missing one is an error
+	}
+
 	for _, ref := range references {
 		var before []string
 		if p.old != nil {

@@ -68,7 +68,7 @@ type Change struct {
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []checks.Rule[*Input] {
-	return append(releaseRules(), immutable, rollingUpdate, invalidConfig, contentOnly, hostedRefused, hostedMinorSkipped)
+	return append(releaseRules(), immutable, rollingUpdate, invalidConfig, pausedEdit, contentOnly, hostedRefused, hostedMinorSkipped)
 }
 
 // Evaluate tells what happens to each pool that the change concerns, sorted by

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
@@ -23,11 +24,30 @@ type configList struct {
 	field, key string
 	// kinds are those that it accepts there.
 	kinds []string
+	step  reconcile.Step
+}
+
+// strict is true where the operator reads one manifest from each ConfigMap, and refuses unknown fields.
+func (l configList) strict() bool { return l.step == reconcile.Tuning }
+
+// manifests are those that the operator reads in the entry of one ConfigMap.
+func (l configList) manifests(text string) []document {
+	docs := split(text)
+	if !l.strict() {
+		return docs
+	}
+
+	for _, d := range docs {
+		if d.data != nil || d.malformed {
+			return []document{d}
+		}
+	}
+	return docs
 }
 
 var (
-	machineConfigs = configList{"config", "config", strings.Fields("MachineConfig KubeletConfig ContainerRuntimeConfig ImageContentSourcePolicy ImageDigestMirrorSet ClusterImagePolicy")}
-	tuningConfigs  = configList{"tuningConfig", "tuning", []string{"Tuned", "PerformanceProfile"}}
+	machineConfigs = configList{"config", "config", strings.Fields("MachineConfig KubeletConfig ContainerRuntimeConfig ImageContentSourcePolicy ImageDigestMirrorSet ClusterImagePolicy"), reconcile.Config}
+	tuningConfigs  = configList{"tuningConfig", "tuning", []string{"Tuned", "PerformanceProfile"}, reconcile.Tuning}
 	references     = []configList{machineConfigs, tuningConfigs}
 )
 
@@ -37,14 +57,17 @@ type state struct {
 	version string
 	// places are searched for ConfigMaps, in order.
 	places []*checks.Snapshot
+	// cluster is the HostedCluster or nil, and clusterArch the architecture of its release.
+	cluster     *checks.Object
+	clusterArch string
 }
 
 func (p *pool) desired() state {
-	return state{p.object, p.version.Value, []*checks.Snapshot{p.sides.fresh, p.sides.base}}
+	return state{p.object, p.version.Value, []*checks.Snapshot{p.sides.fresh, p.sides.base}, p.cluster.object, p.cluster.architecture(p.cluster.object)}
 }
 
 func (p *pool) previous() state {
-	return state{p.old, p.before.Value, []*checks.Snapshot{p.sides.base}}
+	return state{p.old, p.before.Value, []*checks.Snapshot{p.sides.base}, p.cluster.old, p.cluster.architecture(p.cluster.old)}
 }
 
 // content returns the entry of a ConfigMap; ok is false when the ConfigMap is not at hand.
@@ -63,7 +86,7 @@ func (s state) documents(list configList) (docs []document, complete bool) {
 	for _, ref := range s.Find("spec", list.field).Items() {
 		text, ok := s.content(list, ref.Find("name").Text())
 		complete = complete && ok
-		for _, d := range split(text) {
+		for _, d := range list.manifests(text) {
 			d.ref, complete = ref.Find("name"), complete && d.kind() != ""
 			docs = append(docs, d)
 		}
@@ -126,6 +149,12 @@ func (d document) hashed() string {
 	default:
 		return d.raw
 	}
+
+	// Decoding drops unknown fields.
+	maps.DeleteFunc(d.section("spec"), func(key string, _ any) bool {
+		_, known := manifestTypes[d.kind()].spec.field(key)
+		return !known
+	})
 	maps.DeleteFunc(d.section("metadata"), func(_ string, v any) bool {
 		fields, isMap := v.(map[string]any)
 		return v == nil || isMap && len(fields) == 0

@@ -3,6 +3,7 @@ package nodepools
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -27,6 +28,14 @@ type effect struct {
 	field string
 	// reason is part of baseline fingerprints when nodes roll or may: keep that wording.
 	reason string
+}
+
+// changesPayload reports whether the edit is known to give the pool another payload than the base asks for.
+func (e effect) changesPayload() bool {
+	if e.template || e.resume {
+		return false
+	}
+	return e.rolls == nodepool.Yes
 }
 
 const unknownEffect = " changes, with unknown effect on nodes"
@@ -66,7 +75,7 @@ func (p *pool) change() Change {
 		if p.paused() {
 			out.Reasons = append(out.Reasons, "the pool is paused: the rollout starts when the pause ends")
 		}
-		if b, ok := p.held(); ok {
+		if b, ok := p.held(); ok && !p.removesStops() {
 			out.Reasons = append(out.Reasons, b.String()+": the rollout waits until this is resolved")
 		}
 	}
@@ -201,7 +210,7 @@ func (p *pool) effects() []effect {
 	case refusal != "":
 		return []effect{{rolls: nodepool.No, reason: refusal + ": the operator stops reconciling the pool"}}
 	case len(p.configErrors) > 0:
-		return []effect{{rolls: nodepool.No, reason: p.configErrors[0].message + ": the operator stops reconciling the pool"}}
+		return []effect{{rolls: nodepool.No, reason: p.configErrors[0].Message + ": the operator stops reconciling the pool"}}
 	case p.unmanaged():
 		return []effect{{rolls: nodepool.No, reason: "the operator manages no machines on this platform"}}
 	case p.old == nil && p.oldKnown:
@@ -214,7 +223,7 @@ func (p *pool) effects() []effect {
 		out = append(out, find()...)
 	}
 	out = append(out, annotationEffects(p.old, p.object)...)
-	return append(out, p.clusterEffects()...)
+	return p.againstDeployed(append(out, p.clusterEffects()...))
 }
 
 // rejectedEffects are those of a pool whose own change is not applied: changes to its
@@ -235,18 +244,44 @@ func (p *pool) unmanaged() bool {
 	return p.platformType() == "None" || p.object.Find("spec", "platform", "ibmcloud", "providerType").Text() == "UPI"
 }
 
-// releaseEffects: nodes follow the version, not the text of the image.
+// releaseEffects compares the version with the one that the nodes were given.
 func (p *pool) releaseEffects() []effect {
-	before, now := p.old.Get("spec", "release", "image"), p.object.Get("spec", "release", "image")
+	const field = "spec.release.image"
+
+	before, held := p.deployedVersion()
+	known := before.Known && p.version.Known
+	edited := image(p.old) != image(p.object)
+
 	switch {
-	case same(before, now):
+	case !edited && !p.repairs():
 		return nil
-	case p.before.Known && p.version.Known && p.before.Value == p.version.Value:
-		return []effect{{rolls: nodepool.No, reason: "spec.release.image changes, but the version stays " + p.version.Value}}
-	case p.before.Known && p.version.Known:
-		return []effect{{rolls: nodepool.Yes, release: true, field: "spec.release.image", reason: fmt.Sprintf("spec.release.image: version %s becomes %s", p.before.Value, p.version.Value)}}
+	case known && before.Value != p.version.Value:
+		return []effect{{rolls: nodepool.Yes, release: true, field: field, reason: fmt.Sprintf("spec.release.image: version %s becomes %s", before.Value, p.version.Value)}}
+	case !edited:
+		return nil
+	case !known:
+		return []effect{{rolls: nodepool.Unknown, field: field, reason: "spec.release.image changes, and whether that is another version is unknown"}}
+	case held:
+		return []effect{{rolls: nodepool.No, release: true, reason: "spec.release.image returns to version " + before.Value + ", which is still deployed"}}
+	case p.mayChangeHAProxy():
+		return []effect{{rolls: nodepool.Unknown, field: field, reason: "spec.release.image becomes another image of version " + before.Value + ", which rolls nodes if its HAProxy image differs"}}
 	}
-	return []effect{{rolls: nodepool.Unknown, field: "spec.release.image", reason: "spec.release.image changes, and whether that is another version is unknown"}}
+	return []effect{{rolls: nodepool.No, reason: "spec.release.image changes, but the version stays " + p.version.Value}}
+}
+
+// mayChangeHAProxy reports whether another image of the same version can roll the pool.
+// The same tag or digest in another repository is a mirror, with the same content.
+func (p *pool) mayChangeHAProxy() bool {
+	was, is := image(p.old), image(p.object)
+	if was[strings.LastIndexByte(was, ':')+1:] == is[strings.LastIndexByte(is, ':')+1:] {
+		return false
+	}
+	if g := p.operator().Value; g == nodepool.GenerationB || g == nodepool.GenerationC {
+		return false
+	}
+
+	source := HAProxySource(p.object, p.cluster.object)
+	return source == "release" || source == ""
 }
 
 // silent are the fields that never roll nodes; the others have a function of

@@ -17,6 +17,20 @@ import (
 // alternatives writes both sides of a change in one text: <before|after>.
 var alternatives = regexp.MustCompile(`<([^<|]*)\|([^>]*)>`)
 
+// withAPIVersion completes a manifest that begins with its kind.
+func withAPIVersion(content string) string {
+	for kind, manifest := range manifestTypes {
+		field := "apiVersion: " + manifest.apiVersions[0]
+		switch {
+		case strings.HasPrefix(content, "{kind: "+kind):
+			return "{" + field + ", " + content[1:]
+		case strings.HasPrefix(content, "kind: "+kind):
+			return field + "\n" + content
+		}
+	}
+	return content
+}
+
 func evaluateEdit(t *testing.T, cluster, pool, content string) (Change, checks.Result) {
 	t.Helper()
 	side := func(which string) *checks.Snapshot {
@@ -27,7 +41,7 @@ func evaluateEdit(t *testing.T, cluster, pool, content string) (Change, checks.R
 {apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: a}, spec: {clusterName: demo, release: {image: "quay.io/openshift-release-dev/ocp-release:5.0.1-multi"}, management: {upgradeType: Replace}, %s}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: extra}, data: {config: %[3]q, tuning: %[3]q}}
-`, pick(cluster), pick(pool), pick(content)))
+`, pick(cluster), pick(pool), withAPIVersion(pick(content))))
 	}
 	stored := apiserver.Apply(apiserver.Change{Desired: side("$2"), Base: side("$1")}, crd.NewCatalog(nil))
 	changes, result := Evaluate(&Input{New: stored.Desired, Base: stored.Base, Rejected: stored.Rejected})
@@ -126,6 +140,11 @@ func TestInvalidConfig(t *testing.T) {
 		"not valid YAML":        {"config: [{name: extra}]", "kind: <|[>MachineConfig"},
 		"holds a MachineConfig": {"<|tuningConfig: [{name: extra}]>", "kind: MachineConfig"},
 		"runc":                  {"config: [{name: extra}], <|osImageStream: {name: rhel-10}>", "kind: ContainerRuntimeConfig\nspec: {containerRuntimeConfig: {defaultRuntime: runc}}"},
+		"field persistent":      {"platform: {kubevirt: {<|rootVolume: {type: Persistent}>}}", ""},
+		"name is too long":      {"<|nodeLabels: {" + strings.Repeat("a", 32) + ": b}>", ""},
+		"spec.fips must be":     {"config: [{name: extra}]", "kind: MachineConfig\nspec: {fips: <true|'true'>}"},
+		"not a known field":     {"tuningConfig: [{name: extra}]", "kind: Tuned\nspec: {profile<|s>: []}"},
+		"isolated overlaps":     {"tuningConfig: [{name: extra}]", "kind: PerformanceProfile\nspec: {nodeSelector: {a: b}, cpu: {reserved: 0-1, isolated: <2|1>-3}}"},
 		"additionalNetworks":    {"platform: {kubevirt: {<|attachDefaultNetwork: false>}}", ""},
 	} {
 		got, result := evaluateEdit(t, "", c[0], c[1])
@@ -133,6 +152,10 @@ func TestInvalidConfig(t *testing.T) {
 		require.Len(t, result.Findings, 1, says)
 		assert.Contains(t, result.Findings[0].Message, says)
 	}
-	_, result := evaluateEdit(t, "", "config: [{name: extra}], replicas: <1|2>", "kind: Tuned")
+
+	_, result := evaluateEdit(t, "release: {image: 'r:5.0.1-<multi|aarch64>'}", "platform: {type: Agent}", "")
+	assert.Contains(t, fmt.Sprint(result.Findings), "is only for arm64")
+
+	_, result = evaluateEdit(t, "", "config: [{name: extra}], replicas: <1|2>", "kind: Tuned")
 	assert.Empty(t, result.Findings, "the base has the error too")
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 // pool is a NodePool with both sides of the change.
@@ -40,7 +41,7 @@ type pool struct {
 	// then stays in storedCluster.
 	rejection     string
 	storedCluster *cluster
-	configErrors  []configError
+	configErrors  []reconcile.Stop
 }
 
 // sides find what a pool refers to on either side.
@@ -219,9 +220,20 @@ func (r *reader) concerns(o *checks.Object) bool {
 	if hc := get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)); hc != nil && get(r.New, nodepool.SecretKind, o.Namespace, sshName(hc)) != nil {
 		return true
 	}
+	if r.changesStops(o) {
+		return true
+	}
 	return nodepool.ContentCounts(o) && slices.ContainsFunc(bundles(get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o))), func(name string) bool {
 		return get(r.New, nodepool.ConfigMapKind, o.Namespace, name) != nil
 	})
+}
+
+// changesStops reports whether the manifests break or repair the pull secret or trust bundle of a pool of the base.
+func (r *reader) changesStops(o *checks.Object) bool {
+	before := reconcile.Input{Pool: o, Cluster: get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Places: []*checks.Snapshot{r.Base}}
+	after := before
+	after.Places = []*checks.Snapshot{r.New, r.Base}
+	return !slices.EqualFunc(reconcile.Stops(before), reconcile.Stops(after), func(a, b reconcile.Stop) bool { return a.Message == b.Message })
 }
 
 func clusterName(o *checks.Object) string { return o.Get("spec", "clusterName").Text() }

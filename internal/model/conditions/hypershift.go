@@ -12,13 +12,20 @@ import (
 // the order in which it evaluates them.
 var StopsPass = []string{
 	"UpdateManagementEnabled", "ValidReleaseImage", "IgnitionEndpointAvailable", "ValidArchPlatform",
-	"ValidMachineConfig", "ValidPlatformImage", "AWSSecurityGroupAvailable", "ValidMachineTemplate", "ValidTuningConfig",
+	"ValidMachineConfig", "ValidPlatformImage", "ValidTuningConfig", "AWSSecurityGroupAvailable", "ValidMachineTemplate",
 }
 
 // EveryPass lists the conditions that the operator writes for a NodePool of any platform, in that order.
 var EveryPass = []string{
 	"UpdateManagementEnabled", "ValidReleaseImage", "ValidMachineConfig", "UpdatingConfig", "UpdatingVersion",
 	"ValidGeneratedPayload", "ReachedIgnitionEndpoint", "AllMachinesReady", "AllNodesHealthy", "UpdatingPlatformMachineTemplate",
+}
+
+// Final reports whether the operator never writes a NodePool's condition again, so that its
+// generation falls behind. Nodes that are updated in place do not return to the ignition server.
+func (c Condition) Final(pool *checks.Object) bool {
+	reached := c.Type == "ReachedIgnitionEndpoint" && c.True()
+	return reached && poolspec.OwnStrategy(pool).InPlace()
 }
 
 // EndsPass reports whether the operator's reconcile of a NodePool stops at a condition.

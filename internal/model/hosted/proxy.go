@@ -14,12 +14,12 @@ import (
 
 // ProxiesAPI reports whether nodes reach the API server through the HTTPS proxy. They then
 // run the image of the control plane operator instead of HAProxy.
-func ProxiesAPI(hc checks.Value) bool { return usesProxy(hc) && !exemptByRules(hc) }
+func ProxiesAPI(hc checks.Value) bool { return UsesProxy(hc) && !exemptByRules(hc) }
 
 // ProxyRouteChanges reports whether operators before and since v0.1.76 disagree on
 // ProxiesAPI. It is not known if that depends on a host name which the input lacks.
 func ProxyRouteChanges(hc checks.Value) (changes, known bool) {
-	if !usesProxy(hc) {
+	if !UsesProxy(hc) {
 		return false, true
 	}
 	before, since := exemptByText(hc), exemptByRules(hc)
@@ -33,7 +33,8 @@ func ProxyRouteChanges(hc checks.Value) (changes, known bool) {
 	return before != since, true
 }
 
-func usesProxy(hc checks.Value) bool {
+// UsesProxy reports whether the operator reads the HTTPS proxy for the way to the API server.
+func UsesProxy(hc checks.Value) bool {
 	if Private(hc.Follow("spec.platform.aws.endpointAccess")) || Private(hc.Follow("spec.platform.azure.topology")) {
 		return false
 	}

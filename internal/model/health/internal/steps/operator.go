@@ -82,8 +82,7 @@ func unfinishedSince(p *Pool) time.Time {
 		}
 
 		// A whole reconcile would have written this one for the present spec.
-		behind := c.ObservedGeneration > 0 && c.ObservedGeneration < p.Pool.Generation()
-		if behind && slices.Contains(conditions.EveryPass, c.Type) {
+		if leftBehind(p, c) && slices.Contains(conditions.EveryPass, c.Type) {
 			since = p.Pool.Edited()
 		}
 	}
@@ -147,7 +146,7 @@ func reconcileEnd(p *Pool) (where string, since time.Time) {
 		c := pool.Condition(typ)
 		if c.Type == "" {
 			firstAbsent = cmp.Or(firstAbsent, typ)
-		} else if c.ObservedGeneration > 0 && c.ObservedGeneration < pool.Generation() {
+		} else if leftBehind(p, c) {
 			return "the operator's reconcile ends before it updates condition " + typ, tree.Latest(pool.Edited(), pool.Watched)
 		}
 	}
@@ -166,6 +165,12 @@ func reconcileEnd(p *Pool) (where string, since time.Time) {
 		return "the operator's reconcile ends before it writes condition " + firstAbsent, tree.LastActivity(pool)
 	}
 	return "", time.Time{}
+}
+
+// leftBehind reports whether the operator has yet to write a condition for the present spec.
+func leftBehind(p *Pool, c tree.Condition) bool {
+	older := c.ObservedGeneration > 0 && c.ObservedGeneration < p.Pool.Generation()
+	return older && !c.Final(p.Pool.Object)
 }
 
 func workloadExists(p *Pool) bool {

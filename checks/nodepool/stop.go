@@ -1,0 +1,63 @@
+package nodepool
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
+)
+
+// findSilentStop looks for a mistake that fails every reconcile, and that no condition would show.
+func (p *Pool) findSilentStop() reconcile.Stop {
+	if p.Deleting() || unread(p.Object) {
+		return reconcile.Stop{}
+	}
+
+	for _, stop := range reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*checks.Snapshot{p.Snapshot}}) {
+		if stop.Step.Silent() {
+			return stop
+		}
+	}
+	return reconcile.Stop{}
+}
+
+// lastStop is the step at which the last reconcile failed.
+func (p *Pool) lastStop() reconcile.Step {
+	step := p.silentStop.Step
+	for _, c := range p.Conditions.Blocking() {
+		step = reconcile.First(step, reconcile.StepOf(c.Type, c.Message))
+	}
+	return step
+}
+
+// nextStop is where the next reconcile ends, with the reason as a clause.
+func (p *Pool) nextStop() reconcile.Stop {
+	stops := []reconcile.Stop{p.silentStop}
+	if b, _ := p.Blocked(); b.Holds() {
+		stops = append(stops, reconcile.Stop{Step: reconcile.StepOf(b.Type, b.Message), Message: "condition " + b.Type + " stops the operator"})
+	}
+	if p.Paused() {
+		stops = append(stops, reconcile.Stop{Step: reconcile.Pause, Message: "the pool is paused"})
+	}
+
+	var first reconcile.Stop
+	for _, stop := range stops {
+		if reconcile.First(first.Step, stop.Step) != first.Step {
+			first = stop
+		}
+	}
+	return first
+}
+
+// held reports whether a pause or a failure has kept the last reconcile from writing the workload.
+func (p *Pool) held() bool { return p.Paused() || p.lastStop() != reconcile.None }
+
+func (p *Pool) silentStopFault() health.Fault {
+	message := p.silentStop.Message + ", so every reconcile fails"
+	return health.Fault{
+		Step:      health.OperatorPass,
+		Object:    p.Object,
+		Remedy:    "correct that; the operator retries by itself",
+		Condition: health.Condition{Reason: "InvalidConfiguration", Message: message},
+		Quoted:    &health.Problem{Object: p.Object, At: p.silentStop.At, Message: message},
+	}
+}

@@ -1,0 +1,99 @@
+// Package reconcile models the order in which HyperShift's operator works on a NodePool, and
+// where it stops. It validates, may pause, and only then writes Secrets and the workload. Its
+// secret janitor runs apart, and repeats only the steps that lead to the payload's hash.
+//
+// It follows hypershift-operator/controllers/nodepool at revision 3ee9615567.
+package reconcile
+
+import "strings"
+
+// Step is a part of a reconcile. Its methods tell what follows if every reconcile ends there.
+type Step int
+
+// The steps, in the operator's order.
+const (
+	// None is where a reconcile stops that runs to its end.
+	None Step = iota
+	// Management validates spec.management.
+	Management
+	// Release reads the pull secret, and looks up and validates the release.
+	Release
+	// Ignition waits for the ignition endpoint and its certificate.
+	Ignition
+	// Architecture compares spec.arch with the release of the HostedCluster.
+	Architecture
+	// Proxy generates the nodes' proxy for the API server.
+	Proxy
+	// Config validates the OS stream, and decodes spec.config.
+	Config
+	// TrustBundle reads the additional trust bundle. After it, the hashes are known.
+	TrustBundle
+	// Platform validates spec.platform, and finds the boot image.
+	Platform
+	// Tuning hands the KubeletConfig and spec.tuningConfig to the Node Tuning Operator.
+	Tuning
+	// Pause obeys spec.pausedUntil. After it, the Secrets are written.
+	Pause
+	// Workload writes the machine template, and the MachineDeployment or MachineSet.
+	Workload
+)
+
+func (s Step) passes(step Step) bool { return s == None || s > step }
+
+// ReportsUpdates reports whether UpdatingConfig, UpdatingVersion and the conditions
+// about the payload are still written.
+func (s Step) ReportsUpdates() bool { return s.passes(TrustBundle) }
+
+// WritesSecrets reports whether new Secrets are still created, and the completed ones retired.
+func (s Step) WritesSecrets() bool { return s.passes(Pause) }
+
+// StopsJanitor reports whether the janitor fails too, and so removes nothing.
+func (s Step) StopsJanitor() bool {
+	switch s {
+	case Release, Ignition, Proxy, Config, TrustBundle:
+		return true
+	default:
+		return false
+	}
+}
+
+// Silent reports whether the step can fail without a condition that says so.
+func (s Step) Silent() bool {
+	switch s {
+	case Proxy, TrustBundle, Workload:
+		return true
+	default:
+		return false
+	}
+}
+
+// First is the earlier of two stops.
+func First(a, b Step) Step {
+	if a == None || b == None {
+		return max(a, b)
+	}
+	return min(a, b)
+}
+
+var conditionSteps = map[string]Step{
+	"UpdateManagementEnabled":   Management,
+	"ValidReleaseImage":         Release,
+	"IgnitionEndpointAvailable": Ignition,
+	"ValidArchPlatform":         Architecture,
+	"ValidMachineConfig":        Config,
+	"ValidPlatformImage":        Platform,
+	"ValidTuningConfig":         Tuning,
+	"AWSSecurityGroupAvailable": Workload,
+	"ValidMachineTemplate":      Workload,
+}
+
+// StepOf is the step that has set a condition to False.
+func StepOf(conditionType, message string) Step {
+	step := conditionSteps[conditionType]
+
+	// Two steps write ValidMachineConfig, with the same reason.
+	if step == Config && strings.HasPrefix(message, "failed to validate mirrored configs") {
+		return Tuning
+	}
+	return step
+}
