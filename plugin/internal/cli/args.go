@@ -39,7 +39,7 @@ func flagsFor(cmd *cobra.Command, usual string, args []string) string {
 		isFolder := err == nil && info.IsDir()
 		switch {
 		case err != nil && isBaseRef(cmd, arg):
-			words = append(words, "--base-ref", arg)
+			words = append(words, "--base-ref", withThreeDots(arg))
 		case isFolder && usual == "pin-file":
 			return "run it in " + arg + ", or name the RenderPin there with --pin-file"
 		default:
@@ -47,6 +47,14 @@ func flagsFor(cmd *cobra.Command, usual string, args []string) string {
 		}
 	}
 	return "did you mean " + strings.Join(words, " ") + "?"
+}
+
+// withThreeDots gives a range the only form that --base-ref takes.
+func withThreeDots(ref string) string {
+	if strings.Contains(ref, "...") {
+		return ref
+	}
+	return strings.Replace(ref, "..", "...", 1)
 }
 
 func isBaseRef(cmd *cobra.Command, arg string) bool {
