@@ -65,6 +65,20 @@ type Assessment struct {
 	wantsWorkload bool
 }
 
+// Texts points at all that an assessment says, so that a report can hide secrets in its unexported fields too.
+type Texts struct {
+	Assessment *Assessment
+	Headline   *string
+	Next       []string
+	Gist       *Gist
+	Wait       *Wait
+}
+
+// TextsOf shares its texts with the assessment.
+func TextsOf(a *Assessment) Texts {
+	return Texts{Assessment: a, Headline: &a.headline, Next: a.next, Gist: &a.gist, Wait: &a.wait}
+}
+
 // Headline says what a pool is doing, and names its worst problem if it has one.
 func Headline(a Assessment) string { return a.headline }
 

@@ -5,13 +5,13 @@ import (
 )
 
 // Assessments point at the answers of the pools, which no exported field leads to.
-func Assessments(d *Explain) []*health.Assessment {
-	var out []*health.Assessment
+func Assessments(d *Explain) []health.Texts {
+	var out []health.Texts
 	for _, p := range d.Pools {
-		out = append(out, &p.Health().Assessment)
+		out = append(out, health.TextsOf(&p.Health().Assessment))
 	}
 	for _, p := range d.ClusterPools {
-		out = append(out, &p.Health().Assessment)
+		out = append(out, health.TextsOf(&p.Health().Assessment))
 	}
 	return out
 }
