@@ -41,13 +41,17 @@ func (c Condition) PreflightFailed() bool {
 
 // AwaitsControlPlane reports whether that check only waits for a stable control plane.
 func (c Condition) AwaitsControlPlane() bool {
-	return strings.Contains(c.Message, `("ControlPlaneIsStable" preflight check failed)`)
+	return c.failsPreflight("ControlPlaneIsStable")
 }
 
 // VersionsDoNotFit reports whether that check finds a skew between a MachineSet and its control plane.
 func VersionsDoNotFit(c Condition) bool {
-	return strings.Contains(c.Message, `("KubernetesVersionSkew" preflight check failed)`) ||
-		strings.Contains(c.Message, `("KubeadmVersionSkew" preflight check failed)`)
+	return c.failsPreflight("KubernetesVersionSkew") || c.failsPreflight("KubeadmVersionSkew")
+}
+
+// failsPreflight matches "preflight check failed", and the "preflight failed" of older controllers.
+func (c Condition) failsPreflight(check string) bool {
+	return strings.Contains(c.Message, `("`+check+`" preflight `)
 }
 
 // AwaitsMembers reports whether a control plane does not scale because it waits for its members.

@@ -60,6 +60,36 @@ func TestSymptomsAreReachableAndMatchNoName(t *testing.T) {
 	}
 }
 
+func TestSymptomsFitTheirStep(t *testing.T) {
+	for _, test := range []struct {
+		step           steps.Step
+		message, means string
+	}{
+		{steps.CreateInstance, "InstanceLimitExceeded", "a quota is used up"},
+		{steps.DeleteInstance, "InstanceLimitExceeded", ""},
+		{steps.RemoveFinalizers, "failed to find ami", ""},
+		{steps.DeleteInstance, "RequestLimitExceeded", "a rate limit is reached"},
+		{steps.DeleteInstance, "AuthFailure", "the credentials are refused"},
+		{steps.JoinNode, "client rate limiter Wait returned an error: context deadline exceeded", ""},
+		{steps.PoolConditions, "The list of etcd members does not match the list of Machines and Nodes", "the members of etcd and the Machines differ"},
+	} {
+		assert.Equal(t, test.means, text.SymptomIn(test.message, test.step).Means, test.message)
+	}
+}
+
+func TestOlderWordsOfAPreflightCheckGetTheSameAdvice(t *testing.T) {
+	adviceFor := func(message string) []string {
+		w := running()
+		w.set = []fields{severe(cond(hour, "MachinesCreated False PreflightCheckFailed "+message))}
+		a, _ := assess(t, health.Clock{}, withSpec(w.objects(), thePool, fields{"replicas": 2})...)
+		return a.Advice
+	}
+
+	older := adviceFor(`("KubeadmVersionSkew" preflight failed)`)
+	assert.Equal(t, adviceFor(`("KubeadmVersionSkew" preflight check failed)`), older)
+	assert.NotEqual(t, adviceFor(`("Other" preflight failed)`), older)
+}
+
 func TestDeliveryToolThatSetsReplicasIsNamed(t *testing.T) {
 	for manager, notes := range map[string]int{"kustomize-controller": 1, "cluster-autoscaler": 0} {
 		objects := running().objects()

@@ -74,7 +74,7 @@ func (r *Report) with(w *WorkloadCluster, find EvidenceFinder) *Report {
 func (r *Report) addWorkloadEvidence(found cause.Input, d, awaited cause.Diagnosis, find EvidenceFinder) {
 	a := &r.Assessment
 	if found.WorkloadCluster() == nil {
-		a.wantsWorkload = d.MayLieInWorkload()
+		a.wantsWorkload = d.MayLieInWorkload() || d.MayLieInStorageDriver()
 		return
 	}
 

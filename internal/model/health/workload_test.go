@@ -106,6 +106,8 @@ func TestWorkloadClusterNamesTheCause(t *testing.T) {
 		"only an Event has the error":      {down, []runtime.Object{unready, backOff, podEvent(backOff.Name, "Failed to pull image a: no such host")}, "cause: .*does not resolve"},
 		"a crash follows a failed pull":    {down, []runtime.Object{unready, crashing, backOff}, "cause: .*kube-proxy-x"},
 		"an unrelated pod is a note":       {down, []runtime.Object{unready, waitingPod("exporter-x", "ErrImagePull", "denied")}, "(?s)cause: the Node of m .*notes: .*exporter-x.*denied"},
+		"the CSI driver is down":           {leaving(hour, "WaitingForVolumeDetach").objects(), append(guarded(nil), waitingPod("ebs-csi-node-x", "ErrImagePull", "")), "cause: .*CSI driver.*ebs-csi-node-x"},
+		"an update's pod is down":          {inPlace, append(guarded(map[string]string{machineConfig + "desiredConfig": "12345678"}), waitingPod("machine-config-daemon-x", "ErrImagePull", "")), "cause: .*machine-config-daemon-x"},
 		"the cloud controller is down":     {booting.objects(), append(guarded(nil), waitingPod("vsphere-cpi-x", "ErrImagePull", "")), "cause: .*cloud controller manager.*vsphere-cpi-x"},
 	} {
 		builder := workloadcluster.NewBuilder()

@@ -120,6 +120,14 @@ func mirrors(link, cause chain.Link) bool {
 
 func linkOf(o *tree.Object, c tree.Condition) chain.Link { return chain.LinkOf(o.Object, c) }
 
+// MayLieInStorageDriver reports whether a pod of the workload cluster's CSI driver can be the cause.
+func (d Diagnosis) MayLieInStorageDriver() bool {
+	if d.Unmet == nil || d.Outside != nil {
+		return false
+	}
+	return d.Unmet.Step == steps.DetachVolumes
+}
+
 // MayLieInWorkload reports whether the cause can lie in the workload cluster.
 func (d Diagnosis) MayLieInWorkload() bool {
 	if d.Unmet == nil || d.Outside != nil {

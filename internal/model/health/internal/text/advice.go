@@ -94,7 +94,7 @@ var situationAdvice = map[steps.Situation]string{
 	steps.NodeNeverJoined: "check the console and bootstrap logs on " + host + "; if the node has joined, compare its spec.providerID with the Machine's: " +
 		"the cloud controller manager or the kubelet sets it",
 	steps.NodeLacksProviderID: "the cloud controller manager sets the provider ID, or else the kubelet's --provider-id: " +
-		"check that it is installed and runs; in the workload cluster: kubectl get pods -A",
+		"check that it is installed and runs, and in its logs that it reaches the provider's API; in the workload cluster: kubectl get pods -A",
 	steps.NodeHasOtherProviderID: "make the cloud controller manager, or the kubelet's --provider-id, give Nodes the ID in the Machine's format; " +
 		"a Node's ID cannot change, so then delete the Machine",
 	steps.InPlaceDrain: "an in-place update retries its drain for ever, whatever spec.nodeDrainTimeout says: " +

@@ -22,6 +22,8 @@ type Symptom struct {
 	Codes []string `json:"codes"`
 	// Steps limits it to some steps, if the words mean something else at others.
 	Steps []string `json:"steps"`
+	// OnlyCreation marks an error that cannot hold a deletion, although a deleted object still reports it.
+	OnlyCreation bool `json:"onlyCreation"`
 
 	Means string `json:"means"`
 	Fix   string `json:"fix"`
@@ -44,6 +46,9 @@ func SymptomIn(message string, step steps.Step) Symptom {
 	lower := strings.ToLower(message)
 	for _, s := range Symptoms() {
 		if len(s.Steps) > 0 && !slices.Contains(s.Steps, step.String()) {
+			continue
+		}
+		if s.OnlyCreation && steps.OfDeletion(step) {
 			continue
 		}
 		if containsAny(lower, s.Phrases) || containsAny(message, s.Codes) {

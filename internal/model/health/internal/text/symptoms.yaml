@@ -12,7 +12,7 @@
   fix: correct what the message names, or exempt the object from that webhook or policy
 
 # etcd and the control plane
-- phrases: [does not have a corresponding machine, etcd members do not match machines]
+- phrases: [does not have a corresponding machine, etcd members does not match the list of machines]
   means: the members of etcd and the Machines differ
   fix: compare etcdctl member list with the Machines; back up etcd, then remove a member whose machine is gone (etcdctl member remove) and its Node
 - phrases: [database space exceeded]
@@ -25,13 +25,18 @@
   fix: "try the kubeconfig in Secret {cluster}-kubeconfig: renew it if it has expired, else repair the API server or its endpoint; the error is in the logs{core logs}"
 
 # Addresses and hosts
-- phrases: [no free address, no address available, exhausted ip pool, no more ip addresses, not enough free addresses, no ip addresses available]
+- phrases: [no ip addresses available in range set]
+  means: the Node has no address left for a pod
+  fix: release the addresses that the network plugin holds for pods that are gone, or give Nodes a larger pod CIDR
+- phrases: [no free address, no address available, exhausted ip pool, no more ip addresses, not enough free addresses]
   codes: [PoolExhausted, InsufficientFreeAddressesInSubnet, SubnetIsFull, IpAddressGenerationFailure, IP_SPACE_EXHAUSTED]
+  onlyCreation: true
   means: the address pool is full
   fix: add addresses to the IP pool or subnet, or release those of machines that are gone; a rollout needs a spare one for each surge machine
 - phrases: [no available host, no hosts found, no hardware available, no available machine]
   codes: [NoAvailableHost, BYOHostsUnavailable]
   steps: &provider [ClusterInfrastructure, InitializeControlPlane, CreateMachine, CreateInstance, DeleteInstance, RemoveFinalizers, PoolConditions, CountMachines, JoinNode]
+  onlyCreation: true
   means: no free host matches
   fix: add or release a host, or correct the host selector; without a spare host, a rollout needs maxSurge 0
 - phrases: [registration error, power management error, failed to get power state]
@@ -40,20 +45,27 @@
   fix: check the host's BMC address and credentials, and that the provider reaches it
 
 # The provider's API
-- phrases: [rate limit, rate exceeded, too many requests]
+# "rate limit" alone would match client-go's "client rate limiter", which reports any timeout.
+- phrases: ["rate limit ", rate limited, rate_limit_exceeded, rate exceeded, too many requests]
   codes: [RateLimitExceeded, RequestLimitExceeded, TooManyRequests, Throttling]
   steps: *provider
   means: a rate limit is reached
   fix: find what else uses the same credentials, or raise the limit; if the error outlasts the limit, restart the controller
 - phrases: [quota exceeded, exceeded quota, "quota '", exceeding approved, exceeds quota, insufficient quota]
   codes: [QuotaExceeded, LimitExceeded, QUOTA_EXCEEDED, OverQuota]
+  onlyCreation: true
   means: a quota is used up
   fix: raise the quota or free up capacity; a rollout needs room for its surge machines
-- phrases: [no valid host was found, resource_unavailable, out of host capacity, insufficient resources, insufficient capacity, not have enough resources, not enough free memory]
-  codes: [InsufficientInstanceCapacity, ZonalAllocationFailed, SkuNotAvailable, ZONE_RESOURCE_POOL_EXHAUSTED]
+- phrases: [no valid host was found, resource_unavailable, out of host capacity, insufficient resources, insufficient capacity, not have enough resources, not have sufficient capacity, not enough free memory]
+  codes: [InsufficientInstanceCapacity, ZonalAllocationFailed, OverconstrainedAllocationRequest, SkuNotAvailable, ZONE_RESOURCE_POOL_EXHAUSTED]
   steps: *provider
+  onlyCreation: true
   means: the provider has no capacity for it
   fix: choose another instance type or zone, or add capacity there
+- phrases: [available memory left]
+  onlyCreation: true
+  means: the memory of the Proxmox node is reserved by other guests
+  fix: free or add memory there, or allow overcommitment with spec.schedulerHints.memoryAdjustment of the ProxmoxCluster
 - phrases: [insufficient cpu, insufficient memory, too many pods]
   means: no Node has room for a pod
   fix: add a Node or free up one, or lower what the pod requests
@@ -69,10 +81,12 @@
   means: a permission is missing
   fix: grant the refused action to the identity that the controller uses
 - phrases: [does not match the architecture, exec format error]
+  onlyCreation: true
   means: the image is for another CPU architecture
   fix: choose an image and an instance type of the same architecture
 - phrases: [unable to find template, failed to find ami, found no amis, no image with the name, no images were found, no image found, image not found, manifest unknown]
   codes: [InvalidAMIID, ImageNotFound]
+  onlyCreation: true
   means: the image is not found
   fix: publish the image under the name and in the place that the spec gives, or name one that exists
 
@@ -105,9 +119,11 @@
   means: a template that it names is missing
   fix: restore the template, or correct the reference; old MachineSets need theirs until the rollout ends
 - codes: [WaitingForIPAllocation]
+  onlyCreation: true
   means: the VM reports no IP address
   fix: check that the VM is on the right network, that DHCP there answers and has free leases, and that the VM boots and runs VMware Tools
 - phrases: [for an address]
+  onlyCreation: true
   means: its claim for an IP address is not served
   fix: check that the IP pool exists and has a free address, and that its IPAM provider runs
 - codes: [NodeNotFound, NodeDeleted]
