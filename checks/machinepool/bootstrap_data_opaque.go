@@ -80,6 +80,18 @@ func poolBootstrapGzip() Rule {
 }
 
 func checkGzip(in *Input, sink *flow.Node, out *checks.Sink) {
+	const advice = "use an argument that takes base64, or reject payloads that begin with H4sI"
+
+	// A trace also leads through the branches whose condition a trial does not know.
+	view := in.flows().Of(contract.BootstrapData)
+	steps := view.Delivers(view.Node(sink.Address()), contract.BootstrapData).Path
+	decoding := slices.IndexFunc(steps, func(s flow.Step) bool { return s.Kind == flow.Decoded })
+	if decoding >= 0 && !in.mayGuardGzip() {
+		f := proved(steps[decoding].Range, sink.Address(), steps, "base64decode fails on a compressed payload, and nothing guards against one")
+		out.Report(cure(f, advice, nil))
+		return
+	}
+
 	t := in.trials()
 	for _, s := range about(t.all, gzipPayload) {
 		for _, fault := range t.faults(s) {
@@ -88,8 +100,10 @@ func checkGzip(in *Input, sink *flow.Node, out *checks.Sink) {
 			}
 			f := s.failed(fault)
 			f.Subject = sink.Address()
-			out.Report(cure(f, "use an argument that takes base64, or reject payloads that begin with H4sI", nil))
+			out.Report(cure(f, advice, nil))
 			return
 		}
 	}
 }
+
+func (in *Input) mayGuardGzip() bool { return in.mentions("H4sI") || in.attempts("base64decode") }

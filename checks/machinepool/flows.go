@@ -60,9 +60,16 @@ const (
 	emptyMode = "empty"
 	// sampledMode is the fixed mode with a known number of replicas.
 	sampledMode = "sampled"
+	// zeroMode is the fixed mode without replicas.
+	zeroMode = "zero"
+	// noDomainsMode leaves the choice of failure domains to the module.
+	noDomainsMode = "no domains"
 	// anyVersion begins the name of a mode in which the version is left open.
 	anyVersion = "any version, "
 )
+
+// withLabel names the mode in which the pool has one of restrictedLabels.
+func withLabel(key string) string { return "label " + key }
 
 // formats are the values of bootstrap_format, each a mode without labels and, with
 // this ending, one with some.
@@ -96,6 +103,11 @@ var modes = sync.OnceValue(func() map[string]map[string]cty.Value {
 		idleMode:    {contract.Autoscaling: autoscaling(true, cty.Zero, cty.NumberIntVal(7))},
 		emptyMode:   {contract.Autoscaling: autoscaling(true, cty.Zero, cty.Zero)},
 		sampledMode: {contract.Autoscaling: autoscaling(false, cty.Zero, cty.Zero), contract.Replicas: cty.NumberIntVal(sampleSize)},
+	}
+	out[zeroMode] = inputs{contract.Autoscaling: autoscaling(false, cty.Zero, cty.Zero), contract.Replicas: cty.Zero}
+	out[noDomainsMode] = inputs{failureDomains: cty.ListValEmpty(cty.String)}
+	for _, key := range restrictedLabels {
+		out[withLabel(key)] = inputs{contract.NodeLabels: stringMap("team", "a", key, "a")}
 	}
 	for _, f := range formats {
 		out[f] = map[string]cty.Value{contract.BootstrapFormat: cty.StringVal(f), contract.NodeLabels: cty.MapValEmpty(cty.String)}

@@ -442,7 +442,7 @@ func TestMutationsOfGoogle(t *testing.T) {
 			also: []string{"  count  = var.autoscaling.enabled ? 1 : 0\n", ""}, want: []string{"warning pool/min-max-pin", "warning pool/replicas-unused"},
 		},
 		{name: "size a constant", old: "var.autoscaling.enabled ? null : var.replicas", new: "var.autoscaling.enabled ? null : 3", want: []string{"warning pool/replicas-unused"}},
-		{name: "scaler fed with the count", old: "min_replicas = var.autoscaling.min", new: "min_replicas = max(var.replicas, var.autoscaling.min)", want: []string{"warning pool/replicas-feedback"}},
+		{name: "scaler fed with the count", old: "min_replicas = var.autoscaling.min", new: "min_replicas = max(var.replicas, var.autoscaling.min)", want: []string{"warning pool/replicas-feedback", "warning pool/size-mismatch"}},
 		{name: "waits for machines", old: "  update_policy {\n", new: "  wait_for_instances = true\n  update_policy {\n", want: []string{"info pool/wait-for-capacity"}},
 		{name: "instances not tagged", old: "    labels = local.tags\n", new: "", want: []string{"warning input/tags-unused"}},
 		{

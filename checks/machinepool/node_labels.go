@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/zclconf/go-cty/cty"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
@@ -84,11 +86,8 @@ var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W
 
 func checkLabelsRestricted(in *Input, sink *flow.Node, out *checks.Sink) {
 	t := in.trials()
-	for _, s := range about(t.accepted, restrictedLabel) {
-		key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
-		data := t.userData(s, sink)
-		passed := strings.Contains(data.code, key) && strings.Contains(data.code, restrictedValue)
-		if !passed || s.mayReject(contract.NodeLabels) {
+	for _, s := range about(t.all, restrictedLabel) {
+		if !in.passesLabel(s, sink) {
 			continue
 		}
 		if in.hasText(shellFilter) {
@@ -96,11 +95,44 @@ func checkLabelsRestricted(in *Input, sink *flow.Node, out *checks.Sink) {
 		}
 
 		steps := labelsIn(in.flows().Of(contract.NodeLabels), sink).Path
-		f := proved(cmp.Or(lastPlace(steps), data.at), sink.Address(), steps,
+		f := proved(cmp.Or(lastPlace(steps), t.userData(s, sink).at), sink.Address(), steps,
 			"with %s, the user data of %s has that label: a kubelet fails to start with it", s.with, sink.Address())
 		out.Report(cure(f, "leave out keys of kubernetes.io and k8s.io", nil))
 		return
 	}
+}
+
+// passesLabel reports that the only label of a situation reaches the user data. It is traced
+// if unknown values hide the labels from a trial.
+func (in *Input) passesLabel(s *situation, sink *flow.Node) bool {
+	t := in.trials()
+	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
+	if t.accepts(s) && !s.mayReject(contract.NodeLabels) {
+		code := t.userData(s, sink).code
+		if strings.Contains(code, key) && strings.Contains(code, restrictedValue) {
+			return true
+		}
+
+		labelled := about(t.all, someLabels)[0]
+		if strings.Contains(t.userData(labelled, sink).code, sampleLabels[0]) {
+			return false
+		}
+	}
+
+	if labelsIn(in.flows().Free(), sink).Certainty == flow.No {
+		return false
+	}
+	return in.labelDelivery(sink, key).Certainty == flow.Yes && in.refuses(withLabel(key), sink) == flow.No
+}
+
+// labelDelivery follows one label. Its key changes too, since a filter may look at keys alone.
+func (in *Input) labelDelivery(sink *flow.Node, key string) flow.Delivery {
+	view := in.flows().Following(withLabel(key), flow.Source{
+		Name:  contract.NodeLabels,
+		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
+		Mark:  key,
+	})
+	return labelsIn(view, sink)
 }
 
 // labelsIn looks at the user data, and at the objects that it fetches.

@@ -39,14 +39,14 @@ func noOwnRestrictedLabel(_ *Input, s *situation, data *userData) string {
 	return ""
 }
 
-// registration matches what may take labels to the kubelet.
-var registration = regexp.MustCompile(`(?i)node.?label|kubelet|rke2|k3s|\.sh\b|--\S*label`)
+// registration matches what may take labels to the kubelet, in lower case.
+var registration = regexp.MustCompile(`node.?label|kubelet|rke2|k3s|\.sh\b|--\S*label`)
 
 // intoFile matches the ways to write the labels to a file.
 var intoFile = regexp.MustCompile(`write_files|` + sampleLabels[0] + `.*>`)
 
 func onlyStored(code string) bool {
-	return !registration.MatchString(code) && intoFile.MatchString(code)
+	return !registration.MatchString(strings.ToLower(code)) && intoFile.MatchString(code)
 }
 
 func labelsArrive(in *Input, s *situation, data *userData) string {

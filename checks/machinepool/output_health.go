@@ -65,15 +65,12 @@ func outputHealthPending() Rule {
 }
 
 func checkHealthPending(in *Input, out *checks.Sink) {
-	if _, ok := in.observedOutput(contract.Health, out); !ok {
+	health, ok := in.observedOutput(contract.Health, out)
+	if !ok {
 		return
 	}
 
-	for _, s := range about(in.trials().accepted, usualPool, zeroReplicas, refreshed) {
-		if s.health().state != "pending" || !in.hasCloud(s) {
-			continue
-		}
-
+	for _, s := range about(in.trials().all, usualPool, zeroReplicas, refreshed) {
 		var harm string
 		switch {
 		case s.topic == zeroReplicas:
@@ -83,10 +80,33 @@ func checkHealthPending(in *Input, out *checks.Sink) {
 		default:
 			continue
 		}
-		f := s.finding(in.healthPlace("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
-		out.Report(cure(f, "report pending only while the group should have instances and has none", nil))
-		return
+
+		if in.isPending(s, health) {
+			f := s.finding(in.healthPlace("state", "pending"), "output."+contract.Health, "health is pending: %s", harm)
+			out.Report(cure(f, "report pending only while the group should have instances and has none", nil))
+			return
+		}
 	}
+}
+
+// isPending goes by the conditions around that word if the trial leaves the state unknown.
+func (in *Input) isPending(s *situation, health shape.Node) bool {
+	if state := s.health().state; state != "" && in.hasCloud(s) {
+		return state == "pending"
+	}
+
+	short := len(s.Cloud.Members) < s.Cloud.Desired
+	if !short && s.topic != zeroReplicas {
+		return false
+	}
+
+	w := world{desired: int64(s.Cloud.Desired), members: int64(len(s.Cloud.Members))}
+	for _, a := range shape.Attribute(health, "state") {
+		if word, _ := literalText(a.Expr); word == "pending" && w.holds(in, a.Guards) {
+			return true
+		}
+	}
+	return false
 }
 
 // healthPlace is where an attribute of the health output gets a literal value, or else any value.

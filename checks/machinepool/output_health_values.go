@@ -90,10 +90,17 @@ func unhealthyWhenShort(in *Input, s *situation) *breach {
 	if s.Platform() == nil || !s.ObservesMembers(contract.Health) {
 		return nil
 	}
-	if s.health().healthy() && len(s.Cloud.Members) < s.Cloud.Desired {
-		return in.outputBreach(contract.Health, "healthy is true although the group has not reached its desired capacity")
+	if !s.health().healthy() || len(s.Cloud.Members) >= s.Cloud.Desired {
+		return nil
 	}
-	return nil
+	if len(s.Cloud.Members) > 0 && !in.healthReadsStates() {
+		return nil // the role lets such a module report a working group as healthy
+	}
+	return in.outputBreach(contract.Health, "healthy is true although the group has not reached its desired capacity")
+}
+
+func (in *Input) healthReadsStates() bool {
+	return slices.ContainsFunc(in.trials().accepted, func(s *situation) bool { return s.has(trial.Stopped) && s.health().unhealthy() })
 }
 
 // worstInstanceCounts compares health with what the module itself reports of its instances.

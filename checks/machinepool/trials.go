@@ -88,13 +88,29 @@ func (t *trials) failsAnyway(f trial.Failure) bool {
 
 // failures lists those of one cause that are due to the situation.
 func (t *trials) failures(s *situation, cause trial.Cause) []trial.Failure {
-	return lists.Filter(s.Failures(), func(f trial.Failure) bool { return f.Cause == cause && !t.failsAnyway(f) })
+	return lists.Filter(s.Failures(), func(f trial.Failure) bool { return f.Cause == cause && t.dueTo(s, f) })
 }
+
+func (t *trials) dueTo(s *situation, f trial.Failure) bool {
+	if !t.failsAnyway(f) {
+		return true
+	}
+	if s.topic != noDomains {
+		return false
+	}
+
+	// The module may need another number of zones than the usual pool has.
+	return slices.ContainsFunc(about(t.all, otherDomains), func(other *situation) bool { return !other.failsAt(f.At) })
+}
+
+// madeUpNames are inputs that a module may restrict, without that saying anything about a situation.
+var madeUpNames = []string{"machinepool_name", "captf_cluster", "captf_object", contract.Tags}
 
 func (t *trials) accepts(s *situation) bool {
 	for _, f := range s.Failures() {
 		switch {
 		case f.Cause == trial.Undecided:
+		case s.DependsOnlyOn(f, madeUpNames...):
 		case !t.failsAnyway(f):
 			return false
 		case f.Cause == trial.Rejected && !f.Configurable():
@@ -122,7 +138,7 @@ func (t *trials) faults(s *situation) []trial.Failure {
 	if s.topic == refreshed {
 		return rejected // no variable keeps instances from starting and stopping
 	}
-	return lists.Filter(rejected, func(f trial.Failure) bool { return !f.Configurable() })
+	return lists.Filter(rejected, s.Unavoidable)
 }
 
 // mandatory are the topics that a module may not reject.
@@ -184,7 +200,7 @@ func firstBreach(advice string, list ...resultCheck) func(*Input, *checks.Sink) 
 
 // explainedBy has, for a rule about a result, the rules that name its cause.
 var explainedBy = map[string][]string{
-	"pool/size-mismatch":          {"input/required", "pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler", "pool/replicas-feedback"},
+	"pool/size-mismatch":          {"input/required", "pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler"},
 	"pool/domains-mismatch":       {"input/required", "pool/domains-unused"},
 	"pool/labels-mismatch":        {"input/required", "pool/labels-not-rendered", "pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed"},
 	"pool/bootstrap-mismatch":     {"pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed", "pool/bootstrap-ignition", "pool/bootstrap-mime-version"},

@@ -57,10 +57,14 @@ func TestResults(t *testing.T) {
 		group   = `resource "aws_autoscaling_group" "g" {`
 		refresh = "instance_refresh {\n    strategy = \"Rolling\"\n  }"
 		wrap    = `var.bootstrap_format == "cloud-config" ?`
+		hidden  = query + "\ninstance_tags = var.captf_cluster_outputs.tags"
+		healthy = "length(local.ids) == local.desired && length(local.unwell) == 0"
+		minimum = "var.autoscaling.min : var.replicas"
 		pair    = `"${k}=${v}"`
 	)
 	for rule, edits := range map[string]variants{
 		"": {
+			"health without states":  {"local.words[m.instance_state]", `"running"`, healthy, "local.desired == 0 || length(local.ids) > 0"},
 			"nothing":                nil,
 			"rejected autoscaling":   requiring("!var.autoscaling.enabled"),
 			"a rejected minimum":     requiring("!var.autoscaling.enabled || var.autoscaling.min > 0"),
@@ -86,8 +90,20 @@ func TestResults(t *testing.T) {
 			"a need of labels":      adding("locals { first = keys(var.node_labels)[0] }"),
 			"a need of convergence": requiring("length(local.ids) == local.desired"),
 		},
-		"pool/zero-replicas": {"the first member": adding("locals { first = local.ids[0] }")},
+		"pool/zero-replicas": {
+			"the first member":      adding("locals { first = local.ids[0] }"),
+			"whatever the settings": requiring(`var.replicas > 0 && var.instance_type != ""`),
+			"unknown members":       {query, hidden, healthy, "length(local.ids) > 0", "local.desired > 0 && length(local.ids) == 0", "false"},
+			"unknown groups":        {group, group + "\nfor_each = var.captf_cluster_outputs.groups", minimum, "var.autoscaling.min : max(1, var.replicas)"},
+		},
+		"pool/domains-empty": {
+			"three zones needed": requiring("length(var.failure_domains) >= 3"),
+			"a rejected version": requiring(`startswith(var.kubernetes_version, "v2")`, choice, "var.failure_domains"),
+		},
+		"pool/labels-restricted": {"unknown labels too": {"in local.labels", "in merge(var.captf_cluster_outputs.labels, var.node_labels)"}},
+		"pool/bootstrap-gzip":    {"an unknown branch": {"payload = var.bootstrap_data", `payload = var.captf_cluster_outputs.x ? base64decode(var.bootstrap_data) : " ${base64decode(var.bootstrap_data)}"`}},
 		"pool/size-mismatch": {
+			"a rejected name":     requiring("length(var.machinepool_name) < 9", "? var.autoscaling.max :", "? var.autoscaling.max + 1 :"),
 			"headroom":            {"? var.autoscaling.max :", "? var.autoscaling.max + 1 :"},
 			"a cap":               {"? var.autoscaling.max :", "? min(100, var.autoscaling.max) :"},
 			"a switch by minimum": {"var.autoscaling.enabled ? var.autoscaling.max", "var.autoscaling.min > 0 ? var.autoscaling.max"},
@@ -164,7 +180,11 @@ func TestResults(t *testing.T) {
 			"no reasons":         {"reasons = local.unwell", "reasons = []"},
 			"stopped at zero":    {": local.worst", `: local.desired == 0 ? "stopped" : local.worst`},
 		},
-		"output/health-pending": {"one that starts": {"length(local.ids) == 0 ?", `contains(local.members[*].state, "pending") ?`}},
+		"output/health-pending": {
+			"unknown members at zero": {query, hidden, "local.desired > 0 && ", ""},
+			"too few unknown members": {query, hidden, "length(local.ids) == 0 ?", "length(local.ids) < local.desired ?"},
+			"one that starts":         {"length(local.ids) == 0 ?", `contains(local.members[*].state, "pending") ?`},
+		},
 		"output/invalid-value": {
 			"the cloud's words":   {"local.words[m.instance_state]", "m.instance_state"},
 			"an empty ID":         {"aws_autoscaling_group.g.arn", `""`},
@@ -189,6 +209,15 @@ func TestResults(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestProviderIDsAsKeys(t *testing.T) {
+	const list = `sort(keys({ for m in local.members : "azure://${azurerm_linux_virtual_machine_scale_set.set.id}/virtualMachines/${m.%s}" => m }))`
+	const output = `output "instances" { value = [for id in local.ids : { provider_id = id }] }`
+	testMutations(t, azurePool(output, `output "instances" { value = [] }`), []mutation{
+		{name: "instance ID", old: "sort(local.ids)", new: fmt.Sprintf(list, "instance_id")},
+		{name: "UUID", old: "sort(local.ids)", new: fmt.Sprintf(list, "virtual_machine_id"), want: []string{"warning output/provider-id-mismatch"}},
+	})
 }
 
 // TestReuse compares runs that share their results with runs that do not.

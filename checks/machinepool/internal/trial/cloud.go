@@ -50,6 +50,8 @@ type Platform struct {
 	// Zonal is true if the zone is part of that.
 	Zonal bool
 
+	// groupID is set if provider IDs contain it. With a gap, they could be no keys of a map.
+	groupID func(group *Resource) string
 	// states has the cloud's words. A member in another state is not listed.
 	states map[State]string
 	// attributes answers a data source, with nil if it is of another type or asks for something unknown.
@@ -115,7 +117,12 @@ func (r *Run) observe(resource *Resource, n int) map[string]cty.Value {
 	if block, name, nested := strings.Cut(size, "."); nested {
 		return map[string]cty.Value{block: cty.TupleVal([]cty.Value{openObject(map[string]cty.Value{name: desired})})}
 	}
-	return map[string]cty.Value{size: desired, "actual_" + size: desired}
+
+	fields := map[string]cty.Value{size: desired, "actual_" + size: desired}
+	if p.groupID != nil {
+		fields["id"] = cty.StringVal(p.groupID(resource))
+	}
+	return fields
 }
 
 // machine is a member that is a resource of its own.

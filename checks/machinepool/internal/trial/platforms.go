@@ -2,6 +2,7 @@ package trial
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -72,6 +73,12 @@ var azure = &Platform{
 	IDPattern:  regexp.MustCompile(`^azure:///subscriptions/[^/]+/resourceGroups/[^/]+/providers/Microsoft\.Compute/virtualMachineScaleSets/[^/]+/virtualMachines/\d+$`),
 	states:     map[State]string{Running: "running", Starting: "starting", Stopping: "stopping", Stopped: "deallocated"},
 	attributes: azureAttributes,
+	groupID:    scaleSetID,
+}
+
+func scaleSetID(group *Resource) string {
+	name, _ := Text(Exact(group.Value("name")))
+	return "/subscriptions/example/resourceGroups/example/providers/Microsoft.Compute/virtualMachineScaleSets/" + cmp.Or(name, "example")
 }
 
 func azureAttributes(p *Platform, r *Run, source *Resource) map[string]cty.Value {

@@ -131,6 +131,8 @@ func (s *scope) given(v *module.Variable) cty.Value {
 	switch {
 	case s.call == nil && s.run.evaluator.bitOf(v.Name) != 0:
 		return s.run.read(v.Name)
+	case s.call == nil && s.run.evaluator.anySettings:
+		return cty.DynamicVal
 	case s.call == nil:
 		s.run.current.reads |= ownVariables
 	case s.call.Arguments[v.Name] != nil:

@@ -31,6 +31,8 @@ type Evaluator struct {
 	// values has, for each input, the different ones that runs were given.
 	values    map[string][]cty.Value
 	exhausted bool
+	// anySettings makes the module's own variables unknown.
+	anySettings bool
 }
 
 // New prepares the trials of a module.
@@ -101,6 +103,32 @@ type Failure struct {
 
 // Configurable reports a failure that other values of the module's own variables may avoid.
 func (f Failure) Configurable() bool { return f.reads&ownVariables != 0 }
+
+// Unavoidable reports a failure of this run that no value of the module's own variables prevents.
+func (r *Run) Unavoidable(f Failure) bool {
+	if !f.Configurable() {
+		return true
+	}
+
+	e := New(r.evaluator.root, contract.Contract{})
+	e.inputs = r.evaluator.inputs
+	e.anySettings = true
+	for _, other := range e.Try(r.Inputs, r.Cloud).Failures() {
+		if other.At == f.At && other.Cause == f.Cause {
+			return true
+		}
+	}
+	return false
+}
+
+// DependsOnlyOn reports whether the expression of a failure read some of these inputs, and nothing else.
+func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
+	others := f.reads
+	for _, input := range inputs {
+		others &^= r.evaluator.bitOf(input)
+	}
+	return f.reads != 0 && others == 0
+}
 
 // DependsOn reports whether the expression of a failure read an input.
 func (r *Run) DependsOn(f Failure, input string) bool { return f.reads&r.evaluator.bitOf(input) != 0 }
