@@ -13,7 +13,7 @@ import (
 
 const (
 	bytesPerStep  = 100
-	stepsPerBlock = 10
+	stepsPerBlock = 100
 )
 
 // spend reports whether the run may go on.
