@@ -56,8 +56,7 @@ and nothing is downloaded without --fetch.`,
 
   # write the settings and the CI job
   kubectl rollout-pin init --fetch --write`,
-		Args:       cli.TakesNone("filename"),
-		SuggestFor: []string{"setup", "replay"},
+		Args: cli.TakesNone("filename"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := o.Validate(); err != nil {
 				return err
