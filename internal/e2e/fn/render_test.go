@@ -211,3 +211,60 @@ func TestCommandGateAndFunctionAgreeOnAPin(t *testing.T) {
 		})
 	}
 }
+
+func TestAnotherAPIVersionHidesNoRenderVersion(t *testing.T) {
+	const object = "{apiVersion: example.com/%s, kind: Tuning, metadata: {name: a, annotations: {rollout-pin.dev/render-version: '%s'}}}\n"
+	for _, test := range []struct {
+		version  string
+		findings []string
+		noted    bool
+	}{
+		{version: "4", findings: []string{"render/version-lowered a"}},
+		{version: "5", noted: true},
+		{version: "latest", noted: true},
+		{version: "6"},
+	} {
+		t.Run(test.version, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			fixture.Unpack(t, ".", fmt.Sprintf("-- base.yaml --\n---\n"+object+"-- head.yaml --\n---\n"+object, "v1", "5", "v2", test.version))
+
+			const command, gate = "render-version diff base.yaml head.yaml", "check -f head.yaml --base base.yaml"
+			assert.ElementsMatch(t, test.findings, assertOneJudge(t, command, gate, ""))
+			for _, args := range []string{command, gate + " --checks render"} {
+				got := program.Run(t, strings.Fields(args+" -o json")...)
+				assert.Equal(t, test.noted, strings.Contains(got.Stdout, "are not compared with those of example.com/v1"), args)
+			}
+		})
+	}
+}
+
+func TestADamagedBaseIsNoSilentPass(t *testing.T) {
+	const pin = "-- renderpin.yaml --\napiVersion: rollout-pin.dev/v1alpha1\nkind: RenderPin\nmetadata: {name: node}\n" +
+		"spec: {versionFrom: {value: 5}, cases: [{name: a, renders: [out.yaml]}]}\n"
+	const sound = pin + "-- out.yaml --\nmaxPods: 110\n-- k/a.yaml --\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
+
+	for _, test := range []struct {
+		name, damage string
+		code         int
+	}{
+		{"pin", pin + "junk: 1\n", 2},
+		{"render", "-- out.yaml --\na: [\n", 2},
+		{"version", strings.Replace(pin, "value: 5", "field: {file: gone.yaml, path: version}", 1), 1},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			fixture.Unpack(t, ".", sound)
+			fixture.Unpack(t, ".", test.damage)
+			fixture.CommitOnMain(t, ".")
+			fixture.Unpack(t, ".", strings.Replace(sound, "110", "250", 1))
+			require.Zero(t, program.Run(t, "render-version", "pin").Code)
+
+			command := program.Run(t, "render-version", "check", "--base-ref", "HEAD")
+			assert.Equal(t, test.code, command.Code, command.Stderr)
+
+			gate := program.Run(t, strings.Fields("check -f k --base-ref HEAD --checks render -o json")...)
+			assert.Zero(t, gate.Code, gate.Stderr)
+			assert.Contains(t, gate.Stdout, "neither a usable pin nor a render")
+		})
+	}
+}

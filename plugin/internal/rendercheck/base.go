@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Base is what the output of a pin is compared with.
@@ -22,6 +23,17 @@ type Base struct {
 
 	// committed is true if the output was made of the base's files alone.
 	committed bool
+	// versionUnreadable is true if the base renders, and only its version is Unavailable.
+	versionUnreadable bool
+}
+
+// Damaged reports whether the base has a version or a file that cannot be read, as opposed
+// to output that is not committed or a chart that does not render.
+func (b Base) Damaged() bool {
+	if b.Unavailable == nil {
+		return false
+	}
+	return b.versionUnreadable || !isAny(b.Unavailable, helm.ErrChart, helm.ErrNotVendored, errNotCommitted, source.ErrAbsent)
 }
 
 // ReadBase reads the base of a pin, for the command and the gate alike. basePin is nil
@@ -64,17 +76,21 @@ func (p *loadedPin) asBase(ctx context.Context) Base {
 	}
 
 	side, err := reader.baseSide(ctx, p.Name, p.Pin)
-	if err == nil {
-		err = side.VersionErr
+
+	var out Base
+	switch {
+	case err != nil:
+		out = Base{Unavailable: err}
+	case side.VersionErr != nil:
+		out = Base{Unavailable: side.VersionErr, versionUnreadable: true}
+	default:
+		return Base{Side: side, committed: !downloaded.Load()}
 	}
 
-	switch {
-	case err == nil:
-		return Base{Side: side, committed: !downloaded.Load()}
-	case p.Pinned != nil:
-		return Base{Side: p.Pinned.Side(), Unavailable: err}
+	if p.Pinned != nil {
+		out.Side = p.Pinned.Side()
 	}
-	return Base{Unavailable: err}
+	return out
 }
 
 // firstBase applies a new pin to the base, whose renderer may have had a version all along.

@@ -70,17 +70,13 @@ func nameOf(o *rendering.Object) render.Output {
 // Object judges an object that has a version on either side, as render-version diff does.
 // Of a base from a cluster, only what was applied counts.
 func Object(head, base *rendering.Object) (checks.Result, error) {
-	if head.APIVersion != base.APIVersion && hasSameVersion(head, base) {
-		return NotCompared(head.Ref(), "the render version is not raised, and the fields of "+head.APIVersion+" are not compared with those of "+base.APIVersion,
-			"raise the version if the output changes"), nil
-	}
-
 	unknown, doubtful := unknownFields(head, base)
 	now := head.Object
 	before := base.Object
 	var ignored render.Globs
 
-	if ownership.Stored(before) && !ownership.Stored(now) {
+	againstCluster := ownership.Stored(before) && !ownership.Stored(now)
+	if againstCluster && now.APIVersion == before.APIVersion {
 		next, err := asSent(now, before)
 		if err != nil {
 			return checks.Result{}, err
@@ -97,8 +93,8 @@ func Object(head, base *rendering.Object) (checks.Result, error) {
 		}
 	}
 
-	var out checks.Result
-	for _, c := range render.Objects(outputOf(without(before, unknown), ignored), outputOf(without(now, unknown), ignored), versionKey) {
+	pairs, out := Pairs(outputOf(without(before, unknown), ignored), outputOf(without(now, unknown), ignored), versionKey)
+	for _, c := range pairs {
 		c.Object = head.Ref()
 		c.Where = head.Origin.At(head.Line(), head.Column())
 		version := head.Get("metadata", "annotations", render.DefaultVersionKey)
@@ -109,12 +105,6 @@ func Object(head, base *rendering.Object) (checks.Result, error) {
 		out.Merge(judgeObject(c, doubtful))
 	}
 	return out, nil
-}
-
-func hasSameVersion(head, base *rendering.Object) bool {
-	now, _ := head.Annotation(render.DefaultVersionKey)
-	before, _ := base.Annotation(render.DefaultVersionKey)
-	return now == before
 }
 
 // judgeObject runs the rules, unless the output is the same as far as is known and that settles it.

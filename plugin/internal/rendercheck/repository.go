@@ -70,11 +70,14 @@ type Checkout struct {
 // or points at another chart, still counts.
 func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	var unpaired []*loadedPin
+	damaged := map[string]error{}
 	for _, file := range base.Pins {
-		// A change that repairs a pin must be able to pass.
-		if pin, err := file.Reader.Pin(ctx, file.Name); err == nil {
-			unpaired = append(unpaired, &loadedPin{file, pin})
+		pin, err := file.Reader.Pin(ctx, file.Name)
+		if err != nil {
+			damaged[file.Path] = err // a change that repairs a pin must be able to pass
+			continue
 		}
+		unpaired = append(unpaired, &loadedPin{file, pin})
 	}
 
 	var out Result
@@ -100,6 +103,9 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 			earlier = ReadBase(ctx, file, pin, before.PinFile, before.Pin)
 		} else if base.Place != nil {
 			earlier = ReadBase(ctx, file, pin, base.Place(file.Path), nil)
+		}
+		if fault := damaged[file.Path]; fault != nil && earlier.Side == nil {
+			earlier.Unavailable = fault
 		}
 
 		result, err := judgePin(ctx, now, earlier)
@@ -165,7 +171,7 @@ func judgePin(ctx context.Context, now *loadedPin, base Base) (checks.Result, er
 	c.Base = base.Side
 	out := checks.Run(render.Rules(), c)
 	if base.Side == nil && base.Unavailable != nil {
-		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither pinned the output of %s, nor can it be rendered (%v)", now.Name, base.Unavailable),
+		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither a usable pin nor a render to compare the output of %s with (%v)", now.Name, base.Unavailable),
 			"raise the version if the change alters the output"))
 	}
 	return out, nil

@@ -64,6 +64,13 @@ func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.P
 	}
 
 	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
+	unpinned := basePin != nil && basePin.Pinned == nil
+	if unpinned && base.Damaged() {
+		// No pin stands in for the base that the user has named, so its fault is the answer.
+		side, err = file.Reader.PinnedSide(ctx, file.Name, basePin)
+		return side, "", err
+	}
+
 	unavailable := fmt.Sprintf("the output at %s is unavailable (%v)", o.baseRef, base.Unavailable)
 	switch {
 	case base.Side == nil && base.Unavailable == nil:

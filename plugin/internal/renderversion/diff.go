@@ -138,6 +138,7 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	}
 
 	var doc *report.Render
+	var missed []checks.NotEvaluated
 	switch {
 	case o.explicit:
 		doc = o.whole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
@@ -146,9 +147,9 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	case o.versionFrom != "":
 		doc = o.configMap(base, head)
 	default:
-		doc = o.objects(base, head)
+		doc, missed = o.objects(base, head)
 	}
-	cover(doc)
+	cover(doc, missed...)
 	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
 }
 
@@ -209,7 +210,7 @@ func (o *renderDiffOptions) configMap(base, head []render.Output) *report.Render
 }
 
 // objects judges object by object, each under its own version.
-func (o *renderDiffOptions) objects(base, head []render.Output) *report.Render {
+func (o *renderDiffOptions) objects(base, head []render.Output) (*report.Render, []checks.NotEvaluated) {
 	sides := &render.Comparison{
 		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),
 		Where: checks.Position{File: strings.TrimSuffix(o.head, "/")},
@@ -219,7 +220,9 @@ func (o *renderDiffOptions) objects(base, head []render.Output) *report.Render {
 		BaseFingerprint: sides.Base.Digests.Fingerprint, HeadFingerprint: sides.Head.Digests.Fingerprint,
 	}
 	doc.Name = o.Command
-	for _, c := range render.Objects(base[0], head[0], o.key) {
+
+	pairs, missed := rendercheck.Pairs(base[0], head[0], o.key)
+	for _, c := range pairs {
 		v := c.Verdict()
 		doc.Verdict = render.Worst(doc.Verdict, v)
 		doc.Result.Merge(checks.Run(render.Rules(), c))
@@ -230,5 +233,5 @@ func (o *renderDiffOptions) objects(base, head []render.Output) *report.Render {
 		doc.Summary.Objects++
 	}
 	doc.Result.Merge(checks.Run(render.SideRules(), sides))
-	return doc
+	return doc, missed.NotEvaluated
 }
