@@ -30,7 +30,7 @@ func Rules() []Rule {
 		comparing(skewPinnedWorker),                 // the same, when the topology version changes
 		unlessBypassed(comparing(unpinMismatch)),    // back to cluster-managed versioning only at the topology version
 		unlessBypassed(comparing(clusterNotStable)), // set or changed only while the cluster is stable
-		annotationConflict,
+		annotationConflict,                          // no pin beside an annotation that defers or holds the upgrade
 		// Refusals by the user's own limit, and by the webhook of the class.
 		maxMinorSkew, classVersionRemoved,
 
