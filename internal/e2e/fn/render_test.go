@@ -147,6 +147,7 @@ func renderFindingsOfFunction(t *testing.T, pin string) (found []string, code in
 	}
 	require.NoError(t, yaml.Unmarshal([]byte(got.Stdout), &list), got.Stderr)
 	for _, r := range list.Results {
+		assert.NotEqual(t, "render/single-bundle", r.Tags["rule"])
 		found = append(found, renderFinding(r.Tags["rule"], r.ResourceRef.Name, r.Message)...)
 	}
 	return found, got.Code

@@ -224,7 +224,10 @@ func pinnedOutput(pin *render.Pin, build []checks.Value) []render.Output {
 	docs := lists.Pick(build, func(v checks.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
 	opts := pin.Options()
 	opts.Ignore = slices.Concat(orchestratorFields, opts.Ignore)
-	return []render.Output{render.Case{Name: pin.Spec.Cases[0].Name, Renders: []render.Render{docs}}.Merge(opts)}
+
+	output := render.Case{Name: pin.Spec.Cases[0].Name, Renders: []render.Render{docs}}.Merge(opts)
+	output.Single = false // a function cannot be given the second render that the warning asks for
+	return []render.Output{output}
 }
 
 func (o *fnOptions) renderPin(ctx context.Context, call *fnCall) (pin *render.Pin, name string, err error) {
