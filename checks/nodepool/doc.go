@@ -22,6 +22,9 @@
 //  4. It decides in each of the rest. What all agree on is certain (explain.go).
 //  5. Package health finds blockers and stalls, and package hazards adds the findings.
 //
+// That document describes generation C of the operator. B is an earlier form of it, and A, which
+// every known release has, lacks the rollout hash (generation.go).
+//
 // A pass is one reconcile. The workload is the pool's MachineDeployment, or the MachineSet of an InPlace pool.
 //
 // This package is kept for compatibility. New programs should use package plugin.

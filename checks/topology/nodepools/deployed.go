@@ -102,6 +102,11 @@ func (p *pool) againstDeployed(effects []effect) []effect {
 }
 
 func (p *pool) withPendingPayload(effects []effect) []effect {
+	// Tuning enters the payload only after the operator has accepted it, so no hash shows what waits.
+	if p.baseStop() == reconcile.Tuning {
+		doubt(effects, func(e effect) bool { return e.field == "spec."+tuningConfigs.field })
+	}
+
 	pending := p.payloadPending()
 	if pending == nodepool.No {
 		return effects // the base has the deployed payload, so the comparison with it holds
