@@ -141,6 +141,7 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 	switch d := doc.(type) {
 	case *Explain:
 		roots = append(roots, explain.Assessments(d), explain.RowLines(d))
+		quotesValues = explain.QuotesControllers(d)
 	case *Check:
 		quotesValues = len(d.Result.Findings) > 0
 	}

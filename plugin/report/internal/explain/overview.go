@@ -15,3 +15,18 @@ func Assessments(d *Explain) []health.Texts {
 	}
 	return out
 }
+
+// QuotesControllers reports whether a page may show a controller's message, which can echo a secret.
+func QuotesControllers(d *Explain) bool {
+	for _, p := range d.Pools {
+		if p.Health().Assessment.Health != health.Healthy {
+			return true
+		}
+	}
+	for _, p := range d.ClusterPools {
+		if p.Health().Assessment.Health != health.Healthy {
+			return true
+		}
+	}
+	return false
+}
