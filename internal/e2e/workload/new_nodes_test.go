@@ -8,6 +8,14 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
+const (
+	taint    = "{key: gpu, effect: NoSchedule}"
+	finishes = `^note: \S+ can drain[^\n]*$`
+	hangs    = "^error: .* 2 cannot come back"
+)
+
+func empty(pool string) string { return replace(pool, "replicas: 2", "replicas: 0") }
+
 // selectiveDump has two Nodes, and on each a pod that selects their tier and zone. The budget needs one pod.
 func selectiveDump(owner string) string {
 	var dump strings.Builder
@@ -47,12 +55,6 @@ func joining(name, labels, taints string) string {
 }
 
 func TestNodesAfterTheChange(t *testing.T) {
-	const (
-		taint    = "{key: gpu, effect: NoSchedule}"
-		finishes = `^note: \S+ can drain[^\n]*$`
-		hangs    = "^error: .* 2 cannot come back"
-	)
-	empty := func(pool string) string { return replace(pool, "replicas: 2", "replicas: 0") }
 	web := joining("shop-web", "tier=front", "")
 	next := joining("shop-next", "tier=front", "")
 	autoscaled := replace(empty(next), "prod}", "prod, annotations: {cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: '5'}}")
@@ -66,6 +68,8 @@ func TestNodesAfterTheChange(t *testing.T) {
 		"other label":           {web, upgraded(joining("shop-web", "tier=back", "")), hangs},
 		"label removed":         {web, upgraded(joining("shop-web", "a=b", "")), hangs},
 		"label set at boot":     {web, upgraded(joining("shop-web", "tier={{ ds.tier }}", "")), finishes},
+		"label of the cloud":    {joining("shop-web", "tier=front,topology.kubernetes.io/zone=west-1", ""), upgraded(web), finishes},
+		"label of the Machine":  {web, empty(web) + replace(joining("shop-next", "a=b", ""), "{spec: {clusterName", "{metadata: {labels: {tier: front}}, spec: {clusterName"), finishes},
 		"hidden bootstrap":      {web, deployment, finishes},
 		"new taint":             {web, upgraded(joining("shop-web", "tier=front", taint)), hangs + ".*gpu:NoSchedule"},
 		"taint that is lifted":  {joining("shop-web", "tier=front", taint), upgraded(joining("shop-web", "tier=front", taint)), finishes},
@@ -89,5 +93,72 @@ func TestNodesAfterTheChange(t *testing.T) {
 			inFolder(t, test.before, test.after, selectiveDump(owner))
 			assert.Regexp(t, test.want, answers(t, check(t, "--prune", "--workload", "prod/shop=dump.yaml", "-o", "json")))
 		})
+	}
+}
+
+func TestLabelsAndTaintsOfEachProvider(t *testing.T) {
+	bootstrapped := func(kind, spec string) string {
+		ref := "configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: " + kind + ", name: next}"
+		return replace(deployment, "shop-web", "shop-next", "dataSecretName: web", ref) +
+			object("bootstrap."+core, kind, "next", "template: {spec: {"+spec+"}}")
+	}
+	managed := func(kind, spec string) string { return replace(machinePool(kind, spec), "shop-web", "shop-next") }
+	const agent = "agentConfig: {nodeLabels: [tier=front], nodeTaints: ['gpu=yes:PreferNoSchedule']}"
+	const taints = ", taints: [{key: gpu, value: 'yes', effect: PreferNoSchedule}]"
+	web := joining("shop-web", "tier=front", "")
+
+	for name, next := range map[string]string{
+		"RKE2":          bootstrapped("RKE2ConfigTemplate", agent),
+		"k3s":           bootstrapped("KThreesConfigTemplate", agent),
+		"EKS bootstrap": bootstrapped("EKSConfigTemplate", "kubeletExtraArgs: {node-labels: 'a=b,tier=front', register-with-taints: 'gpu=yes:PreferNoSchedule'}"),
+		"EKS":           managed("AWSManagedMachinePool", "labels: {tier: front}"+replace(taints, "PreferNoSchedule", "prefer-no-schedule")),
+		"AKS":           managed("AzureManagedMachinePool", "nodeLabels: {tier: front}"+taints),
+		"ROSA":          managed("ROSAMachinePool", "labels: {tier: front}"+taints),
+	} {
+		t.Run(name, func(t *testing.T) {
+			for want, pool := range map[string]string{
+				finishes:                       next,
+				hangs + ".*selects none":       replace(next, "front", "back"),
+				hangs + ".*gpu=yes:NoSchedule": replace(next, "Prefer", "", "prefer-", ""),
+			} {
+				inFolder(t, web, empty(web)+pool, selectiveDump("shop-web-x7k2p"))
+				assert.Regexp(t, want, answers(t, check(t, "--workload", "prod/shop=dump.yaml", "-o", "json")))
+			}
+		})
+	}
+}
+
+func TestPoolOutsideTheInputMayGrow(t *testing.T) {
+	dump := `{apiVersion: v1, kind: Namespace, metadata: {name: apps}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: api, namespace: apps}
+spec: {maxUnavailable: 1, selector: {}}
+status: {expectedPods: 3, currentHealthy: 3, desiredHealthy: 2, disruptionsAllowed: 1}
+`
+	for i, pool := range []string{"web", "web", "other"} {
+		dump += fmt.Sprintf(`---
+apiVersion: v1
+kind: Node
+metadata:
+  name: node-%[1]d
+  labels: {kubernetes.io/hostname: node-%[1]d}
+  annotations: {cluster.x-k8s.io/owner-kind: MachineSet, cluster.x-k8s.io/owner-name: shop-%[2]s-x7k2p}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: api-%[1]d, namespace: apps, ownerReferences: [{kind: StatefulSet, name: api, controller: true}]}
+spec:
+  nodeName: node-%[1]d
+  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {}, topologyKey: kubernetes.io/hostname}]}}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+`, i, pool)
+	}
+
+	fixed := replace(deployment, "shop-web", "shop-other", "replicas: 2", "replicas: 1")
+	for want, other := range map[string]string{hangs: fixed, "^warning: .*anti-affinity": ""} {
+		inFolder(t, deployment+other, empty(deployment)+other, dump)
+		assert.Regexp(t, want, answers(t, check(t, "--workload", "prod/shop=dump.yaml", "-o", "json")))
 	}
 }

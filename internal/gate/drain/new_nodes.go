@@ -35,7 +35,13 @@ func withNewNodes(c *workloadcluster.Cluster, planned []*pool, plans []forecast.
 			replaced.Insert(p)
 		}
 	}
-	return forecast.Change{Plans: plans, Additions: known.additions(pools, replaced)}
+
+	additions := known.additions(pools, replaced)
+	if others := known.nodesOfOtherPools(c); len(others) > 0 {
+		// Nothing shows that their size is fixed.
+		additions = append(additions, forecast.Addition{Like: others, Autoscaled: true})
+	}
+	return forecast.Change{Plans: plans, Additions: additions}
 }
 
 // past is the pool before the change, or nil if it is new.
@@ -187,6 +193,15 @@ func (known *precedent) additions(pools []*pool, replaced sets.Set[*pool]) []for
 		}
 	}
 	return additions
+}
+
+// nodesOfOtherPools are the workers whose pool is not in the input.
+func (known *precedent) nodesOfOtherPools(c *workloadcluster.Cluster) []*node {
+	described := sets.New[*node]()
+	for _, nodes := range known.nodes {
+		described.Insert(nodes...)
+	}
+	return lists.Filter(c.Nodes, func(n *node) bool { return inWorkerPool(n) && !described.Has(n) })
 }
 
 func (p *pool) size() poolspec.Size {

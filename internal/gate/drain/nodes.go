@@ -65,6 +65,14 @@ func (p *pool) nodes(c *workloadcluster.Cluster) ([]*node, *unavailable) {
 	}
 }
 
+func inWorkerPool(n *node) bool {
+	switch n.Annotations[clusterv1.OwnerKindAnnotation] {
+	case machineSet, machinePool:
+		return true
+	}
+	return n.Labels[nodePoolLabel] != ""
+}
+
 // machine is the Machine of a Node. It is absent unless the base has it.
 func (p *pool) machine(n *node) checks.Value {
 	kind := checks.GroupKind{Group: kinds.ClusterAPI, Kind: machine}

@@ -24,6 +24,8 @@ type nodeTemplate struct {
 	labels         map[string]string
 	taints         []corev1.Taint
 	failureDomains []string
+	// machineLabels reach the Nodes if Cluster API runs with --additional-sync-machine-labels.
+	machineLabels map[string]string
 	// configuration is the text of the bootstrap configuration, whose scripts can set labels too.
 	configuration string
 	// hidden identifies the inputs whose effect is not shown. It is empty if there are none.
@@ -31,7 +33,7 @@ type nodeTemplate struct {
 }
 
 func (p *pool) nodeTemplate() nodeTemplate {
-	t := nodeTemplate{labels: map[string]string{}}
+	t := nodeTemplate{labels: map[string]string{}, machineLabels: p.machineMetadata("labels")}
 	domains := p.setting(failureDomainFields)
 	for _, domain := range append(domains.Items(), domains) {
 		if domain.Text() != "" {
@@ -53,7 +55,7 @@ func (p *pool) nodeTemplate() nodeTemplate {
 		t.hidden = canonical(p.setting([]string{"template.spec.bootstrap", "class"}))
 	}
 
-	maps.Copy(t.labels, capilabels.GetManagedLabels(p.machineMetadata("labels")))
+	maps.Copy(t.labels, capilabels.GetManagedLabels(t.machineLabels))
 	t.addTaints(p.setting(machineTaintFields))
 	return t
 }
@@ -184,11 +186,22 @@ func (t *nodeTemplate) addTaint(key, value, effect string) {
 func isKey(text string) bool   { return len(validation.IsQualifiedName(text)) == 0 }
 func isValue(text string) bool { return len(validation.IsValidLabelValue(text)) == 0 }
 
+// automaticLabels come from the kubelet or the cloud provider, even if no manifest sets them.
+var automaticLabels = []string{
+	corev1.LabelHostname, corev1.LabelOSStable, corev1.LabelArchStable,
+	corev1.LabelTopologyZone, corev1.LabelTopologyRegion, corev1.LabelInstanceTypeStable,
+	corev1.LabelFailureDomainBetaZone, corev1.LabelFailureDomainBetaRegion, corev1.LabelInstanceType,
+}
+
 // maySet reports whether something that is not understood may give the Nodes a label.
 func (t *nodeTemplate) maySet(key string) bool {
-	if strings.Contains(t.configuration, key) {
+	if _, found := t.machineLabels[key]; found {
 		return true
 	}
+	if slices.Contains(automaticLabels, key) || strings.Contains(t.configuration, key) {
+		return true
+	}
+
 	fromMachine := len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0
 	return t.hidden != "" && !fromMachine
 }

@@ -36,6 +36,8 @@ func cloudNativePG(s *scene) {
 	guardsFirst("cnpg.io/instanceRole", "primary")(s)
 }
 
+func karpenter(s *scene) { s.nodes[3].Labels["karpenter.sh/nodepool"] = "default" }
+
 func strimzi(s *scene) { s.budget.Labels = map[string]string{"strimzi.io/kind": "Kafka"} }
 
 func TestDrainsThatFinish(t *testing.T) {
@@ -66,6 +68,7 @@ func TestDrainsThatFinish(t *testing.T) {
 		"unknown label":                 newScene("a1 a2", 1, onPool, replacedBy(NodeEdit{UnknownLabels: []string{"pool"}})),
 		"old Nodes tainted by hand":     newScene("a1 a2 a3", 2, onPool, retired),
 		"startup taint":                 newScene("a1 a2", 1, onPool, newTaint("node.cilium.io/agent-not-ready")),
+		"autoscaler's startup taint":    newScene("a1 a2", 1, onPool, newTaint("ignore-taint.cluster-autoscaler.kubernetes.io/cni")),
 		"enough Nodes stay":             newScene("a1 a2 a3", 2, onPool, repelling, keeping(2)),
 		"spread honors the cordon":      newScene(fourEach, 11, onPool, hostSpread(corev1.NodeInclusionPolicyHonor)),
 		"just deleted":                  newScene("a1", 0, deleted, readAfter(time.Minute)),
@@ -122,6 +125,8 @@ func TestObstacles(t *testing.T) {
 		"new pool is too small":    {newScene("a1 a2 a3", 2, onPool, repelling, keeping(0), adding(Addition{Count: 1})), PodsLost, Blocked, "anti-affinity"},
 		"new pool lacks the disks": {newScene("a1 a2", 1, volumes("csi/node", "a1", "a2"), adding(Addition{Count: 3})), PodsLost, Blocked, "volume disk-db"},
 		"autoscaler may help":      {newScene("a1 a2", 1, onPool, keeping(0), adding(Addition{Autoscaled: true})), NoRoom, AtRisk, "selects none"},
+		"Karpenter may help":       {newScene("a1 a2", 1, onPool, keeping(0), karpenter), NoRoom, AtRisk, "selects none"},
+		"Karpenter has no disks":   {newScene("a1 a2 a3", 2, local, karpenter), PodsLost, Blocked, "volume disk-db"},
 		"rolls and shrinks":        {newScene("a1 a2 a3", 2, onPool, repelling, planned(Plan{Surge: 1, Growth: -2})), PodsLost, Blocked, "anti-affinity"},
 		"strict spread":            {newScene(fourEach, 11, onPool, hostSpread(corev1.NodeInclusionPolicyIgnore)), NoRoom, AtRisk, "counts cordoned"},
 		"pods want each other":     {newScene("a1 a1", 1, attracting), NoRoom, AtRisk, "pod affinity"},

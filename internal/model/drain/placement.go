@@ -174,7 +174,8 @@ func (sim *simulation) whyPending(r *replica, plan *Plan) (why, fix string) {
 		return sim.whyVolumeHolds(r, miss.site, moreNodes)
 	case tainted:
 		_, taint := miss.site.gradeTaints(r.pod.Tolerations)
-		return "does not tolerate the taint " + taint.ToString() + " of the new Nodes", "add a toleration to " + workload + " first, or " + moreNodes
+		fix = "add a toleration to " + workload + " first, or " + moreNodes + "; if an agent removes the taint at startup, suppress this finding"
+		return "does not tolerate the taint " + taint.ToString() + " of the new Nodes", fix
 	case repelled:
 		return "is kept off the other Nodes by pod anti-affinity over " + miss.tally.group.topologyKey, moreNodes + ", or make the anti-affinity preferred"
 	case lacksPartner:

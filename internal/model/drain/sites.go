@@ -261,8 +261,8 @@ func (s *site) apply(edit NodeEdit) {
 
 // transientTaints are parts of the keys that tell a Node's state, or that an agent removes once it runs.
 var transientTaints = []string{
-	"node.kubernetes.io/", "readiness.k8s.io/", "karpenter.sh/", "clusterautoscaler",
-	"uninitialized", "not-ready", "notready", "startup",
+	"node.kubernetes.io/", "karpenter.sh/", "nidhogg.uswitch.com/", "clusterautoscaler", ".cluster-autoscaler.kubernetes.io/",
+	"uninitialized", "not-ready", "notready", "unready", "readiness", "startup",
 }
 
 func isTransient(taint corev1.Taint) bool {
