@@ -2,6 +2,7 @@ package nodepools
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -98,7 +99,33 @@ func (p *pool) againstDeployed(effects []effect) []effect {
 	if !p.repairs() && !p.resumes() {
 		return effects
 	}
-	return p.withPendingTemplate(p.withPendingPayload(effects))
+
+	effects = p.withPendingPayload(effects)
+	effects = p.withPendingTemplate(effects)
+	effects = p.withDeployedTemplate(effects)
+	return p.withAssumptions(effects)
+}
+
+// withAssumptions says what a repair that rolls nothing could not be compared with.
+func (p *pool) withAssumptions(effects []effect) []effect {
+	mayRoll := slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No })
+	if mayRoll || !p.stoppedByOwnField() {
+		return effects
+	}
+
+	var unseen []string
+	if !p.deployedTemplate().Exists() {
+		unseen = append(unseen, "machine template")
+	}
+	if _, readable := p.deployedConfig(); !readable {
+		unseen = append(unseen, "machine configuration")
+	}
+	if len(unseen) == 0 {
+		return effects
+	}
+
+	reason := "nodes still roll if the refused edit also changed the " + strings.Join(unseen, " or ") + ": the base lacks the deployed one"
+	return append(effects, effect{rolls: nodepool.No, reason: reason})
 }
 
 func (p *pool) withPendingPayload(effects []effect) []effect {
@@ -169,7 +196,7 @@ func (p *pool) payloadPending() nodepool.Answer {
 	switch {
 	case p.baseStop().ReportsUpdates():
 		return p.running().WillWrite()
-	case !p.stoppedByOwnField(), p.editedWhileHeld(), p.inputsEditedWhileHeld():
+	case !p.stoppedByOwnField(), p.editedWhileHeld(), p.inputsEditedWhileHeld(), p.configMayBePending():
 		return nodepool.Unknown
 	}
 	return nodepool.No

@@ -1,0 +1,91 @@
+package nodepools
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/base64"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+)
+
+// refusedRelease reads a recorded pool whose release was refused, and the manifests that take it back.
+func refusedRelease(t *testing.T) (base, manifests string) {
+	t.Helper()
+	const dir = "../../../testdata/cases/observed-nodepools/refused-release-taken-back-a/"
+	dump, err := os.ReadFile(dir + "dump.yaml")
+	require.NoError(t, err)
+	fresh, err := os.ReadFile(dir + "new.yaml")
+	require.NoError(t, err)
+	return string(dump), string(fresh)
+}
+
+func onlyChange(t *testing.T, base, manifests string) Change {
+	t.Helper()
+	changes, _ := Evaluate(&Input{Base: snapshot(t, "base", []byte(base)), New: snapshot(t, "new", []byte(manifests))})
+	require.Len(t, changes, 1)
+	return changes[0]
+}
+
+func TestTakingBackReleaseKeepsOtherEdits(t *testing.T) {
+	const size = "instanceType: m6i.xlarge"
+	const added = size + "\n      "
+	for name, c := range map[string]struct {
+		from, to string
+		want     nodepool.Answer
+		reason   string
+	}{
+		"nothing else":   {size, size, nodepool.No, "also changed the machine configuration"},
+		"tags":           {size, added + "resourceTags: [{key: a, value: b}]", nodepool.No, "still deployed"},
+		"instance type":  {size, "instanceType: m6i.4xlarge", nodepool.Yes, "aws.instanceType differs"},
+		"image":          {size, added + "ami: ami-1", nodepool.Yes, "aws.ami differs"},
+		"volume":         {size, added + "rootVolume: {size: 99}", nodepool.Yes, "rootVolume.size differs"},
+		"security group": {size, added + "securityGroups: [{id: sg-2}]", nodepool.Unknown, "deployed machine template"},
+		"new ConfigMap":  {"06:55:56Z', name: motd", "07:00:04Z', name: motd", nodepool.Unknown, "its configuration"},
+		"no template":    {"\nkind: AWSMachineTemplate", "\nkind: Other", nodepool.No, "also changed the machine template"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			base, manifests := refusedRelease(t)
+			require.Contains(t, base, c.from)
+
+			got := onlyChange(t, strings.Replace(base, c.from, c.to, 1), strings.Replace(manifests, c.from, c.to, 1))
+			require.Equal(t, c.want, got.Rolls, got.Reasons)
+			require.Contains(t, strings.Join(got.Reasons, "\n"), c.reason)
+		})
+	}
+}
+
+const deployedToken = `---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: token-workers-25042e20
+  namespace: clusters-shop
+  annotations: {hypershift.openshift.io/nodePool: clusters/workers}
+`
+
+func TestTakingBackReleaseReadsDeployedPayload(t *testing.T) {
+	base, manifests := refusedRelease(t)
+	motd := get(snapshot(t, "base", []byte(base)), nodepool.ConfigMapKind, "clusters", "motd").Find("data", "config").Text()
+	const core = "kind: MachineConfig\nmetadata: {name: 99-worker-ssh}\n---\n"
+
+	for deployed, want := range map[string]nodepool.Answer{
+		core + motd: nodepool.No,
+		core:        nodepool.Unknown,
+		core + motd + "---\nkind: KubeletConfig\n": nodepool.Unknown,
+	} {
+		var packed bytes.Buffer
+		w := gzip.NewWriter(&packed)
+		_, err := w.Write([]byte(deployed))
+		require.NoError(t, err)
+		require.NoError(t, w.Close())
+
+		data := "data: {config: " + base64.StdEncoding.EncodeToString(packed.Bytes()) + "}\n"
+		got := onlyChange(t, base+deployedToken+data, manifests)
+		require.Equal(t, want, got.Rolls, deployed)
+	}
+}
