@@ -94,7 +94,7 @@ var places = []place{
 	option("r", "suseconnect"),
 	option("cAX", "snmpget", "snmpwalk"),
 	matching(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+argument, unlessPlainWord, "vault", "attach"),
-	matching(`\b(?:htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+anyArgument+` `+argument, wholeArgument, "pass"),
+	matching(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+anyArgument+` `+argument, wholeArgument, "pass"),
 	matching(`(?i)\b(?:identified by|ConvertTo-SecureString(?: -String)?) (\\*["'][^"'\\\n]*)`, wholeArgument, "identified by", "securestring"),
 	matching(`\bopenssl`+between+opensslCipher+sameCommand+`--?[kK](?:=|`+between+`)`+argument, wholeArgument, "openssl"),
 	matching(`\bopenssl`+sameCommand+`-(?:hmac|srppass)`+between+argument, wholeArgument, "openssl"),

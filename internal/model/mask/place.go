@@ -1,6 +1,7 @@
 package mask
 
 import (
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -109,12 +110,20 @@ func NamesCredential(key, text string) bool {
 	return roleOf(text).class >= settingName || roleOf(text).class == secretName && isFlag(text)
 }
 
+// isFileOfCredential reports whether a field is the path in {path: /etc/agent/token, content: x}.
+func isFileOfCredential(key string, object checks.Value) bool {
+	if key != "path" || !object.Find("content").Exists() {
+		return false
+	}
+	return NamesCredential(key, path.Base(object.Find(key).Text()))
+}
+
 // besideCredentialName takes the values of a map in which another field names a credential. Where
 // a schema says what the fields mean, that is only the one called "value".
 func (c *collector) besideCredentialName(object checks.Value, r role) {
 	var naming []string
 	for key, field := range object.Fields() {
-		if NamesCredential(key, field.Text()) {
+		if NamesCredential(key, field.Text()) || isFileOfCredential(key, object) {
 			naming = append(naming, key)
 		}
 	}
@@ -127,9 +136,19 @@ func (c *collector) besideCredentialName(object checks.Value, r role) {
 		if isTheName || !r.mayHoldNamedValue(key) {
 			continue
 		}
-		c.secrets.Add(field.Text())
-		for _, item := range field.Items() {
-			c.secrets.Add(item.Text())
+		c.namedValue(field, r)
+	}
+}
+
+// namedValue takes the texts of a value at any depth, but not those of a reference such as secretKeyRef.
+func (c *collector) namedValue(v checks.Value, r role) {
+	c.secrets.Add(v.Text())
+	for _, item := range v.Items() {
+		c.namedValue(item, r)
+	}
+	for key, field := range v.Fields() {
+		if r.mayHoldNamedValue(key) {
+			c.namedValue(field, r)
 		}
 	}
 }

@@ -16,6 +16,7 @@ func TestListIsHiddenLikeItsJoinedCommand(t *testing.T) {
 	for _, command := range []string{
 		"vault login X", "vault operator unseal X", "pro attach X", "htpasswd -b /etc/users robot X", "wpa_passphrase office X",
 		"k3s agent -t X", "net ads join -U admin%X", "mysql -pX", "env DB_PASSWORD=X run", "agent --token=X",
+		"htpasswd -bc users robot X", "htpasswd -nb robot X",
 	} {
 		command = strings.Replace(command, "X", secret, 1)
 		assert.NotContains(t, Message(command), secret)
@@ -37,6 +38,9 @@ func TestValuesBesideTheNameOfACredential(t *testing.T) {
 		inVariable("{header: X-Api-Key, values: [orbit-41]}"):          true,
 		inVariable("[{env: DB_PASS, text: orbit-41}]"):                 true,
 		inVariable("{prompt: 'Enter password:', answer: orbit-41}"):    true,
+		inVariable("{param: client_secret, in: {prod: orbit-41}}"):     true,
+		inVariable("{path: /etc/agent/token, content: orbit-41}"):      true,
+		inVariable("{env: DB_PASS, from: {name: orbit-41}}"):           false,
 		inVariable("{flag: --region, value: orbit-41}"):                false,
 		inVariable("{flag: --token-file, value: orbit-41}"):            false,
 		inVariable("{name: orbit-41, key: password}"):                  false,
