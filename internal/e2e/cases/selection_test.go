@@ -1,6 +1,8 @@
 package cases
 
 import (
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -56,5 +58,61 @@ metadata: {name: without-namespace}
 			assert.Equal(t, want.code, got.Code, "%s %s", flags, mode)
 			assert.Regexp(t, want.says, string(got.Stdout)+string(got.Stderr), "%s %s", flags, mode)
 		}
+	}
+}
+
+func TestAnInputWithoutPoolsIsNoPlainPass(t *testing.T) {
+	before := fileSet{
+		"fleet/pool.yaml": wrappedPool, "fleet/template.yaml": wrappedTemplate, "README.md": "old",
+		"apps/namespace.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: apps}\n",
+	}
+	dir := commitAndEdit(t, before, before.with("README.md", "new"))
+
+	for flags, want := range map[string]string{
+		"-f apps --base fleet":                                  "^Verdict: rollouts were not evaluated",
+		"-f apps --base-ref HEAD":                               "^Verdict: rollouts were not evaluated",
+		"-f apps --base-ref HEAD --changed-only":                "^Verdict: rollouts were not evaluated",
+		"-f fleet/template.yaml --base-ref HEAD --changed-only": "^Verdict: nothing rolls\n",
+		"-f fleet --base-ref HEAD --changed-only":               "^Verdict: nothing rolls\n",
+	} {
+		got, err := pool.run(request{Dir: dir, Args: strings.Fields("check --no-rollout " + flags)})
+		require.NoError(t, err)
+		assert.Zero(t, got.Code, flags)
+		assert.Regexp(t, want, string(got.Stdout), flags)
+	}
+}
+
+func TestADumpOnStandardInput(t *testing.T) {
+	dir, err := filepath.Abs("../../../examples/drain")
+	require.NoError(t, err)
+	dump, err := os.ReadFile(filepath.Join(dir, "workload.yaml"))
+	require.NoError(t, err)
+
+	for _, c := range []struct {
+		input string
+		stdin []byte
+		code  int
+		says  string
+	}{
+		{"new.yaml", dump, 1, "a drain cannot finish"},
+		{"new.yaml", nil, 2, "the dump is empty"},
+		{"-", dump, 2, "standard input is not available"},
+	} {
+		got, err := pool.run(request{Dir: dir, Stdin: c.stdin, Args: strings.Fields("check --base base.yaml --workload shop=- -f " + c.input)})
+		require.NoError(t, err)
+		assert.Equal(t, c.code, got.Code, c.says)
+		assert.Contains(t, string(got.Stdout)+string(got.Stderr), c.says)
+	}
+}
+
+func TestTheSettingChecksIsSaidToHaveNoEffect(t *testing.T) {
+	before := fileSet{"pool.yaml": wrappedPool, "template.yaml": wrappedTemplate, ".rollout-pin.yaml": "checks: [render]\n"}
+	dir := commitAndEdit(t, before, before.with("README.md", "new"))
+
+	for flags, warnings := range map[string]int{"": 1, "--checks render": 0} {
+		got, err := pool.run(request{Dir: dir, Args: strings.Fields("check --base-ref HEAD " + flags)})
+		require.NoError(t, err)
+		assert.Zero(t, got.Code, string(got.Stderr))
+		assert.Equal(t, warnings, strings.Count(string(got.Stderr), "has no effect here: pass --checks render\n"), flags)
 	}
 }

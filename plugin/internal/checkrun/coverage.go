@@ -93,11 +93,14 @@ func (req *Request) coverRollouts(doc *report.Check, change *pipeline.Change, ga
 }
 
 func hasAnswer(doc *report.Check) bool {
-	if !doc.Empty() || len(doc.Result.Findings) > 0 {
+	if !doc.Empty() || slices.ContainsFunc(doc.Result.Findings, isAboutInput) {
 		return true
 	}
 	return slices.ContainsFunc(doc.NotEvaluated(), func(n checks.NotEvaluated) bool { return n.ID == "empty-input" })
 }
+
+// isAboutInput is false for a finding about what the input lacks.
+func isAboutInput(f checks.Finding) bool { return f.Rule != "rollout/only-in-base" }
 
 // expectsPools is false where an input may have pools that were not rendered, and for a hook or
 // function, which gets whatever is being delivered.
@@ -105,7 +108,7 @@ func (req *Request) expectsPools(change *pipeline.Change, gaps []evaluate.Gap) b
 	switch req.Source.(type) {
 	case Revisions, Files, Cluster:
 		mayHidePools := func(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
-		return !change.ChangedOnly && !slices.ContainsFunc(gaps, mayHidePools)
+		return !change.MaySkipPools() && !slices.ContainsFunc(gaps, mayHidePools)
 	default:
 		return false
 	}
