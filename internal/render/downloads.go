@@ -84,10 +84,19 @@ func (g *Graph) DownloadSource(src GitSource) (*revision.Tree, error) {
 
 // DownloadCommit gets the files of a git repository at a ref.
 func (g *Graph) DownloadCommit(url, ref string) (*revision.Tree, error) {
+	return g.getCommit(g.ctx, url, ref)
+}
+
+// CommitAtHand is DownloadCommit with only local copies and the cache.
+func CommitAtHand(g *Graph, url, ref string) (*revision.Tree, error) {
+	return g.getCommit(fetch.Offline(g.ctx), url, ref)
+}
+
+func (g *Graph) getCommit(ctx context.Context, url, ref string) (*revision.Tree, error) {
 	if g.Remote == nil || g.Remote.Git == nil || !strings.Contains(url, ":") {
 		return nil, fetch.ErrDisabled
 	}
-	dir, commit, err := g.Remote.Git(g.ctx, url, ref)
+	dir, commit, err := g.Remote.Git(ctx, url, ref)
 	if err != nil {
 		return nil, err
 	}

@@ -133,6 +133,9 @@ type RemoteError struct {
 // ErrComponentOmitted is in the gap of a component. It may change any object of its unit.
 var ErrComponentOmitted = errors.New("a component is not applied")
 
+// ErrTransformerOmitted is in the gap of a plugin that may change any object of its unit.
+var ErrTransformerOmitted = errors.New("a transformer is not run")
+
 // UnavailableGap describes a source or chart that could not be had.
 func UnavailableGap(err error) Gap {
 	remote, ok := errors.AsType[*RemoteError](err)

@@ -26,6 +26,7 @@ const (
 	UsesPlugin      StopKind = "plugin"
 	BadSubstitution StopKind = "substitution"
 	UnsetVariable   StopKind = "unset variable"
+	FailedBuild     StopKind = "failed build"
 )
 
 // IsCertain reports whether nothing in the cluster can avert the stop.

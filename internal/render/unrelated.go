@@ -2,6 +2,7 @@ package render
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"sync"
 
@@ -68,12 +69,11 @@ func (g *Graph) excludeGap(u *Unit, gap *Gap) {
 	// reads its files whatever --ignore says.
 	ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
 	named := g.IsUnrelated(gap.Name)
-	standsApart := gap.Name != "" && !errors.Is(gap.Err, ErrComponentOmitted)
 
 	switch {
 	case u.Excluded, ignored:
 		gap.Excluded = true
-	case standsApart && u.evidence() != unrenderedPools:
+	case u.node.standsApart(gap) && u.evidence() != unrenderedPools:
 		gap.Excluded = named // the part may be an add-on beside pools that are all compared
 	case ShowsPools(u):
 		gap.withdrawOffer(named || u.exclusion == claimRefuted)
@@ -81,6 +81,20 @@ func (g *Graph) excludeGap(u *Unit, gap *Gap) {
 		gap.Excluded = named
 	}
 }
+
+// standsApart reports whether a part has a name of its own, only adds objects, and names no file with pools.
+func (n *node) standsApart(gap *Gap) bool {
+	switch {
+	case gap.Name == "":
+		return false
+	case errors.Is(gap.Err, ErrComponentOmitted), errors.Is(gap.Err, ErrTransformerOmitted):
+		return false
+	}
+	return !slices.ContainsFunc(gap.Named, n.fileShowsPools)
+}
+
+// IsClaimedUnrelated reports whether a unit is excluded by --unrelated, and not by --ignore.
+func IsClaimedUnrelated(u *Unit) bool { return u.exclusion == byClaim }
 
 func (g *Gap) withdrawOffer(claimed bool) {
 	g.Excluded = false

@@ -19,6 +19,10 @@ type gitRevision struct{ gitDir, commit string }
 // tag, a branch, a full ref name, a commit or "semver:RANGE"; empty means HEAD. Like git,
 // it prefers a tag to a branch of the same name.
 func (c *Client) Git(ctx context.Context, url, ref string) (gitDir, commit string, err error) {
+	if c.options.Enabled && IsOffline(ctx) {
+		return c.offline().Git(ctx, url, ref)
+	}
+
 	url = strings.TrimSpace(url)
 	r := request{kind: "git repository", source: withoutCredentials(url), version: cmp.Or(ref, "HEAD")}
 	found, err := c.revisions.get(r, func() (gitRevision, error) {

@@ -146,6 +146,9 @@ func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.
 	if o.Component {
 		gap.Err = errors.Join(render.ErrComponentOmitted, gap.Err)
 	}
+	if o.Transformer {
+		gap.Err = render.ErrTransformerOmitted
+	}
 	if o.Wrapped != nil {
 		gap.Extent, gap.Holds = render.OnlyListed, o.Wrapped.Objects
 	}

@@ -126,5 +126,5 @@ func inflated(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([]byte, 
 	return out.Bytes(), nil
 }
 
-// errUnrelated leaves a chart out of the build.
-var errUnrelated = errors.New("--unrelated names the chart")
+// errUnrelated leaves a part out of the build.
+var errUnrelated = errors.New("--unrelated names the part")

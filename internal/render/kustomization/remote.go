@@ -32,10 +32,29 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 	}
 
 	mayPatchPools := o.Component && r.Content.Has(manifest.Clusters|manifest.Machines)
-	if g.IsUnrelated(o.Name) && !mayPatchPools {
-		return nil
+	claimed := g.IsUnrelated(o.Name) && !mayPatchPools
+	return func(plan *kustomize.Plan) error {
+		if claimed && !poolsAtHand(g, o.Base) {
+			return errUnrelated
+		}
+		return supplyRemote(g, plan, o, 0)
 	}
-	return func(plan *kustomize.Plan) error { return supplyRemote(g, plan, o, 0) }
+}
+
+// poolsAtHand reports whether a local copy or the cache shows pools in a remote base.
+func poolsAtHand(g *render.Graph, base *kustomize.RemoteBase) bool {
+	if base == nil {
+		return false
+	}
+	t, err := render.CommitAtHand(g, base.URL, base.Ref)
+	if err != nil {
+		return false
+	}
+	return loadBase(g, t, base).Content.Has(manifest.Clusters | manifest.Machines)
+}
+
+func loadBase(g *render.Graph, t *revision.Tree, base *kustomize.RemoteBase) *kustomize.Plan {
+	return kustomize.Load(t, g.Store(), (&render.Source{Root: "."}).Path(base.Dir), checks.Value{})
 }
 
 // remotePatches plans the patches that a kustomization names by their URLs.
@@ -160,7 +179,7 @@ func remoteBase(g *render.Graph, t *revision.Tree, base kustomize.Omission, dept
 
 // remotePlan plans a folder of another repository, with all that is remote to that.
 func remotePlan(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) (*kustomize.Plan, error) {
-	plan := kustomize.Load(t, g.Store(), (&render.Source{Root: "."}).Path(base.Base.Dir), checks.Value{})
+	plan := loadBase(g, t, base.Base)
 	supplyPatches(g, plan)
 	for _, f := range plan.GeneratorFiles {
 		_ = supplyGeneratorFile(g, plan, f) // it keeps its stand-in

@@ -78,6 +78,8 @@ type Omission struct {
 	Component bool
 	// Plugin is the configuration of a plugin.
 	Plugin string
+	// Transformer is true for a plugin that is given the other objects, and may change them.
+	Transformer bool
 	// Wrapped, if set, bounds the output of a plugin.
 	Wrapped *Wrapped
 

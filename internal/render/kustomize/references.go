@@ -228,6 +228,7 @@ func (p *Plan) plugin(l *layer, item checks.Value) {
 		o := Omission{Reason: "it uses a kustomize plugin, which is not run", Name: name, Digest: item.Text() + p.contents(l, append(refs, item))}
 		config, _ := p.tree.ReadFile(name) // an inline configuration has no file
 		o.Plugin = cmp.Or(string(config), item.Text())
+		o.Transformer = slices.Contains(l.field("transformers").Items(), item)
 		if f.Stats.Documents > 0 && !p.wrapped {
 			o.Wrapped = p.wrappedBy(l, name)
 		}
