@@ -51,6 +51,9 @@ func rulePages() (map[string][]byte, error) {
 		name := r.ID + ".md"
 		pages[name] = []byte(strings.Replace(string(pages[name]), next, section+next, 1))
 	}
+
+	// Released binaries link to the rule's former id.
+	pages["topology/defined-twice.md"] = []byte("# topology/defined-twice\n\nThis rule is now [rollout/defined-twice](../rollout/defined-twice.md).\n")
 	return pages, nil
 }
 

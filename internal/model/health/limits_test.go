@@ -71,7 +71,7 @@ func TestEveryLimitHasACase(t *testing.T) {
 }
 
 func TestManualHasTheLimits(t *testing.T) {
-	const page = "../../../docs/how-it-decides.md"
+	const page = "../../../docs/limits.md"
 	text, err := os.ReadFile(page)
 	require.NoError(t, err)
 
