@@ -12,4 +12,11 @@
 //
 // A renderer written in Go can use it in a unit test of its own: see Fingerprint
 // and Verify.
+//
+// Objects are matched by API version, kind, namespace and name, apart from a hash in the name.
+// Documents without metadata, as in Talos, are matched by kind and name; their order is part of the
+// fingerprint.
+//
+// Comments do not count, but a first line such as #cloud-config or "## template: jinja" does, because
+// cloud-init acts on it. Its path is /~first-line.
 package render

@@ -1,8 +1,3 @@
-// Package render produces the objects that Flux, Argo CD, kustomize and Helm would apply
-// for a revision, unit by unit, and records what each unit read.
-//
-// This package has the graph of units and the Recipe of one. The packages flux, argocd, chart
-// and kustomization fill recipes in, and package units says which of them plans what.
 package render
 
 import (

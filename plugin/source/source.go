@@ -1,6 +1,18 @@
 // Package source reads objects from files, archives, kustomizations, git
 // revisions and clusters into snapshots.
 //
+// The packages below internal do the reading:
+//
+//   - files finds files in folders, archives, pipes and git revisions, and sends their text to a
+//     yamlscan.Stream.
+//   - yamlscan, jsonscan cut text into documents, and parse them in parallel with their positions.
+//   - cluster lists and watches a cluster.
+//   - input, trim hold what those share: limits, errors, and the kinds and fields that are left out.
+//
+// Inputs are classified once, by their content, and plain input is streamed. Kinds that cannot matter
+// are dropped without being parsed. A fault is a manifest.Error with a position; Error remains because
+// it is exported.
+//
 // This package is kept for compatibility. New programs should use package plugin.
 package source
 

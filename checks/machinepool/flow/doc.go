@@ -35,5 +35,14 @@
 // comparison, a length) is "maybe" too, until evaluating it with two concrete
 // values of the source decides.
 //
+// The fields of a settings object are followed one by one through for, lookup and merge, if its keys
+// are known and at most 100.
+//
+// For the node pools of EKS, GKE and AKS, the rules that use the flow differ in three ways:
+//
+//   - The service joins the nodes, so the module need not use bootstrap_data.
+//   - node_labels may go into the pool's own labels argument.
+//   - It is enough that a new minor version rolls the pool, because EKS takes no patch version.
+//
 // This package is kept for compatibility. New programs should use package plugin.
 package flow

@@ -2,6 +2,26 @@
 // manifests: whether nodes roll, how and why, what the API refuses, and how far a
 // pool is behind its HostedCluster.
 //
+// The operator validates in these steps, and stops at the first mistake:
+//
+//   - Management: check finds replace without a strategy or its rollingUpdate.
+//   - Release: check finds a refused version; no pull secret, or no .dockerconfigjson in it. It does
+//     not see: an image that cannot be pulled.
+//   - Cluster: check finds an architecture that its release lacks; an httpsProxy without a scheme. It
+//     does not see: no ignition endpoint, certificate, kubeconfig, infraID or core configuration yet.
+//   - config: check finds a missing ConfigMap; a wrong kind, apiVersion or field type; an OS stream
+//     that the release or runtime rules out. It does not see: types of deeply nested fields.
+//   - Trust bundle: check finds no ConfigMap, or no ca-bundle.crt in it. It does not see: an empty
+//     ConfigMap, which a controller may fill.
+//   - Platform: check finds an AWS or GCP pool in another platform's cluster; KubeVirt without a
+//     network or volume. It does not see: no boot image for the region; a missing platform block;
+//     KubeVirt's infrastructure cluster.
+//   - Tuning: check finds the same as for config, and unknown fields; a second KubeletConfig or
+//     PerformanceProfile; a profile's CPUs and selector. It does not see: the rest of a profile's
+//     validation.
+//   - Workload: check finds nodeLabels that no Machine can have; an in-place maxUnavailable such as
+//     "2". It does not see: no security group yet; a template or JSON patch that is refused.
+//
 // This package is kept for compatibility. New programs should use package plugin.
 package nodepools
 

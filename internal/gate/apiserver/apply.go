@@ -1,5 +1,3 @@
-// Package apiserver applies a change as the API server does: it merges each manifest with
-// its stored object, fills in defaults and validates the result.
 package apiserver
 
 import (

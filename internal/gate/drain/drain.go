@@ -1,5 +1,3 @@
-// Package drain has the rules about the drains that a change causes. They read final verdicts,
-// so that NodePools, deletions and scale-downs count as rollouts do.
 package drain
 
 import (

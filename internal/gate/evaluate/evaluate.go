@@ -1,25 +1,3 @@
-// Package evaluate decides what a change does to machines, and whether it passes the gate.
-// Nothing after it changes a verdict.
-//
-// Run passes the change through stages that return values:
-//
-//	findGaps      lists what was not rendered (gaps.go)
-//	prepare       gives both sides of a management cluster as its API server stores them (input.go)
-//	judge         gives each of its pools a verdict (judge.go)
-//	accountFor... give each changed object, unit and file a disposition (objects.go, units.go, files.go)
-//	gatekeeper    holds verdicts and dispositions to the user's limits and approvals (gate.go)
-//
-// The packages below this one are the parts of judge:
-//
-//	scope      holds the two sides, which every stage reads
-//	rules      asks the rules in checks for the first verdicts
-//	delivered  amends them for deletions and hidden values
-//	references follows the references to templates
-//	size       counts machines
-//	locate     finds the edited line behind a cause
-//
-// A fleet has many verdicts, so a stage that returns a list of pools or findings reuses the one
-// that it was given.
 package evaluate
 
 import (

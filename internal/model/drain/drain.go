@@ -1,5 +1,3 @@
-// Package drain forecasts whether Nodes can be drained, from the objects of their cluster. It
-// contacts nothing. It places pods by their hard constraints, and does not add up CPU and memory.
 package drain
 
 import (

@@ -1,18 +1,3 @@
-// Package health says whether a pool of machines is all right and, if not, why. It serves every
-// Cluster API pool and HyperShift's NodePools. Which machines are up to date is decided by the caller.
-//
-// All providers go through the same steps, so there are three things to find: the unmet steps,
-// the cause among them, and the holds, which are waits by design. Each package below has one job:
-//
-//	tree    reads the pool's objects, once
-//	chain   says what an object and those behind it report
-//	limits  has the table of how long each step may take
-//	steps   finds the unmet steps, and which of them are late
-//	cause   picks the health, the cause and the other failures
-//	pods    adds what the pods and budgets of a workload cluster show
-//	text    words the summary, the advice and what happens next
-//
-// This package joins them in Assess. Its Report, Problem and Blocker are views of their results.
 package health
 
 import (

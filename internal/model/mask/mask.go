@@ -1,19 +1,3 @@
-// Package mask decides which values are secret, by key name and by content. Every
-// command and output format uses it.
-//
-// A value passes three stages on its way into a report:
-//
-//  1. A rule asks Printable, Value, Key or Content before it shows the value. They prefer
-//     a false alarm to a leak. Replace and Objects clean the messages of foreign code.
-//  2. Secrets holds the secret values of the whole input, and hides their copies. Message
-//     hides the credentials in the free text of another program, and Report those in ours.
-//  3. Text hides what its shape gives away, in the finished output.
-//
-// In free text, the place of a value decides before its looks do. A name has a class (names.go),
-// and the text joins a value to it in some form (mention.go). The more certain these two are, the
-// less the looks count: password=x is always hidden, "token x" only if x is no word or name.
-// command.go lists the places that have no name, and percent.go looks through percent-encoding.
-// Prefer a place in the document (place.go) to another pattern.
 package mask
 
 import (

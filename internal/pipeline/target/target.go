@@ -1,23 +1,3 @@
-// Package target pairs the units of two revisions and groups their objects by the
-// management cluster that gets them.
-//
-// Compare reads as its steps:
-//
-//  1. Files that stay in the repository but are no longer delivered are set aside (dormant.go).
-//  2. Each unit gets a target (folders.go). A renamed folder keeps its target (renames.go).
-//  3. Each unit is paired with its peer on the other side. One of the base without a peer is removed.
-//  4. Objects become entries, one for each name in each target (entries.go). An entry without
-//     a Head is no longer delivered; package apply says whether that deletes it.
-//
-// A unit belongs to the folder of the Flux installation or root unit above it. Folders are separate
-// targets if one of these holds:
-//
-//   - Each has its own Flux installation, and the base has several, or its only one moves.
-//   - In the base, both define a cluster, pool, template or root unit of the same name.
-//   - The change adds such a copy. The first copy of a cluster, pool or template is a duplicate
-//     instead, unless it is under Flux, in a chart or outside of the checked paths.
-//   - Each has pools and installs the same controller.
-//   - Both define a unit of the same name, and the change removes it from only one.
 package target
 
 import (

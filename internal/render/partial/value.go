@@ -4,6 +4,24 @@
 // how the value is computed. Both sides of a branch on such a value are evaluated. So if a
 // field has the same ids in two revisions, its real value is the same in both, whatever the
 // unknown inputs are.
+//
+// # Lookups
+//
+// These sources answer Helm's lookup:
+//
+//   - "--lookup FILE", or the setting lookup: calls for its objects and for lists of their kinds. A
+//     list also shows which names do not exist.
+//   - "--base live", or a preflight: every call that RBAC allows.
+//   - Objects that the repository delivers to the same cluster: calls for one object by name, without
+//     status or server-set metadata.
+//
+// # Limits
+//
+// Removing a release is unknown if its hidden values may add a pool.
+//
+//   - check can miss a side effect of a template whose name is hidden. In "{{ include
+//     .Values.secretName . }}", that template could call set .Values.pool "image" "new". Such a write
+//     is followed only if the values hold at most 200 maps.
 package partial
 
 import (

@@ -1,13 +1,3 @@
-// Package checkrun judges a change. Every gate calls Run, so that all give the same answer:
-// a Policy says what passes, and a Source where both sides of the change come from.
-//
-// To follow a change, such as a deleted folder, to its verdict, read in this order:
-//
-//  1. Revisions.compare has package pipeline render both sides.
-//  2. pipeline/target pairs their objects within each management cluster.
-//  3. pipeline/apply decides what Flux or Argo CD does with each, such as deleting it.
-//  4. gate/evaluate gives each pool its verdict (deletions: internal/delivered), and applies the limits.
-//  5. report/internal/check words the verdict line.
 package checkrun
 
 import (

@@ -1,5 +1,20 @@
 // Package hooks asks Flux or Argo CD what it is about to apply. Whatever it cannot
 // establish is an error, so that the hook blocks the sync.
+//
+// # The Job under Flux
+//
+// Flux retries a failed Job every minute, so a maintenance window opens without another commit. Both
+// Kustomizations use one source, so dependsOn holds a revision back until the preflight has passed on
+// it. Flux recreates the Job on each reconciliation: keep its selector and force annotation, and do not
+// set ttlSecondsAfterFinished.
+//
+// The Job downloads and verifies the artifact (four tries, 128 MiB), waits for the parent
+// Kustomizations and those that deliver its variables, and renders your Kustomization as it is in the
+// cluster. It compares the result with the live objects and inventories, within four minutes. Without
+// the Cluster API CRDs everything is new, so the first sync passes.
+//
+// The Job assumes the worse case: an edit of a chart in git applies at once, even under
+// "reconcileStrategy: ChartVersion", and a HelmRelease upgrade reverts manual edits of its pools.
 package hooks
 
 import (

@@ -1,5 +1,8 @@
 // Package onboard is the `init` command. It surveys a repository, replays its history through
 // the gate, and writes the settings and the CI job.
+//
+// A new .sourceignore repeats Flux's default patterns, such as .github/, which any other pattern
+// switches off.
 package onboard
 
 // Report is what `init` found and did.

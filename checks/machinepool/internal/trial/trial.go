@@ -2,6 +2,9 @@
 // a refresh would. It runs nothing. HCL and cty do the arithmetic; this package resolves
 // references, and keeps unknown whatever only a provider could know. A known result
 // or a failure is therefore what Terraform and OpenTofu give too.
+//
+// A precondition may reject autoscaling, labels, a size or a format. It may not reject 0 replicas,
+// empty failure domains or a valid version, unless users can meet it by setting a variable.
 package trial
 
 import (

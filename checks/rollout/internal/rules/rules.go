@@ -1,5 +1,3 @@
-// Package rules has the rules about a change of Cluster API objects, one in each file.
-// A rule reads a compare.Change, and changes no verdict.
 package rules
 
 import (

@@ -1,6 +1,20 @@
 // Package references follows the references of pools, control planes, classes and Clusters through
 // a change. It reports those that no longer resolve or never did, and doubts the pools whose
 // reference begins to resolve.
+//
+// A template that a pool names must exist, or the pool cannot make a machine. The same holds for
+// control planes, ClusterClasses and the objects that a Cluster names.
+//
+//   - If you prune a template that is still named, the gate fails with rollout/missing-template. If the
+//     deletion is not certain, the pool is unknown.
+//   - If you name a template that the cluster lacks, with "--base live" or in a preflight, the gate
+//     fails with the same rule.
+//   - If you name a template that the repository lacks, the gate warns, if the pool's other templates
+//     are there. Otherwise the template is taken to come from elsewhere.
+//   - If you add a template that a pool already names, the gate says unknown, because a rollout that
+//     waited for it may now start. Approve it, or use "--base live" if the cluster has it already.
+//
+// A template may move to another unit, stay in the cluster, or go together with its pool.
 package references
 
 import (

@@ -1,4 +1,17 @@
 // Package size says how many machines a pool has, and how many a lower size removes.
+//
+// Scaling down passes the gate, with these exceptions:
+//
+//   - Scaling to zero, shrinking a control plane, an autoscaling maximum below the size, or adding
+//     replicas to an autoscaled pool: warns rollout/scale-down.
+//   - Removing the size, so that its default (1; for a NodePool 0) shrinks the pool: fails as a
+//     deletion.
+//   - Deleting an infrastructure pool or cluster: fails as a deletion.
+//
+// New ciphertext in an encrypted replicas may be any number, so it warns rollout/scale-down, without a
+// count. If the chart writes the field under an if on an encrypted value, the size may be removed, and
+// the pool is unknown. Neither is reported against a cluster, or for an encrypted autoscaling maximum.
+// Removing an encrypted size fails the gate, and so does a rollout of that pool under --max-machines.
 package size
 
 import (

@@ -1,5 +1,5 @@
 // Package limits has the one table of how long each step may take. The table in
-// docs/how-it-decides.md is generated from it, and TestEachStepAndItsLimit needs a case for every row.
+// docs/limits.md is generated from it, and TestEachStepAndItsLimit needs a case for every row.
 package limits
 
 import (

@@ -1,0 +1,90 @@
+// Package rules has the rules about a change of Cluster API objects, one in each file.
+// A rule reads a compare.Change, and changes no verdict.
+//
+// # Arguments
+//
+// Arguments are read for kubeadm and its KubeletConfiguration patches, Talos, RKE2, k3s, k0s, Kamaji
+// and the EKS bootstrap providers.
+//
+// The release of Cluster API comes from an object that installs it, in the input or the base. "--base
+// live" looks for it in the default namespace of the provider.
+//
+// Values are checked for switches, numbers, durations, and the kubelet's policies, reservations,
+// eviction thresholds and taints, and for TLS settings. One that a script may replace, such as MAX_PODS
+// or a word that a sed command names, is not. Nor are arguments that a script or the machine image
+// adds. Settings that exclude each other are only a warning if a script or an unreadable patch may
+// override one, and are not checked in a class with external patches.
+//
+// # Images that hold the kubelet
+//
+// With kubeadm and on EKS, a machine runs the kubelet of its image. So check warns if the minor changes
+// and the fields that select the image do not, such as ami.id or vSphere's template. It does not warn
+// if:
+//
+//   - the provider looks the image up by version, or its name has latest, an unset variable or the new
+//     version;
+//   - the bootstrap provider installs Kubernetes, as those of Talos, k0s, RKE2 and k3s do;
+//   - a command or script before the join installs the kubelet, is given the version, is downloaded, or
+//     cannot be read.
+//
+// It cannot see that an earlier change selected the new image, or that an image was replaced under the
+// same name.
+//
+// # Supported versions
+//
+// check warns if a change takes a pool out of the range of its release, or further out. For a release
+// newer than the table, only the lower limit is known.
+//
+// The release of Talos comes from the name of the machine image, else from machine.install.image, else
+// from talosVersion. That field only chooses the format of the configuration, so the finding then says
+// that the machines may run a later release.
+//
+// # Room for new machines
+//
+// By default, a rollout creates a machine before it deletes one, so it needs a spare host and a spare
+// address. check warns if a pool that rolls has none. It also warns if there are too few for a new
+// pool, for more replicas, or for a higher minimum of the autoscaler.
+//
+// It counts these:
+//
+//   - For Metal3: the BareMetalHosts that match hostSelector.
+//   - For Tinkerbell: the Hardware of any namespace that matches a required term of hardwareAffinity.
+//   - For vSphere, Proxmox and Metal3: the addresses of an InClusterIPPool or GlobalInClusterIPPool.
+//   - For Metal3 and Proxmox: the addresses of Metal3's IPPool, and of ipv4Config and ipv6Config in a
+//     ProxmoxCluster without zones.
+//
+// The machines of other pools are subtracted. If a cluster or dump shows more hosts or addresses in
+// use, that number counts, and hosts that are paused, unhealthy or in error do not. One spare is enough
+// for any maxSurge: the rollout is only slower. Nothing is reported if neither side has hosts for the
+// pool, or its IP pool.
+//
+// These settings let a pool roll without a spare:
+//
+//   - MachineDeployment: maxUnavailable of at least 1, or OnDelete.
+//   - kubeadm, RKE2 or Talos control plane: "maxSurge: 0" and at least 3 replicas.
+//   - k0s control plane: "updateStrategy: RecreateDeleteFirst" and at least 3 replicas, or an update in
+//     place.
+//   - k3s control plane: no setting.
+//
+// With "--base live", check lists the hosts and IP pools. If its role may not, the rule is not
+// evaluated, which fails no limit. It never lists Hardware, which holds the bootstrap data of its
+// machine, so only that of the input or a dump counts.
+//
+// # Secrets that machines read
+//
+// A bootstrap provider reads Secrets and ConfigMaps each time it prepares a machine, for example for
+// files[].contentFrom. check reports a change that deletes one, removes its key, or refers to a key
+// that it lacks, even if no pool rolls. It knows the references of kubeadm, RKE2, k3s, k0smotron and
+// EKS, and bootstrap.dataSecretName; Talos has none. A SealedSecret or ExternalSecret counts as the
+// Secret that it makes.
+//
+//   - The change removes the key, adds the reference, or makes Flux or Argo CD delete the Secret:
+//     error.
+//   - The base has the same fault, it is unknown whether the Secret is pruned, or another operator may
+//     make it anew: warning.
+//   - Neither side has the Secret, or its keys are not all visible, as with dataFrom: none.
+//
+// Secrets are never read from a cluster, so "--base live" checks only the keys of those in the input,
+// and a lost key is a warning there. The preflights also warn if the sync prunes a Secret that one of
+// its objects names. They cannot see an annotation that would keep it.
+package rules

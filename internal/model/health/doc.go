@@ -1,0 +1,49 @@
+// Package health says whether a pool of machines is all right and, if not, why. It serves every
+// Cluster API pool and HyperShift's NodePools. Which machines are up to date is decided by the caller.
+//
+// All providers go through the same steps, so there are three things to find: the unmet steps,
+// the cause among them, and the holds, which are waits by design. Each package below has one job:
+//
+//	tree    reads the pool's objects, once
+//	chain   says what an object and those behind it report
+//	limits  has the table of how long each step may take
+//	steps   finds the unmet steps, and which of them are late
+//	cause   picks the health, the cause and the other failures
+//	pods    adds what the pods and budgets of a workload cluster show
+//	text    words the summary, the advice and what happens next
+//
+// This package joins them in Assess. Its Report, Problem and Blocker are views of their results.
+//
+// # The order of healths
+//
+// A pool has the first health that applies, in this order: Unknown, Stuck, Deleting, Suspended,
+// Progressing, Degraded, Healthy. OnDelete, a deferred upgrade and a wait for another pool count as
+// Suspended, an edit that the controller has not seen as Progressing, and a missing bootstrap Secret
+// without pending work as Degraded.
+//
+// A condition that is outdated, or says Ready without a provider ID, is not quoted as the cause: the
+// object is said to give no reason.
+//
+// # Drains
+//
+// The advice follows Cluster API's message:
+//
+//   - "needs 3 healthy pods and has 3": more replicas, or a looser budget.
+//   - "needs 3 healthy pods and has 2": repairing the unready pods.
+//   - "needs 0 healthy pods and has 2": another selector or a numeric minAvailable, because the budget
+//     cannot count its pods.
+//   - "more than one PodDisruptionBudget": removing the overlap.
+//   - any other "failed to evict Pod": checking admission webhooks.
+//   - "deletionTimestamp set", "waiting for completion": looking at that pod.
+//
+// If the Machine has a longer drain timeout, the pool stays Progressing. After 15 minutes, its page
+// names the pod and the time at which the wait ends.
+//
+// The workload cluster adds this, by what the pool waits for:
+//
+//   - A drain: the pod that uses up a budget and why it does not run, both of two budgets, a finalizer,
+//     or a pod that returns.
+//   - A Node: its conditions, a missing or different provider ID, or the system pod that fails. Add
+//     events to a dump for pods that cannot be created. A container's output is never shown.
+//   - An in-place update: the Node that is not updated, and what holds its drain.
+package health

@@ -1,0 +1,64 @@
+// Package pipeline runs the stages that turn the input of a check into objects to
+// evaluate: revision, discover, render, target and apply.
+//
+// It also gives the evaluation these facts:
+//
+//   - Which controllers a pool has (controllers.go). Two targets may be one cluster, so a controller
+//     in one counts for the other, unless both install it, or each has a Flux installation or a root
+//     unit of the same name. A folder inherits those that it lacks from outside of all such folders.
+//   - Which files look like Helm values (values_files.go): a YAML mapping without a kind, a file that
+//     does not parse, a template such as prod.yaml.gotmpl, or JSON with "values" in its path. A hidden
+//     file, or one in a hidden folder, counts only if it shares a key with a chart.
+//   - Which commit a unit that does not build is compared with (repair.go).
+//
+// # Repairs
+//
+// A repair is compared with the last commit at which its unit built.
+//
+// This covers invalid YAML, a missing file or folder, and other errors of kustomize or of a unit's
+// chart. The unit's children kept syncing, so they are compared with the base as usual.
+//
+// The search goes back 50 first-parent commits, so give CI the full history. If it finds no build, a
+// note says so, and the repair passes only if the unit's files hold nothing machine-related. If a
+// shallow or partial clone ends the search, the repair of a missing file that a kustomization lists is
+// unknown, since it may have held a pool. A deleted pool still goes unseen if its file went more than
+// 50 commits ago, or, in such a clone, if no readable kustomization lists it, as when the unit's whole
+// folder went. What only your clone lacks, such as a submodule, is not a broken build, and stays
+// unknown. A duplicate of an object that cannot affect machines, such as a ServiceAccount, stops
+// kustomize but not check, so that commit counts as applied.
+//
+// # The setting releases
+//
+// It lists the releases that a script installs.
+//
+//   - If a listed file is not in git, list its keys under hiddenValues, or most chart upgrades are
+//     unknown.
+//   - If you add an entry for values that exist, it is compared with the base, so it cannot hide an
+//     upgrade. A new host needs --fetch-allow.
+//   - If you add an entry with a new values file, it is a new install, if no shared file changes with
+//     it.
+//   - If you remove an entry, that needs an approval.
+//   - If you edit values that no entry lists, the gate fails. Other YAML, such as a list of tool
+//     versions, can be mistaken for values: add it to ignorePaths.
+//
+// # Unchanged remote sources
+//
+// A change of a pool needs an unchanged chart only if the chart's text or values name a machine API, a
+// controller, a unit, or a kind that the pool's new machines need:
+//
+//   - If the pool reads a key of a Secret or ConfigMap that no rendered unit has, or its ClusterClass
+//     may patch such a reference in, the kind is Secret, SealedSecret and ExternalSecret, or ConfigMap.
+//   - If the pool takes hosts or IP addresses, the kind is that of the hosts and IP pools, such as
+//     BareMetalHost.
+//
+// A remote git source or OCI artifact may define units that read any file of this repository. So
+// --changed-only skips it only if its unit is unchanged, and you change nothing but:
+//
+//   - documentation and hidden files;
+//   - built-in kinds such as Deployments, but no ConfigMap, Secret, Namespace, CRD or controller;
+//   - HelmReleases, Kustomizations and Applications that render without it, hold no pool, and change
+//     none of those four kinds or a controller. This excludes an edited release of a remote chart.
+//
+// A lookup of such a built-in object in a chart that is not downloaded goes unnoticed. A unit that
+// --unrelated names is downloaded only if what is at hand shows pools.
+package pipeline

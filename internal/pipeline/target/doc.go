@@ -1,0 +1,36 @@
+// Package target pairs the units of two revisions and groups their objects by the
+// management cluster that gets them.
+//
+// Compare reads as its steps:
+//
+//  1. Files that stay in the repository but are no longer delivered are set aside (dormant.go).
+//  2. Each unit gets a target (folders.go). A renamed folder keeps its target (renames.go).
+//  3. Each unit is paired with its peer on the other side. One of the base without a peer is removed.
+//  4. Objects become entries, one for each name in each target (entries.go). An entry without
+//     a Head is no longer delivered; package apply says whether that deletes it.
+//
+// A unit belongs to the folder of the Flux installation or root unit above it. Folders are separate
+// targets if one of these holds:
+//
+//   - Each has its own Flux installation, and the base has several, or its only one moves.
+//   - In the base, both define a cluster, pool, template or root unit of the same name.
+//   - The change adds such a copy. The first copy of a cluster, pool or template is a duplicate
+//     instead, unless it is under Flux, in a chart or outside of the checked paths.
+//   - Each has pools and installs the same controller.
+//   - Both define a unit of the same name, and the change removes it from only one.
+//
+// For users, this means the following:
+//
+//   - If you move or rename a cluster's folder, its pools are compared with their old selves.
+//   - If you remove a cluster's folder, its pools are deleted, and the other folders are not affected.
+//   - If you copy a folder of plain manifests for a second cluster, the first copy is reported as a
+//     duplicate. Under Flux or in a chart it is not.
+//   - If you have a ClusterClass in several targets, a Cluster uses that of its own target, else the
+//     nearest above it.
+//   - If you deliver a pool to two destinations that may be one cluster, as with a self-managed
+//     Cluster, it counts once if both are equal. Approve it in both.
+//   - If you prune a Namespace from one of two folders that have nothing else in common, the pools of
+//     both may be deleted, since the folders may be one cluster.
+//   - If you define a name twice in one target, that is an error, or a warning if the base did too. The
+//     pool is unknown, or rolls if it does in each file.
+package target

@@ -1,0 +1,59 @@
+// Package checkrun judges a change. Every gate calls Run, so that all give the same answer:
+// a Policy says what passes, and a Source where both sides of the change come from.
+//
+// To follow a change, such as a deleted folder, to its verdict, read in this order:
+//
+//  1. Revisions.compare has package pipeline render both sides.
+//  2. pipeline/target pairs their objects within each management cluster.
+//  3. pipeline/apply decides what Flux or Argo CD does with each, such as deleting it.
+//  4. gate/evaluate gives each pool its verdict (deletions: internal/delivered), and applies the limits.
+//  5. report/internal/check words the verdict line.
+//
+// # Where approvals are
+//
+// The default folder is at the top of the repository that holds the input. For a pipe, a file outside
+// of git, or inputs from several repositories, that is the repository of the working directory. An
+// unreadable approval ends a gate with exit code 2.
+//
+// "approve -f ../fleet" writes to the approvalsDir of that repository, where its gate looks, and "check
+// -f ../fleet" reads that folder too. The repository's other settings are not used, and a warning says
+// so. --dir, --config, or an approvalsDir in the settings of the working directory, takes precedence.
+//
+// With --dir, approve moves a Cluster's existing file there.
+//
+// It lists a file in the nearest kustomization, in its folder or above it. One above is left alone if
+// it leaves out the other manifests of a folder on the way, and for the default folder.
+//
+// # Settings that weaken the gate
+//
+// If the base's settings are invalid, their valid entries still count, and so does noRollout in a file
+// that does not parse.
+//
+// # Further checks
+//
+// The groups of --checks read the input a second time, with every kind. Their answer is the same with
+// --changed-only: an unchanged module can fail, and lint and explain render every unit.
+//
+// Pins and modules are searched in the whole git repository of the input, except in ignored paths.
+// Outside git, or if --base names a folder, only the named folders are searched.
+//
+// With --base-ref, a change cannot remove its own check. If it removes:
+//
+//   - a version annotation: It fails if the object changes too.
+//   - a RenderPin, or points it at another chart: The base's pin is used, with any values files that go
+//     too. It fails if the output changes, or can no longer be read, without a bump. A chart that also
+//     leaves its folder counts as deleted.
+//   - an entry of modules: The module is linted while it exists. If either side names no modules, all
+//     are searched.
+//
+// # The setting crds
+//
+// It is read from the base. If the change:
+//
+//   - edits or deletes a file, or removes an entry: The base's CRDs apply until the merge. So merge new
+//     CRDs before the manifests that need them.
+//   - adds an entry: Under a gate, it applies after the merge. Otherwise it applies at once, to the
+//     kinds that the base's CRDs lack.
+//   - keeps an entry that the base cannot read, such as a file that CI writes: The file is read from
+//     the work tree. If it has no CRDs there either, the exit code is 2.
+package checkrun
