@@ -19,9 +19,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
-// agentPod makes the reader list DaemonSets and volumes too.
+// agentPod makes the reader list DaemonSets and volumes too. A dump without a pod of kube-system is partial.
 const agentPod = `
-{apiVersion: v1, kind: Pod, metadata: {name: agent, namespace: billing, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: agent, controller: true}]},
+{apiVersion: v1, kind: Pod, metadata: {name: agent, namespace: kube-system, ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: agent, controller: true}]},
   spec: {nodeName: web-2, containers: [{name: main, image: agent}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}
 `
 
