@@ -27,6 +27,7 @@ const (
 	BadSubstitution StopKind = "substitution"
 	UnsetVariable   StopKind = "unset variable"
 	FailedBuild     StopKind = "failed build"
+	LostDependency  StopKind = "dependency"
 )
 
 // IsCertain reports whether nothing in the cluster can avert the stop.

@@ -1,7 +1,6 @@
 package evaluate
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -14,6 +13,10 @@ import (
 // addStops returns an error for a certain stop. One that the cluster may avert can be approved.
 func (f *gapFinder) addStops(u *target.Unit) error {
 	stops := target.NewStops(u)
+	if stop, waits := f.lost[u]; waits {
+		stops = append(stops, stop)
+	}
+
 	switch {
 	case len(stops) == 0:
 		return nil
@@ -62,18 +65,5 @@ func (f *gapFinder) holdsUpPools(stopped *target.Unit) bool {
 
 // waitsFor reports whether a unit takes its values or its source from another, or names it in dependsOn.
 func waitsFor(u, other *target.Unit) bool {
-	if slices.Contains(u.Providers, other.Unit) {
-		return true
-	}
-	if u.Definition == nil {
-		return false
-	}
-
-	for _, ref := range u.Definition.Find("spec", "dependsOn").Items() {
-		named := render.ID{Kind: u.Kind, Namespace: cmp.Or(ref.Find("namespace").Text(), u.Namespace), Name: ref.Find("name").Text()}
-		if named == other.ID {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(u.Providers, other.Unit) || slices.Contains(target.DependsOn(u), other.ID)
 }
