@@ -29,11 +29,12 @@ type Base struct {
 	Name    string
 	// groups are the findings that say the same, made when they are first asked for.
 	groups [][]*checks.Finding
-	covered
+
+	covered //nolint:unused // coverage.Of calls its method
 }
 
 // covered keeps the name of the embedded field out of the public API.
-type covered = coverage.Holder
+type covered = coverage.Holder //nolint:unused // Base embeds it
 
 // Head is the start of a report in JSON.
 type Head struct {
