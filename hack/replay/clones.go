@@ -29,6 +29,22 @@ func git(dir string, args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
+// checkOut goes on without files that a mirror lacks, such as large pictures, and says so.
+func checkOut(dir, id string) error {
+	_, err := git(dir, "checkout", "--quiet", "--force", id)
+	if err == nil {
+		return nil
+	}
+
+	head, _ := git(dir, "rev-parse", "HEAD")
+	lacking, _ := git(dir, "diff", "--name-only", "--no-renames", "HEAD")
+	if !strings.HasPrefix(head, id) || lacking == "" {
+		return err
+	}
+	fmt.Printf("%.9s is checked out without %q\n", id, strings.Split(lacking, "\n"))
+	return nil
+}
+
 // open returns a copy with the public URL as its origin, and nothing checked out.
 func (c clones) open(repo string) (string, error) {
 	name := strings.ReplaceAll(repo, "/", "+")

@@ -93,7 +93,7 @@ func (r *replayer) setUpFlags(dir string, commits []commit) ([]string, error) {
 
 // runAt runs the plugin on a commit, with the sources of its day.
 func (r *replayer) runAt(dir, id string, args []string) (answer, error) {
-	if _, err := git(dir, "checkout", "--force", id); err != nil {
+	if err := checkOut(dir, id); err != nil {
 		return answer{}, err
 	}
 	date, err := git(dir, "show", "--no-patch", "--format=%cI")
