@@ -39,7 +39,7 @@ func oldConditions(p *nodepool.Pool) (types []string, first checks.Value) {
 		if c.ObservedGeneration == 0 || p.Fresh(c) || p.Suspended(c.Type) {
 			continue
 		}
-		if conditions.Condition(c).Final(p.Object) {
+		if conditions.Final(conditions.Condition(c), p.Object) {
 			continue
 		}
 

@@ -23,7 +23,7 @@ var EveryPass = []string{
 
 // Final reports whether the operator never writes a NodePool's condition again, so that its
 // generation falls behind. Nodes that are updated in place do not return to the ignition server.
-func (c Condition) Final(pool *checks.Object) bool {
+func Final(c Condition, pool *checks.Object) bool {
 	reached := c.Type == "ReachedIgnitionEndpoint" && c.True()
 	return reached && poolspec.OwnStrategy(pool).InPlace()
 }

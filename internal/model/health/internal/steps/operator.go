@@ -170,7 +170,7 @@ func reconcileEnd(p *Pool) (where string, since time.Time) {
 // leftBehind reports whether the operator has yet to write a condition for the present spec.
 func leftBehind(p *Pool, c tree.Condition) bool {
 	older := c.ObservedGeneration > 0 && c.ObservedGeneration < p.Pool.Generation()
-	return older && !c.Final(p.Pool.Object)
+	return older && !conditions.Final(c, p.Pool.Object)
 }
 
 func workloadExists(p *Pool) bool {
