@@ -217,7 +217,8 @@ func TestChecksExplainThePoolsOfACluster(t *testing.T) {
 	const dump = "../../../testdata/cases/explain/user-data-missing/input.yaml"
 	const rule = "nodepool/user-data-missing"
 	server := fakekube.New(t)
-	server.Add(t, fixture.Read(t, dump))
+	// The server does not convert the status, so the pool seems to roll. Then only a Machine without a Node needs its Secret.
+	server.Add(t, strings.Replace(fixture.Read(t, dump), "    nodeRef:\n      name: workers-3\n", "", 1))
 
 	args := "-f " + dump + " --base live --now 2026-09-20T10:30:00Z --kubeconfig " + server.Kubeconfig(t, "", "hub")
 	assert.NotContains(t, failingRules(t, "", args), rule)
