@@ -74,7 +74,9 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error)
 	f.copies = sync.OnceValue(change.Copies)
 	f.values = sync.OnceValue(f.findValues)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
-	f.lost = target.LostDependencies(change.Units.Base, change.Units.Head)
+	if !change.Live { // a preflight sees only the units below the one that it gates
+		f.lost = target.LostDependencies(change.Units.Base, change.Units.Head)
+	}
 	for _, u := range change.Units.Head {
 		if !u.InScope() {
 			continue
