@@ -24,8 +24,7 @@
 // unknown, since it may have held a pool. A deleted pool still goes unseen if its file went more than
 // 50 commits ago, or, in such a clone, if no readable kustomization lists it, as when the unit's whole
 // folder went. What only your clone lacks, such as a submodule, is not a broken build, and stays
-// unknown. A duplicate of an object that cannot affect machines, such as a ServiceAccount, stops
-// kustomize but not check, so that commit counts as applied.
+// unknown.
 //
 // # The setting releases
 //
