@@ -13,7 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
@@ -117,7 +117,7 @@ func split(text string) []document {
 			return []document{{raw: text, malformed: true}}
 		case strings.TrimSpace(string(raw)) != "":
 			var data any
-			d := document{raw: string(raw), malformed: yaml.Unmarshal(raw, &data) != nil && !crd.OpaqueText(text)}
+			d := document{raw: string(raw), malformed: yaml.Unmarshal(raw, &data) != nil && !poolspec.OpaqueText(text)}
 			d.data, _ = data.(map[string]any)
 			out = append(out, d)
 		}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -48,7 +47,7 @@ func (p *pool) refused() []checks.Value {
 	var out []checks.Value
 	for _, f := range fixed {
 		before, now := p.old.Get("spec").Get(f.path...), p.object.Get("spec").Get(f.path...)
-		if cmp.Or(before.Text(), f.def) != cmp.Or(now.Text(), f.def) && !crd.OpaqueText(before.Text()) && !crd.OpaqueText(now.Text()) {
+		if cmp.Or(before.Text(), f.def) != cmp.Or(now.Text(), f.def) && !poolspec.OpaqueText(before.Text()) && !poolspec.OpaqueText(now.Text()) {
 			out = append(out, now)
 		}
 	}

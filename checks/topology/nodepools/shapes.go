@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // shape is the type of a field in the manifests that the operator decodes. The zero shape takes any value.
@@ -138,7 +138,7 @@ func (s shape) field(key string) (field shape, known bool) {
 	switch {
 	case s.each != nil:
 		return *s.each, true
-	case s.fields == nil, crd.OpaqueText(key):
+	case s.fields == nil, poolspec.OpaqueText(key):
 		return shape{}, true
 	}
 
@@ -150,7 +150,7 @@ func (s shape) field(key string) (field shape, known bool) {
 func typeName(value any) string {
 	switch v := value.(type) {
 	case string:
-		if crd.OpaqueText(v) {
+		if poolspec.OpaqueText(v) {
 			return ""
 		}
 		return aString.name

@@ -143,7 +143,7 @@ func hidden(members []target.Member, o *checks.Object, v checks.Value) bool {
 			}
 		}
 	}
-	return crd.Opaque(o, v.Path()) || crd.OpaqueText(v.Text())
+	return crd.Opaque(o, v.Path()) || poolspec.OpaqueText(v.Text())
 }
 
 func (f field) name() string { return f.path[len(f.path)-1].Name }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // relation is a constraint between fields, which a row of the table cannot express.
@@ -29,12 +30,12 @@ func (in relationInput) platformIsNot(names ...string) bool {
 	return known(in.spec.Find("platform", "type").Text()) && !slices.Contains(names, in.spec.Find("platform", "type").Text())
 }
 
-func known(text string) bool { return text != "" && !OpaqueText(text) }
+func known(text string) bool { return text != "" && !poolspec.OpaqueText(text) }
 
 // requires allows a field only beside one value of a sibling.
 func requires(field, sibling, value string) relation {
 	return relation{field, "requires " + sibling + " " + value, func(in relationInput) bool {
-		return in.sibling(sibling) != value && !OpaqueText(in.sibling(sibling))
+		return in.sibling(sibling) != value && !poolspec.OpaqueText(in.sibling(sibling))
 	}}
 }
 

@@ -108,18 +108,12 @@ func Equal(a, b checks.Value) bool {
 	return true
 }
 
-// OpaqueText reports whether a later step replaces the text: a variable, a SOPS ciphertext,
-// an Argo CD Vault placeholder, or the checksum in a snapshot.
-func OpaqueText(text string) bool {
-	return checks.HoldsPlaceholder(text) || poolspec.Encrypted(text) || strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")
-}
-
 // Opaque reports whether a field, or anything in it, has a value that is not known yet.
 func Opaque(o *checks.Object, path string) bool {
 	if o == nil {
 		return false
 	}
-	return anyScalar(o.Follow(path), OpaqueText) || slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool {
+	return anyScalar(o.Follow(path), poolspec.OpaqueText) || slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool {
 		return (p.Use == checks.Named || p.Use == checks.Dropped) && within(p.Field, path)
 	})
 }

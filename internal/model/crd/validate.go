@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Violation is one reason for which the API server rejects an object.
@@ -72,7 +73,7 @@ func validateMetadata(o, old *checks.Object) []Violation {
 	var out []Violation
 	for _, field := range []string{"labels", "annotations"} {
 		for key, v := range o.Find("metadata", field).Fields() {
-			if !v.Exists() || OpaqueText(key) || old != nil && Equal(v, old.Find("metadata", field, key)) {
+			if !v.Exists() || poolspec.OpaqueText(key) || old != nil && Equal(v, old.Find("metadata", field, key)) {
 				continue
 			}
 			var problems []string

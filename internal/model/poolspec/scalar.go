@@ -45,3 +45,12 @@ func Text(v checks.Value) string {
 
 // Encrypted is true for the ciphertext of SOPS, and for what a chart computes from it.
 func Encrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
+
+// OpaqueText reports whether a later step replaces the text: a variable, a SOPS ciphertext,
+// an Argo CD Vault placeholder, or the checksum in a snapshot.
+func OpaqueText(text string) bool {
+	if checks.HoldsPlaceholder(text) || Encrypted(text) {
+		return true
+	}
+	return strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")
+}

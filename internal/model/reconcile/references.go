@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // reference is a Secret or ConfigMap that a step reads.
@@ -71,7 +72,7 @@ func (in Input) clusterReference(step Step, field, kind, key string) reference {
 
 // problemOf is "" if the object is sound, or if the input does not show that it is not.
 func (in Input) problemOf(ref reference) string {
-	if ref.name == "" || Unresolved(ref.name) {
+	if ref.name == "" || poolspec.OpaqueText(ref.name) {
 		return ""
 	}
 
@@ -104,7 +105,7 @@ func lacksKey(o *checks.Object, key string) bool {
 	hasOthers := false
 	for _, field := range []string{"data", "stringData"} {
 		for name := range o.Find(field).Fields() {
-			if name == key || Unresolved(name) {
+			if name == key || poolspec.OpaqueText(name) {
 				return false
 			}
 			hasOthers = true

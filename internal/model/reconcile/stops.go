@@ -39,14 +39,6 @@ func Stops(in Input) []Stop {
 	return stops
 }
 
-// Unresolved reports whether a text stands for one that is filled in or decrypted later.
-func Unresolved(text string) bool {
-	if checks.HoldsPlaceholder(text) || poolspec.Encrypted(text) {
-		return true
-	}
-	return strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")
-}
-
 func (in Input) management() []Stop {
 	management := in.Pool.Get("spec", "management")
 	if poolspec.OwnStrategy(in.Pool).InPlace() {
@@ -66,7 +58,7 @@ func (in Input) management() []Stop {
 }
 
 func inPlaceLimit(limit checks.Value) []Stop {
-	if limit.Tag() != "!!str" || Unresolved(limit.Text()) {
+	if limit.Tag() != "!!str" || poolspec.OpaqueText(limit.Text()) {
 		return nil
 	}
 
@@ -84,7 +76,7 @@ func (in Input) proxy() []Stop {
 	}
 
 	address := in.Cluster.Follow("spec.configuration.proxy.httpsProxy").Text()
-	if Unresolved(address) {
+	if poolspec.OpaqueText(address) {
 		return nil
 	}
 	if parsed, err := url.Parse(address); err == nil && parsed.Scheme != "" {
@@ -105,7 +97,7 @@ func (in Input) platform() []Stop {
 	platform := in.Cluster.Find("spec", "platform")
 	other := cmp.Or(platform.Find("type").Text(), own.Text())
 	switch {
-	case other == own.Text(), Unresolved(other):
+	case other == own.Text(), poolspec.OpaqueText(other):
 		return nil
 	case platform.Find(strings.ToLower(own.Text())).Exists():
 		return nil
@@ -139,7 +131,7 @@ func (in Input) nodeLabels() []Stop {
 	var stops []Stop
 	for key, value := range in.Pool.Get("spec", "nodeLabels").Fields() {
 		switch {
-		case Unresolved(key), Unresolved(value.Text()):
+		case poolspec.OpaqueText(key), poolspec.OpaqueText(value.Text()):
 			continue
 		case len(validation.IsQualifiedName(machineLabelPrefix+key)) > 0:
 			stops = append(stops, Stop{Workload, value, "spec.nodeLabels gives the Machines the label " + machineLabelPrefix + key + ", whose name is too long or not valid"})
