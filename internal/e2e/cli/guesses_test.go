@@ -54,6 +54,8 @@ func TestGuessesLeadToTheCommand(t *testing.T) {
 		{"help exit codes", 0, "0 (pass)"},
 		{"help check", 0, "--base-ref"},
 		{"version --ref main", 2, "version --help"},
+		{"version --yaml", 2, "-o yaml"},
+		{"version --wide", 2, "version --help"},
 	} {
 		got := program.Run(t, strings.Fields(c.typed)...)
 		assert.Equal(t, c.code, got.Code, c.typed)

@@ -11,7 +11,7 @@ import (
 
 // guess is what people type who know other tools, and what to do here instead.
 type guess struct {
-	// command is a path below the root: empty for the root itself, or anyCommand.
+	// command is a path below the root: empty for the root itself.
 	command string
 	// typed are words and flags, separated by spaces.
 	typed string
@@ -19,7 +19,15 @@ type guess struct {
 	advice string
 }
 
-const anyCommand = "*"
+// flagGuess is a guess at a flag of any command.
+type flagGuess struct {
+	// typed and advice are as in guess.
+	typed, advice string
+	// needsFlag is the flag that the advice recommends, if a command may lack it.
+	needsFlag string
+	// needsFormat is a value that needsFlag must offer.
+	needsFormat string
+}
 
 const (
 	whereApprovalsAre = "approvals are files in rollout-approvals/, or the folder of the setting approvalsDir"
@@ -76,61 +84,64 @@ var guesses = []guess{
 	{"wait", "--verbose", "for the details of a pool, run 'PLUGIN explain POOL'"},
 	{"check", "--sarif", "use -o sarif"},
 	{"check", "--head-ref --head --to", "the new side is the work tree: check that revision out, and name the old one with --base-ref"},
+}
 
-	{anyCommand, "--against --from --since --old --before", "use --base or --base-ref"},
-	{anyCommand, "--from --path --dir --input --new --after", "use --filename"},
-	{anyCommand, "--chunk-size", "lists are always paginated"},
-	{anyCommand, "--debug", "use -v=2"},
-	{anyCommand, "--demo", "only 'PLUGIN explain --demo' has a built-in sample; for the others, run 'make demo' in the plugin's repository"},
-	{anyCommand, "--disable --skip --ignore-rule --suppress", aboutSuppressions},
-	{anyCommand, "--dry-run", "this command does not change the cluster"},
-	{anyCommand, "--exclude", "use --ignore"},
-	{anyCommand, "--exit-code", "findings already set the exit code, see --fail-on"},
-	{anyCommand, "--format", "use --output"},
-	{anyCommand, "--json", "use -o json"},
-	{anyCommand, "--no-color", "use --color never"},
-	{anyCommand, "--output-file", "use --report FORMAT=FILE"},
-	{anyCommand, "-q --quiet", "redirect the output to /dev/null and use the exit code"},
-	{anyCommand, "--ref --branch", "use --base-ref"},
-	{anyCommand, "--severity", "use --fail-on"},
-	{anyCommand, "--show-managed-fields", "reports do not include managed fields"},
-	{anyCommand, "--strict --fail-on-warning", "use --fail-on warning"},
-	{anyCommand, "--template", "use -o go-template=TEMPLATE"},
-	{anyCommand, "--timeout", "use --request-timeout"},
-	{anyCommand, "--values", "use 'check --values' for charts, or --set-from for variables such as ${NAME}"},
-	{anyCommand, "--verbose --details --wide", "use -o wide"},
-	{anyCommand, "--workload-kubeconfig --workload-context", "use --workload"},
-	{anyCommand, "--yaml", "use -o yaml"},
+// flagGuesses are tried in order, after the guesses for one command.
+var flagGuesses = []flagGuess{
+	{typed: "--against --from --since --old --before", advice: "use --base or --base-ref", needsFlag: "base"},
+	{typed: "--from --path --dir --input --new --after", advice: "use --filename", needsFlag: "filename"},
+	{typed: "--chunk-size", advice: "lists are always paginated"},
+	{typed: "--debug", advice: "use -v=2"},
+	{typed: "--demo", advice: "only 'PLUGIN explain --demo' has a built-in sample; for the others, run 'make demo' in the plugin's repository"},
+	{typed: "--disable --skip --ignore-rule --suppress", advice: aboutSuppressions},
+	{typed: "--dry-run", advice: "this command does not change the cluster"},
+	{typed: "--exclude", advice: "use --ignore", needsFlag: "ignore"},
+	{typed: "--exit-code", advice: "findings already set the exit code, see --fail-on"},
+	{typed: "--format", advice: "use --output", needsFlag: "output"},
+	{typed: "--json", advice: "use -o json", needsFlag: "output"},
+	{typed: "--no-color", advice: "use --color never", needsFlag: "color"},
+	{typed: "--output-file", advice: "use --report FORMAT=FILE", needsFlag: "report"},
+	{typed: "-q --quiet", advice: "redirect the output to /dev/null and use the exit code"},
+	{typed: "--ref --branch", advice: "use --base-ref", needsFlag: "base-ref"},
+	{typed: "--severity", advice: "use --fail-on", needsFlag: "fail-on"},
+	{typed: "--show-managed-fields", advice: "reports do not include managed fields"},
+	{typed: "--strict --fail-on-warning", advice: "use --fail-on warning", needsFlag: "fail-on"},
+	{typed: "--template", advice: "use -o go-template=TEMPLATE", needsFlag: "output"},
+	{typed: "--timeout", advice: "use --request-timeout", needsFlag: "request-timeout"},
+	{typed: "--values", advice: "use 'check --values' for charts, or --set-from for variables such as ${NAME}"},
+	{typed: "--verbose --details --wide", advice: "use -o wide", needsFlag: "output", needsFormat: "wide"},
+	{typed: "--workload-kubeconfig --workload-context", advice: "use --workload", needsFlag: "workload"},
+	{typed: "--yaml", advice: "use -o yaml", needsFlag: "output", needsFormat: "yaml"},
 }
 
 // Advice answers a word or flag that a command does not know.
 func Advice(cmd *cobra.Command, typed string) (advice string, known bool) {
 	program := cmd.Root().CommandPath()
 	path := strings.TrimSpace(strings.TrimPrefix(cmd.CommandPath(), program))
+	placeholders := strings.NewReplacer("PLUGIN", program, "MANUAL/", project.FileURL("docs/"))
 
 	for _, g := range guesses {
-		if g.command != path && g.command != anyCommand {
-			continue
+		if g.command == path && slices.Contains(strings.Fields(g.typed), typed) {
+			return placeholders.Replace(g.advice), true
 		}
+	}
+	for _, g := range flagGuesses {
 		if slices.Contains(strings.Fields(g.typed), typed) && g.fits(cmd) {
-			return strings.NewReplacer("PLUGIN", program, "MANUAL/", project.FileURL("docs/")).Replace(g.advice), true
+			return placeholders.Replace(g.advice), true
 		}
 	}
 	return "", false
 }
 
-// fits is false for advice to use a flag that the command lacks too.
-func (g guess) fits(cmd *cobra.Command) bool {
-	if rest, found := strings.CutPrefix(g.advice, "use --"); found {
-		return cmd.Flag(strings.Fields(rest)[0]) != nil
+// fits is false for advice to use a flag or format that the command lacks too.
+func (g flagGuess) fits(cmd *cobra.Command) bool {
+	if g.needsFlag == "" {
+		return true
 	}
-	if format, found := strings.CutPrefix(g.advice, "use -o "); found {
-		output := cmd.Flag("output")
-		if output == nil {
-			return false
-		}
-		needsOffer := format == "wide" || format == "yaml"
-		return !needsOffer || slices.Contains(Offered(output), format)
+
+	flag := cmd.Flag(g.needsFlag)
+	if flag == nil {
+		return false
 	}
-	return true
+	return g.needsFormat == "" || slices.Contains(Offered(flag), g.needsFormat)
 }
