@@ -30,10 +30,11 @@ func (p place) general(text string) string {
 	return p.generalWords(text)
 }
 
-// standIn is the placeholder for a name that differs between places, and else the shared name.
-func standIn(differing, placeholder, shared string) string {
-	if differing == "" {
-		return shared
+// standIn returns the placeholder for one half of NAMESPACE/NAME. If the object lacks that field,
+// the half does not refer to it, and stays as written.
+func standIn(field, placeholder, written string) string {
+	if field == "" {
+		return written
 	}
 	return placeholder
 }
