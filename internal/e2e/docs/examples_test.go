@@ -2,6 +2,7 @@ package docs
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -26,11 +27,18 @@ const staleOutput = "if the new output is right, run: go test ./internal/e2e/doc
 // TestTranscriptsOfDocs follows each page as a reader would, and compares the output that it
 // shows. With -update the pages and their pictures are rewritten.
 func TestTranscriptsOfDocs(t *testing.T) {
-	followPages(t, "")
+	followPages(t, pagesWithExamples(t), "")
+}
+
+// TestTranscriptsOfScenarios covers the uses of the shipped examples that the manual does not show.
+func TestTranscriptsOfScenarios(t *testing.T) {
+	pages, err := fs.Glob(os.DirFS(top), "internal/e2e/docs/testdata/scenarios/*.md")
+	require.NoError(t, err)
+	followPages(t, pages, "")
 }
 
 func TestIntegrationTranscriptsWithKustomize(t *testing.T) {
-	followPages(t, "kustomize", filepath.Dir(realtest.Kustomize(t)))
+	followPages(t, pagesWithExamples(t), "kustomize", filepath.Dir(realtest.Kustomize(t)))
 }
 
 // runnable keeps the examples that have something to run, and exactly these needs.
@@ -38,10 +46,10 @@ func runnable(examples []example, needs string) []example {
 	return slices.DeleteFunc(examples, func(e example) bool { return e.kind == listing || e.needs != needs })
 }
 
-func followPages(t *testing.T, needs string, programs ...string) {
+func followPages(t *testing.T, pages []string, needs string, programs ...string) {
 	t.Helper()
 	followed := 0
-	for _, page := range pagesWithExamples(t) {
+	for _, page := range pages {
 		file, err := filepath.Abs(filepath.Join(top, page))
 		require.NoError(t, err)
 		text := fixture.Read(t, file)
