@@ -2,6 +2,7 @@
 //
 //	go run ./cmd/gen docs       # docs/rules from the catalog of rules, and the other generated pages
 //	go run ./cmd/gen rules      # only docs/rules, which is quicker
+//	go run ./cmd/gen tables     # only the pages of settings, metrics and operators
 //	go run ./cmd/gen rbac       # gitops/rbac from the table of what is read live
 //	go run ./cmd/gen preflight  # the hooks in gitops/flux and gitops/argocd
 //	go run ./cmd/gen alerts     # the PrometheusRule in gitops/monitoring, from the rule file
@@ -25,7 +26,7 @@ func main() {
 
 func run(args []string) error {
 	if len(args) != 1 {
-		return fmt.Errorf("usage: gen docs|rules|rbac|preflight|alerts")
+		return fmt.Errorf("usage: gen docs|rules|tables|rbac|preflight|alerts")
 	}
 	switch args[0] {
 	case "docs":
@@ -38,6 +39,9 @@ func run(args []string) error {
 		if err := writeChanged("docs/controller-upgrades.md", provider.ControllersMarkdown()); err != nil {
 			return err
 		}
+		if err := writeTables(); err != nil {
+			return err
+		}
 		outputs, err := jsonOutputs()
 		if err != nil {
 			return err
@@ -45,6 +49,8 @@ func run(args []string) error {
 		return writeChanged("docs/reference.md", reference(outputs))
 	case "rules":
 		return docs("docs/rules")
+	case "tables":
+		return writeTables()
 	case "rbac":
 		return rbac("gitops/rbac")
 	case "preflight":
@@ -56,5 +62,5 @@ func run(args []string) error {
 		}
 		return writeChanged("gitops/monitoring/prometheus-operator/prometheusrule.yaml", rule)
 	}
-	return fmt.Errorf("unknown target %q: use docs, rules, rbac, preflight or alerts", args[0])
+	return fmt.Errorf("unknown target %q: use docs, rules, tables, rbac, preflight or alerts", args[0])
 }

@@ -23,30 +23,31 @@ const (
 const FileName = ".rollout-pin.yaml"
 
 // Settings are the choices of a project. A zero field was not set; flags win
-// over settings.
+// over settings. The comments of the fields are also the rows of docs/setting-keys.md.
 type Settings struct {
-	// Checks are the groups that the function evaluates. Empty means topology,
-	// machinepool, nodepool and render; explain and lint run only when listed.
+	// Checks are the groups that the KRM function evaluates: topology, machinepool, nodepool,
+	// render, explain or lint. The default includes lint if there are modules.
 	Checks []string `json:"checks,omitempty"`
-	// Base is the other side of comparisons.
+	// Base is what a change is compared with: `{files: [PATH]}`, or `{objects: [MANIFEST]}`.
 	Base *Base `json:"base,omitempty"`
-	// Profile is caep, draft-impl or released.
+	// Profile selects the rules for worker version pins: caep, draft-impl or released.
 	Profile string `json:"profile,omitempty"`
-	// FeatureGates are those of Cluster API, by name.
+	// FeatureGates are the feature gates of Cluster API's controllers, each true or false.
 	FeatureGates map[string]bool `json:"featureGates,omitempty"`
-	// MaxMinorSkew is how many minor versions a pin may trail.
+	// MaxMinorSkew is how many minor versions a pin may trail the topology version.
 	MaxMinorSkew *int `json:"maxMinorSkew,omitempty"`
-	// NoRollout refuses changes that replace machines without a reason.
+	// NoRollout fails a change that may replace or delete machines, unless it is approved or
+	// annotated with allow-rollout.
 	NoRollout *bool `json:"noRollout,omitempty"`
-	// MaxMachines is how many machines a change may replace.
+	// MaxMachines is how many machines a change may replace or delete.
 	MaxMachines *int `json:"maxMachines,omitempty"`
-	// RequireApproval is NoRollout that accepts only entries written by approve.
+	// RequireApproval is like noRollout, but accepts only approvals.
 	RequireApproval *bool `json:"requireApproval,omitempty"`
-	// ApprovalsDir is the folder of those entries, relative to the settings.
+	// ApprovalsDir is the folder of approvals, relative to the settings.
 	ApprovalsDir string `json:"approvalsDir,omitempty"`
-	// Fetch allows downloads of remote charts and git sources.
+	// Fetch allows downloads of remote charts, artifacts, files and git sources.
 	Fetch *bool `json:"fetch,omitempty"`
-	// FetchAllow are further hosts that downloads may contact.
+	// FetchAllow are further hosts that downloads may contact, such as *.example.org.
 	FetchAllow []string `json:"fetchAllow,omitempty"`
 	// MachineKinds are in-house kinds, as Kind.group, that a controller turns into machines.
 	MachineKinds []string `json:"machineKinds,omitempty"`
@@ -56,33 +57,33 @@ type Settings struct {
 	CRDs []string `json:"crds,omitempty"`
 	// Releases are the Helm releases that are installed by hand or by a script.
 	Releases []Release `json:"releases,omitempty"`
-	// Unrelated are globs of units and charts that make no machines.
+	// Unrelated are globs of units and charts that make no machines. Their changes pass unchecked.
 	Unrelated []string `json:"unrelated,omitempty"`
-	// Set are the values of placeholders such as ${NAME}, by name; SetFrom are files
-	// with such values.
-	Set     map[string]string `json:"set,omitempty"`
-	SetFrom []string          `json:"setFrom,omitempty"`
-	// FailOn is error, warning, info or never.
+	// Set are the values of placeholders such as ${NAME}, by name.
+	Set map[string]string `json:"set,omitempty"`
+	// SetFrom are files with values of placeholders, relative to the settings.
+	SetFrom []string `json:"setFrom,omitempty"`
+	// FailOn is the lowest severity that gives exit code 1: error, warning, info or never.
 	FailOn string `json:"failOn,omitempty"`
-	// RequireComplete makes missing evidence fail the run.
+	// RequireComplete gives exit code 3 if something could not be evaluated.
 	RequireComplete *bool `json:"requireComplete,omitempty"`
-	// StuckAfter is a duration that raises every shorter limit of a pool's health.
+	// StuckAfter is the least time, such as 45m, that each step may take before a pool is Stuck or Degraded.
 	StuckAfter string `json:"stuckAfter,omitempty"`
-	// Emit is items or none: what the function returns.
+	// Emit is what the KRM function returns: items or none.
 	Emit string `json:"emit,omitempty"`
-	// Stamp makes the function mark the objects that it checked.
+	// Stamp makes the KRM function annotate the objects that it checked.
 	Stamp *bool `json:"stamp,omitempty"`
-	// Prune makes the function treat what only the base has as deleted.
+	// Prune makes the KRM function treat what only the base has as deleted.
 	Prune *bool `json:"prune,omitempty"`
-	// Modules are the folders that the function's lint group checks.
+	// Modules are the folders to lint, in the KRM function and with --checks lint.
 	Modules []string `json:"modules,omitempty"`
-	// RenderPin is a RenderPin object, or the name of the file that holds one.
+	// RenderPin is a RenderPin for the KRM function, or the name of the file that holds one.
 	RenderPin *yaml.Node `json:"renderPin,omitempty"`
 	// Baseline is the file of accepted findings, relative to the settings.
 	Baseline string `json:"baseline,omitempty"`
-	// IgnorePaths are globs of paths below a directory that are not read.
+	// IgnorePaths are globs of files to skip, unless a unit reads them.
 	IgnorePaths []string `json:"ignorePaths,omitempty"`
-	// Ignore lists the findings that are accepted.
+	// Ignore lists the findings that are suppressed.
 	Ignore []suppress.Ignore `json:"ignore,omitempty"`
 }
 

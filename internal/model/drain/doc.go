@@ -30,20 +30,24 @@
 // Spread, pod affinity, zone anti-affinity and local volumes cost time in proportion to budgets times
 // Nodes.
 //
-// # Operators that release their own budgets
+// # Obstacles
 //
-//   - CloudNativePG releases it by a switchover after the cordon. The drain is blocked if there is one
-//     instance, or no ready replica on a schedulable Node.
-//   - Longhorn releases it after the cordon. The user must check attached volumes, and last healthy
-//     replicas.
-//   - Zalando Postgres releases it by moving even a lone master. The user must check
-//     node_readiness_label, a switchover candidate, the maintenance window.
-//   - Strimzi releases it by restarting the pod. The drain is blocked if there is no Drain Cleaner.
-//   - Rook releases it when Ceph has recovered; it can also replace lost OSDs and monitors. The user
-//     must check Ceph's health.
-//   - KubeVirt releases it by a migration; its webhook holds pods even without a budget. The user must
-//     check that the virtual machines can migrate.
-//   - ECK releases it when Elasticsearch is green. The drain is blocked if the default budget has
-//     several nodes, but one master, data or ingest node. The user must check the health of
-//     Elasticsearch.
+// A drain is blocked if:
+//
+//   - a budget needs all of its pods. Percentages round up.
+//   - two budgets select a running pod, even if both allow disruptions.
+//   - a budget has maxUnavailable or a percentage, and its pods have no controller.
+//   - more pods cannot come back than a budget spares, for lack of a controller or a Node.
+//   - wait-completed applies to a pod that never completes.
+//
+// It is at risk if:
+//
+//   - unready or Pending pods, on any pool, use up a budget.
+//   - a budget has an outdated status, or the reason SyncFailed, as for a Job's pod under maxUnavailable.
+//   - in some order of Nodes, a budget waits for an evicted pod that fits nowhere.
+//   - a terminating pod keeps a finalizer, or was 10 minutes past its grace period at the Nodes' last
+//     heartbeat.
+//   - a Node is Ready=False, and may finish no deletions.
+//   - a pod tolerates the cordon, and can return to the emptied Node.
+//   - an operator of operators.yaml keeps a budget at zero, and may still release it.
 package drain

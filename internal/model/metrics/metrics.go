@@ -29,10 +29,26 @@ type Reading struct {
 // Finding is a class of findings.
 type Finding struct{ Rule, Severity string }
 
+// Definition describes a gauge.
+type Definition struct {
+	Name, Help string
+	Labels     []string
+}
+
+var definitions []Definition
+
+// Definitions lists every gauge, for the manual.
+func Definitions() []Definition { return definitions }
+
+func define(name, help string, labels []string) *prometheus.Desc {
+	definitions = append(definitions, Definition{Name: name, Help: help, Labels: labels})
+	return prometheus.NewDesc(name, help, labels, nil)
+}
+
 // poolGauge avoids the labels namespace and cluster, which scrape jobs set to their own.
 func poolGauge(name, help string, labels ...string) *prometheus.Desc {
 	identity := []string{"context", "kind", "pool_namespace", "pool", "pool_cluster"}
-	return prometheus.NewDesc("rollout_pin_pool_"+name, help, append(identity, labels...), nil)
+	return define("rollout_pin_pool_"+name, help, append(identity, labels...))
 }
 
 var (
@@ -43,10 +59,10 @@ var (
 	available     = poolGauge("available_machines", "Machines that are available.")
 	secretState   = poolGauge("secret_state", "Secret state of a NodePool. Always 1.", "state")
 
-	findings   = prometheus.NewDesc("rollout_pin_findings", "Findings that are not suppressed.", []string{"rule", "severity"}, nil)
-	success    = prometheus.NewDesc("rollout_pin_read_success", "Whether the last attempt read every cluster and every kind of pool.", nil, nil)
-	unreadable = prometheus.NewDesc("rollout_pin_unreadable_kind", "A kind that could not be listed, so that pools may be missing. Always 1.", []string{"kind"}, nil)
-	lastRead   = prometheus.NewDesc("rollout_pin_last_successful_read_timestamp_seconds", "Unix time of the last successful read, 0 if there was none.", nil, nil)
+	findings   = define("rollout_pin_findings", "Findings that are not suppressed.", []string{"rule", "severity"})
+	success    = define("rollout_pin_read_success", "Whether the last attempt read every cluster and every kind of pool.", nil)
+	unreadable = define("rollout_pin_unreadable_kind", "A kind that could not be listed, so that pools may be missing. Always 1.", []string{"kind"})
+	lastRead   = define("rollout_pin_last_successful_read_timestamp_seconds", "Unix time of the last successful read, 0 if there was none.", nil)
 )
 
 // ContentType is that of the text which Write gives.

@@ -1,0 +1,99 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"reflect"
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+)
+
+const settingsSource = "plugin/config/settings.go"
+
+// settingsPage has a row for each field of config.Settings, with its comment and the default
+// that config print shows.
+func settingsPage() (tablePage, error) {
+	comments, err := fieldComments(settingsSource, "Settings")
+	if err != nil {
+		return tablePage{}, err
+	}
+	defaults, err := settingDefaults()
+	if err != nil {
+		return tablePage{}, err
+	}
+
+	page := tablePage{
+		file:    "docs/setting-keys.md",
+		title:   "Setting keys",
+		topic:   "[Settings](settings.md)",
+		columns: []string{"Key", "Default", "Meaning"},
+	}
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[config.Settings]()) {
+		key, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		if defaults[key] == "" {
+			return tablePage{}, fmt.Errorf("the setting %s needs a row in Loaded.Effective", key)
+		}
+		if !strings.HasPrefix(comments[field.Name], field.Name+" ") {
+			return tablePage{}, fmt.Errorf("%s: %s needs a comment that begins with its name", settingsSource, field.Name)
+		}
+		page.rows = append(page.rows, []string{codeSpan(key), defaults[key], withoutSubject(comments[field.Name])})
+	}
+	return page, nil
+}
+
+func settingDefaults() (map[string]string, error) {
+	defaults := map[string]string{}
+	for _, row := range new(config.Loaded).Effective() {
+		if row.Value == nil {
+			defaults[row.Name] = "not set"
+			continue
+		}
+
+		value, err := json.Marshal(row.Value)
+		if err != nil {
+			return nil, fmt.Errorf("encode the default of %s: %w", row.Name, err)
+		}
+		defaults[row.Name] = codeSpan(strings.NewReplacer(`"`, "", ",", ", ").Replace(string(value)))
+	}
+	return defaults, nil
+}
+
+// fieldComments returns the comment of each field of a struct, on one line.
+func fieldComments(file, typeName string) (map[string]string, error) {
+	parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ParseComments)
+	if err != nil {
+		return nil, fmt.Errorf("read the comments of %s: %w", typeName, err)
+	}
+
+	comments := map[string]string{}
+	for node := range ast.Preorder(parsed) {
+		spec, isType := node.(*ast.TypeSpec)
+		if !isType || spec.Name.Name != typeName {
+			continue
+		}
+		structure, isStruct := spec.Type.(*ast.StructType)
+		if !isStruct {
+			continue
+		}
+
+		for _, field := range structure.Fields.List {
+			for _, name := range field.Names {
+				comments[name.Name] = strings.Join(strings.Fields(field.Doc.Text()), " ")
+			}
+		}
+	}
+	return comments, nil
+}
+
+var commentSubject = regexp.MustCompile(`^\w+ (is |are )?`)
+
+// withoutSubject turns "Baseline is the file" into "The file".
+func withoutSubject(comment string) string {
+	rest := commentSubject.ReplaceAllString(comment, "")
+	return strings.ToUpper(rest[:1]) + rest[1:]
+}

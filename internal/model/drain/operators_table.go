@@ -1,0 +1,37 @@
+package drain
+
+import (
+	"maps"
+	"slices"
+	"strings"
+)
+
+// OperatorSummary describes an entry of operators.yaml for the manual.
+type OperatorSummary struct {
+	Name, Until, Fix string
+	// BlockedIf says when it never releases its budget. It is empty if pods cannot show that.
+	BlockedIf string
+}
+
+// OperatorSummaries lists the operators that release their own budgets.
+func OperatorSummaries() []OperatorSummary {
+	var summaries []OperatorSummary
+	for _, op := range operators() {
+		summaries = append(summaries, OperatorSummary{Name: op.Name, Until: op.Until, Fix: op.Fix, BlockedIf: op.blockedIf()})
+	}
+	return summaries
+}
+
+// blockedIf puts the cases of lackOf into words.
+func (op *operator) blockedIf() string {
+	switch {
+	case op.Standby != nil:
+		return "there is no ready replica on a schedulable Node"
+	case op.Helper != nil:
+		return "there is no " + op.Helper.Name
+	case op.Roles != nil:
+		names := strings.Join(slices.Sorted(maps.Keys(op.Roles.Pods)), ", ")
+		return "the budget `" + op.Roles.Budget.Name + "` has several pods, but only one for a role (" + names + ")"
+	}
+	return ""
+}
