@@ -10,7 +10,7 @@ import (
 )
 
 func TestManualListsEveryRelease(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/upgrading.md")
+	page, err := os.ReadFile("../../../docs/install.md")
 	require.NoError(t, err)
 
 	for _, release := range Releases {
