@@ -102,14 +102,13 @@ func strategyText(strategy poolspec.Strategy) string {
 }
 
 func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
-	spec := p.Object.Find("spec")
 	m := &manifestFacts{
 		input:   p.Snapshot,
 		size:    sizeOf(p.Object).String(),
 		version: cmp.Or(p.Versions.Requested.Value, p.ReleaseImage()),
 		secrets: "The operator creates a token and a user-data Secret for each payload, in namespace " + p.ControlPlaneNamespace + ".",
 	}
-	strategy := poolspec.StrategyOf(p.Object.Kind, spec)
+	strategy := poolspec.OwnStrategy(p.Object)
 	m.strategy = strategyText(strategy)
 	if !strategy.InPlace() {
 		m.strategy = "Replace, " + m.strategy
@@ -132,9 +131,9 @@ func (m *manifestFacts) byName(gk checks.GroupKind, namespace, name string) *che
 }
 
 func clusterPoolManifest(p *pools.Pool) *manifestFacts {
-	o, spec := p.Object, p.Object.Find("spec")
+	o := p.Object
 	m := &manifestFacts{input: p.Health().Snapshot, size: sizeOf(o).String(), version: p.Versions.Wanted}
-	m.strategy = strategyText(poolspec.StrategyOf(p.Kind, spec))
+	m.strategy = strategyText(poolspec.OwnStrategy(o))
 	if p.Kind == "MachinePool" {
 		m.strategy = "the provider's"
 	}
