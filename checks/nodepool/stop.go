@@ -13,6 +13,9 @@ func (p *Pool) findSilentStop() reconcile.Stop {
 	}
 
 	for _, stop := range reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*checks.Snapshot{p.Snapshot}}) {
+		if stop.Step > reconcile.Pause && p.Paused() {
+			break // no reconcile gets that far
+		}
 		if stop.Step.Silent() {
 			return stop
 		}

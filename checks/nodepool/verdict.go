@@ -108,6 +108,8 @@ func (j judge) unmaintained(s slot, w *possibility) fate {
 	switch {
 	case j.stop.Step.StopsJanitor():
 		return fate{Kept, "", "it is neither refreshed nor cleaned up while " + j.stop.Message}
+	case j.silentStop.Step.StopsJanitor(): // the janitor skips the step at which reconciles end
+		return fate{Kept, "", "it is neither refreshed nor cleaned up while " + j.silentStop.Message}
 	case !w.Janitor:
 		return j.unattended(s, w)
 	}

@@ -70,6 +70,12 @@ func (in Input) clusterReference(step Step, field, kind, key string) reference {
 	}
 }
 
+// NotFound stands for a Secret or ConfigMap that a cluster was asked for by name, and does not have.
+// A snapshot can otherwise show that only with a complete list.
+func NotFound(ref checks.Reference) *checks.Object {
+	return &checks.Object{APIVersion: "v1", Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
+}
+
 // problemOf is "" if the object is sound, or if the input does not show that it is not.
 func (in Input) problemOf(ref reference) string {
 	if ref.name == "" || poolspec.OpaqueText(ref.name) {
@@ -85,6 +91,8 @@ func (in Input) problemOf(ref reference) string {
 
 		o, found := place.Get(kind, in.Pool.Namespace, ref.name)
 		switch {
+		case found && !o.Exists():
+			return "does not exist"
 		case found && lacksKey(o, ref.key):
 			return "has no key " + ref.key
 		case found:

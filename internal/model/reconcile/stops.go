@@ -35,8 +35,18 @@ type Input struct {
 // no releases, and does not read the manifests inside ConfigMaps.
 func Stops(in Input) []Stop {
 	stops := slices.Concat(in.management(), in.references(), in.proxy(), in.platform(), in.kubeVirt(), in.nodeLabels())
+	if !ManagesMachines(in.Pool) {
+		stops = slices.DeleteFunc(stops, func(s Stop) bool { return s.Step == Workload })
+	}
+
 	slices.SortStableFunc(stops, func(a, b Stop) int { return cmp.Compare(a.Step, b.Step) })
 	return stops
+}
+
+// ManagesMachines is false where the user provisions them. Reconciles then end before step Workload.
+func ManagesMachines(pool *checks.Object) bool {
+	platform := pool.Find("spec", "platform")
+	return platform.Find("type").Text() != "None" && platform.Find("ibmcloud", "providerType").Text() != "UPI"
 }
 
 func (in Input) management() []Stop {
@@ -124,7 +134,7 @@ const machineLabelPrefix = "managed.hypershift.openshift.io."
 // nodeLabels finds labels that the API server refuses on a Machine. For an InPlace pool, the
 // operator writes them only to the template of the MachineSet.
 func (in Input) nodeLabels() []Stop {
-	if poolspec.OwnStrategy(in.Pool).InPlace() || in.Pool.Find("spec", "platform", "type").Text() == "None" {
+	if poolspec.OwnStrategy(in.Pool).InPlace() {
 		return nil
 	}
 

@@ -71,5 +71,6 @@ func (v *view) lookInto(ctx context.Context, namespaces []string) error {
 		return err
 	}
 	v.judge(s)
+	v.addTrustBundles(ctx, c)
 	return v.addDetails(ctx, c)
 }

@@ -115,7 +115,15 @@ func (o *Options) lookAtManagement(ctx context.Context, flags *genericclioptions
 	if err := v.refusedError(); err != nil {
 		return nil, err
 	}
+	v.addTrustBundles(ctx, c)
 	return v, v.addDetails(ctx, c)
+}
+
+// addTrustBundles is not for a watch: no shipped role may watch ConfigMaps.
+func (v *view) addTrustBundles(ctx context.Context, c *source.Cluster) {
+	if broken := live.BrokenTrustBundles(ctx, c, v.pools); len(broken) > 0 {
+		v.judge(v.snapshot.With(broken...))
+	}
 }
 
 // addDetails reads what the chosen pools refer to, and explains again.
