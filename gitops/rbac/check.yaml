@@ -219,3 +219,9 @@ rules:
   verbs:
   - get
   - list
+- apiGroups:
+  - capi-provider.agent-install.openshift.io
+  resources:
+  - agentmachinetemplates
+  verbs:
+  - get

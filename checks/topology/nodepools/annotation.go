@@ -13,7 +13,11 @@ import (
 
 const prefix = "hypershift.openshift.io/"
 
-const enableSpot = prefix + "enable-spot"
+const (
+	enableSpot = prefix + "enable-spot"
+	httpTokens = prefix + "ec2-instance-metadata-http-tokens"
+	publicIPs  = prefix + "aws-machine-public-ips"
+)
 
 // templateAnnotation is an annotation that enters the machine template of one platform.
 type templateAnnotation struct {
@@ -25,9 +29,9 @@ type templateAnnotation struct {
 }
 
 var templateAnnotations = map[string]templateAnnotation{
-	prefix + "ec2-instance-metadata-http-tokens":                      {"AWS", "NodePool", switchedOnBy("required")},
-	prefix + "aws-machine-public-ips":                                 {"AWS", "HostedCluster", switchedOnBy("true")},
-	prefix + "kubevirt-vm-jsonpatch":                                  {"KubeVirt", "", jsonPatch},
+	httpTokens:                       {"AWS", "NodePool", switchedOnBy("required")},
+	publicIPs:                        {"AWS", "HostedCluster", switchedOnBy("true")},
+	prefix + "kubevirt-vm-jsonpatch": {"KubeVirt", "", jsonPatch},
 	prefix + "nodepool-supports-kubevirt-topology-spread-constraints": {"KubeVirt", "NodePool", func(v checks.Value) string { return strconv.FormatBool(v.Exists()) }},
 	// It sets only tags and labels, which are updated in place.
 	enableSpot: {"AWS", "NodePool", func(checks.Value) string { return "" }},
@@ -96,6 +100,14 @@ func annotationChanges(before, now *checks.Object, key string) bool {
 	}
 	owned := ownership.Of(before, nil)
 	return owned.Certain && owned.Get("metadata", "annotations", key).Owned()
+}
+
+// appliedAnnotation is the value that an annotation has once a manifest is applied.
+func appliedAnnotation(before, now *checks.Object, key string) string {
+	if annotationChanges(before, now, key) {
+		return now.Find("metadata", "annotations", key).Text()
+	}
+	return before.Find("metadata", "annotations", key).Text()
 }
 
 // judgedElsewhere: the proxy's image has its own effect, validation and health checks

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
@@ -20,6 +21,9 @@ func (p *pool) live() bool {
 	}
 	return !p.old.Rendered()
 }
+
+// readFromCluster tells a live base from a dump.
+func (p *pool) readFromCluster() bool { return p.live() && p.old.Origin.File == "" }
 
 // baseStop is the step at which the operator fails in the base.
 func (p *pool) baseStop() reconcile.Step {
@@ -57,8 +61,7 @@ func (p *pool) repairs() bool {
 	// Only a condition shows the mistake, so an edit of what its step reads may be the repair.
 	switch step {
 	case reconcile.Release:
-		before, now := p.cluster.sides()
-		return image(p.old) != image(p.object) || !same(before.Find("spec", "pullSecret"), now.Find("spec", "pullSecret"))
+		return p.mayRepairRelease()
 	case reconcile.Config, reconcile.Tuning:
 		return len(p.configEffects()) > 0
 	case reconcile.Platform, reconcile.Workload:
@@ -66,6 +69,34 @@ func (p *pool) repairs() bool {
 	default:
 		return false
 	}
+}
+
+func (p *pool) mayRepairRelease() bool {
+	if image(p.old) != image(p.object) {
+		return true
+	}
+
+	before, now := p.cluster.old, p.cluster.object
+	switch {
+	case before == nil:
+		return false
+	case pullSecretName(before) != pullSecretName(now):
+		return true
+	case annotationChanges(before, now, nodepool.AnnotationSkipValidation):
+		return true
+	}
+	return suppliesPullSecret(p.sides.fresh, p.observed)
+}
+
+// clusterCatchesUp reports whether the change upgrades the HostedCluster far enough for a release that waits.
+func (p *pool) clusterCatchesUp() bool {
+	if _, held := p.deployedVersion(); !held || p.cluster.next.IsZero() {
+		return false
+	}
+
+	upgraded := p.releases()
+	upgraded.Cluster = p.cluster.next
+	return upgraded.Refusal() == ""
 }
 
 func (p *pool) resumes() bool {
@@ -102,14 +133,16 @@ func (p *pool) againstDeployed(effects []effect) []effect {
 
 	effects = p.withPendingPayload(effects)
 	effects = p.withPendingTemplate(effects)
-	effects = p.withDeployedTemplate(effects)
 	return p.withAssumptions(effects)
 }
 
-// withAssumptions says what a repair that rolls nothing could not be compared with.
+func mayRoll(effects []effect) bool {
+	return slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No })
+}
+
+// withAssumptions says what a repair that rolls nothing could not be compared with in a dump.
 func (p *pool) withAssumptions(effects []effect) []effect {
-	mayRoll := slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No })
-	if mayRoll || !p.stoppedByOwnField() {
+	if mayRoll(effects) || !p.stoppedByOwnField() {
 		return effects
 	}
 
@@ -145,7 +178,10 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 	}
 
 	reported := slices.ContainsFunc(effects, func(e effect) bool { return !e.template && e.rolls != nodepool.No })
-	if reported || !p.repairs() {
+	if reported {
+		return effects
+	}
+	if !p.repairs() && !p.inputsEditedWhileHeld() {
 		return effects // pauseEffect reports what waits behind a pause
 	}
 
@@ -154,23 +190,6 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 		what = "the pending change reaches the nodes"
 	}
 	return append(effects, effect{rolls: pending, resume: true, reason: "the operator reconciles the pool again, and " + what})
-}
-
-// withPendingTemplate goes by generations, because no condition reports a pending machine template.
-func (p *pool) withPendingTemplate(effects []effect) []effect {
-	step := p.baseStop()
-	templateRefused := step == reconcile.Platform || step == reconcile.Workload
-	if templateRefused || p.editedWhileHeld() {
-		doubt(effects, func(e effect) bool { return e.template })
-	}
-
-	reported := slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No })
-	if reported || !p.editedWhileHeld() {
-		return effects
-	}
-
-	reason := "the NodePool was edited while it was not reconciled, and whether that changed its machine template is unknown"
-	return append(effects, effect{rolls: nodepool.Unknown, template: true, reason: reason})
 }
 
 func editsPayload(e effect) bool {
@@ -229,26 +248,34 @@ func (p *pool) editedWhileHeld() bool {
 	return edits > 1
 }
 
-// inputsEditedWhileHeld reports whether the HostedCluster or a ConfigMap was written since the
-// operator stopped, or the NodePool after that: its annotations have no generation.
+// inputsEditedWhileHeld reports whether the HostedCluster, a ConfigMap or the pool's HAProxy
+// annotation may have changed since the operator stopped. The pool's generation shows none of them.
 func (p *pool) inputsEditedWhileHeld() bool {
-	block, _ := p.observed.Blocked()
-	if block.Changed.IsZero() {
-		return false
-	}
-	if conditions.Edited(p.old, "metadata", "annotations", nodepool.AnnotationProxyImage).After(block.Changed) {
+	if p.writtenWhileHeld(p.old, "metadata", "annotations", nodepool.AnnotationProxyImage) {
 		return true
 	}
 
-	since := block.Changed.Add(-time.Minute) // the same apply may have written them just before
 	for _, ref := range p.inputs() {
 		o := get(p.sides.base, ref.GroupKind, ref.Namespace, ref.Name)
 		if o == nil {
 			continue
 		}
-		if conditions.Edited(o, "spec").After(since) || conditions.Edited(o, "data").After(since) {
+		if p.writtenWhileHeld(o, "spec") || p.writtenWhileHeld(o, "data") {
 			return true
 		}
 	}
 	return false
+}
+
+// writtenWhileHeld reports whether managedFields record a write by a manager of a field that is
+// not known to precede the stop or pause.
+func (p *pool) writtenWhileHeld(o *checks.Object, path ...string) bool {
+	block, _ := p.observed.Blocked()
+	since := block.Changed
+	if active, _ := p.observed.Conditions.Get("ReconciliationActive"); active.False() {
+		since = active.Changed
+	}
+
+	written := conditions.Edited(o, path...)
+	return !written.IsZero() && written.After(since.Add(-time.Minute)) // one apply writes several objects
 }

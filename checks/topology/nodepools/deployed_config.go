@@ -11,7 +11,7 @@ import (
 // operatorManifests are the names of the MachineConfigs that the operator adds to a payload.
 var operatorManifests = []string{"20-apiserver-haproxy", "30-fips", "99-worker-ssh"}
 
-// configMayBePending reports whether the base shows that the edit that stopped the pool may
+// configMayBePending reports whether the edit that stopped the pool may
 // also have changed its machine configuration.
 func (p *pool) configMayBePending() bool {
 	stream := p.old.Find("spec", "osImageStream", "name").Text()
@@ -21,7 +21,8 @@ func (p *pool) configMayBePending() bool {
 
 	deployed, readable := p.deployedConfig()
 	if !readable {
-		return p.namesNewerConfigMap()
+		// Only the token Secret shows a ConfigMap that was dropped from the list.
+		return p.readFromCluster() || p.writtenWhileHeld(p.old, "spec", machineConfigs.field) || p.namesNewerConfigMap()
 	}
 	if !p.old.Find("spec", tuningConfigs.field).Blank() {
 		return true // the payload has only what another operator generates from it

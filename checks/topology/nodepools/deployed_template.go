@@ -4,22 +4,29 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 // copiedFields maps fields of spec.platform.NAME to those of the machine template that take their values.
 var copiedFields = map[string]map[string]string{
 	"agent": {"agentLabelSelector": "agentLabelSelector"},
 	"aws": {
-		"ami":               "ami.id",
-		"instanceProfile":   "iamInstanceProfile",
-		"instanceType":      "instanceType",
-		"placement.tenancy": "tenancy",
-		"rootVolume":        "rootVolume",
-		"subnet":            "subnet",
+		"ami":                              "ami.id",
+		"instanceProfile":                  "iamInstanceProfile",
+		"instanceType":                     "instanceType",
+		"placement.capacityReservation.id": "capacityReservationId",
+		"placement.capacityReservation.preference": "capacityReservationPreference",
+		"placement.spot.maxPrice":                  "spotMarketOptions.maxPrice",
+		"placement.tenancy":                        "tenancy",
+		"rootVolume":                               "rootVolume",
+		"subnet":                                   "subnet",
 	},
 	"azure":     {"vmSize": "vmSize"},
 	"gcp":       {"machineType": "instanceType"},
@@ -45,7 +52,7 @@ func (p *pool) deployedTemplate() checks.Value {
 }
 
 // templateDiffers tells whether a side asks for another machine template than the deployed one, and in which field.
-func (p *pool) templateDiffers(side *checks.Object, template checks.Value) (differs nodepool.Answer, field string) {
+func (p *pool) templateDiffers(side state, template checks.Value) (differs nodepool.Answer, field string) {
 	name := strings.ToLower(p.platformType())
 	root := "spec.platform." + name
 	hc, _ := p.cluster.sides()
@@ -62,16 +69,25 @@ func (p *pool) templateDiffers(side *checks.Object, template checks.Value) (diff
 	case "agent":
 		agentTemplate(deployed, template, hc)
 	case "aws":
+		if key := p.differingAWSAnnotation(side, template); key != "" {
+			return nodepool.Yes, "annotation " + key
+		}
 		p.readAWSTemplate(deployed, wanted, template)
 	default:
 		differs = nodepool.Unknown // a removed field would go unseen
+	}
+
+	for key := range side.Follow(root).Fields() {
+		if !slices.Contains(platforms[name].fields, key) {
+			differs = nodepool.Unknown
+		}
 	}
 
 	copied := slices.Collect(maps.Keys(copiedFields[name]))
 	for _, path := range deployed.changed(wanted) {
 		isCopy := slices.ContainsFunc(copied, func(parent string) bool { return below(path, parent) })
 		// The operator may fill in an omitted field with the deployed value.
-		stated := wanted[path] != "" && !unresolved(wanted[path])
+		stated := wanted[path] != "" && !poolspec.OpaqueText(wanted[path])
 		if isCopy && stated {
 			return nodepool.Yes, root + "." + path
 		}
@@ -82,13 +98,18 @@ func (p *pool) templateDiffers(side *checks.Object, template checks.Value) (diff
 
 // readAWSTemplate completes the deployed settings, and drops those that the operator filled in.
 func (p *pool) readAWSTemplate(deployed, wanted settings, template checks.Value) {
-	if wanted["instanceProfile"] == "" && strings.HasSuffix(deployed["instanceProfile"], "-worker-profile") {
+	cluster := p.observed.Workload.Object.Find("spec", "clusterName").Text()
+	if wanted["instanceProfile"] == "" && deployed["instanceProfile"] == cluster+"-worker-profile" {
 		deployed.drop("instanceProfile")
 	}
 
-	// The operator removes this condition while the pool names its own image.
-	if _, discovered := p.observed.Conditions.Get("ValidPlatformImage"); discovered && wanted["ami"] == "" {
+	// This condition quotes the image that the operator last found for a pool that names none.
+	found, _ := p.observed.Conditions.Get("ValidPlatformImage")
+	if wanted["ami"] == "" && strings.Contains(found.Message, strconv.Quote(deployed["ami"])) {
 		deployed.drop("ami")
+		if strings.HasPrefix(found.Message, "Bootstrap Windows") {
+			deployed["imageType"] = "Windows"
+		}
 	}
 
 	groups := template.Find("additionalSecurityGroups").Items()
@@ -104,30 +125,100 @@ func (p *pool) readAWSTemplate(deployed, wanted settings, template checks.Value)
 	deployed["placement.capacityReservation.marketType"] = market
 }
 
-// withDeployedTemplate finds edits of the platform that came with the one that stopped or paused the pool.
-func (p *pool) withDeployedTemplate(effects []effect) []effect {
+// differingAWSAnnotation names an annotation that asks for another setting than the template has, or is "".
+func (p *pool) differingAWSAnnotation(side state, template checks.Value) string {
+	wantsTokens := appliedAnnotation(p.old, side.Object, httpTokens) == "required"
+	hasTokens := template.Follow("instanceMetadataOptions.httpTokens").Text() == "required"
+	if wantsTokens != hasTokens {
+		return httpTokens
+	}
+	if p.cluster.old == nil {
+		return ""
+	}
+
+	wantsAddress := appliedAnnotation(p.cluster.old, side.cluster, publicIPs) == "true"
+	if wantsAddress != poolspec.IsTrue(template.Find("publicIP")) {
+		return publicIPs
+	}
+	return ""
+}
+
+// withPendingTemplate finds edits of the machine template that wait behind a stop or a pause.
+// No condition reports them.
+func (p *pool) withPendingTemplate(effects []effect) []effect {
 	template := p.deployedTemplate()
 	if !template.Exists() {
-		return effects
+		return p.withUnreadTemplate(effects)
 	}
 
-	pending, _ := p.templateDiffers(p.old, template)
+	pending, _ := p.templateDiffers(p.previous(), template)
 	if pending == nodepool.No {
-		return effects
+		return effects // the base has the deployed template, so the comparison with it holds
 	}
-	if pending == nodepool.Unknown && !p.stoppedByOwnField() {
+	if pending == nodepool.Unknown && !p.platformMayBeEdited() {
 		return effects
 	}
 
-	doubt(effects, func(e effect) bool { return e.template })
+	differs, field := p.templateDiffers(p.desired(), template)
+	if differs == nodepool.No {
+		return withTemplateRestored(effects)
+	}
 
-	differs, field := p.templateDiffers(p.object, template)
+	doubt(effects, editsTemplate)
 	reason := field + " differs from the deployed machine template"
-	switch differs {
-	case nodepool.No:
-		return effects
-	case nodepool.Unknown:
+	if differs == nodepool.Unknown {
 		reason = "whether " + reason + " is unknown"
 	}
 	return append(effects, effect{rolls: differs, template: true, field: field, reason: reason})
+}
+
+func editsTemplate(e effect) bool { return e.template }
+
+func withTemplateRestored(effects []effect) []effect {
+	for i, e := range effects {
+		if e.template && e.rolls == nodepool.Yes {
+			effects[i] = effect{rolls: nodepool.No, reason: e.reason + ", which returns to the deployed one"}
+		}
+	}
+	return effects
+}
+
+// withUnreadTemplate goes by generations. A dump need not have templates, so there the edit that
+// held the pool is assumed to have changed nothing else: see withAssumptions.
+func (p *pool) withUnreadTemplate(effects []effect) []effect {
+	reason := ""
+	switch {
+	case p.editedWhileHeld():
+		reason = "the NodePool was edited while it was not reconciled, and whether that changed its machine template is unknown"
+	case p.readFromCluster() && p.observed.Workload != nil:
+		w := p.observed.Workload
+		reason = "whether an edit of the machine template is pending is unknown: " + w.Infra + " " + w.Template + " could not be read; gitops/rbac/check.yaml grants that"
+	case p.readFromCluster() && !p.observed.Has.Workload:
+		reason = "whether an edit of the machine template is pending is unknown: the pool's MachineDeployment or MachineSet could not be read"
+	}
+
+	if reason != "" || p.templateRefused() {
+		doubt(effects, editsTemplate)
+	}
+	if reason == "" || mayRoll(effects) {
+		return effects
+	}
+	return append(effects, effect{rolls: nodepool.Unknown, template: true, reason: reason})
+}
+
+func (p *pool) templateRefused() bool {
+	step := p.baseStop()
+	return step == reconcile.Platform || step == reconcile.Workload
+}
+
+// platformMayBeEdited is false if managedFields show that the pool's platform and its HostedCluster
+// were last written before it was held, as after a pause with `kubectl patch`.
+func (p *pool) platformMayBeEdited() bool {
+	if p.templateRefused() || p.editedWhileHeld() {
+		return true
+	}
+	if p.cluster.old != nil && p.writtenWhileHeld(p.cluster.old, "spec", "platform") {
+		return true
+	}
+	return conditions.Edited(p.old, "spec", "platform").IsZero() || p.writtenWhileHeld(p.old, "spec", "platform")
 }

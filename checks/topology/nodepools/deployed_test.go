@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 // refusedRelease reads a recorded pool whose release was refused, and the manifests that take it back.
@@ -87,5 +88,33 @@ func TestTakingBackReleaseReadsDeployedPayload(t *testing.T) {
 		data := "data: {config: " + base64.StdEncoding.EncodeToString(packed.Bytes()) + "}\n"
 		got := onlyChange(t, base+deployedToken+data, manifests)
 		require.Equal(t, want, got.Rolls, deployed)
+	}
+}
+
+func TestUncomparablePlatformFieldGoesByItsLastWrite(t *testing.T) {
+	const size = "instanceType: m6i.xlarge"
+	const withField = size + "\n      newField: a"
+
+	for written, want := range map[string]nodepool.Answer{"06:55:56": nodepool.No, "07:00:04": nodepool.Unknown} {
+		base, manifests := refusedRelease(t)
+		managers := "\n  managedFields: [{manager: flux, time: '2026-12-29T" + written + "Z', fieldsV1: {'f:spec': {'f:platform': {}}}}]"
+		base = strings.Replace(base, "  generation: 9", "  generation: 9"+managers, 1)
+
+		got := onlyChange(t, strings.Replace(base, size, withField, 1), strings.Replace(manifests, size, withField, 1))
+		require.Equal(t, want, got.Rolls, got.Reasons)
+	}
+}
+
+func TestOnlyPoolsWithMachinesStopAtTheWorkload(t *testing.T) {
+	const pool = `apiVersion: hypershift.openshift.io/v1beta1
+kind: NodePool
+metadata: {name: workers, namespace: clusters}
+spec:
+  management: {upgradeType: InPlace, inPlace: {maxUnavailable: "2"}}
+  platform: `
+
+	for platform, stops := range map[string]int{"{type: Agent}": 1, "{type: None}": 0, "{type: IBMCloud, ibmcloud: {providerType: UPI}}": 0} {
+		in := reconcile.Input{Pool: snapshot(t, "new", []byte(pool+platform)).All()[0]}
+		require.Len(t, reconcile.Stops(in), stops, platform)
 	}
 }

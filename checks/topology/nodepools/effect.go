@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/reconcile"
 )
 
 // effect is what one change does to the nodes of a pool.
@@ -207,6 +208,8 @@ func (p *pool) effects() []effect {
 		return p.rejectedEffects(p.refusedText())
 	case p.rejection != "":
 		return p.rejectedEffects(p.rejection)
+	case refusal != "" && p.clusterCatchesUp():
+		return []effect{{rolls: nodepool.Unknown, reason: refusal + ": the pool gets it if the HostedCluster completes its upgrade"}}
 	case refusal != "":
 		return []effect{{rolls: nodepool.No, reason: refusal + ": the operator stops reconciling the pool"}}
 	case len(p.configErrors) > 0:
@@ -240,9 +243,7 @@ func (p *pool) rejectedEffects(why string) []effect {
 }
 
 // unmanaged reports whether the user provisions the machines.
-func (p *pool) unmanaged() bool {
-	return p.platformType() == "None" || p.object.Find("spec", "platform", "ibmcloud", "providerType").Text() == "UPI"
-}
+func (p *pool) unmanaged() bool { return !reconcile.ManagesMachines(p.object) }
 
 // releaseEffects compares the version with the one that the nodes were given.
 func (p *pool) releaseEffects() []effect {

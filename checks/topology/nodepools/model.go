@@ -220,7 +220,7 @@ func (r *reader) concerns(o *checks.Object) bool {
 	if hc := get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)); hc != nil && get(r.New, nodepool.SecretKind, o.Namespace, sshName(hc)) != nil {
 		return true
 	}
-	if r.changesStops(o) {
+	if r.changesStops(o) || suppliesPullSecret(r.New, r.observed[[2]string{o.Namespace, o.Name}]) {
 		return true
 	}
 	return nodepool.ContentCounts(o) && slices.ContainsFunc(bundles(get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o))), func(name string) bool {
@@ -248,6 +248,7 @@ func (p *pool) note() {
 		})
 	}
 	p.noteConfig()
+	p.notePullSecret()
 	rules := []string{releaseRefused, aboveCluster, tooFarBehind, littleHeadroom}
 	if !p.version.Known {
 		p.missing = append(p.missing, checks.NotEvaluated{

@@ -72,6 +72,8 @@ func releaseRules() []checks.Rule[*Input] {
 func (p *pool) judgeRelease() (checks.Finding, bool) {
 	d, known := p.distance()
 	switch refusal := p.releases().Refusal(); {
+	case refusal != "" && p.clusterCatchesUp() && image(p.old) == image(p.object):
+		return checks.Finding{}, false // the change is the repair
 	case refusal != "":
 		return p.aboutRelease(releaseRefused, checks.Error, "%s: the operator stops reconciling the pool until the release is reverted%s", refusal, p.wayOut()), true
 	case !known:

@@ -1,45 +1,84 @@
 package nodepools
 
 import (
-	"fmt"
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
-
-// sshKey is the key of the Secret that spec.sshKey of a HostedCluster names. Its
-// content is in a MachineConfig of every pool, so unlike that of the pull secret it
-// rolls nodes. Source: HyperShift API, HostedCluster spec.sshKey.
-const sshKey = "id_rsa.pub"
 
 func sshName(hc *checks.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
 
 // sshEffects compare the SSH key of a HostedCluster, and never show it.
 func (r *reader) sshEffects(c *cluster) []effect {
 	before, now := sshName(c.old), sshName(c.object)
-	_, old := r.sides.object(nodepool.SecretKind, c.old.Namespace, before)
 	fresh, kept := r.sides.object(nodepool.SecretKind, c.old.Namespace, now)
-	if before == now {
-		return sshContent(c.object.Name, old, fresh)
+	wanted := sshKeyIn(cmp.Or(fresh, kept))
+
+	old := sshKeyIn(get(r.Base, nodepool.SecretKind, c.old.Namespace, before))
+	if old == "" && isPlainKey(wanted) {
+		old = r.deployedSSHKey(c.old)
 	}
-	if fresh == nil {
-		fresh = kept
+
+	cluster := "HostedCluster " + c.object.Name
+	if before != now {
+		if old != "" && old == wanted {
+			return []effect{{rolls: nodepool.No, reason: cluster + ": spec.sshKey names another Secret with the same key"}}
+		}
+		return []effect{c.edited(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
 	}
-	if old != nil && fresh != nil && content(old, sshKey) != "" && content(old, sshKey) == content(fresh, sshKey) {
-		return []effect{{rolls: nodepool.No, reason: "HostedCluster " + c.object.Name + ": spec.sshKey names another Secret with the same key"}}
+
+	switch {
+	case wanted == "", wanted == old:
+		return nil
+	case old == "":
+		return []effect{{rolls: nodepool.Unknown, reason: cluster + ": the content of Secret " + now + " is not in the base, so whether the SSH key changes is unknown"}}
 	}
-	return []effect{c.edited(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
+	return []effect{{rolls: nodepool.Yes, reason: cluster + ": the SSH key in Secret " + now + " changes"}}
 }
 
-// sshContent is the effect of a Secret that stays the one that is named.
-func sshContent(cluster string, old, fresh *checks.Object) []effect {
-	switch {
-	case fresh == nil || content(fresh, sshKey) == "":
-		return nil
-	case old == nil || content(old, sshKey) == "":
-		return []effect{{rolls: nodepool.Unknown, reason: fmt.Sprintf("HostedCluster %s: the content of Secret %s is not in the base, so whether the SSH key changes is unknown", cluster, fresh.Name)}}
-	case differ(old, fresh, sshKey):
-		return []effect{{rolls: nodepool.Yes, reason: fmt.Sprintf("HostedCluster %s: the SSH key in Secret %s changes", cluster, fresh.Name)}}
+// sshKeyIn is the key of a Secret in base64, or "". The Secret may be nil.
+func sshKeyIn(secret *checks.Object) string {
+	if secret == nil {
+		return ""
 	}
-	return nil
+	return content(secret, hosted.SSHKeyEntry)
+}
+
+// isPlainKey is false for a key that a later step decrypts or fills in.
+func isPlainKey(encoded string) bool {
+	key, err := base64.StdEncoding.DecodeString(encoded)
+	return err == nil && !poolspec.OpaqueText(string(key))
+}
+
+// deployedSSHKey is the control plane's copy of the public key in base64, or "".
+func (r *reader) deployedSSHKey(hc *checks.Object) string {
+	o := get(r.Base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
+	if o == nil {
+		return ""
+	}
+
+	docs := split(o.Find("data", "config").Text())
+	if len(docs) != 1 {
+		return ""
+	}
+
+	var passwd struct {
+		Users []struct{ SSHAuthorizedKeys []string }
+	}
+	text := canonical(docs[0].section("spec", "config", "passwd"))
+	if json.Unmarshal([]byte(text), &passwd) != nil || len(passwd.Users) != 1 {
+		return ""
+	}
+
+	// The whole entry of the Secret is one item, however many lines it has.
+	keys := passwd.Users[0].SSHAuthorizedKeys
+	if len(keys) != 1 {
+		return ""
+	}
+	return base64.StdEncoding.EncodeToString([]byte(keys[0]))
 }

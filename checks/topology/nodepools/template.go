@@ -75,15 +75,13 @@ func (s settings) changed(other settings) []string {
 func (s settings) verdict(other settings) nodepool.Answer {
 	out := nodepool.No
 	for _, key := range s.changed(other) {
-		if !unresolved(s[key]) && !unresolved(other[key]) {
+		if !poolspec.OpaqueText(s[key]) && !poolspec.OpaqueText(other[key]) {
 			return nodepool.Yes
 		}
 		out = nodepool.Unknown
 	}
 	return out
 }
-
-func unresolved(text string) bool { return checks.HoldsPlaceholder(text) || poolspec.Encrypted(text) }
 
 func below(path, parent string) bool {
 	rest, ok := strings.CutPrefix(path, parent)

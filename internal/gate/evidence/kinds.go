@@ -148,6 +148,12 @@ var kinds = []Kind{
 		Optional: true,
 	},
 	{
+		ID:       "new-pull-secret",
+		Title:    "A HostedCluster names another pull secret, which is not read from a cluster",
+		Fix:      "Make sure that it exists and has .dockerconfigjson, or add it with --filename.",
+		Optional: true,
+	},
+	{
 		ID:       "provider-group",
 		Title:    "The objects of a provider with its own API group could not be read",
 		Fix:      "Grant the verb get on that group.",

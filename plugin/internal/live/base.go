@@ -73,7 +73,11 @@ func (conn *Connection) Base(ctx context.Context, desired *checks.Snapshot, mach
 	if err := addCapacity(ctx, c, desired, r); err != nil {
 		return nil, err
 	}
-	return r.Snapshot().With(running...), nil
+	deployed, err := deployedOfNodePools(ctx, c, desired, r)
+	if err != nil {
+		return nil, err
+	}
+	return r.Snapshot().With(slices.Concat(running, deployed)...), nil
 }
 
 // addNamed reads objects by name. No role that we ship can cover a provider's own API group, so
@@ -139,7 +143,7 @@ func (n *baseNeeds) add(o *checks.Object) {
 		n.pool(o.Namespace, o.Get("spec", "clusterName").Text())
 	case gk == nodepool.HostedClusterKind:
 		n.pool(o.Namespace, o.Name)
-	case gk == nodepool.ConfigMapKind:
+	case gk == nodepool.ConfigMapKind, holdsSSHKey(o):
 		n.config = true
 		n.hosted = append(n.hosted, o.Namespace)
 	case strings.HasSuffix(gk.Group, "cluster.x-k8s.io"):

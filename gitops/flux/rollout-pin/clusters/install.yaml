@@ -204,6 +204,12 @@ rules:
   - get
   - list
 - apiGroups:
+  - capi-provider.agent-install.openshift.io
+  resources:
+  - agentmachinetemplates
+  verbs:
+  - get
+- apiGroups:
   - ""
   resources:
   - configmaps

@@ -64,6 +64,9 @@ func (e *examination) neededRules(ctx context.Context) (rules []rbacv1.PolicyRul
 		return nil, err
 	}
 	return lists.Filter(rules, func(rule rbacv1.PolicyRule) bool {
+		if slices.Equal(rule.Resources, []string{"agentmachinetemplates"}) {
+			return false // older roles lack it, and the few verdicts that need it say so
+		}
 		return slices.ContainsFunc(served.Groups, func(group metav1.APIGroup) bool { return group.Name == rule.APIGroups[0] })
 	}), nil
 }

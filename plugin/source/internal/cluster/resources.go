@@ -248,8 +248,11 @@ func NodePoolResources() []Resource {
 // CheckResources is everything that `check --base live` reads.
 func CheckResources() []Resource {
 	return slices.Concat(TopologyResources(), NodePoolResources(), []Resource{definitionResource}, controllerResources, deliveryResources, inputResources, prunedResources,
-		capacityResources, drainResources)
+		capacityResources, drainResources, []Resource{agentTemplates})
 }
+
+// agentTemplates are the only machine templates of NodePools outside the infrastructure group.
+var agentTemplates = Resource{Group: kinds.AgentProvider, Name: "agentmachinetemplates", Kind: "AgentMachineTemplate", Get: true, Optional: true, Evidence: "workload"}
 
 // drainResources are read only with --workload.
 var drainResources = []Resource{
