@@ -43,6 +43,9 @@ func (s scores) count(question string, g grade) {
 func (s scores) add(t *testing.T, question string, g grade, detail string) {
 	t.Helper()
 	s.count(question, g)
+	if g == unknown {
+		t.Logf("unknown %s: %s", question, detail)
+	}
 	if g == wrong {
 		t.Errorf("wrong %s: %s", question, detail)
 	}
@@ -65,18 +68,46 @@ func TestAgreesWithRecordedOperator(t *testing.T) {
 
 	for _, file := range files {
 		batch := strings.TrimSuffix(filepath.Base(file), ".json.gz")
-		t.Run(batch, func(t *testing.T) {
-			r := readRecording(t, file)
-			total := scores{}
-			for _, s := range r.Snapshots {
-				t.Run(s.Name, func(t *testing.T) { scoreExplain(t, r, s, total) })
-			}
-			for _, e := range r.Edits {
-				t.Run(e.Name, func(t *testing.T) { scoreCheck(t, r, e, total) })
-			}
-			golden.Equal(t, batch+".golden", []byte(total.String()))
+		r := readRecording(t, file)
+		t.Run(batch, func(t *testing.T) { replay(t, r, r.fromDump, batch+".golden") })
+		t.Run(batch+"-live", func(t *testing.T) { replay(t, r, r.fromCluster, batch+"-live.golden") })
+	}
+}
+
+// input gives the arguments with which a command reads the objects of a moment.
+type input func(t *testing.T, command string, at moment) []string
+
+func (r recording) fromDump(t *testing.T, command string, at moment) []string {
+	t.Helper()
+	if command == "check" {
+		return []string{"--base", r.dump(t, at.Objects)}
+	}
+	return []string{"-f", r.dump(t, at.Objects)}
+}
+
+func (r recording) fromCluster(t *testing.T, command string, at moment) []string {
+	t.Helper()
+	args := connect(t, r.cluster(t, at.Objects, shippedRole(t, command)))
+	if command == "check" {
+		return append(args, "--base", "live")
+	}
+	return append(args, "--all-namespaces")
+}
+
+func replay(t *testing.T, r recording, from input, goldenFile string) {
+	t.Helper()
+	total := scores{}
+	for _, s := range r.Snapshots {
+		t.Run(s.Name, func(t *testing.T) {
+			scoreExplain(t, run(t, s.moment, from, "explain"), s, total)
 		})
 	}
+	for _, e := range r.Edits {
+		t.Run(e.Name, func(t *testing.T) {
+			scoreCheck(t, run(t, e.moment, from, "check", "-f", r.manifests(t, e.Manifests)), e, total)
+		})
+	}
+	golden.Equal(t, goldenFile, []byte(total.String()))
 }
 
 // report is what is scored of the JSON of both commands.
@@ -91,13 +122,17 @@ type report struct {
 		Rolls   string
 		Reasons []string
 	}
-	Findings []struct{ Rule, Severity, Message string }
+	Findings     []struct{ Rule, Severity, Message string }
+	NotEvaluated []note
 }
+
+type note struct{ ID string }
 
 type secret struct{ Name, Verdict string }
 
-func run(t *testing.T, at moment, args ...string) report {
+func run(t *testing.T, at moment, from input, args ...string) report {
 	t.Helper()
+	args = append(args, from(t, args[0], at)...)
 	result := program.Run(t, append(args, "--now", at.Now, "-o", "json")...)
 
 	var r report
@@ -113,9 +148,8 @@ var healthOf = map[string][]string{
 	"resting":  {"Healthy"},
 }
 
-func scoreExplain(t *testing.T, r recording, s snapshot, total scores) {
+func scoreExplain(t *testing.T, got report, s snapshot, total scores) {
 	t.Helper()
-	got := run(t, s.moment, "explain", "-f", r.dump(t, s.Objects))
 	require.Len(t, got.Items, 1)
 	pool := got.Items[0]
 
@@ -185,9 +219,8 @@ func gradeCauses(causes, edited []string) grade {
 	return result
 }
 
-func scoreCheck(t *testing.T, r recording, e edit, total scores) {
+func scoreCheck(t *testing.T, got report, e edit, total scores) {
 	t.Helper()
-	got := run(t, e.moment, "check", "-f", r.manifests(t, e.Manifests), "--base", r.dump(t, e.Objects))
 	detail := fmt.Sprint(got.NodePools, got.Findings, ", but the outcome was: ", e.Outcome)
 
 	rejected := false
@@ -206,6 +239,8 @@ func scoreCheck(t *testing.T, r recording, e edit, total scores) {
 		// The operator has not shown what it makes of the edit.
 	case e.Outcome == "rejected" && rejected:
 		total.add(t, "rejected edits", right, detail)
+	case e.Outcome == "rejected" && slices.Contains(got.NotEvaluated, note{"new-pull-secret"}):
+		total.add(t, "rejected edits", unknown, detail)
 	case e.Outcome == "rejected":
 		// Only a registry knows whether an image exists, so a miss is counted but does not fail.
 		t.Log("missed:", detail)
