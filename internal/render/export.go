@@ -71,7 +71,7 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 		return u
 	}
 	if u.Excluded && u.Pending && n.Remote {
-		u.Pending, u.Gaps = false, []Gap{{Position: u.Position(), Reason: notDownloaded, Digest: n.digest, Excluded: true}}
+		u.Pending, u.Gaps = false, []Gap{{Position: u.Position(), Reason: errNotDownloaded.Error(), Err: errNotDownloaded, Digest: n.digest, Excluded: true}}
 	} else if n.output != nil {
 		g.exportOutput(n.output, u)
 	}
@@ -137,6 +137,7 @@ func (g *Graph) exportIdle(n *node, u *Unit) bool {
 		gap.Reason = "not applied: the Flux or Argo CD object for its folder leaves it out"
 		gap.How = "if it is applied in another way, check it by itself with -f"
 	}
+	gap.ownRemedy = gap.How
 	u.Idle, u.Pending = true, false
 	// A plugin that names the file may apply it.
 	if n.Content.Has(manifest.Clusters|manifest.Machines) && !g.users().named[file] {

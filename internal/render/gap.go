@@ -23,7 +23,7 @@ type Gap struct {
 	Missing string
 	// Name is the chart or URL, for --unrelated.
 	Name string
-	// MayBeUnrelated is true if --unrelated is among the remedies for a part that is not Latent.
+	// MayBeUnrelated is true if --unrelated is among the remedies. A planner leaves it out of How.
 	MayBeUnrelated bool
 	// Digest changes with everything that the missing part may depend on.
 	Digest string
@@ -54,6 +54,10 @@ type Gap struct {
 	Uses []kinds.Link
 	// Err is the underlying error, for errors.Is.
 	Err error
+
+	// offer, if set, replaces the usual words for --unrelated, and ownRemedy is How without them.
+	offer     Offer
+	ownRemedy string
 }
 
 // Equal reports whether two gaps stand for the same output.
@@ -109,8 +113,8 @@ const (
 
 // Advice that several gaps share.
 const (
-	ReviewIt = "review the change and approve it" + OrNameUnit
-	RenderIt = "render it and pipe the result to -f -" + OrNameIt
+	ReviewIt = "review the change and approve it"
+	RenderIt = "render it and pipe the result to -f -"
 	repairIt = "repair the file, or leave it out with --ignore"
 )
 
@@ -156,7 +160,6 @@ func UnavailableGap(err error) Gap {
 	case errors.Is(remote.Err, fetch.ErrHostNotAllowed):
 		how = "allow the host with --fetch-allow"
 	}
-	how += OrNameIt
 	return Gap{Reason: remote.Error(), Missing: remote.Missing, Name: remote.Name, Err: remote.Err, How: how, MayBeUnrelated: true}
 }
 

@@ -43,7 +43,7 @@ func (r *Recipe) HiddenInput(reason, token string) {
 		if !r.Remote {
 			content |= r.Content
 		}
-		gap := Gap{Cause: Latent, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, Digest: manifest.Hash(token)}
+		gap := Gap{Cause: Latent, Extent: OnlyFields, Reason: reason, Missing: r.Unreadable(), How: ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token)}
 		if out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) {
 			out.Gaps = append(out.Gaps, gap)
 			return

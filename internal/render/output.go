@@ -118,7 +118,7 @@ func (out *Output) MarkDifferences(others []*checks.Object, mark Opaque) {
 		others = slices.Delete(others, i, i+1)
 	}
 	if i := slices.IndexFunc(others, func(o *checks.Object) bool { return kinds.Describes(o.GroupKind()) }); i >= 0 {
-		out.Gaps = append(out.Gaps, Gap{Reason: "whether it makes a " + others[i].Kind + " " + mark.Reason, How: ReviewIt, Cause: Latent})
+		out.Gaps = append(out.Gaps, Gap{Reason: "whether it makes a " + others[i].Kind + " " + mark.Reason, How: ReviewIt, MayBeUnrelated: true, Cause: Latent})
 	}
 }
 

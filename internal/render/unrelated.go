@@ -3,7 +3,6 @@ package render
 import (
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -24,20 +23,48 @@ const (
 	claimRefuted
 )
 
-// Remedies that offer the claim, as they follow another.
+// Offer is the remedy that proposes the claim, as it follows another.
+type Offer string
+
+// The offers.
 const (
-	OrNameIt    = ", or name it with --unrelated if it makes no machines"
-	OrNameUnit  = ", or name the unit with --unrelated if it makes no machines"
-	OrNameChart = ", or name the chart with --unrelated if it makes no machines"
-	OrNameSet   = ", or name the set with --unrelated if it makes no machines"
+	OrNameIt    Offer = ", or name it with --unrelated if it makes no machines"
+	OrNameUnit  Offer = ", or name the unit with --unrelated if it makes no machines"
+	OrNameChart Offer = ", or name the chart with --unrelated if it makes no machines"
+	OrNameSet   Offer = ", or name the set with --unrelated if it makes no machines"
 )
 
-var withoutOffers = strings.NewReplacer(OrNameIt, "", OrNameUnit, "", OrNameChart, "", OrNameSet, "")
+const refutedNote = "; it shows pools, so calling it unrelated has no effect"
 
-const (
-	notDownloaded = "it is excluded by --ignore or --unrelated"
-	refutedNote   = "; it shows pools, so calling it unrelated has no effect"
-)
+// errNotDownloaded is in the gap of an excluded unit whose chart is remote.
+var errNotDownloaded = errors.New("it is excluded by --ignore or --unrelated")
+
+// WithOffer words the offer of a gap. It is added to How only if the claim would hold.
+func WithOffer(gap Gap, offer Offer) Gap {
+	gap.offer = offer
+	return gap
+}
+
+// ReviewUnit is the remedy for a gap that is found after rendering.
+func ReviewUnit(u *Unit) string {
+	if ShowsPools(u) {
+		return ReviewIt
+	}
+	return ReviewIt + string(OrNameUnit)
+}
+
+func (g *Gap) makeOffer() {
+	g.ownRemedy = g.How
+
+	switch {
+	case g.offer != "":
+		g.How += string(g.offer)
+	case g.MayBeUnrelated && g.Cause == Latent:
+		g.How += string(OrNameUnit)
+	case g.MayBeUnrelated:
+		g.How += string(OrNameIt)
+	}
+}
 
 func (g *Graph) exclude(u *Unit) {
 	u.evidence = sync.OnceValue(u.node.findEvidence)
@@ -69,6 +96,7 @@ func (g *Graph) excludeGap(u *Unit, gap *Gap) {
 	// reads its files whatever --ignore says.
 	ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
 	named := g.IsUnrelated(gap.Name)
+	gap.makeOffer()
 
 	switch {
 	case u.Excluded, ignored:
@@ -99,7 +127,7 @@ func IsClaimedUnrelated(u *Unit) bool { return u.exclusion == byClaim }
 func (g *Gap) withdrawOffer(claimed bool) {
 	g.Excluded = false
 	g.MayBeUnrelated = false
-	g.How = withoutOffers.Replace(g.How)
+	g.How = g.ownRemedy
 	if claimed {
 		g.How += refutedNote
 	}
@@ -116,9 +144,9 @@ func RefuteByPeer(u, peer *Unit) {
 	u.Excluded = false
 	for i := range u.Gaps {
 		gap := &u.Gaps[i]
-		if gap.Reason == notDownloaded {
+		if errors.Is(gap.Err, errNotDownloaded) {
 			gap.Reason = "its chart is not at hand, and makes pools in the other revision"
-			gap.How = "give a local copy with --source, or take it out of unrelated and run with --fetch"
+			gap.ownRemedy = "give a local copy with --source, or take it out of unrelated and run with --fetch"
 		}
 		gap.withdrawOffer(false)
 	}

@@ -176,7 +176,7 @@ func (f *gapFinder) addBase(u *target.Unit) {
 			message = u.String() + " is removed, and what it delivered was not rendered: " + gap.Reason
 		case f.removesTemplate(u, gap):
 			gap.Reason = "a template is removed, and it is unknown what it gave"
-			gap.How = render.ReviewIt
+			gap.How = render.ReviewUnit(u.Unit)
 			message = pipeline.Describe(u.Unit, gap)
 		}
 		f.add(Gap{Gap: gap, Unit: u, Message: message, Changed: true, InBase: true, approval: baseApprovalDigest(u)})

@@ -59,11 +59,7 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 		return nil
 	}
 
-	how := "review the change and approve it"
-	if !render.ShowsPools(u.Unit) {
-		how += render.OrNameUnit
-	}
-	gap := transition(u, "the effect of changing "+lists.Few(changed, 3)+" is unknown", how)
+	gap := transition(u, "the effect of changing "+lists.Few(changed, 3)+" is unknown", render.ReviewUnit(u.Unit))
 	gap.Digest = manifest.Hash(digests...)
 	return []render.Gap{gap}
 }

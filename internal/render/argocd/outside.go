@@ -43,15 +43,17 @@ func (set *applicationSet) recordRest(generated []appset.Application, err error)
 	case err == nil:
 		gap = render.Gap{
 			Reason: "the clusters generator may also find clusters whose Secrets are not in the input",
-			How:    "review the change and approve it, or name the set with --unrelated if the input has the Secrets of all its clusters",
+			How:    render.ReviewIt,
 
 			MayBeUnrelated: true,
 		}
+		gap = render.WithOffer(gap, ", or name the set with --unrelated if the input has the Secrets of all its clusters")
 		if len(generated) > 0 { // those stand for the rest
 			gap.Cause, gap.Extent = render.Latent, render.OnlyFields
 		}
 	case needsData && external.Generator == "clusters":
-		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials" + render.OrNameSet}
+		gap = render.Gap{Reason: err.Error(), How: "add Argo CD's cluster Secrets to the input, without credentials"}
+		gap = render.WithOffer(gap, render.OrNameSet)
 		gap.MayBeUnrelated = true
 	default:
 		gap = render.UnavailableGap(err)
@@ -240,6 +242,7 @@ func (set *applicationSet) gapForMachines(gap render.Gap, candidates []candidate
 				if missing, found := c.missingDownload(); found && gap.Err == nil {
 					// Once it is read, it may turn out to make no machines for any cluster.
 					gap.Reason, gap.How, gap.Err = gap.Reason+", and "+missing.Reason, missing.How, missing.Err
+					gap = render.WithOffer(gap, render.OrNameIt)
 				}
 			case len(part.Holds) > 0:
 				part.Cause = render.Latent

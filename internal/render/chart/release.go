@@ -139,6 +139,7 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 	}
 	needsValues := gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
 	if needsValues && r.Definition() == nil {
+		gap = render.WithOffer(gap, render.OrNameChart)
 		gap.How = giveValues
 		gap.MayBeUnrelated = true
 	}

@@ -91,7 +91,8 @@ func (sc standalone) plan(r *render.Recipe, variant string) *Chart {
 }
 
 func valuesGap(file string, line int, reason, digest string) render.Gap {
-	return render.Gap{Position: checks.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Cause: render.Latent}
+	gap := render.Gap{Position: checks.Position{File: file, Line: line}, Reason: reason, How: giveValues, Digest: digest, Cause: render.Latent}
+	return render.WithOffer(gap, render.OrNameChart)
 }
 
 func isPartial(template string) bool { return strings.HasPrefix(path.Base(template), "_") }
@@ -163,4 +164,4 @@ const (
 	UnusedValues = "this file looks like values for it, but no HelmRelease or Application uses them"
 )
 
-const giveValues = "give the values that you use with --values" + render.OrNameChart
+const giveValues = "give the values that you use with --values"

@@ -57,7 +57,8 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 		}
 	}
 	if u.reaching.Has(unsettled) {
-		gap := render.Gap{Reason: "a field that can replace machines " + u.reason(u.reaching), How: u.advice(u.reaching), Cause: render.Latent, Extent: render.OnlyFields}
+		gap := render.Gap{Reason: "a field that can replace machines " + u.reason(u.reaching), Cause: render.Latent, Extent: render.OnlyFields}
+		u.advise(&gap, u.reaching)
 		if !u.reaching.Has(partial.Lookup) && u.reaching.Has(partial.Encrypted|partial.Assumed) {
 			gap.Missing = r.Unreadable()
 		}
@@ -70,14 +71,14 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	if u.encrypted {
 		digest := manifest.Hash(lists.Set(ciphertext.FindAllString(fmt.Sprint(options.Values), -1))...)
 		out.Gaps = append(out.Gaps, render.Gap{
-			Reason: "a field that can replace machines takes encrypted values", How: render.ReviewIt,
+			Reason: "a field that can replace machines takes encrypted values", How: render.ReviewIt, MayBeUnrelated: true,
 			Digest: digest, Effect: u.effect("values"), Cause: render.Latent, Extent: render.OnlyFields,
 		})
 	}
 	if rendered.Undetermined != "" {
-		gap := render.Gap{Reason: "it is unknown what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, Cause: render.Latent}
+		gap := render.Gap{Reason: "it is unknown what depends on its hidden inputs: " + rendered.Undetermined, How: render.ReviewIt, MayBeUnrelated: true, Cause: render.Latent}
 		if rel.ReadOverrides != nil {
-			gap.How = u.advice(partial.Causes{Sources: partial.Assumed})
+			u.advise(&gap, partial.Causes{Sources: partial.Assumed})
 		}
 		gap = u.limits().bound(gap, hidingOf(r, rel, options))
 		out.Gaps = append(out.Gaps, gap)
@@ -269,7 +270,8 @@ func (u *unknownMarker) reachByType(d partial.Document) (r reach, assumption str
 
 // missing records a document that other values may give, or give as another kind.
 func (u *unknownMarker) missing(template string, d partial.Document, content partial.Field) {
-	gap := render.Gap{Digest: content.Token, How: u.advice(content.Causes), Cause: render.Latent}
+	gap := render.Gap{Digest: content.Token, Cause: render.Latent}
+	u.advise(&gap, content.Causes)
 	// The approval of a chart without a definition holds this digest. What it hides are capabilities.
 	if content.Layout != "" && (u.Definition() != nil || content.Causes.Has(^partial.Capability)) {
 		gap.Digest = manifest.Hash(content.Token, content.Layout)
@@ -335,17 +337,21 @@ func (u *unknownMarker) reason(causes partial.Causes) string {
 	return "depends on a random value or the clock"
 }
 
-func (u *unknownMarker) advice(causes partial.Causes) string {
+func (u *unknownMarker) advise(gap *render.Gap, causes partial.Causes) {
+	gap.MayBeUnrelated = false
+
 	commands := lists.Distinct(lists.Pick(causes.Among(u.rendered.Unanswered), supplyingCommand))
 	switch {
 	case len(commands) > 0:
-		return "save the output of `" + strings.Join(commands, "` and `") + "`, and name it with --lookup"
+		gap.How = "save the output of `" + strings.Join(commands, "` and `") + "`, and name it with --lookup"
 	case causes.Sources == partial.Capability:
-		return "describe the cluster with --kube-version and --api-versions, or use --base live"
+		gap.How = "describe the cluster with --kube-version and --api-versions, or use --base live"
 	case u.valuesRemedy(causes) != "":
-		return u.valuesRemedy(causes) + ", or review the change and approve it"
+		gap.How = u.valuesRemedy(causes) + ", or review the change and approve it"
+	default:
+		gap.How = render.ReviewIt
+		gap.MayBeUnrelated = true
 	}
-	return render.ReviewIt
 }
 
 // valuesRemedy is empty unless a source of values that cannot be read is among the causes.

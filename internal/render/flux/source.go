@@ -86,7 +86,7 @@ func openSource(r *render.Recipe, ref checks.Reference, probe string) (*render.S
 	for _, include := range spec.Find("include").Items() {
 		token := r.LookUp(sourceRef(found.Object, include.Find("repository"))).Token + manifest.Canonical(include)
 		r.Record(render.InDigest, token)
-		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, Digest: manifest.Hash(token), Cause: render.Latent})
+		r.AddGap(render.Gap{Reason: "its source includes another repository", How: render.ReviewIt, MayBeUnrelated: true, Digest: manifest.Hash(token), Cause: render.Latent})
 		s.Partial = true
 	}
 	key := artifactKey{s.Tree, s.Root, spec.Find("ignore").Text(), strings.Join(manifest.Texts(spec.Find("sparseCheckout")), "\n")}

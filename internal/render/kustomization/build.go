@@ -129,7 +129,7 @@ func (b *folderBuild) tryVariables(built kustomize.Result, out *render.Output) {
 func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.Gap, missing bool) {
 	gap = render.Gap{Reason: o.Reason, How: render.RenderIt, MayBeUnrelated: true, Name: o.Name}
 	if o.Missing {
-		gap.How = "commit that file, or remove the entry" + render.OrNameIt
+		gap.How = "commit that file, or remove the entry"
 	}
 	if supply != nil {
 		err := supply(b.plan)
@@ -185,6 +185,7 @@ func (b *folderBuild) failure(err *manifest.Error, omitted []render.Gap) render.
 	if b.plan.Err == nil && len(omitted) > 0 && omitted[0].Cause != render.Broken {
 		gap.Reason = omitted[0].Reason + ", and without that " + gap.Reason
 		gap.How, gap.Err = omitted[0].How, omitted[0].Err
+		gap = render.WithOffer(gap, render.OrNameIt)
 	}
 	return gap
 }

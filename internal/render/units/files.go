@@ -42,7 +42,7 @@ func symlink(r *render.Recipe, file string) {
 
 func templateFile(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
-	r.AddGap(render.Gap{Cause: render.Latent, Reason: "another tool generates pools from it", How: render.RenderIt})
+	r.AddGap(render.Gap{Cause: render.Latent, Reason: "another tool generates pools from it", How: render.RenderIt, MayBeUnrelated: true})
 }
 
 func submodule(r *render.Recipe, file string) {

@@ -48,7 +48,7 @@ func fleetBundle(r *render.Recipe, file string) {
 	}
 	r.Own(dir, named, unread)
 	gap := render.Gap{
-		Cause: render.Latent, Extent: render.OnlyFields, OwnsFiles: true, Reason: "the options and overlays of Rancher Fleet are not applied", How: render.ReviewIt,
+		Cause: render.Latent, Extent: render.OnlyFields, OwnsFiles: true, Reason: "the options and overlays of Rancher Fleet are not applied", How: render.ReviewIt, MayBeUnrelated: true,
 		Digest: manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")),
 	}
 	if held := contentOf(g, dir); held.machines {
@@ -149,7 +149,7 @@ func gitRepo(r *render.Recipe) {
 	for _, entry := range entries {
 		name := cmp.Or(entry.Find("base").Text(), entry.Text(), ".")
 		gap := render.Gap{
-			Cause: render.Latent, Reason: "it is unknown what Rancher Fleet then does with the bundles in " + name, How: render.ReviewIt,
+			Cause: render.Latent, Reason: "it is unknown what Rancher Fleet then does with the bundles in " + name, How: render.ReviewIt, MayBeUnrelated: true,
 			Name: name, Digest: manifest.Hash(settings, manifest.Canonical(entry)),
 		}
 		folders := g.FoldersOf(spec.Find("repo").Text(), name)

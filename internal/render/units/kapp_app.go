@@ -29,7 +29,7 @@ func kappApp(r *render.Recipe) {
 	if content != carvel.Pools && takesMachines(r) {
 		content = carvel.Pools
 	}
-	gap := render.Gap{Cause: render.Latent, Reason: "it is unknown what kapp-controller then does with the pools that it fetches", How: render.ReviewIt}
+	gap := render.Gap{Cause: render.Latent, Reason: "it is unknown what kapp-controller then does with the pools that it fetches", How: render.ReviewIt, MayBeUnrelated: true}
 	if content == carvel.Pools {
 		gap.Named = valuesFilesOfApp(g, def.Object)
 		gap.OwnsFiles = len(gap.Named) > 0
