@@ -78,6 +78,7 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		if err := c.findDropped(); err != nil {
 			return nil, err
 		}
+		target.FindStops(c.Units, !mode.Live)
 		c.setOutcomes(apply.All(c.Units, options))
 
 		more, err := r.renderNext(c)
@@ -171,6 +172,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	if err := c.findDropped(); err != nil {
 		return nil, err
 	}
+	target.FindStops(c.Units, !mode.Live)
 	c.setOutcomes(apply.All(c.Units, options))
 	c.finish()
 	return c, nil

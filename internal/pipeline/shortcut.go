@@ -25,10 +25,7 @@ func (c *Change) neededContext(units []*target.Unit) []*render.Unit {
 		return c.withoutAddOns(pending(units, full))
 	}
 	if slices.ContainsFunc(c.Units.Head, func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }) {
-		return c.withoutAddOns(pending(units, full)) // any unit with pools may wait for it
-	}
-	if len(target.LostDependencies(c.Units.Base, c.Units.Head)) > 0 {
-		return c.withoutAddOns(pending(units, full)) // a pending unit may define it, or have pools
+		return c.withoutAddOns(pending(units, full)) // a pending unit may wait for it, or define what it lacks
 	}
 	read := map[checks.Reference]bool{}
 	for _, ref := range lists.Concat(units, func(u *target.Unit) []checks.Reference { return u.Reads }) {

@@ -11,7 +11,9 @@ import (
 // a Gap it hides nothing, so the pools of a unit that has always had it keep their verdicts.
 type Stop struct {
 	checks.Position
-	Kind        StopKind
+	Kind StopKind
+	// Subject tells the faults of one kind apart, wherever their files move. It may hold a secret.
+	Subject     string
 	Reason, How string
 	// Unless, if set, says what the cluster may have that lets the tool go on.
 	Unless string
@@ -43,6 +45,7 @@ func PlanStop(r *Recipe, s *Source, stop Stop) {
 		r.Record(coverage, string(stop.Kind))
 	}
 
+	r.Record(Incidental, stop.Subject)
 	r.Record(InCacheKey, fmt.Sprintf("%#v", stop))
 	r.AddStep(func(out *Output) { AddStop(out, s, stop) })
 }

@@ -62,9 +62,7 @@ type gapFinder struct {
 	hostKinds func() []checks.GroupKind
 	// copies has the new files with the content of each removed one.
 	copies func() map[string][]string
-	// lost has the units that now wait for one that is not defined.
-	lost  map[*target.Unit]render.Stop
-	found []Gap
+	found  []Gap
 }
 
 // findGaps lists the gaps of both sides. A unit that the change breaks is an error.
@@ -74,9 +72,6 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) ([]Gap, error)
 	f.copies = sync.OnceValue(change.Copies)
 	f.values = sync.OnceValue(f.findValues)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
-	if !change.Live { // a preflight sees only the units below the one that it gates
-		f.lost = target.LostDependencies(change.Units.Base, change.Units.Head)
-	}
 	for _, u := range change.Units.Head {
 		if !u.InScope() {
 			continue

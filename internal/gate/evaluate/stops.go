@@ -13,16 +13,14 @@ import (
 // addStops returns an error for a certain stop. One that the cluster may avert can be approved.
 func (f *gapFinder) addStops(u *target.Unit) error {
 	stops := target.NewStops(u)
-	if stop, waits := f.lost[u]; waits {
-		stops = append(stops, stop)
+	if len(stops) == 0 {
+		return nil
 	}
-
-	switch {
-	case len(stops) == 0:
+	if f.Unchanged != nil && f.Unchanged(u.Unit) {
 		return nil
-	case f.Unchanged != nil && f.Unchanged(u.Unit):
-		return nil
-	case !f.holdsUpPools(u):
+	}
+	held := f.heldUpBy(u)
+	if len(held) == 0 {
 		return nil
 	}
 
@@ -32,12 +30,12 @@ func (f *gapFinder) addStops(u *target.Unit) error {
 	}
 
 	// Only a rendered base shows that the repository has done without the fault so far.
-	if u.Peer == nil || u.Peer.Observed {
+	if !hasRenderedBase(u) && !slices.ContainsFunc(held, hasRenderedBase) {
 		return nil
 	}
 	stop := stops[0]
 	gap := render.Gap{
-		Position: stop.Position, Cause: render.Latent, Extent: render.OnlyFields, Digest: string(stop.Kind),
+		Position: stop.Position, Cause: render.Latent, Extent: render.OnlyFields, Digest: digestOfStops(stops),
 		Reason: stop.Reason,
 		How:    stop.How + ", or approve the change if " + stop.Unless,
 	}
@@ -45,12 +43,27 @@ func (f *gapFinder) addStops(u *target.Unit) error {
 	return nil
 }
 
-// holdsUpPools reports whether a unit may deliver pools, or one that waits for it.
-func (f *gapFinder) holdsUpPools(stopped *target.Unit) bool {
+func hasRenderedBase(u *target.Unit) bool { return u.Peer != nil && !u.Peer.Observed }
+
+// digestOfStops keeps an approval from covering another stray file or dependency, which are no inputs of the unit.
+func digestOfStops(stops []render.Stop) string {
+	var parts []string
+	for _, stop := range stops {
+		parts = append(parts, stop.Reason)
+		if stop.Kind == render.NotAnObject {
+			parts = append(parts, stop.Subject)
+		}
+	}
+	return manifest.Hash(parts...)
+}
+
+// heldUpBy lists the units that may deliver pools, among a stopped one and those that wait for it.
+func (f *gapFinder) heldUpBy(stopped *target.Unit) []*target.Unit {
+	var withPools []*target.Unit
 	held := unitSet{stopped: true}
 	for queue := []*target.Unit{stopped}; len(queue) > 0; queue = queue[1:] {
 		if !target.IsExcludedWhole(queue[0]) && target.MayDeliverPools(queue[0], target.ShapesMachines(f.machineKinds)) {
-			return true
+			withPools = append(withPools, queue[0])
 		}
 
 		for _, u := range f.Units.Head {
@@ -60,10 +73,10 @@ func (f *gapFinder) holdsUpPools(stopped *target.Unit) bool {
 			}
 		}
 	}
-	return false
+	return withPools
 }
 
 // waitsFor reports whether a unit takes its values or its source from another, or names it in dependsOn.
 func waitsFor(u, other *target.Unit) bool {
-	return slices.Contains(u.Providers, other.Unit) || slices.Contains(target.DependsOn(u), other.ID)
+	return slices.Contains(u.Providers, other.Unit) || target.DependsOn(u, other)
 }

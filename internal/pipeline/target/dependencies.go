@@ -4,12 +4,17 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// DependsOn lists the units that a Flux unit waits for.
-func DependsOn(u *Unit) []render.ID {
+// dependsOn lists the units that a Flux unit waits for. The field of other kinds names other things.
+func dependsOn(u *Unit) []render.ID {
 	if u.Definition == nil {
+		return nil
+	}
+	if gk := u.Definition.GroupKind(); gk != manifest.Kustomization && gk != manifest.HelmRelease {
 		return nil
 	}
 
@@ -21,39 +26,97 @@ func DependsOn(u *Unit) []render.ID {
 	return ids
 }
 
-// LostDependencies finds the units that a change leaves waiting for one that the repository lacks.
-// A dependency that the base lacked too is taken to come from elsewhere.
-func LostDependencies(base, head []*Unit) map[*Unit]render.Stop {
-	inBase := idsOf(base)
-	inHead := idsOf(head)
-
-	lost := map[*Unit]render.Stop{}
-	for _, u := range head {
-		if u.Peer == nil || u.Peer.Observed {
-			continue
-		}
-		for _, id := range DependsOn(u) {
-			if inHead[id] {
-				continue
-			}
-			if !inBase[id] && slices.Contains(DependsOn(u.Peer), id) {
-				continue
-			}
-			lost[u] = render.Stop{
-				Position: u.Position(), Kind: render.LostDependency,
-				Reason: "it waits for " + id.Kind + " " + id.Name + ", which the repository does not define",
-				How:    "correct dependsOn",
-				Unless: "the cluster has that " + id.Kind,
-			}
-		}
-	}
-	return lost
+// DependsOn reports whether a unit names another in dependsOn.
+func DependsOn(u, other *Unit) bool {
+	return u.sharesFlux(other) && slices.Contains(dependsOn(u), other.ID)
 }
 
-func idsOf(units []*Unit) map[render.ID]bool {
-	ids := make(map[render.ID]bool, len(units))
+// sharesFlux is false for the units of two management clusters, which often have the same names.
+// Where they send their objects does not matter.
+func (u *Unit) sharesFlux(other *Unit) bool {
+	own := Key{Folder: u.Environment}
+	others := Key{Folder: other.Environment}
+	return own.Contains(others) || others.Contains(own)
+}
+
+// dependencies are those of one side.
+type dependencies struct {
+	// defined has the units of each name, and waiting those that depend on that name.
+	defined, waiting map[render.ID][]*Unit
+}
+
+func dependenciesOf(units []*Unit) dependencies {
+	d := dependencies{defined: map[render.ID][]*Unit{}, waiting: map[render.ID][]*Unit{}}
 	for _, u := range units {
-		ids[u.ID] = true
+		if u.Dormant || u.Definition == nil {
+			continue
+		}
+		d.defined[u.ID] = append(d.defined[u.ID], u)
+		for _, id := range dependsOn(u) {
+			d.waiting[id] = append(d.waiting[id], u)
+		}
 	}
-	return ids
+	return d
+}
+
+// defines reports whether the management cluster of a unit has one of some name.
+func (d dependencies) defines(u *Unit, id render.ID) bool {
+	return slices.ContainsFunc(d.defined[id], u.sharesFlux)
+}
+
+// comesFromElsewhere reports whether a name is waited for there, although no unit has it.
+func (d dependencies) comesFromElsewhere(u *Unit, id render.ID) bool {
+	return !d.defines(u, id) && slices.ContainsFunc(d.waiting[id], u.sharesFlux)
+}
+
+// leadsBack reports whether a dependency of a unit waits for that unit, itself or through others.
+func (d dependencies) leadsBack(u *Unit, id render.ID) bool {
+	seen := map[render.ID]bool{}
+	for queue := []render.ID{id}; len(queue) > 0; queue = queue[1:] {
+		if seen[queue[0]] {
+			continue
+		}
+		seen[queue[0]] = true
+		for _, next := range lists.Filter(d.defined[queue[0]], u.sharesFlux) {
+			queue = append(queue, dependsOn(next)...)
+		}
+	}
+	return seen[u.ID]
+}
+
+// findLostDependencies finds the units that a change leaves waiting for ever.
+func (c *Comparison) findLostDependencies() {
+	head := dependenciesOf(c.Head)
+	if len(head.waiting) == 0 {
+		return
+	}
+	base := dependenciesOf(c.Base)
+
+	for _, u := range Awake(c.Head) {
+		for _, id := range dependsOn(u) {
+			if stop, lost := lostDependency(u, id, base, head); lost {
+				u.newStops = append(u.newStops, stop)
+			}
+		}
+	}
+}
+
+func lostDependency(u *Unit, id render.ID, base, head dependencies) (stop render.Stop, lost bool) {
+	isNew := u.Peer == nil || !slices.Contains(dependsOn(u.Peer), id)
+	switch {
+	case isNew && head.leadsBack(u, id):
+		stop.Reason = "which closes a cycle"
+		stop.Unless = "a readyExpr ends the wait"
+	case head.defines(u, id), base.comesFromElsewhere(cmp.Or(u.Peer, u), id):
+		return render.Stop{}, false
+	default:
+		stop.Reason = "which the repository does not define"
+		stop.Unless = "the cluster has that " + id.Kind
+	}
+
+	stop.Position = u.Position()
+	stop.Kind = render.LostDependency
+	stop.Reason = "it waits for " + id.Kind + " " + id.Name + ", " + stop.Reason
+	stop.How = "correct dependsOn"
+	return stop, true
 }

@@ -3,13 +3,25 @@ package target
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// NewStops lists what keeps the delivery tool from building a unit, and did not on the other side.
-// A kind of fault that both sides have shows nothing: the unit was broken, or the cluster averts it.
-func NewStops(u *Unit) []render.Stop {
+// FindStops gives the units of the head their NewStops. Dependencies count only if the head has
+// all units: a preflight sees only those below the one that it gates.
+func FindStops(c *Comparison, hasAllUnits bool) {
+	for _, u := range c.Head {
+		u.newStops = newFaults(u)
+	}
+	if hasAllUnits {
+		c.findLostDependencies()
+	}
+}
+
+// NewStops lists what keeps the delivery tool from applying a unit, and did not on the other side.
+func NewStops(u *Unit) []render.Stop { return u.newStops }
+
+// newFaults leaves out each fault that the base has too: the unit was broken, or the cluster averts it.
+func newFaults(u *Unit) []render.Stop {
 	stops := slices.Concat(render.StopsOf(u.Unit), excusedFailures(u))
 	if u.Peer == nil || len(stops) == 0 {
 		return stops
@@ -18,11 +30,29 @@ func NewStops(u *Unit) []render.Stop {
 		return nil
 	}
 
-	had := map[render.StopKind]bool{}
-	for _, stop := range render.StopsOf(u.Peer.Unit) {
-		had[stop.Kind] = true
+	type fault struct {
+		kind    render.StopKind
+		subject string
 	}
-	return lists.Filter(stops, func(stop render.Stop) bool { return !had[stop.Kind] })
+	old := map[fault][]render.Stop{}
+	for _, stop := range render.StopsOf(u.Peer.Unit) {
+		key := fault{stop.Kind, stop.Subject}
+		old[key] = append(old[key], stop)
+	}
+
+	var added []render.Stop
+	for _, stop := range stops {
+		key := fault{stop.Kind, stop.Subject}
+		switch same := old[key]; {
+		case len(same) == 0:
+			added = append(added, stop)
+		case stop.IsCertain() && !same[0].IsCertain():
+			added = append(added, stop)
+		case stop.Kind != render.UnsetVariable: // one more use of a variable is the same fault
+			old[key] = same[1:]
+		}
+	}
+	return added
 }
 
 // excusedFailures are the new faults of a unit that --unrelated names. It makes no machines,

@@ -52,6 +52,8 @@ type Unit struct {
 	// Dropped are the objects of a unit of the base that it stops delivering if it gets the files
 	// of the head before its new definition.
 	Dropped map[checks.Reference]bool
+
+	newStops []render.Stop
 }
 
 // Changed reports whether the unit is added, removed, or has other inputs.

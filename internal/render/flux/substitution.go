@@ -34,9 +34,10 @@ func (p *postBuild) refuseInvalidNames(r *render.Recipe, s *render.Source) {
 			continue
 		}
 		render.PlanStop(r, s, render.Stop{
-			Kind:   render.BadSubstitution,
-			Reason: "Flux refuses " + strconv.Quote(name) + " as the name of a variable",
-			How:    "use only letters, digits and underscores in the keys of postBuild and of its sources",
+			Kind:    render.BadSubstitution,
+			Subject: name,
+			Reason:  "Flux refuses " + strconv.Quote(name) + " as the name of a variable",
+			How:     "use only letters, digits and underscores in the keys of postBuild and of its sources",
 		})
 	}
 }
@@ -52,25 +53,51 @@ func (p *postBuild) try(o *checks.Object) []render.Stop {
 	}
 
 	if !parses(text) {
-		field := firstField(o, func(value string) bool { return !parses(value) })
-		return []render.Stop{p.failure(o, field, "a ${ starts no valid variable", escapeIt)}
+		return p.syntaxErrors(o)
 	}
-	if name := p.firstUnset(text); name != "" {
-		field := firstField(o, func(value string) bool { return p.firstUnset(value) == name })
+
+	var stops []render.Stop
+	for _, name := range p.unset(text) {
+		field := firstField(o, func(value string) bool { return strings.Contains(value, name) && slices.Contains(p.unset(value), name) })
 		stop := p.failure(o, field, "a variable has no value and no default", "define it, or "+escapeIt)
 		stop.Kind = render.UnsetVariable
+		stop.Subject = name
 		stop.Unless = "Flux is older than 2.9 or has StrictPostBuildSubstitutions off, and makes it empty"
-		return []render.Stop{stop}
+		stops = append(stops, stop)
 	}
 	if p.breaksYAML(text) {
-		return []render.Stop{p.failure(o, o.Value, "the result is not valid YAML", "put quotes into the value of the variable")}
+		stops = append(stops, p.failure(o, o.Value, "the result is not valid YAML", "put quotes into the value of the variable"))
 	}
-	return nil
+	return stops
+}
+
+// syntaxErrors has a stop for each line that does not parse, or else one for the object.
+func (p *postBuild) syntaxErrors(o *checks.Object) []render.Stop {
+	const problem = "a ${ starts no valid variable"
+
+	var stops []render.Stop
+	manifest.Leaves(o.Value, func(field checks.Value) {
+		if parses(field.Text()) {
+			return
+		}
+		for line := range strings.Lines(field.Text()) {
+			if !parses(line) {
+				stop := p.failure(o, field, problem, escapeIt)
+				stop.Subject = strings.TrimSpace(line) // the name of a generated object changes with any edit
+				stops = append(stops, stop)
+			}
+		}
+	})
+
+	if len(stops) == 0 {
+		return []render.Stop{p.failure(o, o.Value, problem, escapeIt)}
+	}
+	return stops
 }
 
 func (p *postBuild) failure(o *checks.Object, field checks.Value, problem, how string) render.Stop {
 	stop := render.Stop{
-		Position: o.At(field), Kind: render.BadSubstitution, How: how,
+		Position: o.At(field), Kind: render.BadSubstitution, Subject: o.Kind + " " + o.Name, How: how,
 		Reason: "Flux cannot substitute variables in " + o.Kind + " " + o.Name + ": " + problem,
 	}
 	if p.runs == perhaps {
@@ -102,23 +129,30 @@ func firstField(o *checks.Object, matches func(string) bool) checks.Value {
 	return cmp.Or(found, o.Value)
 }
 
-// firstUnset names a variable without a default that no source can have.
-func (p *postBuild) firstUnset(text string) string {
+// maxUnset bounds the variables that are named for one object, since each takes another pass.
+const maxUnset = 32
+
+// unset lists the variables without a default that no source can have.
+func (p *postBuild) unset(text string) []string {
 	if p.unknown.Token != "" {
-		return ""
+		return nil
 	}
 
-	last := ""
-	_, err := envsubst.Eval(text, func(name string) (string, bool) {
-		last = name
-		_, defined := p.hidden[name]
-		_, given := p.given[name]
-		return p.values[name], defined || given
-	})
-	if err == nil {
-		return ""
+	var names []string
+	for len(names) < maxUnset {
+		last := ""
+		_, err := envsubst.Eval(text, func(name string) (string, bool) {
+			last = name
+			_, defined := p.hidden[name]
+			_, given := p.given[name]
+			return p.values[name], defined || given || slices.Contains(names, name)
+		})
+		if err == nil || last == "" {
+			break
+		}
+		names = append(names, last)
 	}
-	return last
+	return names
 }
 
 // breaksYAML is false if a value cannot be seen.

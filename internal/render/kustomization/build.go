@@ -100,9 +100,9 @@ func (b *folderBuild) refusePlugins() {
 		entries = append(entries, b.plan.MissingValidators()...)
 	}
 
-	for _, at := range entries {
+	for _, entry := range entries {
 		render.PlanStop(b.recipe, b.source, render.Stop{
-			Position: at, Kind: render.UsesPlugin,
+			Position: entry.Position, Kind: render.UsesPlugin, Subject: entry.Name,
 			Reason: "Flux runs no kustomize plugins, functions or helmCharts",
 			How:    "remove the entry, or move it to an overlay that only CI builds",
 		})

@@ -1,6 +1,7 @@
 package kustomize
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -12,33 +13,44 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
+// Entry is an item of a list in a kustomization.
+type Entry struct {
+	checks.Position
+	// Name is its path, its text or the name of its chart.
+	Name string
+}
+
+func entryOf(l *layer, item checks.Value) Entry {
+	return Entry{Position: manifest.At(l.file, item), Name: cmp.Or(item.Find("name").Text(), item.Text())}
+}
+
 // Plugins lists the entries at which a kustomize without external plugins and without Helm stops.
-func (p *Plan) Plugins() []checks.Position {
-	var found []checks.Position
+func (p *Plan) Plugins() []Entry {
+	var found []Entry
 	for _, l := range p.layers {
 		for _, field := range []string{"generators", "transformers", "validators"} {
 			for _, item := range l.field(field).Items() {
 				if slices.ContainsFunc(p.configurations(l, item.Text()), configuresPlugin) {
-					found = append(found, manifest.At(l.file, item))
+					found = append(found, entryOf(l, item))
 				}
 			}
 		}
 
 		for _, item := range slices.Concat(l.field("helmCharts").Items(), l.field("helmChartInflationGenerator").Items()) {
-			found = append(found, manifest.At(l.file, item))
+			found = append(found, entryOf(l, item))
 		}
 	}
 	return found
 }
 
 // MissingValidators lists the entries without a file. A build here leaves all validators out.
-func (p *Plan) MissingValidators() []checks.Position {
-	var found []checks.Position
+func (p *Plan) MissingValidators() []Entry {
+	var found []Entry
 	for _, l := range p.layers {
 		for _, item := range l.field("validators").Items() {
 			isPath := !strings.Contains(item.Text(), ":")
 			if isPath && !p.tree.Exists(path.Join(path.Dir(l.file), item.Text())) {
-				found = append(found, manifest.At(l.file, item))
+				found = append(found, entryOf(l, item))
 			}
 		}
 	}
