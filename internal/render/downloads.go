@@ -108,11 +108,16 @@ func (g *Graph) getCommit(ctx context.Context, url, ref string) (*revision.Tree,
 }
 
 // DownloadText gets a file by its URL.
-func (g *Graph) DownloadText(url string) ([]byte, error) {
+func (g *Graph) DownloadText(url string) ([]byte, error) { return g.getText(g.ctx, url) }
+
+// TextAtHand is DownloadText with only local copies and the cache.
+func TextAtHand(g *Graph, url string) ([]byte, error) { return g.getText(fetch.Offline(g.ctx), url) }
+
+func (g *Graph) getText(ctx context.Context, url string) ([]byte, error) {
 	if g.Remote == nil || g.Remote.File == nil {
 		return nil, fetch.ErrDisabled
 	}
-	return g.Remote.File(g.ctx, url)
+	return g.Remote.File(ctx, url)
 }
 
 // WillDownload announces a download of the steps, unless --unrelated has its name.

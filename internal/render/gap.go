@@ -137,6 +137,9 @@ type RemoteError struct {
 // ErrComponentOmitted is in the gap of a component. It may change any object of its unit.
 var ErrComponentOmitted = errors.New("a component is not applied")
 
+// ErrResourceOmitted is in the gap of a remote base or file. It may hold the templates of its unit's pools, or more pools.
+var ErrResourceOmitted = errors.New("a remote resource is not read")
+
 // ErrTransformerOmitted is in the gap of a plugin that may change any object of its unit.
 var ErrTransformerOmitted = errors.New("a transformer is not run")
 

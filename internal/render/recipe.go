@@ -39,7 +39,9 @@ type Recipe struct {
 	node   *node
 	charts []Chart
 	// partCharts are those among the resources of a kustomization.
-	partCharts []PoolChart
+	partCharts []partChart
+	// targetsPools is true for a kustomization that edits pools, and has parts that may not be at hand.
+	targetsPools bool
 	// namesKind, if set, answers MayGive.
 	namesKind func(kind string) bool
 	// wouldTake, if set, answers WouldTake.

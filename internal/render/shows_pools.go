@@ -1,6 +1,7 @@
 package render
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -32,13 +33,23 @@ type PoolChart interface {
 	PoolsLoaded() (found, whole bool)
 }
 
+type partChart struct {
+	PoolChart
+	name string
+}
+
 // UsePartChart records a chart that is one of the resources of a unit.
-func UsePartChart(r *Recipe, c PoolChart) { r.partCharts = append(r.partCharts, c) }
+func UsePartChart(r *Recipe, name string, c PoolChart) {
+	r.partCharts = append(r.partCharts, partChart{c, name})
+}
+
+// NoteTargetedPools records that the patches of a unit select pools.
+func NoteTargetedPools(r *Recipe) { r.targetsPools = true }
 
 func (n *node) findEvidence() evidence {
 	inCharts, chartIsMissing := n.searchCharts()
 	switch {
-	case chartIsMissing:
+	case chartIsMissing, n.output != nil && slices.ContainsFunc(n.output.Gaps, lacksPools):
 		return unrenderedPools
 	case slices.ContainsFunc(n.objects(), func(o *Object) bool { return showsPool(o.Object) }):
 		return renderedPools
@@ -52,9 +63,20 @@ func (n *node) findEvidence() evidence {
 	return noPools
 }
 
+// WithPools wraps the error of a remote part that cannot be built, although what is at hand of it shows pools.
+type WithPools struct{ Err error }
+
+func (e WithPools) Error() string { return e.Err.Error() }
+func (e WithPools) Unwrap() error { return e.Err }
+
+func lacksPools(gap Gap) bool {
+	_, found := errors.AsType[WithPools](gap.Err)
+	return found
+}
+
 // searchCharts also reports whether a chart with pools could not be loaded.
 func (n *node) searchCharts() (found, missing bool) {
-	loaded := lists.Filter(n.partCharts, PoolChart.PoolsAtHand) // the build skips no such chart
+	loaded := lists.Pick(n.partCharts, func(c partChart) (PoolChart, bool) { return c, c.PoolsAtHand() }) // the build skips no such chart
 	for _, c := range n.charts {
 		switch c, searchable := c.(PoolChart); {
 		case !searchable:
@@ -79,8 +101,12 @@ func (n *node) searchCharts() (found, missing bool) {
 
 func showsPool(o *checks.Object) bool { return kinds.ShapesMachines(o, nil) }
 
-// FilesShowPools reports whether a file that a unit reads or names has a pool.
+// FilesShowPools reports whether a file that a unit reads or names has a pool, or patches one.
 func FilesShowPools(r *Recipe) bool {
+	if r.targetsPools {
+		return true
+	}
+
 	planned := node{Recipe: r, def: r.Definition()} // the recipe may not be sealed
 	return slices.ContainsFunc(slices.Concat(r.inputs, r.owned.named, r.owned.ofParts), planned.fileShowsPools)
 }

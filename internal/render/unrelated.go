@@ -110,12 +110,12 @@ func (g *Graph) excludeGap(u *Unit, gap *Gap) {
 	}
 }
 
-// standsApart reports whether a part has a name of its own, only adds objects, and names no file with pools.
+// standsApart reports whether a part is a chart or generator that has a name of its own, and names no file with pools.
 func (n *node) standsApart(gap *Gap) bool {
 	switch {
 	case gap.Name == "":
 		return false
-	case errors.Is(gap.Err, ErrComponentOmitted), errors.Is(gap.Err, ErrTransformerOmitted):
+	case errors.Is(gap.Err, ErrComponentOmitted), errors.Is(gap.Err, ErrTransformerOmitted), errors.Is(gap.Err, ErrResourceOmitted):
 		return false
 	}
 	return !slices.ContainsFunc(gap.Named, n.fileShowsPools)
@@ -133,9 +133,13 @@ func (g *Gap) withdrawOffer(claimed bool) {
 	}
 }
 
-// RefuteByPeer ends the exclusion of a unit whose other revision shows pools. They would look
-// new or deleted, although only one version of their chart is missing.
+// RefuteByPeer ends the exclusion of a unit, or of its parts, if its other revision shows pools. They would look
+// new or deleted, although only one version of their chart or base is missing.
 func RefuteByPeer(u, peer *Unit) {
+	if !u.Excluded {
+		refutePartsByPeer(u, peer)
+		return
+	}
 	if u.exclusion != byClaim || !ShowsPools(peer) {
 		return
 	}
@@ -150,6 +154,26 @@ func RefuteByPeer(u, peer *Unit) {
 		}
 		gap.withdrawOffer(false)
 	}
+}
+
+func refutePartsByPeer(u, peer *Unit) {
+	for i := range u.Gaps {
+		gap := &u.Gaps[i]
+		if !gap.Excluded || gap.Name == "" {
+			continue
+		}
+		if !ShowsPools(peer) {
+			return
+		}
+		if !u.node.standsApart(gap) || peer.readsChartOfPools(gap.Name) {
+			gap.withdrawOffer(true)
+		}
+	}
+}
+
+// readsChartOfPools reports whether a chart of some name among the resources of a unit shows pools.
+func (u *Unit) readsChartOfPools(name string) bool {
+	return slices.ContainsFunc(u.node.partCharts, func(c partChart) bool { return c.name == name && c.PoolsAtHand() })
 }
 
 // names are those by which --unrelated excludes the whole unit.

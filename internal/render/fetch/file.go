@@ -16,6 +16,10 @@ var releasePath = regexp.MustCompile(`\d+\.\d+\.\d+|/[0-9a-f]{40}/`)
 
 // File returns a file that a kustomization names by its URL. The caller must not modify the result.
 func (c *Client) File(ctx context.Context, url string) ([]byte, error) {
+	if c.options.Enabled && IsOffline(ctx) {
+		return c.offline().File(ctx, url)
+	}
+
 	r := request{kind: "file", source: withoutCredentials(url)}
 	u, ok := parse(url)
 	if !ok || !strings.HasPrefix(u.Scheme, "http") {

@@ -4,7 +4,7 @@ import "context"
 
 type offlineKey struct{}
 
-// Offline makes a request for a chart or a commit use only local copies and the cache.
+// Offline makes a request for a chart, a commit or a file use only local copies and the cache.
 func Offline(ctx context.Context) context.Context { return context.WithValue(ctx, offlineKey{}, true) }
 
 // IsOffline reports whether a context comes from Offline.

@@ -49,6 +49,9 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	r.Read(s, plan.Inputs...)
 	r.Content |= plan.Content
 	r.Cyclic = plan.Cyclic
+	if len(plan.Omitted) > 0 && plan.TargetsPools() {
+		render.NoteTargetedPools(r)
+	}
 	for _, o := range plan.Omitted {
 		r.Record(render.InDigest, o.Digest)
 		if o.Wrapped != nil {
@@ -142,6 +145,9 @@ func (b *folderBuild) supply(o kustomize.Omission, supply supplier) (gap render.
 	}
 	if o.Missing && b.source.Label == "" {
 		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}
+	}
+	if o.Base != nil || o.URL != "" {
+		gap.Err = errors.Join(render.ErrResourceOmitted, gap.Err)
 	}
 	if o.Component {
 		gap.Err = errors.Join(render.ErrComponentOmitted, gap.Err)

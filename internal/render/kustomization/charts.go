@@ -35,7 +35,7 @@ func inflation(r *render.Recipe, s *render.Source, o kustomize.Omission) supplie
 	}
 	// The chart is only a part of the unit: the rest is rendered even if it is unrelated.
 	r.Names, r.Remote = names, remote
-	render.UsePartChart(r, c)
+	render.UsePartChart(r, o.Name, c)
 	options := helm.Release{
 		Name: spec.Find("releaseName").Text(), Namespace: entry.Namespace, KubeVersion: spec.Find("kubeVersion").Text(),
 		APIVersions: manifest.Texts(spec.Find("apiVersions")), IncludeCRDs: manifest.True(spec.Find("includeCRDs")),

@@ -32,25 +32,43 @@ func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, option
 	}
 
 	mayPatchPools := o.Component && r.Content.Has(manifest.Clusters|manifest.Machines)
-	claimed := g.IsUnrelated(o.Name) && !mayPatchPools
+	claimed := g.IsUnrelated(o.Name) && !mayPatchPools && !render.FilesShowPools(r)
 	return func(plan *kustomize.Plan) error {
-		if claimed && !poolsAtHand(g, o.Base) {
+		if claimed && !poolsAtHand(g, o, 0) {
 			return errUnrelated
 		}
-		return supplyRemote(g, plan, o, 0)
+
+		err := supplyRemote(g, plan, o, 0)
+		if remote, missing := errors.AsType[*render.RemoteError](err); missing && poolsAtHand(g, o, 0) {
+			remote.Err = render.WithPools{Err: remote.Err}
+		}
+		return err
 	}
 }
 
-// poolsAtHand reports whether a local copy or the cache shows pools in a remote base.
-func poolsAtHand(g *render.Graph, base *kustomize.RemoteBase) bool {
-	if base == nil {
+// poolsAtHand reports whether a local copy or the cache shows pools in a remote base or file.
+func poolsAtHand(g *render.Graph, o kustomize.Omission, depth int) bool {
+	const pools = manifest.Clusters | manifest.Machines
+	if o.URL != "" {
+		if text, err := render.TextAtHand(g, o.URL); err == nil {
+			return g.Parse("remote.yaml", text, 0).Content.Has(pools)
+		}
+	}
+	if o.Base == nil || depth > maxRemoteDepth {
 		return false
 	}
-	t, err := render.CommitAtHand(g, base.URL, base.Ref)
+
+	t, err := render.CommitAtHand(g, o.Base.URL, o.Base.Ref)
 	if err != nil {
 		return false
 	}
-	return loadBase(g, t, base).Content.Has(manifest.Clusters | manifest.Machines)
+	plan := loadBase(g, t, o.Base)
+	for _, nested := range plan.Omitted {
+		if poolsAtHand(g, nested, depth+1) {
+			return true
+		}
+	}
+	return plan.Content.Has(pools) || plan.TargetsPools()
 }
 
 func loadBase(g *render.Graph, t *revision.Tree, base *kustomize.RemoteBase) *kustomize.Plan {
