@@ -43,13 +43,16 @@ func (r *replayer) replay(repo string, commits []commit, total *tally) error {
 		}
 	}
 
-	flags, err := r.setUpFlags(dir, present)
+	proposed, err := r.propose(dir, present)
 	if err != nil {
 		return err
 	}
 	for _, c := range present {
+		if err := declare(dir, c.id, proposed.ProposedReleases); err != nil {
+			return err
+		}
 		check := []string{"check", "-f", c.path, "--base-ref", "HEAD^", "--no-rollout"}
-		got, err := r.runAt(dir, c.id, slices.Concat(check, flags))
+		got, err := r.runAt(dir, c.id, slices.Concat(check, r.setUpFlags(proposed)))
 		if err != nil {
 			return err
 		}
@@ -58,14 +61,23 @@ func (r *replayer) replay(repo string, commits []commit, total *tally) error {
 	return nil
 }
 
-// setUpFlags are those of the CI job, with what init proposes at the newest commit.
-func (r *replayer) setUpFlags(dir string, commits []commit) ([]string, error) {
-	if r.setUp == (setUp{}) || len(commits) == 0 {
-		return nil, nil
+// setUpFlags are those of the CI job.
+func (r *replayer) setUpFlags(proposed answer) []string {
+	if r.setUp == (setUp{}) {
+		return nil
 	}
+
 	flags := []string{"--changed-only"}
-	if !r.proposals {
-		return flags, nil
+	for _, proposal := range proposed.ProposedUnrelated {
+		flags = append(flags, "--unrelated", proposal.Glob)
+	}
+	return flags
+}
+
+// propose runs init at the newest commit.
+func (r *replayer) propose(dir string, commits []commit) (answer, error) {
+	if !r.proposals || len(commits) == 0 {
+		return answer{}, nil
 	}
 
 	byDate := []string{"rev-list", "-1"}
@@ -74,21 +86,18 @@ func (r *replayer) setUpFlags(dir string, commits []commit) ([]string, error) {
 	}
 	newest, err := git(dir, byDate...)
 	if err != nil {
-		return nil, err
+		return answer{}, err
 	}
 	got, err := r.runAt(dir, newest, []string{"init", "--history", "0"})
 	if err != nil {
-		return nil, err
+		return answer{}, err
 	}
 	if got.exitCode != 0 {
-		return nil, fmt.Errorf("init: %s", got.firstLine)
+		return answer{}, fmt.Errorf("init: %s", got.firstLine)
 	}
 
-	for _, proposal := range got.ProposedUnrelated {
-		flags = append(flags, "--unrelated", proposal.Glob)
-	}
-	fmt.Printf("%d proposals for %s\n", len(got.ProposedUnrelated), commits[0].repo)
-	return flags, nil
+	fmt.Printf("%d proposals and %d releases for %s\n", len(got.ProposedUnrelated), len(got.ProposedReleases), commits[0].repo)
+	return got, nil
 }
 
 // runAt runs the plugin on a commit, with the sources of its day.

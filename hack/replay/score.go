@@ -14,6 +14,7 @@ type answer struct {
 	Rollouts, NodePools []verdict
 	Findings            []finding
 	ProposedUnrelated   []struct{ Glob string }
+	ProposedReleases    []release
 }
 
 type verdict struct{ Rolls string }

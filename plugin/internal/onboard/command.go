@@ -171,8 +171,9 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	}
 	o.setup.GuardsNothing = out.guardsNothing()
 	if len(out.releases) > 0 {
-		o.setup.Releases = out.releases
-		out.Notes = append(out.Notes, releasesNote(out.releases))
+		out.Releases = out.releases
+		o.setup.Releases = lists.Map(out.releases, Release.entry)
+		out.Notes = append(out.Notes, releasesNote(o.setup.Releases))
 	} else if o.setup.GuardsNothing && len(out.unreadValues) > 0 {
 		o.setup.ValuesFile = likelyValues(out.unreadValues)
 		out.notesRelease = true

@@ -46,13 +46,16 @@ var (
 	machineValues = regexp.MustCompile(`(?i)(machine(Deployment|Pool|Image|Flavor|Type|Template)s?|node(Pool|Group)s?|controlPlane|instanceType|kubernetesVersion)"?:`)
 )
 
+// projectOwner matches the organizations of Kubernetes in a URL. Their names say nothing about machines.
+var projectOwner = regexp.MustCompile(`^(github|raw\.githubusercontent)\.com/kubernetes(-\w+)?/`)
+
 // plainName is the name of a chart, as opposed to a path such as ".".
 var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 
 // unrelatedGlobs lists the entries that would excuse a gap, the narrowest first. It is empty
 // if the setting is not the remedy, or if there is a sign that the unit makes machines.
 func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
-	if gap.Cause == render.Latent || !gap.MayBeUnrelated || machineName.MatchString(u.Name+" "+gap.Name) {
+	if gap.Cause == render.Latent || !gap.MayBeUnrelated || machineName.MatchString(u.Name+" "+projectOwner.ReplaceAllString(gap.Name, "")) {
 		return nil
 	}
 	if u.Definition != nil {

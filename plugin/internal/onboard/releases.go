@@ -6,26 +6,51 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// proposeRelease is for a chart of pools that gives none until it gets values.
-func proposeRelease(u *render.Unit) (entry string, ok bool) {
-	if u.Excluded || !needsValues(u) || !render.ShowsPools(u) {
-		return "", false
-	}
-	release, ok := chart.ExampleRelease(u)
-	if !ok {
-		return "", false
-	}
+// Release is a candidate for the setting releases.
+type Release struct {
+	Name      string `json:"name"`
+	Namespace string `json:"namespace"`
+	Chart     string `json:"chart"`
+	// Values is empty if no test or example file gives pools.
+	Values []string `json:"values"`
+}
 
-	values := "VALUES_FILE"
-	if len(release.Values) > 0 {
-		values = strconv.Quote(release.Values[0])
+// proposeRelease is for a chart of pools that gives none until it gets values.
+func proposeRelease(u *render.Unit, mask func(string) string) (Release, bool) {
+	if u.Excluded || !needsValues(u) || !render.ShowsPools(u) {
+		return Release{}, false
 	}
-	return fmt.Sprintf("{name: %q, namespace: %q, chart: %q, values: [%s]}", release.Name, release.Namespace, release.Chart, values), true
+	r, ok := chart.ExampleRelease(u)
+	return Release{Name: mask(r.Name), Namespace: mask(r.Namespace), Chart: mask(r.Chart), Values: report.NonNil(lists.Map(r.Values, mask))}, ok
+}
+
+// addRelease keeps one entry for each chart. The settings refuse two of one name.
+func (s *Survey) addRelease(r Release) {
+	name := r.Name
+	for i, other := range s.releases {
+		if other.Chart == r.Chart {
+			return
+		}
+		if other.Name == r.Name {
+			r.Name = name + "-" + strconv.Itoa(i+2)
+		}
+	}
+	s.releases = append(s.releases, r)
+}
+
+func (r Release) entry() string {
+	values := "VALUES_FILE"
+	if len(r.Values) > 0 {
+		values = strconv.Quote(r.Values[0])
+	}
+	return fmt.Sprintf("{name: %q, namespace: %q, chart: %q, values: [%s]}", r.Name, r.Namespace, r.Chart, values)
 }
 
 func needsValues(u *render.Unit) bool {

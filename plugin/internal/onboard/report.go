@@ -14,6 +14,8 @@ type Report struct {
 	Commits []Commit `json:"commits"`
 	// Proposals are candidates for the setting unrelated.
 	Proposals []Proposal `json:"proposedUnrelated"`
+	// Releases are candidates for the setting releases.
+	Releases []Release `json:"proposedReleases,omitempty"`
 	// Files is empty without --write.
 	Files []File `json:"files"`
 	// Notes say what limits the rest, and what is left to do.

@@ -30,8 +30,8 @@ type Survey struct {
 	unreadValues []string
 	// toolWarnings are about the tools that make or deliver pools, and that the gate does not run.
 	toolWarnings []string
-	// releases are the proposed entries of that setting, as YAML.
-	releases []string
+	// releases are the proposed entries of that setting.
+	releases []Release
 	// units also has those outside the folder to check.
 	units []*render.Unit
 }
@@ -108,9 +108,9 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 			byName[name].add(o.Object, mask)
 		}
 
-		release, proposed := proposeRelease(u.Unit)
-		if proposed && !slices.Contains(s.releases, mask(release)) {
-			s.releases = append(s.releases, mask(release))
+		release, proposed := proposeRelease(u.Unit, mask)
+		if proposed {
+			s.addRelease(release)
 		}
 		for _, gap := range obstacles(u.Unit) {
 			if proposed {
