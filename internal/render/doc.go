@@ -39,8 +39,8 @@
 //     patches and variables.
 //   - FluxInstance: spec.sync, spec.kustomize.patches.
 //   - HelmRelease: chart of either kind, chartRef, valuesFiles, valuesFrom, values, post-renderers.
-//   - k0rdent ClusterDeployment, with --base-ref: config, and the chart of its ClusterTemplate. If git
-//     lacks that, NAME-1-2-3 means a chart that k0rdent ships: give "--source
+//   - k0rdent ClusterDeployment, outside a preflight: config, and the chart of its ClusterTemplate. If git
+//     lacks that, NAME-1-2-3 is assumed to be a chart that k0rdent ships: give "--source
 //     oci://ghcr.io/k0rdent/kcm/charts=PATH" or allow that host.
 //   - Argo CD Application: directory, kustomize and Helm options; several sources, $ref, globs of
 //     values files, build variables, .argocd-source*.yaml.

@@ -143,6 +143,9 @@ var ErrResourceOmitted = errors.New("a remote resource is not read")
 // ErrTransformerOmitted is in the gap of a plugin that may change any object of its unit.
 var ErrTransformerOmitted = errors.New("a transformer is not run")
 
+// ErrChartAssumed is in a gap whose Assumption says which chart a unit has.
+var ErrChartAssumed = errors.New("the chart is known only by a name")
+
 // UnavailableGap describes a source or chart that could not be had.
 func UnavailableGap(err error) Gap {
 	remote, ok := errors.AsType[*RemoteError](err)

@@ -1,6 +1,11 @@
 package evaluate
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import (
+	"errors"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
 
 // describeAssumptions lists the changed parts that pass only on an assumption about their hidden
 // inputs, which --require-complete refuses, or about a tool that is not run, which it accepts.
@@ -22,6 +27,10 @@ func describeAssumptions(gaps []Gap) checks.Result {
 }
 
 func assumptionOf(g Gap) checks.NotEvaluated {
+	if errors.Is(g.Err, render.ErrChartAssumed) {
+		return checks.NotEvaluated{ID: "opaque-value", Because: g.Unit.String() + " is rendered on the assumption that " + g.Assumption, How: g.How}
+	}
+
 	because := g.Unit.String() + " passes on the assumption that " + g.Assumption
 	if g.ToolNotRun {
 		return checks.NotEvaluated{

@@ -34,15 +34,14 @@ var addedValues = []struct{ field, key string }{{"clusterAuth", "auth"}, {"audit
 
 func clusterDeployment(r *render.Recipe) {
 	unrendered := recordForeign(r)
-	if r.Graph.Other == nil {
-		unrendered.How += ", or compare with --base-ref, which renders its chart if that is at hand"
-	}
 
 	rel := new(chart.Release)
+	var origin chartOrigin
 	if isComparable(r) {
 		// Without the chart, only the definition counts.
 		unrendered.Digest = manifest.Hash(slices.Concat(r.Recorded(render.InApproval), r.Recorded(render.InDigest), []string{r.Definition().Tokens()})...)
-		render.OutsideApproval(r, func() { unrendered.How += findTemplateChart(r, rel) })
+		render.OutsideApproval(r, func() { origin = findTemplateChart(r, rel) })
+		unrendered.How += origin.remedy
 	}
 	if rel.Chart == nil {
 		r.Immediate = true
@@ -51,8 +50,15 @@ func clusterDeployment(r *render.Recipe) {
 	}
 
 	planConfig(r, rel)
-	chart.Plan(r, rel)
 	r.AddGap(otherFields(r, unrendered))
+	chart.Plan(r, rel)
+	if origin.assumption != "" {
+		r.AddGap(render.Gap{
+			Cause: render.Latent, Extent: render.OnlyListed, Err: render.ErrChartAssumed, Assumption: origin.assumption,
+			Reason: "its ClusterTemplate is not in the repository",
+			How:    "add the ClusterTemplate of its namespace to the repository",
+		})
+	}
 	r.AddStep(func(out *render.Output) {
 		_, err := rel.Chart.Load()
 		if remote, missing := errors.AsType[*render.RemoteError](err); missing {
@@ -62,38 +68,44 @@ func clusterDeployment(r *render.Recipe) {
 	})
 }
 
-// isComparable reports whether a render says what the change does. The controller adds values
-// that git lacks, which cancel out only between two revisions.
+// isComparable reports whether a render says what the change does.
 func isComparable(r *render.Recipe) bool {
 	spec := r.Definition().Find("spec")
 	switch {
-	case r.Graph.Other == nil, r.Graph.Live != nil:
-		return false
+	case r.Graph.Live != nil:
+		return false // a preflight reads neither templates nor their charts
 	case manifest.True(spec.Find("dryRun")), !spec.Find("config").IsMap():
 		return false // nothing is applied, until a later change applies everything
 	}
 	return spec.Find("ipamClaim").Blank() // its provider may set any value
 }
 
-// findTemplateChart sets the chart of a release if it is known. It returns the remedy for one that is not at hand.
-func findTemplateChart(r *render.Recipe, rel *chart.Release) (remedy string) {
+// chartOrigin has the remedy for a chart that is not at hand, and what was assumed to choose it.
+type chartOrigin struct{ remedy, assumption string }
+
+// findTemplateChart sets the chart of a release if it is known.
+func findTemplateChart(r *render.Recipe, rel *chart.Release) (origin chartOrigin) {
 	def := r.Definition()
 	name := def.Find("spec", "template").Text()
 	templates := r.Find(checks.Reference{GroupKind: manifest.ClusterTemplate, Namespace: def.Namespace, Name: name})
 	if len(templates) == 0 {
 		templates = r.Find(checks.Reference{GroupKind: manifest.ClusterTemplate, Namespace: kcmNamespace, Name: name})
+		origin.assumption = "ClusterTemplate " + name + " is a copy of that in " + kcmNamespace
 	}
 
 	shipped := shippedTemplate.FindStringSubmatch(name)
 	switch {
 	case len(templates) == 1:
 		*rel = flux.ReleaseOfTemplate(r, templates[0], templates[0].Find("spec", "helm"))
-		return ", or supply the source of its ClusterTemplate and the chart, with --fetch or --source"
+		origin.remedy = ", or supply the source of its ClusterTemplate and the chart, with --fetch or --source"
 	case len(templates) == 0 && shipped != nil:
 		rel.Chart = chart.Implied(r, kcmCharts, shipped[1], strings.Join(shipped[2:], "."))
-		return ", or supply its chart with --source " + kcmCharts + "=PATH or --fetch --fetch-allow " + fetch.Host(kcmCharts)
+		origin.assumption = "ClusterTemplate " + name + " is the one that k0rdent ships"
+		origin.remedy = ", or supply its chart with --source " + kcmCharts + "=PATH or --fetch --fetch-allow " + fetch.Host(kcmCharts)
+	default:
+		origin.remedy = ", or add its ClusterTemplate to the repository"
 	}
-	return ", or add its ClusterTemplate to the repository"
+	return origin
 }
 
 func planConfig(r *render.Recipe, rel *chart.Release) {
