@@ -47,7 +47,7 @@ var (
 )
 
 // projectOwner matches the organizations of Kubernetes in a URL. Their names say nothing about machines.
-var projectOwner = regexp.MustCompile(`^(github|raw\.githubusercontent)\.com/kubernetes(-\w+)?/`)
+var projectOwner = regexp.MustCompile(`^(https://)?(github|raw\.githubusercontent)\.com/kubernetes(-\w+)?/`)
 
 // plainName is the name of a chart, as opposed to a path such as ".".
 var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
