@@ -63,3 +63,24 @@ status:
 		})
 	}
 }
+
+// The janitor does not validate spec.management, but it does read the trust bundle.
+func TestJanitorBehindTwoStops(t *testing.T) {
+	const condition = "  conditions:\n"
+	const refused = condition + "  - {type: UpdateManagementEnabled, status: \"False\", observedGeneration: 4}\n"
+	const more = `- metadata: {name: user-data-workers-7419af7f, namespace: clusters-demo, annotations: {hypershift.openshift.io/nodePool: clusters/workers}, creationTimestamp: 2026-09-01T09:00:00Z}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: ca, namespace: clusters}, data: {KEY: x}}
+`
+	for key, kept := range map[string]bool{"ca-bundle.crt": false, "ca.crt": true} {
+		p := explainedWith(t, restingPool+restingSecrets+more, condition, refused, "KEY", key,
+			"spec: {platform:", "spec: {additionalTrustBundle: {name: ca}, platform:")
+
+		fates := map[string]Fate{}
+		for _, v := range p.Verdicts {
+			fates[v.Hash] = v.Fate
+		}
+		assert.Contains(t, fates, "7419af7f")
+		assert.Equal(t, kept, fates["7419af7f"] == Kept, "%s: %v", key, fates)
+	}
+}

@@ -140,24 +140,28 @@ func mayRoll(effects []effect) bool {
 	return slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No })
 }
 
-// withAssumptions says what a repair that rolls nothing could not be compared with in a dump.
+// withAssumptions says what a repair or resume that rolls nothing could not be compared with.
 func (p *pool) withAssumptions(effects []effect) []effect {
-	if mayRoll(effects) || !p.stoppedByOwnField() {
+	if mayRoll(effects) {
 		return effects
 	}
 
 	var unseen []string
-	if !p.deployedTemplate().Exists() {
+	if !p.knowsDeployedTemplate() {
 		unseen = append(unseen, "machine template")
 	}
-	if _, readable := p.deployedConfig(); !readable {
+	if _, readable := p.deployedConfig(); !readable && p.stoppedByOwnField() {
 		unseen = append(unseen, "machine configuration")
 	}
 	if len(unseen) == 0 {
 		return effects
 	}
 
-	reason := "nodes still roll if the refused edit also changed the " + strings.Join(unseen, " or ") + ": the base lacks the deployed one"
+	edit := "the edit that paused the pool"
+	if p.repairs() {
+		edit = "the refused edit"
+	}
+	reason := "nodes still roll if " + edit + " also changed the " + strings.Join(unseen, " or ") + ": the base lacks the deployed one"
 	return append(effects, effect{rolls: nodepool.No, reason: reason})
 }
 

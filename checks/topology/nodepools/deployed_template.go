@@ -172,6 +172,13 @@ func (p *pool) withPendingTemplate(effects []effect) []effect {
 	return append(effects, effect{rolls: differs, template: true, field: field, reason: reason})
 }
 
+func (p *pool) knowsDeployedTemplate() bool {
+	if p.deployedTemplate().Exists() {
+		return true
+	}
+	return p.hasAgentTemplateOf(p.old) || p.hasAgentTemplateOf(p.object)
+}
+
 func editsTemplate(e effect) bool { return e.template }
 
 func withTemplateRestored(effects []effect) []effect {
@@ -183,11 +190,15 @@ func withTemplateRestored(effects []effect) []effect {
 	return effects
 }
 
-// withUnreadTemplate goes by generations. A dump need not have templates, so there the edit that
-// held the pool is assumed to have changed nothing else: see withAssumptions.
+// withUnreadTemplate goes by the template's name and by traces of edits. A dump need not have templates,
+// so there the edit that held the pool is assumed to have changed nothing else: see withAssumptions.
 func (p *pool) withUnreadTemplate(effects []effect) []effect {
 	reason := ""
 	switch {
+	case p.hasAgentTemplateOf(p.old), !p.platformMayBeEdited():
+		return effects
+	case p.hasAgentTemplateOf(p.object):
+		return withTemplateRestored(effects)
 	case p.editedWhileHeld():
 		reason = "the NodePool was edited while it was not reconciled, and whether that changed its machine template is unknown"
 	case p.readFromCluster() && p.observed.Workload != nil:
@@ -219,6 +230,15 @@ func (p *pool) platformMayBeEdited() bool {
 	}
 	if p.cluster.old != nil && p.writtenWhileHeld(p.cluster.old, "spec", "platform") {
 		return true
+	}
+
+	for key := range templateAnnotations {
+		if p.writtenWhileHeld(p.old, "metadata", "annotations", key) {
+			return true
+		}
+		if p.cluster.old != nil && p.writtenWhileHeld(p.cluster.old, "metadata", "annotations", key) {
+			return true
+		}
 	}
 	return conditions.Edited(p.old, "spec", "platform").IsZero() || p.writtenWhileHeld(p.old, "spec", "platform")
 }

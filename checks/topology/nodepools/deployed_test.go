@@ -118,3 +118,18 @@ spec:
 		require.Len(t, reconcile.Stops(in), stops, platform)
 	}
 }
+
+func TestUncomparableTemplateGoesByItsAnnotationsToo(t *testing.T) {
+	const size = "instanceType: m6i.xlarge"
+	const withField = size + "\n      newField: a"
+	const managers = `
+  managedFields:
+  - {manager: flux, time: '2026-12-29T06:55:56Z', fieldsV1: {'f:spec': {'f:platform': {}}}}
+  - {manager: kubectl, time: '2026-12-29T07:00:04Z', fieldsV1: {'f:metadata': {'f:annotations': {'f:` + httpTokens + `': {}}}}}`
+
+	base, manifests := refusedRelease(t)
+	base = strings.Replace(base, "  generation: 9", "  generation: 9"+managers, 1)
+
+	got := onlyChange(t, strings.Replace(base, size, withField, 1), strings.Replace(manifests, size, withField, 1))
+	require.Equal(t, nodepool.Unknown, got.Rolls, got.Reasons)
+}

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 func sshName(hc *checks.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
@@ -17,10 +16,11 @@ func sshName(hc *checks.Object) string { return hc.Get("spec", "sshKey", "name")
 func (r *reader) sshEffects(c *cluster) []effect {
 	before, now := sshName(c.old), sshName(c.object)
 	fresh, kept := r.sides.object(nodepool.SecretKind, c.old.Namespace, now)
-	wanted := sshKeyIn(cmp.Or(fresh, kept))
+	secret := cmp.Or(fresh, kept)
+	wanted := sshKeyIn(secret)
 
 	old := sshKeyIn(get(r.Base, nodepool.SecretKind, c.old.Namespace, before))
-	if old == "" && isPlainKey(wanted) {
+	if old == "" && hosted.ShowsSSHKey(secret) {
 		old = r.deployedSSHKey(c.old)
 	}
 
@@ -47,12 +47,6 @@ func sshKeyIn(secret *checks.Object) string {
 		return ""
 	}
 	return content(secret, hosted.SSHKeyEntry)
-}
-
-// isPlainKey is false for a key that a later step decrypts or fills in.
-func isPlainKey(encoded string) bool {
-	key, err := base64.StdEncoding.DecodeString(encoded)
-	return err == nil && !poolspec.OpaqueText(string(key))
 }
 
 // deployedSSHKey is the control plane's copy of the public key in base64, or "".

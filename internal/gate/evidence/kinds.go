@@ -154,6 +154,12 @@ var kinds = []Kind{
 		Optional: true,
 	},
 	{
+		ID:       "trust-bundle",
+		Title:    "The trust bundle of a HostedCluster could not be read",
+		Fix:      "Grant get on ConfigMaps, as gitops/rbac/explain.yaml does.",
+		Optional: true,
+	},
+	{
 		ID:       "provider-group",
 		Title:    "The objects of a provider with its own API group could not be read",
 		Fix:      "Grant the verb get on that group.",

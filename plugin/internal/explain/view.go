@@ -55,6 +55,8 @@ type view struct {
 	management *source.Cluster
 	// workloadGaps say what --workload could not read.
 	workloadGaps []checks.NotEvaluated
+	// bundleGaps say that a trust bundle could not be read.
+	bundleGaps []checks.NotEvaluated
 	// asked has what each pool wanted for its cause, and unanswered the reads that ended in an error.
 	asked      map[checks.Reference][]checks.Reference
 	unanswered map[checks.Reference]bool
@@ -121,7 +123,9 @@ func (o *Options) lookAtManagement(ctx context.Context, flags *genericclioptions
 
 // addTrustBundles is not for a watch: no shipped role may watch ConfigMaps.
 func (v *view) addTrustBundles(ctx context.Context, c *source.Cluster) {
-	if broken := live.BrokenTrustBundles(ctx, c, v.pools); len(broken) > 0 {
+	broken, gaps := live.BrokenTrustBundles(ctx, c, v.pools)
+	v.bundleGaps = gaps
+	if len(broken) > 0 {
 		v.judge(v.snapshot.With(broken...))
 	}
 }
@@ -250,6 +254,7 @@ func (v *view) document() *report.Explain {
 	stats := v.snapshot.Stats()
 	doc := &report.Explain{At: v.Clock, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard, Unreadable: unreadableKinds(v.snapshot)}
 	doc.Result.NotEvaluated = append(unreadable(v.snapshot), v.workloadGaps...)
+	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
 	doc.Result.Merge(v.upgradeResult())
 	if v.unread != "" {
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{

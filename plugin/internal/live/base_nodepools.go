@@ -82,9 +82,7 @@ func sshConfigs(ctx context.Context, c *source.Cluster, planes []string) ([]*che
 	return lists.Filter(r.Objects(nodepool.ConfigMapKind), func(o *checks.Object) bool { return o.Name == hosted.SSHConfigMap }), nil
 }
 
+// holdsSSHKey is false for a hidden key, which would make every check of a folder of Secrets unknown.
 func holdsSSHKey(o *checks.Object) bool {
-	if o.GroupKind() != nodepool.SecretKind {
-		return false
-	}
-	return o.Find("data", hosted.SSHKeyEntry).Exists() || o.Find("stringData", hosted.SSHKeyEntry).Exists()
+	return o.GroupKind() == nodepool.SecretKind && hosted.ShowsSSHKey(o)
 }

@@ -12,8 +12,8 @@ import (
 )
 
 // BrokenTrustBundles reads the trust bundles of some pools, and returns those without certificates.
-// Such a bundle fails every reconcile, and no condition shows it. One that cannot be read is left out.
-func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) []*checks.Object {
+// Such a bundle fails every reconcile, and no condition shows it.
+func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) (broken []*checks.Object, gaps []checks.NotEvaluated) {
 	var refs []checks.Reference
 	for _, p := range nodePools {
 		if p.HostedCluster == nil {
@@ -25,16 +25,24 @@ func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nod
 	}
 	refs = lists.Distinct(refs)
 
-	var broken []*checks.Object
+	var unread []string
 	for i, read := range Causes(ctx, c, refs) {
 		switch {
 		case read.Err != nil, read.Refusal != "":
-			continue
+			unread = append(unread, refs[i].Namespace+"/"+refs[i].Name)
 		case len(read.Objects) == 0:
 			broken = append(broken, reconcile.NotFound(refs[i]))
 		case !read.Objects[0].Find("data", "ca-bundle.crt").Present():
 			broken = append(broken, read.Objects[0])
 		}
 	}
-	return broken
+
+	if len(unread) > 0 {
+		gaps = append(gaps, checks.NotEvaluated{
+			ID:      "trust-bundle",
+			Because: "a trust bundle could not be read, such as ConfigMap " + unread[0] + "; if it is missing or lacks ca-bundle.crt, the operator stops reconciling its pools",
+			How:     "grant get on ConfigMaps, as gitops/rbac/explain.yaml does",
+		})
+	}
+	return broken, gaps
 }
