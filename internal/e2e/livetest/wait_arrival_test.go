@@ -290,13 +290,14 @@ func testOvertakenInAShallowDirtyClone(t *testing.T, h *hosted) {
 	throughout(t, run)
 }
 
+// testRevertAfterTheSync has a delivery tool that shows no revision.
 func testRevertAfterTheSync(t *testing.T, h *hosted) {
 	h.runningPool("web", "")
 	run := h.wait(h.repository(h.web(2), h.web(3))...)
 	throughout(t, run, func() { h.deliver(h.deployment("web", "", 3, "v1.32.1")) })
 	h.scaleWeb(2)
-	run.Exits(0)
-	require.Contains(t, run.Output(), "no longer has the new value of spec.replicas: the change was applied and then overtaken")
+	run.Exits(1)
+	require.Contains(t, run.Output(), "no longer has the new value of spec.replicas, and no later commit in this clone has its values")
 }
 
 // testRevertBeforeTheStart waits for a change that never shows, and for the commit that takes it back.

@@ -17,6 +17,7 @@ var stoppedScenes = map[string]func(*testing.T, *hosted){
 	"stopped-pause": testPauseByHand, "stopped-pause-git": testPauseOfTheChange, "stopped-pause-later": testPauseOfALaterPush,
 	"stopped-console": testUndoInAConsole, "stopped-flux-base": testFluxBackAtTheBase, "stopped-flux-head": testFluxStillAtHead,
 	"stopped-flux-later": testFluxAtAnUnfetchedRevert, "stopped-deleted": testDeletionByHand, "stopped-no-base": testFilesThatDiffer,
+	"stopped-pause-annotated": testPauseBelowAnAnnotatedCluster,
 }
 
 const pauseAnnotation = `annotations: {cluster.x-k8s.io/paused: ""}`
@@ -67,6 +68,21 @@ func testPauseByHand(t *testing.T, h *hosted) {
 	h.counts("web", 2, 2, 2)
 	run.Exits(0)
 	require.Contains(t, run.Output(), "Result: 1 pool is Healthy")
+}
+
+// The annotation of a Cluster pauses no plain pool, so the pool's own pause is a new one.
+func testPauseBelowAnAnnotatedCluster(t *testing.T, h *hosted) {
+	cluster, old := h.runningPool("web", "")
+	h.patchAs("kubectl-annotate", "Cluster", "plain", "metadata: {"+pauseAnnotation+"}")
+	changed := h.webAt("v1.32.2")
+
+	run := h.wait(h.repository(cluster+old, cluster+changed)...)
+	throughout(t, run,
+		func() { h.deliver(changed) },
+		func() { h.counts("web", 3, 1, 2) },
+		func() { h.patchAs("kubectl-annotate", "MachineDeployment", "web", "metadata: {"+pauseAnnotation+"}") },
+	)
+	run.Prints("git does not declare that, so the wait goes on")
 }
 
 func testPauseOfTheChange(t *testing.T, h *hosted) {

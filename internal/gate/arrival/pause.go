@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // pausedByDesign leaves out the pools that somebody has paused since the first reading, as one
@@ -54,17 +55,24 @@ func (f *Follower) latestManifests(ctx context.Context) manifests {
 
 // isPausedBy takes the pool and its Cluster or HostedCluster, live or as manifests. Any may be nil.
 func (p *Pool) isPausedBy(now time.Time, objects ...*checks.Object) bool {
-	for _, o := range objects {
-		if o == nil {
-			continue
-		}
-		if poolspec.OwnPause(o).Active() || poolspec.PausedUntil(o, now).Active() {
-			return true
-		}
-		entry := rollout.Rollout{Kind: p.Kind, Pool: p.Entry}.TopologyEntry(o)
-		if p.inTopology() && poolspec.PauseAnnotation(entry).Present() {
-			return true
-		}
+	return slices.ContainsFunc(objects, func(o *checks.Object) bool { return o != nil && p.hasPauseIn(o, now) })
+}
+
+func (p *Pool) hasPauseIn(o *checks.Object, now time.Time) bool {
+	switch o.GroupKind() {
+	case manifest.HostedCluster:
+		return poolspec.PausedUntil(o, now).Active()
+	case manifest.Cluster:
+		return poolspec.ClusterPause(o).Active() || p.hasPauseInTopology(o)
 	}
-	return false
+	return poolspec.PauseOf(o, nil, now).Active()
+}
+
+func (p *Pool) hasPauseInTopology(cluster *checks.Object) bool {
+	if !p.inTopology() {
+		return false
+	}
+
+	entry := rollout.Rollout{Kind: p.Kind, Pool: p.Entry}.TopologyEntry(cluster)
+	return poolspec.TopologyPause(cluster).Active() || poolspec.PauseAnnotation(entry).Present()
 }

@@ -15,12 +15,12 @@ const statusLag = 5 * time.Second
 // errStatusPending puts a decision off until the next reading.
 var errStatusPending = errors.New("it has earlier values again, and Flux shows no later revision")
 
-// toolWentBack is for an object to which a tool that applies only commits has given earlier values.
-// The commit may be a revert that the clone lacks, so the tool's own revision decides.
+// toolWentBack is for an object to which its delivery tool has given earlier values. That is a
+// rollback unless the tool shows a later revision, such as a revert that the clone lacks.
 func (p *pass) toolWentBack(ctx context.Context, e *edit, live *checks.Object) (bool, error) {
 	namespaces := synced.Namespaces([]*checks.Object{live})
 	if len(namespaces) == 0 || p.history.Precedes == nil {
-		return false, nil // only Flux can be asked
+		return true, nil // nothing shows a later revision: that takes Flux, and a clone to compare with
 	}
 	units, err := p.Units(ctx, namespaces)
 	if err != nil {

@@ -24,19 +24,22 @@ func TestRollbackOrLaterPush(t *testing.T) {
 		live, tool, writer, later string
 		want                      bool
 	}{
-		"Helm restores the base":           {live: old, tool: "helm", want: true},
-		"a later commit does":              {live: old, tool: "helm", later: old},
-		"Helm restores an earlier release": {live: earlier, tool: "helm-controller", want: true},
-		"Helm applies new values":          {live: "version: d, replicas: 3", tool: "helm"},
-		"Argo CD restores the base":        {live: old, tool: "argocd-controller", want: true},
-		"a tool that shows no revision":    {live: old, tool: flux},
-		"a person restores the base":       {live: old, tool: flux, writer: byHand, want: true},
-		"a person restores the version":    {live: "version: b, replicas: 3", tool: flux, writer: byHand, want: true},
-		"a console restores the base":      {live: old, tool: flux, writer: "Mozilla", want: true},
-		"a script restores the version":    {live: "version: b, replicas: 3", tool: flux, writer: "curl", want: true},
-		"a person scales the pool":         {live: "version: c, replicas: 2", tool: flux, writer: byHand},
-		"a person sets a new version":      {live: "version: d, replicas: 3", tool: flux, writer: byHand},
-		"a person sets an earlier one":     {live: earlier, tool: flux, writer: byHand, want: true},
+		"Helm restores the base":            {live: old, tool: "helm", want: true},
+		"a later commit does":               {live: old, tool: "helm", later: old},
+		"Helm restores an earlier release":  {live: earlier, tool: "helm-controller", want: true},
+		"Helm applies new values":           {live: "version: d, replicas: 3", tool: "helm"},
+		"Argo CD restores the base":         {live: old, tool: "argocd-controller", want: true},
+		"a tool that shows no revision":     {live: old, tool: flux, want: true},
+		"an unknown tool restores the base": {live: old, tool: "pulumi", want: true},
+		"it applies a later commit":         {live: old, tool: "pulumi", later: old},
+		"it applies new values":             {live: "version: d, replicas: 3", tool: "pulumi"},
+		"a person restores the base":        {live: old, tool: flux, writer: byHand, want: true},
+		"a person restores the version":     {live: "version: b, replicas: 3", tool: flux, writer: byHand, want: true},
+		"a console restores the base":       {live: old, tool: flux, writer: "Mozilla", want: true},
+		"a script restores the version":     {live: "version: b, replicas: 3", tool: flux, writer: "curl", want: true},
+		"a person scales the pool":          {live: "version: c, replicas: 2", tool: flux, writer: byHand},
+		"a person sets a new version":       {live: "version: d, replicas: 3", tool: flux, writer: byHand},
+		"a person sets an earlier one":      {live: earlier, tool: flux, writer: byHand, want: true},
 	} {
 		e := &edit{fields: changedFields(object(t, "spec: {"+old+"}"), object(t, "spec: {version: c, replicas: 3}"))}
 		now := e.sight(object(t, fmt.Sprintf(`{apiVersion: v1, spec: {%s}, metadata: {managedFields: [

@@ -75,8 +75,7 @@
 //
 // An autoscaler, or a person who sets a value that no commit had, causes only a warning. So does a
 // revert that the clone has, or that a Flux Kustomization shows as a revision other than HEAD and its
-// ancestors. What a delivery tool other than Flux, Argo CD, Helm, Fleet or kubectl restores counts as a
-// revert. If the rollback comes before wait has seen your values, it times out.
+// ancestors. If the rollback comes before wait has seen your values, it times out.
 //
 // These exit with 2:
 //
