@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
 // No pattern finds every credential in free text. This file hides values by where they stand:
@@ -27,10 +28,30 @@ func (f Field) isFileOfConfigMap() bool {
 		return true
 	}
 
-	// A file can be one word, as .pgpass is. Settings have dots too, as log.level has.
-	namedLikeFile := len(f.Path) == 2 && strings.Contains(f.Path[1], ".")
+	// A file can be one word, as .pgpass is, and can have any name.
 	mayBeSecret := len(f.Text) >= minNamed && !neverSecret.MatchString(f.Text)
-	return namedLikeFile && mayBeSecret
+	return mayBeSecret && !namesSetting(f.Path[len(f.Path)-1])
+}
+
+// settingNouns end the keys under which a word is a choice or a measure.
+var settingNouns = []string{
+	"arch", "channel", "cidr", "class", "domain", "driver", "environment", "format", "host", "hostname", "image", "interval", "level", "mode",
+	"name", "namespace", "policy", "profile", "provider", "region", "runtime", "size", "strategy", "tag", "timeout", "type", "version", "zone",
+}
+
+// namesSetting reports whether a key is known as that of a setting, such as maxPods or log.level.
+func namesSetting(key string) bool {
+	if key == "~first-line" { // stands for a directive such as #cloud-config
+		return true
+	}
+
+	words := strings.Split(snakeCase(key), "_")
+	if slices.Contains(settingNouns, words[len(words)-1]) {
+		return true
+	}
+
+	// A flag of one word, such as config, is also what files are called.
+	return len(words) > 1 && kubeflags.IsFlag(strings.Join(words, "-"))
 }
 
 // commandLine is a list of arguments, joined.
