@@ -80,7 +80,7 @@ func TestSyncEngine(t *testing.T) {
 func (e *engine) testStaleJob(t *testing.T) {
 	r := e.repo
 	gated{r, e}.requireApplied(t)
-	r.shell(t, "kubectl wait --for=delete -n clusters job/"+barrierJob)
+	r.shell(t, "kubectl wait --for=delete -n clusters "+barrierJobs)
 	letCacheCatchUp()
 
 	r.lag.jobs.hold(t)

@@ -1,25 +1,32 @@
 package gitops
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 const (
 	approvedVersion   = "v1.32.2"
 	unapprovedVersion = "v1.32.9"
-	barrierJob        = "barrier-rollout-pin-clusters"
+	preflightJob      = "rollout-pin-clusters"
+	firstBarrier      = "barrier-" + preflightJob
+	secondBarrier     = "second-" + firstBarrier
+	barrierJobs       = "job/" + firstBarrier + " job/" + secondBarrier
 )
 
 // race forces Argo CD into the orders of events in which it can apply an unchecked commit.
 type race struct {
 	argoCD
+	login string
 	// replicas grows with every commit, so that each one needs a sync.
 	replicas int
 }
@@ -27,36 +34,65 @@ type race struct {
 // TestArgoCDRaces also runs each race on a setup that loses it, which proves that it is forced.
 func TestArgoCDRaces(t *testing.T) {
 	p, login := startArgoCD(t)
-	r := &race{argoCD: argoCD{newRepo(t, p), "clusters"}}
+	r := &race{argoCD: argoCD{newRepo(t, p), "clusters"}, login: login}
 	r.install(t, login, "source: {REPO, path: clusters}")
 
 	step(t, "a stale Job passes for the hook of 46caf007", func(t *testing.T) {
 		released, err := os.ReadFile("testdata/hook-46caf007.yaml")
 		require.NoError(t, err)
-		r.write(t, "clusters/job.yaml", strings.ReplaceAll(string(released), "argocd-server.argocd.svc", argoServer))
-		r.settle(t)
-		require.Contains(t, r.doctor(t), "behind a barrier Job")
+		r.settleWith(t, strings.ReplaceAll(string(released), "argocd-server.argocd.svc", argoServer))
+		require.Contains(t, r.doctor(t), "behind two barrier Jobs")
 		require.True(t, r.pushWithStaleJobs(t))
 	})
 	step(t, "the barrier holds the sync until the cache is current", func(t *testing.T) {
-		r.shell(t, "cp rollout-pin/clusters/hook/job.yaml clusters")
 		r.settle(t)
 		require.Regexp(t, `ok +races`, r.doctor(t))
 		require.False(t, r.pushWithStaleJobs(t))
 	})
 	step(t, "a stale barrier does not pass", func(t *testing.T) {
 		r.settle(t)
-		r.leaveBarrier(t)
+		r.leaveBarriers(t)
 		r.lag.jobs.hold(t)
-		r.shell(t, "kubectl delete job -n clusters "+barrierJob)
+		r.shell(t, "kubectl delete -n clusters "+barrierJobs)
 		require.False(t, r.pushWithStaleJobs(t))
 	})
 	step(t, "a barrier that a terminated sync left costs a retry", func(t *testing.T) {
 		r.settle(t)
-		r.leaveBarrier(t)
+		r.leaveBarriers(t)
 		require.True(t, r.await(t, r.push(t, approvedVersion)))
 	})
+	step(t, "after a termination one barrier is not enough", func(t *testing.T) {
+		hook := r.generatedHook(t)
+		r.settleWith(t, hook[:strings.LastIndex(hook, "---")])
+		require.Contains(t, r.doctor(t), "behind two barrier Jobs")
+		require.True(t, r.pushAfterTermination(t, firstBarrier))
+	})
+	for _, barrier := range []string{firstBarrier, secondBarrier} {
+		step(t, "two hold after a termination at "+barrier, func(t *testing.T) {
+			r.settle(t)
+			require.False(t, r.pushAfterTermination(t, barrier))
+		})
+	}
+	step(t, "a forced sync fails at stale barriers that are gone", func(t *testing.T) {
+		r.settleAndKeepCache(t)
+		require.False(t, r.pushAndForce(t))
+	})
+	step(t, "a forced sync passes those that a terminated sync left, as the guide says", func(t *testing.T) {
+		r.settleAndKeepCache(t)
+		r.leaveBarriers(t)
+		require.True(t, r.pushAndForce(t))
+	})
+	step(t, "doctor reports a template in the wave of the Job", func(t *testing.T) {
+		// A pool would hold its wave: no controller makes it healthy here.
+		objects := pool("early", approvedVersion, "1")
+		template := objects[strings.LastIndex(objects, "---"):]
+		r.write(t, "clusters/early.yaml", template)
+		r.write(t, "clusters/early.yaml", r.shell(t, "kubectl annotate --local -o yaml -f clusters/early.yaml argocd.argoproj.io/sync-wave=-100"))
+		r.settle(t)
+		require.Contains(t, r.doctor(t), "Template clusters/early without waiting")
+	})
 	step(t, "a commit during a sync is checked", func(t *testing.T) {
+		r.settle(t)
 		require.False(t, r.pushDuringSync(t))
 	})
 	step(t, "self-heal applies it without hooks", func(t *testing.T) {
@@ -76,12 +112,19 @@ func (r *race) push(t *testing.T, version string) (commit string) {
 }
 
 // settle ends with a sync that passed, whatever the last race did to the pool.
-func (r *race) settle(t *testing.T) {
+func (r *race) settle(t *testing.T) { r.settleWith(t, r.generatedHook(t)) }
+
+func (r *race) generatedHook(t *testing.T) string {
+	return r.shell(t, "cat rollout-pin/clusters/hook/job.yaml")
+}
+
+func (r *race) settleWith(t *testing.T, hook string) {
+	r.write(t, "clusters/job.yaml", hook)
 	if r.rolled(t) {
 		r.shell(t, "kubectl delete machinedeployment web -n clusters")
 	}
 	require.True(t, r.await(t, r.push(t, approvedVersion)), r.kubelet.lastMessage())
-	r.shell(t, "kubectl wait --for=delete -n clusters job/"+barrierJob)
+	r.shell(t, "kubectl wait --for=delete -n clusters "+barrierJobs)
 	letCacheCatchUp()
 }
 
@@ -96,33 +139,109 @@ func (r *race) doctor(t *testing.T) string {
 	return r.shell(t, "kubectl rollout-pin preflight doctor --application clusters || true")
 }
 
-// leaveBarrier creates a completed barrier that belongs to the Application.
-func (r *race) leaveBarrier(t *testing.T) {
-	r.shell(t, fmt.Sprintf(`sed '1,/^---/d' clusters/job.yaml | kubectl create -f -
-		kubectl annotate -n clusters job/%[1]s argocd.argoproj.io/tracking-id=clusters:batch/Job:clusters/%[1]s
-		kubectl wait --for=condition=Complete -n clusters job/%[1]s`, barrierJob))
+// leaveBarriers creates completed barriers that belong to the Application.
+func (r *race) leaveBarriers(t *testing.T) {
+	r.shell(t, "sed '1,/^---/d' clusters/job.yaml | kubectl create -f -")
+	for _, name := range []string{firstBarrier, secondBarrier} {
+		r.shell(t, fmt.Sprintf("kubectl annotate -n clusters job/%[1]s argocd.argoproj.io/tracking-id=clusters:batch/Job:clusters/%[1]s", name))
+	}
+	r.shell(t, "kubectl wait --for=condition=Complete -n clusters "+barrierJobs)
 	letCacheCatchUp()
+}
+
+// refreshUntil waits for a state of a commit's sync. Without news of Jobs, only a refresh moves the operation on.
+func (r *race) refreshUntil(t *testing.T, commit, what string, reached func(operationState) bool) {
+	eventually(t, what, func() bool {
+		r.notify(t, commit)
+		state := r.status(t).OperationState
+		return state.SyncResult.Revision == commit && reached(state)
+	})
+}
+
+// runOnStaleJobs lets a sync get as far as it can with what the cache has.
+func (r *race) runOnStaleJobs(t *testing.T, commit string) {
+	r.refreshUntil(t, commit, "Argo CD to take the stale result", func(state operationState) bool {
+		// A retry, after a failure at a barrier, clears the results.
+		return state.RetryCount > 0 || slices.Contains(state.SyncResult.Resources, resourceResult{preflightJob, "Succeeded"})
+	})
+	for range 12 {
+		r.shell(t, "kubectl annotate --overwrite application clusters argocd.argoproj.io/refresh=normal")
+		time.Sleep(500 * time.Millisecond)
+	}
+}
+
+func (r *race) finish(t *testing.T, commit string) (rolled bool) {
+	r.runOnStaleJobs(t, commit)
+	r.lag.jobs.release()
+	r.await(t, commit)
+	return r.rolled(t)
 }
 
 // pushWithStaleJobs pushes an unapproved rollout while Argo CD's cache has the Job that passed.
 func (r *race) pushWithStaleJobs(t *testing.T) (rolled bool) {
 	r.lag.jobs.hold(t)
-	commit := r.push(t, unapprovedVersion)
+	return r.finish(t, r.push(t, unapprovedVersion))
+}
 
-	// Without news of Jobs, only a refresh moves the operation on.
-	eventually(t, "Argo CD to take the stale result", func() bool {
-		r.notify(t, commit)
-		state := r.status(t).OperationState
-		return state.hasBegun(commit) && slices.Contains(state.SyncResult.Resources, resourceResult{"rollout-pin-clusters", "Succeeded"})
+// jobEvent is what a watch reports of a Job.
+type jobEvent struct{ metav1.ObjectMeta }
+
+func parseJobEvent(message []byte) jobEvent {
+	var event struct{ Object metav1.PartialObjectMetadata }
+	_ = json.Unmarshal(message, &event) // anything else names no Job
+	return jobEvent{event.Object.ObjectMeta}
+}
+
+// releases reports whether Argo CD has taken its finalizer from a hook that has ended. A cache must
+// stop before that to get past the second run: Argo CD removes a finalizer only if the cache shows
+// one, and would wait for the deletion of the first run.
+func (e jobEvent) releases(name string) bool {
+	return e.Name == name && len(e.Finalizers) == 0 && !e.deletes(name)
+}
+
+func (e jobEvent) deletes(name string) bool { return e.Name == name && e.DeletionTimestamp != nil }
+
+// settleAndKeepCache leaves all Jobs of a sync that passed in the cache.
+func (r *race) settleAndKeepCache(t *testing.T) {
+	r.settle(t)
+
+	var behindBarriers atomic.Bool
+	r.lag.jobs.holdFrom(t, func(message []byte) bool {
+		event := parseJobEvent(message)
+		if event.releases(secondBarrier) {
+			behindBarriers.Store(true)
+		}
+		return behindBarriers.Load() && event.releases(preflightJob)
 	})
-	for range 10 {
-		r.notify(t, commit)
-		time.Sleep(500 * time.Millisecond)
-	}
+	r.settle(t)
+}
 
-	r.lag.jobs.release()
-	r.await(t, commit)
-	return r.rolled(t)
+// pushAndForce syncs an unapproved rollout by hand.
+func (r *race) pushAndForce(t *testing.T) (rolled bool) {
+	r.shell(t, "sed -i 's/automated: {/&enabled: false, /' apps/app.yaml; kubectl apply -f apps/app.yaml")
+	defer r.shell(t, "sed -i 's/enabled: false, //' apps/app.yaml")
+
+	commit := r.push(t, unapprovedVersion)
+	r.shell(t, r.login+"argocd app sync clusters --force --async --revision "+commit)
+	return r.finish(t, commit)
+}
+
+// pushAfterTermination terminates a harmless sync at a barrier that the cache has not seen yet.
+// The cache shows that barrier complete during the next sync, which has an unapproved rollout.
+func (r *race) pushAfterTermination(t *testing.T, barrier string) (rolled bool) {
+	previous := map[string]string{firstBarrier: preflightJob, secondBarrier: firstBarrier}[barrier]
+	r.lag.jobs.holdFrom(t, func(message []byte) bool { return parseJobEvent(message).releases(previous) })
+	r.refreshUntil(t, r.push(t, approvedVersion), barrier, func(state operationState) bool {
+		return slices.Contains(state.SyncResult.Resources, resourceResult{barrier, "Running"})
+	})
+	r.shell(t, r.login+fmt.Sprintf(`kubectl wait --for=condition=Complete -n clusters job/%[1]s
+		argocd app terminate-op clusters
+		kubectl wait --for=delete --timeout=2m -n clusters job/%[1]s`, barrier))
+
+	commit := r.push(t, unapprovedVersion)
+	r.runOnStaleJobs(t, commit)
+	r.lag.jobs.holdFrom(t, func(message []byte) bool { return parseJobEvent(message).deletes(barrier) })
+	return r.finish(t, commit)
 }
 
 // pushDuringSync lets Argo CD see an unapproved rollout while it syncs the commit before. Its first

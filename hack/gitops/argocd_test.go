@@ -93,6 +93,7 @@ type applicationStatus struct {
 
 type operationState struct {
 	Phase      string
+	RetryCount int
 	SyncResult struct {
 		Revision  string
 		Revisions []string

@@ -1,6 +1,7 @@
 package gitops
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"io"
@@ -32,31 +33,49 @@ type lag struct {
 	completion valve
 }
 
-type valve struct{ closed atomic.Bool }
+// valve is open while it has no condition.
+type valve struct {
+	holds atomic.Pointer[func(message []byte) bool]
+}
 
 // hold closes the valve, until the end of the test at most.
-func (v *valve) hold(t *testing.T) {
-	v.closed.Store(true)
+func (v *valve) hold(t *testing.T) { v.holdFrom(t, func([]byte) bool { return true }) }
+
+// holdFrom stops a stream at the first message that meets a condition.
+func (v *valve) holdFrom(t *testing.T, holds func(message []byte) bool) {
+	v.holds.Store(&holds)
 	t.Cleanup(v.release)
 }
 
-func (v *valve) release() { v.closed.Store(false) }
+func (v *valve) release() { v.holds.Store(nil) }
 
-func (v *valve) pass(ctx context.Context) {
-	for v.closed.Load() && ctx.Err() == nil {
+func (v *valve) pass(ctx context.Context, message []byte) {
+	for ctx.Err() == nil {
+		if holds := v.holds.Load(); holds == nil || !(*holds)(message) {
+			return
+		}
 		time.Sleep(10 * time.Millisecond)
 	}
 }
 
-// heldBody delivers what it has read once pass returns.
-type heldBody struct {
-	io.ReadCloser
-	pass func()
+// heldWatch delivers each event, which is one line, once pass returns.
+type heldWatch struct {
+	io.Closer
+	events *bufio.Reader
+	pass   func(event []byte)
+	passed bytes.Buffer
 }
 
-func (b heldBody) Read(data []byte) (int, error) {
-	defer b.pass()
-	return b.ReadCloser.Read(data)
+func (w *heldWatch) Read(data []byte) (int, error) {
+	if w.passed.Len() == 0 {
+		event, err := w.events.ReadBytes('\n')
+		if err != nil {
+			return 0, err
+		}
+		w.pass(event)
+		w.passed.Write(event)
+	}
+	return w.passed.Read(data)
 }
 
 func startLag(t *testing.T, p *plane) *lag {
@@ -71,6 +90,7 @@ func startLag(t *testing.T, p *plane) *lag {
 		ErrorLog:  log.New(io.Discard, "", 0), // every watch ends with an error
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(target)
+			r.Out.Header.Del("Accept-Encoding") // the valves read what passes
 			l.delayCompletion(r.Out)
 		},
 		ModifyResponse: l.delayJobs,
@@ -92,7 +112,11 @@ func startLag(t *testing.T, p *plane) *lag {
 func (l *lag) delayJobs(response *http.Response) error {
 	request := response.Request
 	if path.Base(request.URL.Path) == "jobs" && request.URL.Query().Has("watch") {
-		response.Body = heldBody{response.Body, func() { l.jobs.pass(request.Context()) }}
+		response.Body = &heldWatch{
+			Closer: response.Body,
+			events: bufio.NewReader(response.Body),
+			pass:   func(event []byte) { l.jobs.pass(request.Context(), event) },
+		}
 	}
 	return nil
 }
@@ -105,6 +129,6 @@ func (l *lag) delayCompletion(request *http.Request) {
 	event, _ := io.ReadAll(request.Body) // the server refuses one that is cut off
 	request.Body = io.NopCloser(bytes.NewReader(event))
 	if bytes.Contains(event, []byte("OperationCompleted")) {
-		l.completion.pass(request.Context())
+		l.completion.pass(request.Context(), event)
 	}
 }

@@ -89,7 +89,9 @@ metadata: {namespace: HOME, name: HOME}
 spec: {project: infra}
 status:
   controllerNamespace: HOME
-  operationState: {phase: Succeeded, syncResult: {resources: [{kind: Job, name: rollout-pin-HOME}, {kind: Job, name: barrier-rollout-pin-HOME}]}}
+  operationState: {phase: Succeeded, syncResult: {resources: [
+    {kind: Job, name: rollout-pin-HOME, syncPhase: PreSync}, {kind: Job, name: barrier-rollout-pin-HOME, syncPhase: PreSync},
+    {kind: Job, name: second-barrier-rollout-pin-HOME, syncPhase: PreSync}, {kind: Job, name: rollout-pin-HOME, syncPhase: Sync}]}}
 `
 	o.put(strings.ReplaceAll(stream, "HOME", a.namespace))
 	if a.clusterAdmin {
@@ -120,14 +122,30 @@ func TestPreflightOnStockArgoCD(t *testing.T) {
 	o.requireProblems()
 
 	// Each of these lets Argo CD apply a commit that the Job has not passed.
+	for edit, problem := range map[string]string{
+		"/Replace=true/d":                    "lacks the sync option Replace=true",
+		"s/Replace=true/&,Force=true/":       "has the sync option Force=true",
+		"s/HookFailed/&,BeforeHookCreation/": "has another delete policy",
+		"s/-98/-99/":                         "is not in a later sync wave than barrier-",
+		"s/PreSync$/PostSync/":               "is not a hook of the PreSync phase",
+	} {
+		o.shell("", "sed -i.old '"+edit+"' rollout-pin/stock/hook/job.yaml")
+		o.requireProblems(problem)
+		o.generate("argocd")
+	}
+	o.patch("stock", "application/stock", `{"status": {"resources": [{"kind": "Namespace", "name": "a", "syncWave": -200},
+		{"group": "hypershift.openshift.io", "kind": "NodePool", "name": "late", "syncWave": -99},
+		{"group": "hypershift.openshift.io", "kind": "NodePool", "name": "early", "syncWave": -100}]}}`)
+	o.requireProblems("it syncs NodePool early without waiting")
+	o.patch("stock", "application/stock", `{"status": {"resources": null}}`)
 	o.shell("", "sed -i.old s/PreSync,Sync/PreSync/ rollout-pin/stock/hook/job.yaml")
 	o.patch("stock", "application/stock", `{"spec": {"syncPolicy": {"automated": {"selfHeal": true}}}}`)
-	o.requireProblems("behind a barrier Job", "it has selfHeal")
+	o.requireProblems("behind two barrier Jobs", "it has selfHeal")
 	require.Contains(t, o.generate("argocd"), "Warning: Application stock has selfHeal")
 	o.patch("stock", "application/stock", `{"spec": {"syncPolicy": {"automated": {"enabled": false}}}}`)
 	o.requireProblems()
 	o.patch("stock", "application/stock", `{"status": {"operationState": {"syncResult": {"resources": [{"kind": "Job", "name": "rollout-pin-stock"}]}}}}`)
-	o.requireProblems("behind a barrier Job")
+	o.requireProblems("behind two barrier Jobs")
 
 	// Without a complete sync, nothing shows that the hook was added to the Application.
 	o.patch("stock", "application/stock", `{"status": {"operationState": null}}`)

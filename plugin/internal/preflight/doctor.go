@@ -1,15 +1,19 @@
 package preflight
 
 import (
+	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 	batchv1 "k8s.io/api/batch/v1"
+	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -125,17 +129,33 @@ func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
 			names = []string{generated}
 		}
 	}
-	jobs := make([]batchv1.Job, len(names))
-	for i, name := range names {
+	var jobs []batchv1.Job
+	for _, name := range names {
 		text, err := workdir.ReadNow(name)
 		if err != nil {
 			return nil, err
 		}
-		if err := yaml.Unmarshal(text, &jobs[i]); err != nil || !doctor.IsPreflight(jobs[i]) {
+		inFile := leadingJobs(text)
+		if !slices.ContainsFunc(inFile, doctor.IsPreflight) {
 			return nil, fmt.Errorf("%s is not the manifest of a preflight Job: name the hook/job.yaml that preflight init wrote", name)
 		}
+		jobs = append(jobs, inFile...)
 	}
 	return jobs, nil
+}
+
+// leadingJobs reads up to the first document that does not decode as a Job.
+func leadingJobs(text []byte) []batchv1.Job {
+	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
+	var jobs []batchv1.Job
+	for {
+		var job batchv1.Job
+		document, err := documents.Read()
+		if err != nil || yaml.Unmarshal(document, &job) != nil {
+			return jobs
+		}
+		jobs = append(jobs, job)
+	}
 }
 
 func inspectCluster(ctx context.Context, sh *cli.Shared) (*inspect.Cluster, error) {

@@ -101,7 +101,7 @@ func (a *argoGate) home() string {
 }
 
 func (a *argoGate) checkApplication(ctx context.Context) (err error) {
-	if !a.runsIn("PreSync") {
+	if !runsIn(a.Job, "PreSync") {
 		a.problem("the Job is not a PreSync hook, so a sync does not wait for it", a.regenerate())
 	}
 	target := a.Target
@@ -131,8 +131,8 @@ func (a *argoGate) checkPermissions(ctx context.Context) error {
 		return err
 	}
 	jobs := []string{a.Job.Name}
-	if a.runsIn("Sync") {
-		jobs = append(jobs, install.BarrierName(a.Target.Name))
+	if runsIn(a.Job, "Sync") {
+		jobs = append(jobs, install.BarrierNames(a.Target.Name)...)
 	}
 	return a.checkApplier(ctx, types.NamespacedName{Namespace: a.home(), Name: account}, jobs,
 		fmt.Sprintf("%s; with the operator you can instead label namespace %s %s=%s", a.regenerate("--argocd-account "+account), a.Job.Namespace, inspect.ManagedByLabel, a.home()))
@@ -142,7 +142,7 @@ func (a *argoGate) checkPermissions(ctx context.Context) error {
 func (a *argoGate) checkLastSync() error {
 	state := a.app.Get("status", "operationState")
 	sync := state.Get("operation", "sync")
-	ran := slices.Contains(a.jobsOfLastSync(), a.Job.Name)
+	ran := slices.ContainsFunc(a.jobsOfLastSync(), func(run jobRun) bool { return run.name == a.Job.Name })
 	// Self-healing syncs selected resources, without hooks.
 	complete := state.Get("phase").Text() == "Succeeded" && len(sync.Get("resources").Items()) == 0
 	switch {

@@ -3,22 +3,35 @@ package doctor
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
+	batchv1 "k8s.io/api/batch/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
-// checkRaces finds the two ways in which Argo CD applies a commit that the Job has not passed.
+const (
+	argoAnnotation = "argocd.argoproj.io/"
+	staleResult    = ", so Argo CD can take the result of the previous sync and apply an unchecked commit"
+)
+
+// checkRaces finds the ways in which Argo CD applies a commit that the Job has not passed.
 func (a *argoGate) checkRaces(context.Context) error {
-	if !a.runsIn("Sync") || a.syncedWithoutBarrier() {
-		a.problem("the hook does not run again behind a barrier Job, so Argo CD can take the result of the previous sync and apply an unchecked commit",
-			a.regenerate()+", and sync the Application with both Jobs of hook/job.yaml")
+	if fault := a.barrierFault(); fault != "" {
+		a.problem(fault+staleResult, a.regenerate()+", and sync the Application with all Jobs of hook/job.yaml")
 	}
 
 	if a.app == nil {
-		return errors.New("the Application was not read; make sure that it has no selfHeal")
+		return errors.New("the Application was not read; make sure that it has no selfHeal, and syncs its pools after the Job")
+	}
+	if runsIn(a.Job, "Sync") {
+		a.checkWaves()
 	}
 	if inspect.SelfHeals(a.app) {
 		a.problem("it has selfHeal, so Argo CD can take a new commit for drift and apply it without any hook",
@@ -27,32 +40,141 @@ func (a *argoGate) checkRaces(context.Context) error {
 	return nil
 }
 
-// runsIn reports whether the Job is a hook of a phase.
-func (a *argoGate) runsIn(phase string) bool {
-	for listed := range strings.SplitSeq(a.Job.Annotations["argocd.argoproj.io/hook"], ",") {
-		if strings.TrimSpace(listed) == phase {
-			return true
-		}
+// barrierFault is "" if nothing shows a fault. Barriers are deleted when a sync ends, so the record
+// of the last sync proves their order, and only a file or a leftover shows their annotations.
+func (a *argoGate) barrierFault() string {
+	if !runsIn(a.Job, "Sync") || a.syncedWithoutBarriers() {
+		return "the hook does not run again behind two barrier Jobs"
 	}
-	return false
+
+	previous := a.Job
+	for _, barrier := range a.knownBarriers() {
+		if fault := annotationFault(barrier, previous); fault != "" {
+			return "Job " + barrier.Name + " " + fault
+		}
+		previous = barrier
+	}
+	return ""
 }
 
-// syncedWithoutBarrier goes by the last sync, because a barrier is deleted when that ends.
-func (a *argoGate) syncedWithoutBarrier() bool {
+func annotationFault(barrier, previous batchv1.Job) string {
+	options := annotationList(barrier, "sync-options")
+	switch {
+	case !slices.Equal(annotationList(barrier, "hook"), []string{"PreSync"}):
+		return "is not a hook of the PreSync phase alone"
+	case waveOf(barrier) <= waveOf(previous):
+		return "is not in a later sync wave than " + previous.Name
+	case !slices.Equal(annotationList(barrier, "hook-delete-policy"), []string{"HookFailed", "HookSucceeded"}):
+		return "has another delete policy than HookSucceeded,HookFailed"
+	case !slices.Contains(options, "Replace=true"):
+		return "lacks the sync option Replace=true"
+	case slices.Contains(options, "Force=true"):
+		return "has the sync option Force=true"
+	}
+	return ""
+}
+
+// knownBarriers prefers a live Job to its file. Kustomize adds to all names of the hook alike.
+func (a *argoGate) knownBarriers() []batchv1.Job {
+	prefix, suffix, found := strings.Cut(a.Job.Name, install.JobName(a.Target.Name))
+	if !found {
+		prefix = ""
+	}
+
+	var barriers []batchv1.Job
+	for _, name := range install.BarrierNames(a.Target.Name) {
+		for _, job := range a.jobs {
+			named := job.Name == name || job.Name == prefix+name+suffix
+			if named && job.Namespace == a.Job.Namespace {
+				barriers = append(barriers, job)
+				break
+			}
+		}
+	}
+	return barriers
+}
+
+// syncedWithoutBarriers reports whether the last sync ran the Job, but not before and after the barriers.
+func (a *argoGate) syncedWithoutBarriers() bool {
 	if a.app == nil || a.app.Get("status", "operationState", "phase").Text() != "Succeeded" {
 		return false
 	}
 
-	jobs := a.jobsOfLastSync()
-	return slices.Contains(jobs, a.Job.Name) && !slices.ContainsFunc(jobs, install.IsBarrier)
-}
+	runs := a.jobsOfLastSync()
+	first := slices.IndexFunc(runs, func(run jobRun) bool { return run.name == a.Job.Name })
+	if first < 0 {
+		return false // checkLastSync answers for that
+	}
 
-func (a *argoGate) jobsOfLastSync() []string {
-	var names []string
-	for _, resource := range a.app.Get("status", "operationState", "syncResult", "resources").Items() {
-		if resource.Get("kind").Text() == "Job" {
-			names = append(names, resource.Get("name").Text())
+	// Argo CD may watch each namespace separately, so a barrier elsewhere proves nothing.
+	namespace := runs[first].namespace
+	missing := len(install.BarrierNames(a.Target.Name))
+	for _, run := range runs[first+1:] {
+		switch {
+		case run.namespace != namespace:
+		case run.phase == "PreSync" && install.IsBarrier(run.name):
+			missing--
+		case run.phase == "Sync" && run.name == a.Job.Name:
+			return missing > 0
 		}
 	}
-	return names
+	return true
+}
+
+// checkWaves finds what Argo CD applies before the Job's second run has ended.
+func (a *argoGate) checkWaves() {
+	var early []string
+	for _, resource := range a.app.Get("status", "resources").Items() {
+		kind := checks.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
+		if kinds.Describes(kind) && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
+			ref := checks.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
+			early = append(early, describe(ref))
+		}
+	}
+	if len(early) == 0 {
+		return
+	}
+
+	subject := early[0]
+	if len(early) > 1 {
+		subject += fmt.Sprintf(" and %d more", len(early)-1)
+	}
+	a.problem("it syncs "+subject+" without waiting for the Job's second run"+staleResult,
+		fmt.Sprintf("give clusters, pools and their templates a sync wave above %d, or give the Job a lower one", waveOf(a.Job)))
+}
+
+// jobRun is a Job in the record of a sync.
+type jobRun struct{ namespace, name, phase string }
+
+// jobsOfLastSync are in the order in which they were started.
+func (a *argoGate) jobsOfLastSync() []jobRun {
+	var runs []jobRun
+	for _, resource := range a.app.Get("status", "operationState", "syncResult", "resources").Items() {
+		if resource.Get("kind").Text() == "Job" {
+			runs = append(runs, jobRun{resource.Get("namespace").Text(), resource.Get("name").Text(), resource.Get("syncPhase").Text()})
+		}
+	}
+	return runs
+}
+
+// runsIn reports whether a Job is a hook of a phase.
+func runsIn(job batchv1.Job, phase string) bool {
+	return slices.Contains(annotationList(job, "hook"), phase)
+}
+
+// annotationList returns the sorted items of one of Argo CD's annotations.
+func annotationList(job batchv1.Job, name string) []string {
+	var items []string
+	for item := range strings.SplitSeq(job.Annotations[argoAnnotation+name], ",") {
+		items = append(items, strings.TrimSpace(item))
+	}
+	slices.Sort(items)
+	return items
+}
+
+func waveOf(job batchv1.Job) int { return parseWave(job.Annotations[argoAnnotation+"sync-wave"]) }
+
+func parseWave(text string) int {
+	wave, _ := strconv.Atoi(text) // anything else is wave 0 to Argo CD too
+	return wave
 }

@@ -9,6 +9,8 @@ import (
 	"io"
 	"strings"
 
+	batchv1 "k8s.io/api/batch/v1"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
@@ -87,6 +89,8 @@ type examination struct {
 	// gates are all known ones. covered are the units that some preflight looks at.
 	gates   []Gate
 	covered map[checks.Reference]bool
+	// jobs are those of the cluster, followed by those of the files.
+	jobs []batchv1.Job
 	// approvalsDir must be in the artifacts of Flux.
 	approvalsDir string
 	// deliveries reads the pools once.

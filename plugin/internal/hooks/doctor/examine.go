@@ -37,8 +37,9 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	if err != nil {
 		return nil, fmt.Errorf("%w; name the Job's namespace with --namespace", err)
 	}
+	jobs := slices.Concat(live.Items, o.Jobs)
 	shared := examination{
-		Cluster: cluster, gates: gatesOf(slices.Concat(live.Items, o.Jobs)), covered: map[checks.Reference]bool{}, approvalsDir: o.ApprovalsDir,
+		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), covered: map[checks.Reference]bool{}, approvalsDir: o.ApprovalsDir,
 		deliveries: sync.OnceValues(func() (*hooks.Deliveries, error) { return hooks.ReadDeliveries(ctx, cluster.Objects) }),
 	}
 	report := &Report{}

@@ -137,9 +137,11 @@ type File struct {
 // JobName returns the name of the Job, and of its ServiceAccount, for a gated object.
 func JobName(target string) string { return shorten("rollout-pin-" + target) }
 
-// BarrierName returns the name of the Job that keeps Argo CD from reading a stale result.
+// BarrierNames returns the names of the Jobs that keep Argo CD from reading a stale result.
 // templates/barrier.yaml.tmpl says how.
-func BarrierName(target string) string { return shorten(barrierPrefix + target) }
+func BarrierNames(target string) []string {
+	return []string{shorten(barrierPrefix + target), shorten("second-" + barrierPrefix + target)}
+}
 
 // IsBarrier reports whether a Job has the name of a barrier, to which kustomize may have added.
 func IsBarrier(name string) bool { return strings.Contains(name, barrierPrefix) }
@@ -165,7 +167,7 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 		"yaml":             scalar,
 		"rules":            func() string { return strings.TrimSpace(string(rulesText)) },
 		"name":             func() string { return JobName(h.Target.Name) },
-		"barrierName":      func() string { return BarrierName(h.Target.Name) },
+		"barrierNames":     func() []string { return BarrierNames(h.Target.Name) },
 		"globalName":       h.globalName,
 		"preflightName":    func() string { return hooks.RunnerName(h.Target.Name) },
 		"ports":            h.egressPorts,

@@ -6,7 +6,7 @@ metadata:
   name: rollout-pin-clusters
   namespace: clusters
   annotations:
-    # Keep both phases, and the barrier below.
+    # Keep both phases, and the barriers below.
     argocd.argoproj.io/hook: PreSync,Sync
     argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
     argocd.argoproj.io/sync-wave: "-100"
@@ -60,7 +60,7 @@ spec:
           optional: true
 ---
 # Argo CD reads a hook's result from its cache, which may still hold the Job of the last sync.
-# Once it has seen this Job complete, the cache is current, so the preflight's second run counts.
+# Once it has seen both barriers complete, the cache is current, so the preflight's second run counts.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -69,6 +69,45 @@ metadata:
   annotations:
     argocd.argoproj.io/hook: PreSync
     argocd.argoproj.io/sync-wave: "-99"
+    # With these two, an earlier barrier in the cache fails the sync instead of passing for this one.
+    argocd.argoproj.io/hook-delete-policy: HookSucceeded,HookFailed
+    argocd.argoproj.io/sync-options: Replace=true
+spec:
+  # It starts no pod. The template only has to pass admission.
+  completions: 0
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: rollout-pin
+    spec:
+      serviceAccountName: rollout-pin-clusters
+      restartPolicy: Never
+      containers:
+      - name: preflight
+        image: registry.example.com/rollout-pin:v0.1.0
+        args: [version]
+        env:
+        - {name: HOME, value: /tmp}
+        resources:
+          requests: {cpu: 100m, memory: 128Mi}
+          limits: {memory: 1Gi}
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          runAsNonRoot: true
+          capabilities: {drop: [ALL]}
+          seccompProfile: {type: RuntimeDefault}
+---
+# A terminated sync deletes the barrier that it waits for, which the cache may yet show as complete.
+# That can pass for one barrier of the next sync, but not for both.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: second-barrier-rollout-pin-clusters
+  namespace: clusters
+  annotations:
+    argocd.argoproj.io/hook: PreSync
+    argocd.argoproj.io/sync-wave: "-98"
     # With these two, an earlier barrier in the cache fails the sync instead of passing for this one.
     argocd.argoproj.io/hook-delete-policy: HookSucceeded,HookFailed
     argocd.argoproj.io/sync-options: Replace=true
