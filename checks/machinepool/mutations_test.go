@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 )
 
 // mutation is one change of a clean module.
@@ -40,7 +41,7 @@ func judged(findings []checks.Finding, want []string) []string {
 }
 
 func testMutations(t *testing.T, base string, list []mutation) {
-	clean := Evaluate(input(t, base, module.Terraform))
+	clean := asReported(input(t, base, module.Terraform))
 	require.Empty(t, judged(clean.Findings, nil), "the module must be clean before it is changed")
 	assert.Empty(t, clean.NotEvaluated)
 	for _, m := range list {
@@ -51,7 +52,7 @@ func testMutations(t *testing.T, base string, list []mutation) {
 				require.Equal(t, 1, strings.Count(text, pairs[0]), "the text to change must stand once: %q", pairs[0])
 				text = strings.Replace(text, pairs[0], pairs[1], 1)
 			}
-			result := Evaluate(input(t, text, module.Terraform))
+			result := asReported(input(t, text, module.Terraform))
 			want := append([]string{}, m.want...)
 			slices.Sort(want)
 			assert.Equal(t, want, judged(result.Findings, m.want))
@@ -688,3 +689,10 @@ const allInstancesConfig = `  all_instances_config {
     }
   }
 `
+
+// asReported is Evaluate without the symptoms, as lint shows it.
+func asReported(in *Input) checks.Result {
+	result := Evaluate(in)
+	result.Findings, _ = symptom.Split(result.Findings)
+	return result
+}

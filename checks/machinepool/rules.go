@@ -77,7 +77,6 @@ func passing(files string, rules []Rule) []Rule {
 // Evaluate runs all rules and sorts what they found.
 func Evaluate(in *Input) checks.Result {
 	result := checks.Run(rules(), in)
-	result.Findings = withoutSymptoms(result.Findings)
 	in.assumeNewerMajors(&result)
 	result.Sort()
 	return result

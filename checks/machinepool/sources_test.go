@@ -31,12 +31,12 @@ func TestManyInputs(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			findings := Evaluate(input(t, base(t, c.changes...), module.Terraform)).Findings
+			findings := asReported(input(t, base(t, c.changes...), module.Terraform)).Findings
 			assert.Equal(t, c.want, ids(findings), "%v", describe(findings))
 		})
 	}
 	rolls := change{"triggers_replace = var.kubernetes_version", "triggers_replace = [var.kubernetes_version, var.own_149]"}
-	findings := Evaluate(input(t, base(t, more, rolls), module.Terraform)).Findings
+	findings := asReported(input(t, base(t, more, rolls), module.Terraform)).Findings
 	require.Equal(t, []string{"info pool/unexpected-roll"}, ids(findings))
 	assert.Contains(t, findings[0].Message, "var.own_149 rolls the instances")
 	for _, r := range findings[0].Related {

@@ -197,33 +197,3 @@ func firstBreach(advice string, list ...resultCheck) func(*Input, *checks.Sink) 
 		}
 	}
 }
-
-// explainedBy has, for a rule about a result, the rules that name its cause.
-var explainedBy = map[string][]string{
-	"pool/size-mismatch":          {"input/required", "pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler"},
-	"pool/domains-mismatch":       {"input/required", "pool/domains-unused"},
-	"pool/labels-mismatch":        {"input/required", "pool/labels-not-rendered", "pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed"},
-	"pool/bootstrap-mismatch":     {"pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed", "pool/bootstrap-ignition", "pool/bootstrap-mime-version"},
-	"pool/upgrade-incomplete":     {"pool/version-no-roll", "pool/version-not-delivered"},
-	"output/members-mismatch":     {"pool/members-filtered"},
-	"output/provider-id-mismatch": {"output/provider-id-format"},
-	"output/replicas-mismatch":    {"output/replicas-source", "output/null-literal"},
-	"output/health-mismatch":      {"output/health-constant", "output/health-shape", "pool/members-filtered", "output/members-mismatch", "output/invalid-value"},
-	"output/invalid-value":        {"output/health-shape", "output/instances-shape"},
-}
-
-// withoutSymptoms leaves out the findings whose cause is reported.
-func withoutSymptoms(findings []checks.Finding) []checks.Finding {
-	reported := map[string]bool{}
-	for _, f := range findings {
-		reported[f.Rule] = true
-	}
-
-	var out []checks.Finding
-	for _, f := range findings {
-		if !slices.ContainsFunc(explainedBy[f.Rule], func(cause string) bool { return reported[cause] }) {
-			out = append(out, f)
-		}
-	}
-	return out
-}

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 )
 
 // observant is the AWS example with a zone and a state for each instance.
@@ -200,7 +201,7 @@ func TestResults(t *testing.T) {
 					text = strings.Replace(text, pair[0], pair[1], 1)
 				}
 
-				findings := Evaluate(input(t, text, module.Terraform)).Findings
+				findings := asReported(input(t, text, module.Terraform)).Findings
 				if rule == "" {
 					assert.Empty(t, describe(findings))
 					return
@@ -261,8 +262,8 @@ func TestTrialsEnd(t *testing.T) {
 
 func TestCausesAreRules(t *testing.T) {
 	all := lists.Map(Rules(), func(r Rule) string { return r.ID })
-	for symptom, causes := range explainedBy {
-		assert.Contains(t, all, symptom)
+	for rule, causes := range symptom.ExplainedBy {
+		assert.Contains(t, all, rule)
 		assert.Subset(t, all, causes)
 	}
 }

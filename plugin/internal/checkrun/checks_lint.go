@@ -34,6 +34,7 @@ func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.En
 	out := otherChecks{Result: modulelint.Report(modules).Result}
 	out.linted = lists.Map(inFolders, func(m *modulelint.Module) string { return workdir.RelativePath(m.Name()) })
 	out.head.Comments = modulelint.Comments(modules)
+	out.head.Symptoms = modulelint.Symptoms(modules)
 	for _, m := range modules {
 		out.base.Comments = append(out.base.Comments, m.CommentsIn(func(file string) string { return all.baseText(m, file) })...)
 	}

@@ -43,7 +43,7 @@ func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call 
 	for _, m := range others {
 		entry.Missed(checks.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "declare the inputs of the contract if it is meant to be one"})
 	}
-	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Comments: modulelint.Comments(modules)})
+	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	return doc.Result, err
 }
 

@@ -200,7 +200,7 @@ func (o *Options) Run(ctx context.Context) error {
 		return failures
 	}
 	record.Close(doc, &doc.Result)
-	err = o.Finish(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*checks.Snapshot{snapshot}, Comments: modulelint.Comments(modules)})
+	err = o.Finish(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*checks.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	if failures == nil {
 		return err
 	}

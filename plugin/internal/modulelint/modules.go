@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -52,6 +53,8 @@ type Module struct {
 	noPool string
 	Result checks.Result
 	Err    error
+	// symptoms are not in Result.
+	symptoms []symptom.Symptom
 }
 
 // Modules checks the modules of the trees side by side. The order of the
@@ -110,8 +113,9 @@ func (l Linter) Check(list []*Module) {
 		m.Loaded.Forget()
 		for j := range m.Result.Findings {
 			m.Result.Findings[j].Order = i
-			l.allow(&m.Result.Findings[j])
 		}
+		m.Result.Findings, m.symptoms = symptom.Split(m.Result.Findings)
+		l.allowWarnings(m)
 	})
 }
 
@@ -245,11 +249,25 @@ func Comments(modules []*Module) []suppress.Comment {
 	return lists.Distinct(lists.Concat(modules, (*Module).Comments))
 }
 
-// allow turns an allowed warning into an info that says so.
-func (l Linter) allow(f *checks.Finding) {
-	if f.Severity == checks.Warning && slices.Contains(l.AllowWarnings, f.Rule) {
-		f.Severity = checks.Info
-		f.Message = strings.TrimSuffix(f.Message, ".") + " (allowed by --allow-warning)"
-		f.Fix = nil
+// Symptoms lists the findings that the modules hold back.
+func Symptoms(modules []*Module) []symptom.Symptom {
+	return lists.Concat(modules, func(m *Module) []symptom.Symptom { return m.symptoms })
+}
+
+// allowWarnings turns each allowed warning into an info that says so, and that hides no symptom.
+func (l Linter) allowWarnings(m *Module) {
+	for i := range m.Result.Findings {
+		if f := &m.Result.Findings[i]; l.allows(*f) {
+			f.Severity = checks.Info
+			f.Message = strings.TrimSuffix(f.Message, ".") + " (allowed by --allow-warning)"
+			f.Fix = nil
+		}
 	}
+	for i, s := range m.symptoms {
+		m.symptoms[i].Causes = slices.DeleteFunc(s.Causes, l.allows)
+	}
+}
+
+func (l Linter) allows(f checks.Finding) bool {
+	return f.Severity == checks.Warning && slices.Contains(l.AllowWarnings, f.Rule)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -43,23 +44,28 @@ type Judged struct {
 	Covers func(*checks.Object) bool
 	// Comments are those in the judged files that accept findings.
 	Comments []suppress.Comment
+	// Symptoms join the report if all their causes are accepted.
+	Symptoms []symptom.Symptom
 }
 
 // With adds the objects and comments of another part of the run.
 func (j Judged) With(more Judged) Judged {
 	j.Snapshots = slices.Concat(j.Snapshots, more.Snapshots)
 	j.Comments = slices.Concat(j.Comments, more.Comments)
+	j.Symptoms = slices.Concat(j.Symptoms, more.Symptoms)
 	return j
 }
 
 // Apply marks what was accepted and adds findings about the suppressions. Every command
 // comes here with the objects that it judged, so this is also where their secrets are hidden.
 func (o Options) Apply(doc report.Document, j Judged) error {
-	report.Conceal(doc, func() *mask.Secrets { return SecretsOf(o.Variables, j.Snapshots...) })
 	s, err := o.Suppressor(doc.Command(), j)
 	if err != nil {
 		return err
 	}
+	o.releaseSymptoms(doc, s, j.Symptoms)
+	report.Conceal(doc, func() *mask.Secrets { return SecretsOf(o.Variables, j.Snapshots...) })
+
 	s.Missing = doc.NotEvaluated
 	for _, f := range s.Apply(doc.Findings()) {
 		doc.Add(f)
@@ -68,6 +74,26 @@ func (o Options) Apply(doc report.Document, j Judged) error {
 		return nil
 	}
 	return o.acceptAll(doc, s)
+}
+
+// releaseSymptoms adds those that no open finding explains. A new baseline accepts every cause.
+func (o Options) releaseSymptoms(doc report.Document, s suppress.Suppressor, symptoms []symptom.Symptom) {
+	var causes []*checks.Finding
+	for _, held := range symptoms {
+		for i := range held.Causes {
+			causes = append(causes, &held.Causes[i])
+		}
+	}
+	if len(causes) > 0 {
+		s.Apply(causes)
+	}
+
+	isOpen := func(f checks.Finding) bool { return f.Suppressed == nil }
+	for _, held := range symptoms {
+		if o.WriteBaseline != "" || !slices.ContainsFunc(held.Causes, isOpen) {
+			doc.Add(held.Released())
+		}
+	}
 }
 
 // Suppressor knows everything that accepts findings of a run.

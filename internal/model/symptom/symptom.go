@@ -1,0 +1,63 @@
+// Package symptom keeps one mistake in a pool module from being reported twice: as a cause in its
+// source, and as a wrong result of running it.
+package symptom
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+)
+
+// ExplainedBy has, for a rule about a result, the rules that name its cause.
+var ExplainedBy = map[string][]string{
+	"pool/size-mismatch":          {"input/required", "pool/min-max-pin", "pool/autoscaling-bounds", "pool/zero-replicas", "pool/replicas-unused", "pool/ignore-without-scaler"},
+	"pool/domains-mismatch":       {"input/required", "pool/domains-unused"},
+	"pool/labels-mismatch":        {"input/required", "pool/labels-not-rendered", "pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed"},
+	"pool/bootstrap-mismatch":     {"pool/bootstrap-stale", "pool/bootstrap-encoding", "pool/bootstrap-parsed", "pool/bootstrap-ignition", "pool/bootstrap-mime-version"},
+	"pool/upgrade-incomplete":     {"pool/version-no-roll", "pool/version-not-delivered"},
+	"output/members-mismatch":     {"pool/members-filtered"},
+	"output/provider-id-mismatch": {"output/provider-id-format"},
+	"output/replicas-mismatch":    {"output/replicas-source", "output/null-literal"},
+	"output/health-mismatch":      {"output/health-constant", "output/health-shape", "pool/members-filtered", "output/members-mismatch", "output/invalid-value"},
+	"output/invalid-value":        {"output/health-shape", "output/instances-shape"},
+}
+
+// Symptom is a finding that is held back while a report shows one of its causes.
+type Symptom struct {
+	Finding checks.Finding
+	Causes  []checks.Finding
+}
+
+// Split takes the symptoms out of the findings of one module.
+func Split(findings []checks.Finding) (shown []checks.Finding, held []Symptom) {
+	for _, f := range findings {
+		causes := lists.Filter(findings, func(cause checks.Finding) bool { return explains(cause, f) })
+		if len(causes) == 0 {
+			shown = append(shown, f)
+		} else {
+			held = append(held, Symptom{Finding: f, Causes: causes})
+		}
+	}
+	return shown, held
+}
+
+// explains is false for a milder finding, or a run would pass because it has more findings.
+func explains(cause, f checks.Finding) bool {
+	if !slices.Contains(ExplainedBy[f.Rule], cause.Rule) {
+		return false
+	}
+	if cause.Rule == "output/provider-id-format" {
+		return true // both judge the form of the same text, and this rule has rated it
+	}
+	return cause.Severity.Rank() <= f.Severity.Rank()
+}
+
+// Released is the finding once all its causes are accepted. It may show a second mistake, but is
+// only an info: a suppression of the first must go on passing.
+func (s Symptom) Released() checks.Finding {
+	f := s.Finding
+	f.Severity = checks.Info
+	f.Message += " (this may follow from an accepted finding)"
+	return f
+}
