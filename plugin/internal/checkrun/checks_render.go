@@ -39,8 +39,12 @@ func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.
 	}
 	out.Merge(unread)
 
+	charts, err := r.newRenderer(ctx, nil)
+	if err != nil {
+		return otherChecks{}, err
+	}
 	for _, f := range all.folders {
-		found, err := r.checkPins(ctx, f)
+		found, err := r.checkPins(ctx, f, charts)
 		if err != nil {
 			return otherChecks{}, err
 		}
@@ -56,12 +60,7 @@ func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.
 }
 
 // checkPins gives the charts of pins their dependencies as any other chart gets them.
-func (r reader) checkPins(ctx context.Context, f folder) (rendercheck.Result, error) {
-	charts, err := r.newRenderer(ctx, nil)
-	if err != nil {
-		return rendercheck.Result{}, err
-	}
-
+func (r reader) checkPins(ctx context.Context, f folder, charts renderer) (rendercheck.Result, error) {
 	download := func(ctx context.Context, d helm.Dependency) ([]byte, error) {
 		return charts.downloads.Chart(ctx, d.Repository, d.Name, d.Version)
 	}

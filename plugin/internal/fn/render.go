@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v3"
 
@@ -41,7 +42,8 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 	if err != nil {
 		return checks.Result{}, err
 	}
-	found, err := call.compareVersions(ctx, req.Input.Files.Namespace)
+	readBase := sync.OnceValues(func() ([]*checks.Object, error) { return call.baseObjects(ctx) })
+	found, err := call.compareVersions(ctx, readBase, req.Input.Files.Namespace)
 	if err != nil {
 		return checks.Result{}, err
 	}
@@ -50,7 +52,8 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 	switch {
 	case pin != nil:
 		found.Subjects++
-		if err := call.compareWithPin(ctx, pin, name, &found.Result); err != nil {
+		base, _ := readBase() // no objects do not match the pin
+		if err := call.compareWithPin(ctx, pin, name, base, &found.Result); err != nil {
 			return checks.Result{}, err
 		}
 	case found.Subjects > 0 && !call.hasBase():
@@ -81,10 +84,10 @@ func renderNotCompared(object *checks.ObjectRef, because, how string) checks.Res
 }
 
 // compareVersions gives the items and the base to the gate's render check.
-func (c *fnCall) compareVersions(ctx context.Context, namespace string) (rendercheck.Result, error) {
+func (c *fnCall) compareVersions(ctx context.Context, readBase func() ([]*checks.Object, error), namespace string) (rendercheck.Result, error) {
 	var out rendercheck.Result
 	versioned := slices.ContainsFunc(c.items, rendercheck.HasVersion)
-	base, err := c.baseObjects(ctx)
+	base, err := readBase()
 	switch {
 	case err != nil && versioned:
 		return out, err
@@ -191,7 +194,7 @@ func readObjects(ctx context.Context, names []string, stdin []byte) ([]*checks.O
 	return out, nil
 }
 
-func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name string, out *checks.Result) error {
+func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name string, base []*checks.Object, out *checks.Result) error {
 	if len(pin.Spec.Cases) != 1 {
 		return fmt.Errorf("%s: the items of a function are one render: the pin must have one case, not %d", name, len(pin.Spec.Cases))
 	}
@@ -202,15 +205,14 @@ func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name strin
 		PinCommand: "`kubectl rollout-pin render-version pin` over the built stream",
 	}
 	if comparison.Verdict() == render.MissingBump {
-		comparison.Base = c.pinnedBase(ctx, pin)
+		comparison.Base = pinnedBase(pin, base)
 	}
 	out.Merge(checks.Run(render.Rules(), comparison))
 	return nil
 }
 
 // pinnedBase is the base if that is the pinned output, and else nil. Unlike the pin, it can name the changed fields.
-func (c *fnCall) pinnedBase(ctx context.Context, pin *render.Pin) *render.Side {
-	objects, _ := c.baseObjects(ctx) // no objects do not match the pin
+func pinnedBase(pin *render.Pin, objects []*checks.Object) *render.Side {
 	values := lists.Map(objects, func(o *checks.Object) checks.Value { return o.Value })
 	base := render.NewSide(pin.Pinned.Side().Version, nil, pinnedOutput(pin, values))
 	if base.Digests.Fingerprint != pin.Pinned.Fingerprint {
