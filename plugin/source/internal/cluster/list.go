@@ -67,6 +67,9 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 		if err != nil {
 			return nil, "", err
 		}
+		if !page.Get("items").Present() { // taken for an empty list, it would make every pool look new
+			return nil, "", errors.New("the answer is not a list: check what stands between here and the API server")
+		}
 		items := page.Get("items").Items()
 		for _, item := range items {
 			out = append(out, c.object(r, item, shapes))
