@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// MaySkipPools reports whether ChangedOnly may have left out a pool of the input. It renders nothing.
+// MaySkipPools reports whether the input shows signs of pools, which ChangedOnly may have left out. It renders nothing.
 func (c *Change) MaySkipPools() bool {
 	if !c.ChangedOnly {
 		return false
@@ -15,12 +15,6 @@ func (c *Change) MaySkipPools() bool {
 	return !c.revisions || slices.ContainsFunc(c.head.Selected(), mayYieldPools)
 }
 
-// mayYieldPools counts any object that a rule reads: a class or a ConfigMap brings in the pools that use it.
 func mayYieldPools(u *render.Unit) bool {
-	if u.Pending || u.Definition != nil {
-		return true
-	}
-	return slices.ContainsFunc(u.Objects, func(o *render.Object) bool {
-		return !manifest.IsNamespace(o.GroupKind())
-	})
+	return u.Definition != nil || u.Content.Has(manifest.Definitions|manifest.Clusters|manifest.Machines)
 }

@@ -33,7 +33,10 @@ type damage struct {
 }
 
 // qualified matches a first line that does not read as an all-clear.
-var qualified = regexp.MustCompile(`not evaluated|could not|not read|may roll|unknown|unpinned`)
+var qualified = regexp.MustCompile(`not evaluated|could not|not read|may roll|unknown|unpinned|which lacks`)
+
+// itemKind leaves a ResourceList whole, so that the function gets to its items.
+var itemKind = regexp.MustCompile(`(?m)^(|  |- )kind: (Cluster|Machine|NodePool|Kubeadm)`)
 
 // A failing run must not become a plain pass because one of its inputs is empty, unparsable or misspelt.
 func TestDamageIsNoPass(t *testing.T) {
@@ -150,6 +153,8 @@ func misspellings(args []string) []damage {
 func (r failingRun) fileDamages(t *testing.T, dir string, args []string) []damage {
 	const mostFiles = 8
 	emptied := func([]byte) []byte { return nil }
+	failed := func([]byte) []byte { return []byte("Error: no such chart\n") }
+	kindless := func(text []byte) []byte { return itemKind.ReplaceAll(text, []byte("${1}knid: ${2}")) }
 	broken := func(text []byte) []byte { return slices.Concat(text, []byte("\nbroken: {\"[\n")) }
 
 	var files []string
@@ -173,6 +178,8 @@ func (r failingRun) fileDamages(t *testing.T, dir string, args []string) []damag
 		isNamed := slices.ContainsFunc(args, func(arg string) bool { return arg == name || strings.HasSuffix(arg, "="+name) })
 		if isNamed || name == r.Stdin {
 			out = append(out, damage{name: name + " is empty", args: args, file: name, spoil: emptied})
+			out = append(out, damage{name: name + " is an error", args: args, file: name, spoil: failed})
+			out = append(out, damage{name: name + " has no pools", args: args, file: name, spoil: kindless})
 		}
 	}
 	return out

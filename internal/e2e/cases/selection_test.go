@@ -27,7 +27,7 @@ kind: ConfigMap
 metadata: {name: without-namespace}
 `
 	before := fileSet{
-		"fleet/pool.yaml": wrappedPool, "fleet/template.yaml": wrappedTemplate, "dump.txt": "unused",
+		"fleet/pool.yaml": wrappedPool, "fleet/template.yaml": wrappedTemplate, "dump.txt": "{apiVersion: v1, kind: Node, metadata: {name: a}}",
 		"calm/kustomization.yaml": "resources: [all.yaml]", "calm/all.yaml": otherPool,
 		"apps/kustomization.yaml": "resources: [all.yaml]", "apps/all.yaml": addOn,
 	}
@@ -64,11 +64,16 @@ metadata: {name: without-namespace}
 func TestAnInputWithoutPoolsIsNoPlainPass(t *testing.T) {
 	before := fileSet{
 		"fleet/pool.yaml": wrappedPool, "fleet/template.yaml": wrappedTemplate, "README.md": "old",
-		"apps/namespace.yaml": "apiVersion: v1\nkind: Namespace\nmetadata: {name: apps}\n",
+		"apps/namespace.yaml":    "apiVersion: v1\nkind: Namespace\nmetadata: {name: apps}\n",
+		"dns/kustomization.yaml": "resources: [all.yaml]", "dns/all.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: dns}}",
+		"failed.yaml": "Error: no such chart\n", "other/pool.yaml": strings.Replace(wrappedPool, "name: ", "name: other-", 1),
 	}
 	dir := commitAndEdit(t, before, before.with("README.md", "new"))
 
 	for flags, want := range map[string]string{
+		"-f dns --base-ref HEAD --changed-only":                 "^Verdict: rollouts were not evaluated",
+		"-f fleet -f failed.yaml --base fleet":                  "^Verdict: nothing rolls in what could be read",
+		"-f fleet --base fleet --base other":                    "^Verdict: nothing rolls in the input, which lacks 1 pool",
 		"-f apps --base fleet":                                  "^Verdict: rollouts were not evaluated",
 		"-f apps --base-ref HEAD":                               "^Verdict: rollouts were not evaluated",
 		"-f apps --base-ref HEAD --changed-only":                "^Verdict: rollouts were not evaluated",
@@ -96,6 +101,9 @@ func TestADumpOnStandardInput(t *testing.T) {
 	}{
 		{"new.yaml", dump, 1, "a drain cannot finish"},
 		{"new.yaml", nil, 2, "the dump is empty"},
+		{"base.yaml", nil, 2, "the dump is empty"},
+		{"base.yaml", []byte("{kind: List, items: []}"), 2, "the dump is empty"},
+		{"base.yaml", dump, 0, "nothing rolls"},
 		{"-", dump, 2, "standard input is not available"},
 	} {
 		got, err := pool.run(request{Dir: dir, Stdin: c.stdin, Args: strings.Fields("check --base base.yaml --workload shop=- -f " + c.input)})
@@ -115,4 +123,15 @@ func TestTheSettingChecksIsSaidToHaveNoEffect(t *testing.T) {
 		assert.Zero(t, got.Code, string(got.Stderr))
 		assert.Equal(t, warnings, strings.Count(string(got.Stderr), "has no effect here: pass --checks render\n"), flags)
 	}
+}
+
+// What would fail a gate as unknown is in the first line without one too.
+func TestAPoolWithoutANameIsNoPlainPass(t *testing.T) {
+	files := fileSet{"fleet/pool.yaml": wrappedPool, "fleet/template.yaml": wrappedTemplate}
+	dir := commitAndEdit(t, files, files.with("more.yaml", `{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, metadata: {name: "${POOL}"}}`))
+
+	got, err := pool.run(request{Dir: dir, Args: strings.Fields("check -f fleet -f more.yaml --base fleet")})
+	require.NoError(t, err)
+	assert.Zero(t, got.Code, string(got.Stderr))
+	assert.Regexp(t, `^Verdict: machines may roll.*POOL`, string(got.Stdout))
 }

@@ -193,7 +193,7 @@ func TestChecksReadStandardInputAndNameTheFailure(t *testing.T) {
 
 func TestChecksDoNotCallALintedFileUnread(t *testing.T) {
 	t.Chdir(t.TempDir())
-	fixture.Unpack(t, ".", "-- README.md --\n")
+	fixture.Unpack(t, ".", "-- web.yaml --\n"+hookPool)
 	fixture.CommitOnMain(t, ".")
 	fixture.Unpack(t, ".", "-- pool/main.tf --\n"+incompleteModule)
 

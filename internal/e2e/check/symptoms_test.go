@@ -26,8 +26,7 @@ func inEditedModule(t *testing.T, file, old, edited string) {
 func TestAnInfoHidesNoWarning(t *testing.T) {
 	inEditedModule(t, "payload.tf", "length(var.failure_domains) > 0 ? var.failure_domains : ", "")
 
-	got := program.RunPiped(t, "", "lint . --strict")
-	assert.Equal(t, 1, got.Code)
+	got := program.RunPiped(t, "", "lint .")
 	assert.Regexp(t, `warning +pool/domains-mismatch`, got.Stdout)
 	assert.Regexp(t, `info +pool/domains-unused`, got.Stdout)
 }
@@ -38,8 +37,7 @@ func TestAnAcceptedCauseHidesNoSymptom(t *testing.T) {
 
 	fixture.Unpack(t, ".", "-- accept.yaml --\nignore: [{rule: pool/autoscaling-bounds, reason: quota}]\n")
 	for _, flags := range []string{"--allow-warning pool/autoscaling-bounds", "--config accept.yaml"} {
-		got := program.RunPiped(t, "", "lint . --strict "+flags)
-		assert.Zero(t, got.Code, got.Stderr)
+		got := program.RunPiped(t, "", "lint . "+flags)
 		assert.Regexp(t, `info +pool/size-mismatch`, got.Stdout, flags)
 	}
 

@@ -5,9 +5,11 @@
 package coverage
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 )
 
 // Check names a check in a verdict, by what it examines.
@@ -45,7 +47,25 @@ type Entry struct {
 
 	examined  int
 	notNeeded bool
-	missed    []checks.NotEvaluated
+	gaps      []gap
+}
+
+// Reach says which answers a gap leaves open.
+type Reach int
+
+// The reaches.
+const (
+	// Subject is for a subject that the check could not see.
+	Subject Reach = iota
+	// Part is for a part of the input that could not be read. The answer holds for the rest.
+	Part
+	// Whole is for evidence that any answer may rest on.
+	Whole
+)
+
+type gap struct {
+	reach Reach
+	note  checks.NotEvaluated
 }
 
 // Examined counts subjects, such as pins or modules.
@@ -54,23 +74,31 @@ func (e *Entry) Examined(subjects int) { e.examined += subjects }
 // NotNeeded says that the change concerns none of the check's subjects.
 func (e *Entry) NotNeeded() { e.notNeeded = true }
 
-// Missed adds what the check could not see.
-func (e *Entry) Missed(notes ...checks.NotEvaluated) { e.missed = append(e.missed, notes...) }
+// Missed adds the subjects that the check could not see.
+func (e *Entry) Missed(notes ...checks.NotEvaluated) { e.AddGaps(Subject, notes...) }
 
-// Silent reports whether the check has reported nothing so far.
-func (e *Entry) Silent() bool { return e.State() == NotExamined && len(e.missed) == 0 }
+// AddGaps adds what keeps the check from being complete.
+func (e *Entry) AddGaps(reach Reach, notes ...checks.NotEvaluated) {
+	for _, n := range notes {
+		e.gaps = append(e.gaps, gap{reach, n})
+	}
+}
+
+// Silent reports whether the check has said nothing of its subjects so far.
+func (e *Entry) Silent() bool {
+	explains := func(g gap) bool { return g.reach != Part }
+	return e.State() == NotExamined && !slices.ContainsFunc(e.gaps, explains)
+}
 
 // State is that of the reports so far.
 func (e *Entry) State() State {
 	switch {
-	case len(e.missed) > 0 && e.examined > 0:
-		return Partial
-	case len(e.missed) > 0:
+	case e.examined == 0 && !e.notNeeded:
 		return NotExamined
-	case e.examined > 0, e.notNeeded:
-		return Complete
+	case len(e.gaps) > 0:
+		return Partial
 	}
-	return NotExamined
+	return Complete
 }
 
 // Record has an entry for each requested check.
@@ -99,19 +127,34 @@ func (r *Record) Lacks(check Check) bool {
 	return e != nil && e.State() == NotExamined
 }
 
-// Close gives the record to a report, and adds its notes to that report's result.
+// Gaps lists those of one reach. Only the notes of the report are masked, so take a text that quotes input from there.
+func (r *Record) Gaps(check Check, reach Reach) []checks.NotEvaluated {
+	e := r.Entry(check)
+	if e == nil {
+		return nil
+	}
+	return checks.JoinNotEvaluated(lists.Pick(e.gaps, func(g gap) (checks.NotEvaluated, bool) { return g.note, g.reach == reach }))
+}
+
+// Close gives the record to a report. Every gap becomes a note of its result, so the exit code
+// and a stored report have all that the verdict has.
 func (r *Record) Close(report Report, result *checks.Result) {
-	var notes []checks.NotEvaluated
 	for _, e := range r.entries {
 		if e.Silent() {
-			notes = append(notes, e.noSubject)
+			e.Missed(e.noSubject)
 		}
-		notes = append(notes, e.missed...)
+		for _, g := range e.gaps {
+			result.NotEvaluated = append(result.NotEvaluated, g.note)
+		}
 	}
-	result.Merge(checks.Result{NotEvaluated: notes})
 
 	kept := Of(report)
 	kept.entries = append(kept.entries, r.entries...)
+}
+
+// Without is the record of the other checks, for a verdict that has its own words for one.
+func (r *Record) Without(check Check) *Record {
+	return &Record{entries: lists.Filter(r.entries, func(e *Entry) bool { return e.check != check })}
 }
 
 // Caveat is the part of a verdict that names the checks which are not complete. It quotes no input.

@@ -46,6 +46,8 @@ type Result struct {
 	Changes []Change
 	// Gaps are the selected parts that could not be rendered, changed or not.
 	Gaps []Gap
+	// Doubts are the notes about missing evidence that any verdict may rest on.
+	Doubts []checks.NotEvaluated
 	// Files is nil unless two revisions are compared.
 	Files *FileCounts
 	// OnlyInBase are the pools that the input lacks, and that are assumed to stay.
@@ -100,17 +102,19 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Gate:               gated.approvals,
 		Changes:            changes,
 		Gaps:               gaps,
+		Doubts:             rules.NotEvaluated(missing),
 		Files:              counts,
 		DeletionsUnchecked: change.DeletionsUnchecked,
 	}
 	for _, j := range judgements {
 		result.Notes = append(result.Notes, j.remarks.Notes...)
+		result.Doubts = append(result.Doubts, j.lacks.doubts...)
 		result.OnlyInBase = append(result.OnlyInBase, j.lacks.onlyInBase...)
 		result.Objects += len(lists.Filter(j.sides.Desired.All(), j.sides.Delivery.Reports))
 	}
 	result.Merge(describeChanges(changes))
 	result.Merge(describeAssumptions(gaps))
-	result.Merge(checks.Result{NotEvaluated: rules.NotEvaluated(missing)})
+	result.Merge(checks.Result{NotEvaluated: result.Doubts})
 	return result, nil
 }
 

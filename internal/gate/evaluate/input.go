@@ -22,6 +22,8 @@ type input struct {
 type lacks struct {
 	// unseen are assumptions and objects that had to be left out. They fail a gate.
 	unseen []checks.Problem
+	// doubts are the notes about those, and about the assumptions that a gate accepts.
+	doubts []checks.NotEvaluated
 	// onlyInBase are the pools that are assumed to stay.
 	onlyInBase []*checks.Object
 	checks.Result
@@ -49,7 +51,7 @@ func prepare(change *pipeline.Change, of *pipeline.Scope, kapp *kapp, options Op
 		named, unnamed := withoutUnnamed(sides.Desired, sides.Base)
 		sides.Desired = named
 		lacking.unseen = append(lacking.unseen, unnamed.unseen...)
-		lacking.Merge(unnamed.Result)
+		lacking.doubts = unnamed.NotEvaluated
 		lacking.onlyInBase = onlyInBase(sides)
 	}
 	if options.Limits.Active() {
@@ -64,7 +66,8 @@ func prepare(change *pipeline.Change, of *pipeline.Scope, kapp *kapp, options Op
 	sides.Written = sides.Desired
 	sides.Desired = stored.Desired
 	sides.Base = stored.Base
-	lacking.Merge(sides.Reported(checks.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired))
+	assumed := sides.Reported(checks.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired)
+	lacking.doubts = append(lacking.doubts, assumed.NotEvaluated...)
 
 	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.Given, Unfounded: opened.Unfounded}
 	return input{sides: sides, admission: admission, lacks: lacking}, nil

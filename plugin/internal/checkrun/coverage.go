@@ -1,7 +1,6 @@
 package checkrun
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -18,6 +17,17 @@ import (
 var (
 	noPools = checks.NotEvaluated{
 		ID: "input", Because: "the input has no Cluster with a topology, no NodePool and no MachinePool", How: "name the manifests with --filename or --kustomize",
+	}
+	noItems = checks.NotEvaluated{
+		ID: "input", Because: "the items have no Cluster, pool or control plane", How: "run the function where the pools are built",
+	}
+	nothingDelivered = checks.NotEvaluated{
+		ID: "input", Because: "the revision has no pools", How: "gate the Kustomization or Application that delivers them",
+	}
+	noBase = checks.NotEvaluated{
+		ID:      "persisted-is-live",
+		Because: "the function has no base, so rules that compare with the previous state are not evaluated",
+		How:     GiveBase + ", or run check with --base on the built stream",
 	}
 	nothingSelected = checks.NotEvaluated{
 		ID: "input", Because: "the filters match no object in the input", How: "check --namespace, --selector and --field-selector",
@@ -46,7 +56,15 @@ var (
 // openRecord has an entry for each check of the request.
 func (req *Request) openRecord() *coverage.Record {
 	record := new(coverage.Record)
-	record.Open(coverage.Rollouts, noPools)
+	switch req.Source.(type) {
+	case Items:
+		record.Open(coverage.Rollouts, noItems)
+	case *Sync:
+		record.Open(coverage.Rollouts, nothingDelivered)
+	default:
+		record.Open(coverage.Rollouts, noPools)
+	}
+
 	if req.Workloads != nil {
 		record.Open(coverage.Drains, noForecast)
 	}
@@ -62,54 +80,51 @@ func (req *Request) openRecord() *coverage.Record {
 	return record
 }
 
-// coverRollouts records whether the rules about machines had a subject. An unknown verdict is an
-// answer too, and says itself what it lacks.
-func (req *Request) coverRollouts(doc *report.Check, change *pipeline.Change, gaps []evaluate.Gap, entry *coverage.Entry) {
-	if !entry.Silent() {
-		return
-	}
-	if hasAnswer(doc) {
-		entry.Examined(1)
-		return
-	}
-	if !req.expectsPools(change, gaps) {
-		entry.NotNeeded()
-		return
-	}
-
-	objects := lists.Concat(change.Scopes, func(s *pipeline.Scope) []*checks.Object { return lists.Filter(s.Desired.All(), s.Reports) })
-	present := lists.Map(objects, (*checks.Object).GroupKind)
+// coverRollouts records the subjects of the rules about machines, and what they could not see.
+func (req *Request) coverRollouts(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, entry *coverage.Entry) {
+	c := input.first
 	switch {
-	case len(objects) > 0 && !slices.ContainsFunc(objects, req.Selects):
-		entry.Missed(nothingSelected)
-		fmt.Fprintln(req.Log, "Nothing to check: "+nothingSelected.Because+".")
-	case slices.ContainsFunc(present, PoolKind):
+	case !entry.Silent(): // a selector matches nothing
+	case req.PoolsOptional && doc.Empty():
+		entry.NotNeeded()
+	case c.baseUnknown:
+		entry.Missed(noBase)
+	case !doc.Empty(): // an unknown verdict is an answer too, and says itself what it lacks
 		entry.Examined(1)
-	case slices.Contains(present, manifest.ClusterClass), slices.ContainsFunc(present, kinds.IsTemplate):
+	case c.poolsElsewhere, slices.ContainsFunc(evaluation.Gaps, mayHidePools), input.skipsPools():
+		entry.NotNeeded()
+	default:
+		req.coverWithoutVerdicts(c.change, entry)
+	}
+
+	entry.AddGaps(coverage.Whole, evaluation.Doubts...)
+	entry.AddGaps(coverage.Part, c.foreign...)
+
+	unread := coverage.Part
+	if req.Policy.Gates() && c.change.HasBase() {
+		unread = coverage.Whole // a gate assumes that any pool may be in such a file
+	}
+	entry.AddGaps(unread, Unread(c.change.Problems())...)
+
+	for _, g := range evaluation.Gaps {
+		if req.notesGap(g, c.change) {
+			entry.AddGaps(coverage.Part, gapNote(g))
+		}
+	}
+}
+
+func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
+
+// coverWithoutVerdicts goes by the objects of the input. A finding shows nothing: it may be about any file.
+func (req *Request) coverWithoutVerdicts(change *pipeline.Change, entry *coverage.Entry) {
+	objects := reportedObjects(change)
+	selected := lists.Map(lists.Filter(objects, req.Selects), (*checks.Object).GroupKind)
+	switch {
+	case len(objects) > 0 && len(selected) == 0:
+		entry.Missed(nothingSelected)
+	case slices.ContainsFunc(selected, PoolKind):
+		entry.Examined(1)
+	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
 		entry.Missed(unusedTemplates)
-	default:
-		fmt.Fprintln(req.Log, "Nothing to check: "+noPools.Because+".")
-	}
-}
-
-func hasAnswer(doc *report.Check) bool {
-	if !doc.Empty() || slices.ContainsFunc(doc.Result.Findings, isAboutInput) {
-		return true
-	}
-	return slices.ContainsFunc(doc.NotEvaluated(), func(n checks.NotEvaluated) bool { return n.ID == "empty-input" })
-}
-
-// isAboutInput is false for a finding about what the input lacks.
-func isAboutInput(f checks.Finding) bool { return f.Rule != "rollout/only-in-base" }
-
-// expectsPools is false where an input may have pools that were not rendered, and for a hook or
-// function, which gets whatever is being delivered.
-func (req *Request) expectsPools(change *pipeline.Change, gaps []evaluate.Gap) bool {
-	switch req.Source.(type) {
-	case Revisions, Files, Cluster:
-		mayHidePools := func(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
-		return !change.MaySkipPools() && !slices.ContainsFunc(gaps, mayHidePools)
-	default:
-		return false
 	}
 }

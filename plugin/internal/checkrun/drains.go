@@ -52,6 +52,9 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	if err := req.checkWorkloadNames(input.withCluster(ctx, req.Cluster), result.Clusters); err != nil {
 		return err
 	}
+	if err := req.Workloads.ProbeUnread(ctx); err != nil {
+		return err
+	}
 
 	if len(result.Clusters) == 0 {
 		entry.NotNeeded()

@@ -61,6 +61,59 @@ func (p *inputProbe) Empty(desired *checks.Snapshot) []checks.Problem {
 	return out
 }
 
+// Foreign lists the files and pipes that have some text but no object, such as the error of a render.
+func (p *inputProbe) Foreign() []checks.NotEvaluated {
+	var out []checks.NotEvaluated
+	for _, name := range p.names {
+		what := "standard input"
+		text := p.stdinHead
+		if name != "-" {
+			what = name
+			text = smallFile(name)
+		}
+		if foreignYAML(text) {
+			out = append(out, checks.NotEvaluated{
+				ID: "empty-input", Because: what + " has no object with an apiVersion and a kind", How: "check that the command that renders it succeeded",
+			})
+		}
+	}
+	return out
+}
+
+// smallFile is nil for anything else. It leaves errors to the loader, which has read the file already.
+func smallFile(name string) []byte {
+	info, err := os.Stat(name)
+	if err != nil || !info.Mode().IsRegular() {
+		return nil
+	}
+	if info.Size() >= probeSize {
+		return nil
+	}
+	data, _ := os.ReadFile(name)
+	return data
+}
+
+// foreignYAML reports whether a stream has mappings, and none that may be a manifest or a list of them.
+func foreignYAML(data []byte) bool {
+	decoder := yaml.NewDecoder(bytes.NewReader(data))
+	for len(data) < probeSize {
+		var document struct {
+			APIVersion string `yaml:"apiVersion"`
+			Kind       string
+			Items      []yaml.Node
+		}
+		if err := decoder.Decode(&document); err != nil {
+			return errors.Is(err, io.EOF) && !blankYAML(data)
+		}
+
+		isObject := document.APIVersion != "" && !slices.Contains([]string{"", "Status"}, document.Kind)
+		if isObject || len(document.Items) > 0 {
+			break
+		}
+	}
+	return false
+}
+
 func noManifests(what string, at checks.Position, how string) checks.Problem {
 	return checks.Problem{Position: at, Evidence: "empty-input", Message: what + " contains no manifests", How: how}
 }

@@ -24,8 +24,7 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 	doc.FailOn = options.FailOn
 	doc.RequireComplete = options.RequireComplete
 
-	doc.Merge(checks.Result{NotEvaluated: Unread(c.change.Problems())})
-	req.reportUnits(doc, c.change, evaluation.Gaps)
+	reportUnits(doc, c.change, evaluation.Gaps)
 	doc.AddNotes(repairNotes(c.change.Repairs, evaluation.Gaps))
 	noteDownloads(doc, c.downloads)
 	return doc

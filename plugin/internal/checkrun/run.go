@@ -32,6 +32,8 @@ type Request struct {
 	Affected bool
 	// Groups limits the groups of rules about manifests. Empty means all.
 	Groups []string
+	// PoolsOptional is for a function that has other subjects, and was not asked about pools.
+	PoolsOptional bool
 	// Checks are the groups of --checks, which run beside those. The group explain needs Explain.
 	Checks  []string
 	Explain Explainer
@@ -118,7 +120,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	}
 	others.addTo(doc)
 
-	req.coverRollouts(doc, compared.change, evaluation.Gaps, record.Entry(coverage.Rollouts))
+	req.coverRollouts(doc, input, evaluation, record.Entry(coverage.Rollouts))
 	record.Close(doc, &doc.Result)
 
 	// Suppressions come after every finding, and what is left to approve after them.

@@ -29,9 +29,13 @@ type comparison struct {
 	approvals Approvals
 	// missing is evidence without which a gate must not pass.
 	missing []checks.Problem
+	// foreign are the named inputs that gave no object.
+	foreign []checks.NotEvaluated
 	// baseUnknown is true if nobody said what exists, not even that nothing does.
 	baseUnknown bool
-	rereading   rereading
+	// poolsElsewhere is true if the input serves pools that the comparison leaves out as unchanged.
+	poolsElsewhere bool
+	rereading      rereading
 	// downloads has fetched the remote sources.
 	downloads *fetch.Client
 }

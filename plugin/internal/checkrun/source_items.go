@@ -77,12 +77,7 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 }
 
 func (Items) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
-	if !c.baseUnknown {
-		return
+	if c.baseUnknown { // also where pools are optional
+		doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{noBase}})
 	}
-	doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{{
-		ID:      "persisted-is-live",
-		Because: "the function has no base, so rules that compare with the previous state are not evaluated",
-		How:     GiveBase + ", or run check with --base on the built stream",
-	}}})
 }

@@ -11,8 +11,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -45,7 +48,14 @@ type Cluster struct {
 // paths is what these sources share.
 type paths struct{}
 
-func (paths) finish(req *Request, _ *report.Check, _ *comparison, evaluation *evaluate.Result) {
+func (paths) finish(req *Request, doc *report.Check, _ *comparison, evaluation *evaluate.Result) {
+	// Some formats have no verdict, and would be empty.
+	for _, n := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
+		if len(doc.Result.Findings) == 0 {
+			fmt.Fprintln(req.Log, "Nothing to check: "+req.Mask(n.Because)+".")
+		}
+	}
+
 	if len(evaluation.OnlyInBase) > 0 && !req.Policy.Gates() {
 		names := lists.Map(evaluation.OnlyInBase, func(o *checks.Object) string { return o.Kind + " " + o.Namespace + "/" + o.Name })
 		fmt.Fprintln(req.Log, "Only in the base: "+lists.Few(names, 1)+". Use --prune to treat such pools as deleted.")
@@ -89,6 +99,13 @@ func (w *workTree) load(ctx context.Context) (*pipeline.Side, error) {
 func (r reader) compared(w *workTree, change *pipeline.Change) *comparison {
 	c := &comparison{change: change, approvals: w.approvals, downloads: w.downloads}
 	c.missing = r.emptyInputs(w.probe, change)
+
+	// A named file may also be the values of a chart, or any changed file that a git hook passes.
+	rendered := slices.ContainsFunc(change.Units.Head, func(u *target.Unit) bool { return u.Kind != string(discover.Manifests) })
+	if !rendered && !change.ComparesRevisions() {
+		c.foreign = w.probe.Foreign()
+	}
+
 	if slices.ContainsFunc(r.Input.Files.Filenames, isPipe) {
 		c.rereading = piped
 	}

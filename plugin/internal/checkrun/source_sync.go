@@ -2,9 +2,11 @@ package checkrun
 
 import (
 	"context"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -66,7 +68,20 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 
 	approvals := s.next.Approvals
 	approvals.enforceWindows = true
-	return &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce}, nil
+	c := &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce}
+	c.poolsElsewhere = plan.Idle > 0 || slices.ContainsFunc(change.Scopes, r.servesPools)
+	return c, nil
+}
+
+// servesPools reports whether a sync delivers what pools are made from, such as classes. Another may deliver the pools.
+func (r reader) servesPools(s *pipeline.Scope) bool {
+	hasNodePools := s.Base != nil && len(s.Base.List(manifest.NodePool, "")) > 0
+	return slices.ContainsFunc(s.Desired.All(), func(o *checks.Object) bool {
+		if hasNodePools && o.GroupKind() == manifest.ConfigMap {
+			return s.Used(o)
+		}
+		return kinds.ShapesMachines(o, r.machineKinds())
+	})
 }
 
 func (s *Sync) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {

@@ -14,14 +14,11 @@ import (
 )
 
 // reportUnits accounts for the units and files of a change.
-func (req *Request) reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap) {
+func reportUnits(doc *report.Check, change *pipeline.Change, all []evaluate.Gap) {
 	gaps := map[*targets.Unit][]evaluate.Gap{}
 	for _, g := range all {
 		if !g.Unit.Idle || g.Blocks() {
 			gaps[g.Unit] = append(gaps[g.Unit], g)
-		}
-		if req.notesGap(g, change) {
-			doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{gapNote(g)}})
 		}
 	}
 	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.Peer == nil })

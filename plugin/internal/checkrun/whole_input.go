@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -16,6 +17,8 @@ import (
 // unchanged or of another kind. That tells a check which is not needed from one without a subject.
 type wholeInput struct {
 	first *comparison
+	// unabridged is the comparison without --changed-only, or nil if there is no other.
+	unabridged func() (*pipeline.Change, error)
 	// readings are in the order of their cost. Each is made when it is first needed.
 	readings []func() ([]*checks.Object, error)
 }
@@ -29,17 +32,46 @@ func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput
 
 	if r.canReadAgain() {
 		if first.change.ChangedOnly {
-			in.add(func() ([]*checks.Object, error) { return r.allObjects(ctx) })
+			in.unabridged = sync.OnceValues(func() (*pipeline.Change, error) { return r.compareAll(ctx) })
+			in.addChange(in.unabridged)
 		}
 		everyKind := r
 		everyKind.everyKind = true
-		in.add(func() ([]*checks.Object, error) { return everyKind.allObjects(ctx) })
+		in.addChange(func() (*pipeline.Change, error) { return everyKind.compareAll(ctx) })
 	}
 	return in
 }
 
 func (in *wholeInput) add(read func() ([]*checks.Object, error)) {
 	in.readings = append(in.readings, sync.OnceValues(read))
+}
+
+func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
+	in.add(func() ([]*checks.Object, error) {
+		change, err := read()
+		if err != nil {
+			return nil, err
+		}
+		return objectsOf(change), nil
+	})
+}
+
+// skipsPools reports whether --changed-only has left out pools of the input. Where its files show
+// none, only a full comparison tells: a ConfigMap brings in the pools that use it.
+func (in *wholeInput) skipsPools() bool {
+	if in.first.change.MaySkipPools() {
+		return true
+	}
+	if in.unabridged == nil {
+		return false
+	}
+
+	all, err := in.unabridged()
+	return err == nil && slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
+}
+
+func reportedObjects(change *pipeline.Change) []*checks.Object {
+	return lists.Concat(change.Scopes, func(s *pipeline.Scope) []*checks.Object { return lists.Filter(s.Desired.All(), s.Reports) })
 }
 
 // search reports whether any object is wanted. If none is, it returns those that exist.
@@ -66,7 +98,7 @@ func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection)
 	return wider
 }
 
-func (r reader) allObjects(ctx context.Context) ([]*checks.Object, error) {
+func (r reader) compareAll(ctx context.Context) (*pipeline.Change, error) {
 	from := r.Source
 	if _, isLive := from.(Cluster); isLive {
 		from = Files{charts: r.Cluster}
@@ -77,7 +109,7 @@ func (r reader) allObjects(ctx context.Context) ([]*checks.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	return objectsOf(again.change), nil
+	return again.change, nil
 }
 
 func objectsOf(change *pipeline.Change) []*checks.Object {

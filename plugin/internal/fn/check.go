@@ -3,11 +3,14 @@ package fn
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -60,6 +63,7 @@ func (o *fnOptions) newRequest(ctx context.Context, call *fnCall) (*checkrun.Req
 func judgeChange(ctx context.Context, req checkrun.Request, call *fnCall) (*report.Check, error) {
 	// A gate needs the verdict of every pool, whichever groups are listed.
 	if !req.Policy.Gates() {
+		req.PoolsOptional = call.poolsOptional()
 		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
 		if len(req.Groups) == 0 {
 			return report.NewCheck(req.Policy.Options().Profile, nil, checks.Result{}), nil
@@ -67,4 +71,15 @@ func judgeChange(ctx context.Context, req checkrun.Request, call *fnCall) (*repo
 	}
 	result, err := checkrun.Run(ctx, req)
 	return result.Report, err
+}
+
+// poolsOptional reports whether the function is there for something else than pools.
+func (c *fnCall) poolsOptional() bool {
+	switch {
+	case len(c.settings.Checks) > 0:
+		return !slices.ContainsFunc([]string{"topology", "machinepool", "nodepool"}, c.lists)
+	case c.settings.RenderPin != nil, len(c.settings.Modules) > 0:
+		return true
+	}
+	return slices.ContainsFunc(c.items, render.IsPin) || slices.ContainsFunc(c.items, rendercheck.HasVersion)
 }

@@ -14,12 +14,7 @@ import (
 // first. It is all that kustomize shows of a function.
 func (c *fnCall) lines(doc *report.Check) string {
 	var lines []string
-	// Without a base everything looks new, which says nothing about running machines.
-	verdict := doc.Verdict()
-	if !c.hasBase() {
-		verdict = coverage.Of(doc).Caveat()
-	}
-	if verdict != "" {
+	if verdict := c.verdict(doc); verdict != "" {
 		lines = append(lines, report.Clean("Verdict: "+verdict))
 	}
 	for _, f := range doc.Findings() {
@@ -44,6 +39,17 @@ func (c *fnCall) lines(doc *report.Check) string {
 		lines = append(lines, report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]))
 	}
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
+}
+
+// verdict says nothing of machines without a base, where everything looks new.
+func (c *fnCall) verdict(doc *report.Check) string {
+	switch {
+	case c.hasBase():
+		return doc.Verdict()
+	case doc.Summary.Errors > 0: // the missing base must not read as the reason for the failure
+		return coverage.Of(doc).Without(coverage.Rollouts).Caveat()
+	}
+	return coverage.Of(doc).Caveat()
 }
 
 func (c *fnCall) findingLine(f *checks.Finding) string {

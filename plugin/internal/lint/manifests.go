@@ -28,13 +28,13 @@ func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *cover
 	if err != nil {
 		return nil, err
 	}
-	doc.Result.Merge(checks.Result{NotEvaluated: unread})
 	doc.Result.Merge(manifest.Evaluate(&manifest.Input{New: snapshot, Clock: o.Clock, ClockKnown: o.Now != ""}))
 	doc.Result.Merge(checks.Result{Findings: checks.DuplicateKeys(snapshot.All())})
 	doc.Result.Findings = checks.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
 	doc.Result.Merge(checks.Placeholders(snapshot.All()))
 
 	entry := record.Open(coverage.Manifests, checks.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"})
+	entry.AddGaps(coverage.Part, unread...)
 	entry.Missed(checkrun.Unread(snapshot.Problems())...)
 	if hasPools {
 		entry.Examined(snapshot.Objects())

@@ -24,14 +24,13 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 		s.Verdict, s.Reasons = "the revision could not be checked", []string{"error: " + clean(err.Error())}
 		return s
 	}
-	noPools := "the revision has no pools"
-	if o.idle > 0 {
-		noPools = "the revision changes no pool"
-	}
-	s.Verdict = clean(cmp.Or(doc.Effect(), noPools))
+	s.Verdict = clean(cmp.Or(doc.Effect(), "the revision changes no pool"))
 	outcome := o.flags.Output.Outcome(doc)
 	if outcome.Status == coverage.Passed {
 		s.Status = "PASSED"
+		for _, n := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
+			s.Reasons = append(s.Reasons, clean(n.Because))
+		}
 		return s
 	}
 	reasons := lists.Map(outcome.Findings, blockingReason)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -122,12 +123,16 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 // reportComparison prints the result. gap is why the output of --base-ref was not read, if it was not.
 func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) error {
 	doc := renderDocument(o.Command, c)
-	var missed []checks.NotEvaluated
 	baseNote := checks.NotEvaluated{ID: "base", Because: gap, How: "render the base in another checkout and give it with --base PATH"}
+	if gap != "" && c.Base == nil {
+		cover(doc, baseNote)
+		return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+	}
+	cover(doc)
+
+	// With these notes the answer is complete, and only the changed paths are missing.
 	switch {
-	case gap != "" && c.Base == nil:
-		missed = append(missed, baseNote)
-	case gap != "" && doc.BaseFingerprint != doc.HeadFingerprint: // only the changed paths are missing
+	case gap != "" && doc.BaseFingerprint != doc.HeadFingerprint:
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, baseNote)
 	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
@@ -135,7 +140,6 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) 
 			How: "run `render-version check` with --base-ref REVISION or --base PATH",
 		})
 	}
-	cover(doc, missed...)
 	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
 }
 
@@ -149,7 +153,7 @@ func cover(doc *report.Render, missed ...checks.NotEvaluated) {
 	if doc.Verdict != render.OK {
 		entry.Examined(1) // the loss of all output can be a missing bump
 	}
-	entry.Missed(missed...)
+	entry.Missed(slices.Concat(doc.Result.NotEvaluated, missed)...)
 	record.Close(doc, &doc.Result)
 }
 

@@ -17,7 +17,10 @@ const (
 	dumpRemedy = "write the dump with `" + workloadcluster.DumpCommand + "`"
 )
 
-var errNoObject = errors.New("this is no Kubernetes object")
+var (
+	errNoObject = errors.New("this is no Kubernetes object")
+	errProbed   = errors.New("the dump has an object")
+)
 
 // dump reads a file one object at a time. source.Load would hold a whole list, which for Pods
 // is many times what a forecast needs.
@@ -29,7 +32,11 @@ type dump struct {
 	scratch []byte
 	// objects counts those of any kind.
 	objects int
+	// probing ends the reading at the first object, with errProbed.
+	probing bool
 }
+
+func newDump(path string) *dump { return &dump{path: path, builder: workloadcluster.NewBuilder()} }
 
 func (d *dump) fault(line int, problem string) error {
 	return fmt.Errorf("%s:%d: %s: %s", d.path, line, problem, dumpRemedy)

@@ -48,6 +48,10 @@ var (
 // addObject decodes by way of JSON, so that no string keeps the object's text in memory.
 func (d *dump) addObject(value checks.Value, group, kind string) error {
 	d.objects++
+	if d.probing {
+		return errProbed
+	}
+
 	res, wanted := resourceOf(group, kind)
 	if !wanted {
 		return nil

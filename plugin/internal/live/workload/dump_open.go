@@ -58,15 +58,36 @@ func (r *Reader) checkDump(name string) error {
 	return fmt.Errorf("%w: %s, or name a context as context:NAME", failed.Err, dumpRemedy)
 }
 
-func (r *Reader) readDump(ctx context.Context, name string) (*workloadcluster.Cluster, error) {
+// ProbeUnread refuses a dump without objects that no Read has opened. Otherwise a job whose kubectl
+// fails would pass until the day that it needs the dump.
+func (r *Reader) ProbeUnread(ctx context.Context) error {
+	for _, name := range r.Names() {
+		from := r.origins[name]
+		if _, opened := r.opened.Load(from.path); opened || from.path == "" {
+			continue
+		}
+
+		d := newDump(from.path)
+		d.probing = true
+		if _, err := r.readDump(ctx, d); d.objects == 0 {
+			return fmt.Errorf("--workload %s: %w", from.value, err)
+		}
+	}
+	return nil
+}
+
+func (r *Reader) readDump(ctx context.Context, d *dump) (*workloadcluster.Cluster, error) {
+	name := d.path
+	_, again := r.opened.LoadOrStore(name, true)
 	if name == stdin {
-		if r.stdinTaken.Swap(true) {
+		if again {
 			return nil, errStdinTaken
 		}
-		return parseDump(ctx, "standard input", r.options.Stdin)
+		d.path = "standard input"
+		return d.read(ctx, r.options.Stdin)
 	}
 	if info, err := os.Stat(name); err != nil || info.IsDir() {
-		return loadDump(ctx, name, source.Options{Filenames: []string{name}, Recursive: true})
+		return d.load(ctx, source.Options{Filenames: []string{name}, Recursive: true})
 	}
 
 	file, err := os.Open(name)
@@ -77,12 +98,10 @@ func (r *Reader) readDump(ctx context.Context, name string) (*workloadcluster.Cl
 
 	stop := context.AfterFunc(ctx, func() { _ = file.Close() })
 	defer stop()
-	return parseDump(ctx, name, file)
+	return d.read(ctx, file)
 }
 
-func parseDump(ctx context.Context, name string, content io.Reader) (*workloadcluster.Cluster, error) {
-	d := &dump{path: name, builder: workloadcluster.NewBuilder()}
-
+func (d *dump) read(ctx context.Context, content io.Reader) (*workloadcluster.Cluster, error) {
 	in := bufio.NewReaderSize(content, 1<<16)
 	if hasMagic(in, 0, "\x1f\x8b") {
 		unzipped, err := gzip.NewReader(in)
@@ -93,7 +112,7 @@ func parseDump(ctx context.Context, name string, content io.Reader) (*workloadcl
 		in = bufio.NewReaderSize(http.MaxBytesReader(nil, unzipped, maxUnzipped), 1<<16)
 	}
 	if hasMagic(in, 0, "PK\x03\x04") || hasMagic(in, 257, "ustar") {
-		return loadDump(ctx, name, source.Options{Filenames: []string{stdin}, Stdin: in})
+		return d.load(ctx, source.Options{Filenames: []string{stdin}, Stdin: in})
 	}
 
 	// PowerShell redirects output as UTF-16.
@@ -131,13 +150,12 @@ func (d *dump) readText(in *bufio.Reader) error {
 	}
 }
 
-func loadDump(ctx context.Context, name string, files source.Options) (*workloadcluster.Cluster, error) {
+func (d *dump) load(ctx context.Context, files source.Options) (*workloadcluster.Cluster, error) {
 	documents, err := source.Documents(ctx, files)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+		return nil, fmt.Errorf("%s: %w", d.path, err)
 	}
 
-	d := &dump{path: name, builder: workloadcluster.NewBuilder()}
 	for _, document := range documents {
 		if err := d.addDocument(document.Value); err != nil && !errors.Is(err, errNoObject) {
 			d.path = document.File

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -46,8 +46,8 @@ type Reader struct {
 	// origins are keyed by CLUSTER or NAMESPACE/CLUSTER.
 	origins     map[string]origin
 	fromSecrets bool
-	// stdinTaken keeps two clusters from reading standard input.
-	stdinTaken atomic.Bool
+	// opened has the paths of the dumps that were read. A pipe can be read only once.
+	opened sync.Map
 }
 
 // origin is a dump or a context.
@@ -120,7 +120,7 @@ func (r *Reader) Read(ctx context.Context, id workloadcluster.ID) (*workloadclus
 	case from.context != nil:
 		c, err = r.readServer(ctx, from.context)
 	case named:
-		c, err = r.readDump(ctx, from.path)
+		c, err = r.readDump(ctx, newDump(from.path))
 	case r.fromSecrets:
 		from.value = FromSecrets
 		c, err = r.readWithSecret(ctx, id)

@@ -55,6 +55,8 @@ type Check struct {
 	VerdictShown bool
 	// deletionsUnchecked is true against a cluster if the unit of the input is not known.
 	deletionsUnchecked bool
+	// onlyInBase counts the pools that the input lacks, and that are assumed to stay.
+	onlyInBase int
 	// breaksBuild is true if a unit stops building with the change.
 	breaksBuild bool
 	// decided is set once every Cluster was.
@@ -83,6 +85,7 @@ func Of(profile string, r *evaluate.Result) *Check {
 	d := &Check{Base: document.Base{Name: "check"}, Profile: profile, Changes: r.Changes, decided: true, gated: len(r.Gate.Targets) > 0}
 	d.setVerdicts(&r.Verdicts)
 	d.AddNotes(r.Notes)
+	d.onlyInBase = len(r.OnlyInBase)
 	d.breaksBuild = breaksBuild(r)
 	d.Summary.Objects, d.deletionsUnchecked = r.Objects, r.DeletionsUnchecked
 	if f := r.Files; f != nil {

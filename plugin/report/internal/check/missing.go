@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -38,7 +39,6 @@ var (
 		"placeholder", "opaque-value", "cluster-api-version", "topology", "provider", "machines", "release-version", "unaccounted",
 	}
 	changeNotes = []string{"unaccounted", "input"}
-	inputNotes  = []string{"live-read", "empty-input", "snapshot-fields", "snapshot-checksums"}
 )
 
 // findMissing reads the notes, and not the gaps behind them, because only notes are masked.
@@ -62,8 +62,10 @@ func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change
 		}
 	}
 
-	if n, found := d.firstNote(inputNotes, func(checks.NotEvaluated) bool { return true }); found {
-		return missingOf(forInput, n)
+	for _, gap := range coverage.Of(d).Gaps(coverage.Rollouts, coverage.Whole) {
+		if n, found := d.firstNote([]string{gap.ID}, func(n checks.NotEvaluated) bool { return n.How == gap.How }); found {
+			return missingOf(forInput, n)
+		}
 	}
 	return missingInput{}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -80,10 +81,16 @@ func TestNotesThatAreNeverFolded(t *testing.T) {
 func TestNoteInTheVerdictIsNotRepeated(t *testing.T) {
 	for id, rolls := range map[string]rollout.Answer{"cluster-class": rollout.Unknown, "empty-input": rollout.No} {
 		n := note(id)
+		d := withNotes(rolls, n)
 		if id == "empty-input" {
 			n.Object = nil
+			d = withNotes(rolls)
+
+			var record coverage.Record
+			record.Open(coverage.Rollouts, n).AddGaps(coverage.Whole, n)
+			record.Close(d, &d.Result)
 		}
-		text := withNotes(rolls, n).Text(display.Style{})
+		text := d.Text(display.Style{})
 
 		assert.Equal(t, 1, strings.Count(text, n.Because), text)
 		assert.Equal(t, 1, strings.Count(text, n.How), text)

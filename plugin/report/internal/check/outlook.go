@@ -296,8 +296,3 @@ func nameAmong(r rollout.Rollout, among []rollout.Rollout) string {
 func fullName(r rollout.Rollout) string {
 	return display.Joined(" in ", wording.Pool(display.Joined("/", r.Namespace, r.Cluster), r.Label()), r.Folder)
 }
-
-// noted counts what was not evaluated for some reasons.
-func (d *Check) noted(ids ...string) int {
-	return len(lists.Filter(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return slices.Contains(ids, n.ID) }))
-}

@@ -27,8 +27,8 @@ type Verdict struct {
 	severity checks.Severity
 	// failedChecks are those of them that the verdict names.
 	failedChecks failedChecks
-	// unevaluated names the requested checks that did not examine all that they should.
-	unevaluated string
+	// record says what each requested check examined.
+	record *coverage.Record
 
 	// refusedClusters are those whose pools the change does not reach, since admission rejects it.
 	refusedClusters int
@@ -60,6 +60,7 @@ type Verdict struct {
 	controllers, pinned []string
 	notCovered          []evaluate.Change
 	excluded            int
+	onlyInBase          int
 	deletionsUnchecked  bool
 	breaksBuild         bool
 }
@@ -93,19 +94,21 @@ func VerdictOf(d *Check) *Verdict {
 }
 
 func (d *Check) judge() *Verdict {
+	record := coverage.Of(d)
 	v := &Verdict{
 		Impact:             d.impact(),
-		unevaluated:        coverage.Of(d).Caveat(),
+		record:             record,
 		unrendered:         len(d.unrendered(true)),
 		unaccounted:        d.unaccounted(),
-		lacksEvidence:      d.noted(inputNotes...) > 0,
-		unreadParts:        d.noted("unreadable-file", "patched"),
+		lacksEvidence:      len(record.Gaps(coverage.Rollouts, coverage.Whole)) > 0,
+		unreadParts:        len(record.Gaps(coverage.Rollouts, coverage.Part)),
 		unreadFiles:        d.unreadFiles(),
 		controllers:        advisory.Changed(d.Result.Findings),
 		pinned:             d.restingOnPins(),
 		notCovered:         d.disposed(evaluate.NotCovered),
 		excluded:           len(d.disposed(evaluate.Excluded)),
 		deletionsUnchecked: d.deletionsUnchecked,
+		onlyInBase:         d.onlyInBase,
 		breaksBuild:        d.breaksBuild,
 	}
 	v.replacements = d.replacements(v.Impact[rollout.Yes])
@@ -121,7 +124,7 @@ func (d *Check) judge() *Verdict {
 	switch {
 	case len(d.Rollouts)+len(d.NodePools) == 0 && d.Files == nil:
 		v.basis = noPools
-	case v.unreadParts == 0 && coverage.Of(d).Lacks(coverage.Rollouts):
+	case record.Lacks(coverage.Rollouts):
 		v.basis = noPools
 	case d.New:
 		v.basis = nothingExists
@@ -197,8 +200,6 @@ func (v *Verdict) readFindings(findings []*checks.Finding) {
 	for _, f := range findings {
 		if isUnknown(f) {
 			v.gateLacksEvidence = true
-			// One that is about no pool and no unit is about a change that could not be read.
-			v.lacksEvidence = v.lacksEvidence || f.Object == nil && f.Subject == ""
 		}
 		switch {
 		case f.Suppressed != nil:

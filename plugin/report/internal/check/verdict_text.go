@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -74,6 +75,13 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 	if list := v.Impact[Later]; len(list) > 0 {
 		later = "rolls later " + describe(list)
 	}
+
+	// The record names each incomplete check, unless the verdict has better words for its gaps.
+	untold := v.record
+	if v.mayRoll() {
+		untold = v.record.Without(coverage.Rollouts)
+	}
+
 	parts := []string{v.refusalText()}
 	switch {
 	case len(now) > 0, later != "" && v.mayRoll():
@@ -84,12 +92,17 @@ func (v *Verdict) summary(describe func([]rollout.Rollout) string) string {
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), "nothing rolls now", later, v.unreadText()}
 	case v.basis != noPools:
 		parts = []string{cmp.Or(v.refusalText(), v.failureText()), v.allClear(), v.unreadText()}
+		if v.unreadParts > 0 && v.standing != incomplete {
+			untold = v.record.Without(coverage.Rollouts)
+		}
+	case v.record.Caveat() != "":
+		parts = []string{cmp.Or(v.refusalText(), v.failureText())}
 	}
 
 	if v.standing == incomplete {
-		parts = slices.Insert(parts, 0, v.unevaluated)
+		parts = slices.Insert(parts, 0, untold.Caveat())
 	} else {
-		parts = append(parts, v.unevaluated)
+		parts = append(parts, untold.Caveat())
 	}
 
 	parts = slices.Concat(v.failedChecks.texts, parts, v.caveats())
@@ -130,7 +143,7 @@ func (v *Verdict) failureText() string {
 	switch {
 	case v.failing > v.failedChecks.count:
 		return "the change has " + display.Count(v.failing, string(v.severity))
-	case v.standing == incomplete && v.unevaluated == "":
+	case v.standing == incomplete && v.record.Caveat() == "":
 		return "not everything was evaluated"
 	}
 	return ""
@@ -210,6 +223,8 @@ func (v *Verdict) allClear() string {
 		return "nothing rolls in what could be read; " + display.Count(v.unreadParts, "part") + " of the input could not"
 	case len(v.controllers) > 0:
 		return "nothing rolls" + asFarAsKnown
+	case v.onlyInBase > 0:
+		return "nothing rolls in the input, which lacks " + display.Count(v.onlyInBase, "pool") + " of the base"
 	case v.basis == nothingExists:
 		return "nothing rolls, since --base none says that nothing exists yet"
 	}
