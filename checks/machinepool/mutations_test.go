@@ -94,7 +94,7 @@ var sharedMutations = []mutation{
 	{name: "payload tested only", old: "payload = var.bootstrap_data", new: `payload = can(regex("^H4sI", var.bootstrap_data)) ? var.bootstrap_data : var.bootstrap_data`, want: nil},
 	{
 		name: "domains not used", old: "length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", new: "var.cluster_failure_domains",
-		want: []string{"info pool/domains-unused"},
+		want: []string{"warning pool/domains-mismatch", "info pool/domains-unused"},
 	},
 	{
 		name: "version not stripped", old: `try(split("+", var.kubernetes_version)[0], "latest")`, new: `coalesce(var.kubernetes_version, "latest")`,
@@ -561,6 +561,11 @@ func TestMutationsOfAzure(t *testing.T) {
 		{name: "disk type of the exports", old: "\"Premium_LRS\"", new: "var.captf_cluster_outputs.disk", want: []string{"info pool/unexpected-roll"}},
 		{name: "provider of an old major", old: "~> 4.10", new: "~> 2.0", want: nil},
 	}...)
+
+	// No trial of this module shows a wrong zone.
+	unused := slices.IndexFunc(list, func(m mutation) bool { return m.name == "domains not used" })
+	list[unused].want = []string{"info pool/domains-unused"}
+
 	testMutations(t, azurePool(), list)
 }
 

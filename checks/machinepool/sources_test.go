@@ -24,7 +24,7 @@ func TestManyInputs(t *testing.T) {
 		want    []string
 	}{
 		"clean":         {[]change{more}, nil},
-		"unused domain": {[]change{more, lost}, []string{"info pool/domains-unused"}},
+		"unused domain": {[]change{more, lost}, []string{"warning pool/domains-mismatch", "info pool/domains-unused"}},
 		"unused tags": {
 			[]change{more, {"    tags          = merge(var.captf_tags, { Name = var.machinepool_name })", "    tags = { Name = var.own_148 }"}, {"propagate_at_launch = true", "propagate_at_launch = false"}},
 			[]string{"warning pool/tags-coverage"},
