@@ -30,7 +30,7 @@
 //   - address: the path of a webhook of Slack, Discord, Teams, Zapier, Telegram, Mattermost or
 //     Rocket.Chat.
 //   - location: commands, scripts and file contents; the data of a ConfigMap, but not a small number,
-//     a version, a word of up to 5 characters, or one under the key of a known setting;
+//     a version, an address, a path, a word of up to 5 characters, or one under the key of a known setting;
 //     a topology variable that a ClusterClass patches into them, unless it is a
 //     version, a small number, or an ordinary value that also sets another field.
 //   - looks: in a message that quotes a command of any program: a run of 8 letters and digits in both

@@ -7,52 +7,10 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
 // No pattern finds every credential in free text. This file hides values by where they stand:
-// in a file of a ConfigMap, in a command that is written as a list, or beside a credential's name.
-
-// maxScalar is the length up to which a text without spaces is a setting rather than a file.
-const maxScalar = 160
-
-// isFileOfConfigMap reports whether the field is the text of a file, and not a short scalar.
-func (f Field) isFileOfConfigMap() bool {
-	if f.Kind != "ConfigMap" || len(f.Path) < 2 {
-		return false
-	}
-	if f.Path[0] != "data" {
-		return f.Path[0] == "binaryData"
-	}
-	if len(f.Text) > maxScalar || strings.ContainsAny(f.Text, " \t\r\n") {
-		return true
-	}
-
-	// A file can be one word, as .pgpass is, and can have any name.
-	mayBeSecret := len(f.Text) >= minNamed && !neverSecret.MatchString(f.Text)
-	return mayBeSecret && !namesSetting(f.Path[len(f.Path)-1])
-}
-
-// settingNouns end the keys under which a word is a choice or a measure.
-var settingNouns = []string{
-	"arch", "channel", "cidr", "class", "domain", "driver", "environment", "format", "host", "hostname", "image", "interval", "level", "mode",
-	"name", "namespace", "policy", "profile", "provider", "region", "runtime", "size", "strategy", "tag", "timeout", "type", "version", "zone",
-}
-
-// namesSetting reports whether a key is known as that of a setting, such as maxPods or log.level.
-func namesSetting(key string) bool {
-	if key == "~first-line" { // stands for a directive such as #cloud-config
-		return true
-	}
-
-	words := strings.Split(snakeCase(key), "_")
-	if slices.Contains(settingNouns, words[len(words)-1]) {
-		return true
-	}
-
-	// A flag of one word, such as config, is also what files are called.
-	return len(words) > 1 && kubeflags.IsFlag(strings.Join(words, "-"))
-}
+// in a command that is written as a list, or beside a credential's name.
 
 // commandLine is a list of arguments, joined.
 type commandLine struct {

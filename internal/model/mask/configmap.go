@@ -1,0 +1,94 @@
+package mask
+
+import (
+	"net/netip"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+)
+
+// maxScalar is the length up to which a text without spaces is a setting rather than a file.
+const maxScalar = 160
+
+// isFileOfConfigMap reports whether the field is the text of a file, and not a short scalar.
+func (f Field) isFileOfConfigMap() bool {
+	if f.Kind != "ConfigMap" || len(f.Path) < 2 {
+		return false
+	}
+	if f.Path[0] != "data" {
+		return f.Path[0] == "binaryData"
+	}
+	if len(f.Text) > maxScalar || strings.ContainsAny(f.Text, " \t\r\n") {
+		return true
+	}
+
+	// A file can be one word, as .pgpass is, and can have any name.
+	return len(f.Text) >= minNamed && !hasFormOfSetting(f.Text) && !leadsToSetting(f.Path[1:])
+}
+
+// settingForm matches values that are neither chosen nor generated as a credential.
+var settingForm = regexp.MustCompile(`^(?:` + strings.Join([]string{
+	`\d{1,6}(\.\d{1,3})?([KMGT]i?|%)`,                      // a quantity
+	`(\d{1,4}(h|m|s|ms))+`,                                 // a duration
+	`\d{1,3}(-\d{1,3})?(,\d{1,3}(-\d{1,3})?)*`,             // a set of CPUs
+	`/(dev|etc|mnt|opt|run|usr|var)/[\w./-]+`,              // a path on a machine
+	`https?://[a-z\d.-]+(:\d+)?/?`,                         // a server
+	`([a-z\d-]+\.)+(com|org|net|io|local|internal)(:\d+)?`, // a host
+}, "|") + `)$`)
+
+// kernelSetting is a kernel argument or a sysctl, such as hugepages=16.
+var kernelSetting = regexp.MustCompile(`^([a-z][a-z_.-]*)=(.+)$`)
+
+func hasFormOfSetting(text string) bool {
+	if parts := kernelSetting.FindStringSubmatch(text); parts != nil && !Credential(parts[1]) {
+		text = parts[2]
+	}
+	return neverSecret.MatchString(text) || settingForm.MatchString(text) || isIPAddress(text)
+}
+
+// isIPAddress allows a port or a prefix length.
+func isIPAddress(text string) bool {
+	if _, err := netip.ParsePrefix(text); err == nil {
+		return true
+	}
+	if _, err := netip.ParseAddrPort(text); err == nil {
+		return true
+	}
+
+	_, err := netip.ParseAddr(text)
+	return err == nil
+}
+
+// leadsToSetting goes by the innermost key, which names the items of a list too.
+func leadsToSetting(path []string) bool {
+	for _, key := range slices.Backward(path) {
+		if !isIndex(key) {
+			return namesSetting(key)
+		}
+	}
+	return false
+}
+
+// settingNouns end the keys under which a word is a choice or a measure.
+var settingNouns = []string{
+	"arch", "channel", "cidr", "class", "cni", "domain", "driver", "environment", "extensions", "flavor", "format",
+	"host", "hostname", "image", "interval", "level", "mode", "name", "namespace", "policy", "profile", "provider",
+	"region", "runtime", "size", "strategy", "tag", "timeout", "type", "version", "zone",
+}
+
+// namesSetting reports whether a key is known as that of a setting, such as maxPods or log.level.
+func namesSetting(key string) bool {
+	if key == "~first-line" { // stands for a directive such as #cloud-config
+		return true
+	}
+
+	words := strings.Split(snakeCase(key), "_")
+	if slices.Contains(settingNouns, words[len(words)-1]) {
+		return true
+	}
+
+	// A flag of one word, such as config, is also what files are called.
+	return len(words) > 1 && kubeflags.IsFlag(strings.Join(words, "-"))
+}
