@@ -134,6 +134,7 @@ func TestPreflightOnStockArgoCD(t *testing.T) {
 		o.generate("argocd")
 	}
 	o.patch("stock", "application/stock", `{"status": {"resources": [{"kind": "Namespace", "name": "a", "syncWave": -200},
+		{"group": "infrastructure.cluster.x-k8s.io", "kind": "AzureClusterIdentity", "name": "a", "syncWave": -200},
 		{"group": "hypershift.openshift.io", "kind": "NodePool", "name": "late", "syncWave": -99},
 		{"group": "hypershift.openshift.io", "kind": "NodePool", "name": "early", "syncWave": -100}]}}`)
 	o.requireProblems("it syncs NodePool early without waiting")

@@ -126,7 +126,8 @@ func (a *argoGate) checkWaves() {
 	var early []string
 	for _, resource := range a.app.Get("status", "resources").Items() {
 		kind := checks.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
-		if kinds.Describes(kind) && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
+		shapesMachines := kinds.Describes(kind) && kinds.Purpose(kind) == ""
+		if shapesMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
 			ref := checks.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
 			early = append(early, describe(ref))
 		}
