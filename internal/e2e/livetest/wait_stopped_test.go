@@ -17,7 +17,7 @@ var stoppedScenes = map[string]func(*testing.T, *hosted){
 	"stopped-pause": testPauseByHand, "stopped-pause-git": testPauseOfTheChange, "stopped-pause-later": testPauseOfALaterPush,
 	"stopped-console": testUndoInAConsole, "stopped-flux-base": testFluxBackAtTheBase, "stopped-flux-head": testFluxStillAtHead,
 	"stopped-flux-later": testFluxAtAnUnfetchedRevert, "stopped-deleted": testDeletionByHand, "stopped-no-base": testFilesThatDiffer,
-	"stopped-pause-annotated": testPauseBelowAnAnnotatedCluster,
+	"stopped-pause-annotated": testPauseBelowAnAnnotatedCluster, "stopped-pruned": testPruningWithoutABase,
 }
 
 const pauseAnnotation = `annotations: {cluster.x-k8s.io/paused: ""}`
@@ -161,4 +161,15 @@ func testFilesThatDiffer(t *testing.T, h *hosted) {
 	run = h.wait(h.repository(cluster + old)[:2]...)
 	run.Exits(0)
 	require.Contains(t, run.Output(), "Result: 1 pool is Healthy\n")
+}
+
+func testPruningWithoutABase(t *testing.T, h *hosted) {
+	cluster, pool := h.runningPool("web", "")
+	h.counts("web", 3, 1, 2)
+	run := h.wait(h.repository(cluster + pool)[:2]...)
+	throughout(t, run)
+
+	h.remove(pool)
+	run.Prints("it does not exist yet")
+	require.NotContains(t, run.Output(), "rolled back")
 }

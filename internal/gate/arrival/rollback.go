@@ -96,6 +96,12 @@ func (p *pass) compareVanished(ctx context.Context, e *edit) error {
 		return nil
 	}
 
+	// Without a base every object counts as added, so any later push that prunes one would be a rollback.
+	if p.plan.withoutBase && !toolCanRollBack(last.live) {
+		p.outcomes[e] = awaited
+		return nil
+	}
+
 	later, err := p.laterCommits(ctx, e)
 	if err != nil {
 		return err
