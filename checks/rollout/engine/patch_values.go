@@ -16,6 +16,8 @@ import (
 	"sigs.k8s.io/cluster-api/core/reconcilers/topology/cluster/patches/inline"
 	"sigs.k8s.io/cluster-api/exp/runtime/topologymutation"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // valueTemplates are the Go templates of a patch, by their text. Cluster API parses a template
@@ -62,8 +64,21 @@ func (v valueTemplates) render(text string, variables []byte) (*apiextensionsv1.
 	if err := parsed.Execute(&output, data); err != nil {
 		return nil, err
 	}
-	value := new(apiextensionsv1.JSON)
-	return value, yaml.Unmarshal(output.Bytes(), value)
+	read := recentOutputs.Get(output.String(), readOutput)
+	return read.value.DeepCopy(), read.err
+}
+
+// templateOutput is the text of a template, read as YAML. Both sides of a change mostly have the same.
+type templateOutput struct {
+	value apiextensionsv1.JSON
+	err   error
+}
+
+var recentOutputs memo.Cache[templateOutput]
+
+func readOutput(text string) (out templateOutput) {
+	out.err = yaml.Unmarshal([]byte(text), &out.value)
+	return out
 }
 
 // evaluate makes the operations of the definitions that select an item.

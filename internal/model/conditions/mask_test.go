@@ -11,7 +11,7 @@ import (
 
 // There are more messages than slots, so some share one.
 func TestMaskedEqualsMaskingAnew(t *testing.T) {
-	for i := range 2 * maskSlots {
+	for i := range 1024 {
 		message := fmt.Sprintf("attempt %d failed with password=hunter%d", i, i)
 		want := mask.Message(message)
 

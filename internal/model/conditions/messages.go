@@ -15,6 +15,9 @@ import (
 
 // Words is the message, unless that is only the "1 of 2 completed" of a v1beta1 summary.
 func (c Condition) Words() string {
+	if !strings.Contains(c.Message, "completed") {
+		return c.Message
+	}
 	if f := strings.Fields(c.Message); len(f) == 4 && f[1] == "of" && f[3] == "completed" {
 		return ""
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // Rules ask Printable, Bootstrap and Described before they put a value into a cause. The
@@ -31,6 +32,12 @@ func Printable(path, text string) bool {
 	if !oneWord.MatchString(text) || Content(text) {
 		return false
 	}
+	return recentPaths.Get(path, isPrintablePath)
+}
+
+var recentPaths memo.Cache[bool]
+
+func isPrintablePath(path string) bool {
 	keys := strings.FieldsFunc(path, func(r rune) bool { return strings.ContainsRune(`.[]"`, r) })
 	return !slices.ContainsFunc(keys, func(key string) bool { return telling.MatchString(key) || Value(key, "") })
 }

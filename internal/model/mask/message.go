@@ -59,7 +59,7 @@ var nameAlphabet = alphanumericAnd("._-")
 
 // namedSpans finds the values that follow the name of a credential.
 func namedSpans(text string) []span {
-	if !mayHaveClass(text) {
+	if !hasNameHint(text) {
 		return nil
 	}
 

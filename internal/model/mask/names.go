@@ -3,6 +3,8 @@ package mask
 import (
 	"regexp"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // class is what a name says about its value. The classes are ordered by their certainty.
@@ -62,12 +64,20 @@ var nameHints = []string{
 	"jwt", "otp", "pat", "sas", "community", "code", "license", "user", "login",
 }
 
-func mayHaveClass(name string) bool {
+func mayHaveClass(name string) bool { return recentlyHinted.Get(name, hasNameHint) }
+
+var recentlyHinted memo.Cache[bool]
+
+func hasNameHint(name string) bool {
 	return hasHint(strings.ToLower(name), nameHints, strings.Contains)
 }
 
 // classOf takes the name of a field, a flag, a header or a variable, in any style.
-func classOf(name string) class {
+func classOf(name string) class { return recentClasses.Get(name, classify) }
+
+var recentClasses memo.Cache[class]
+
+func classify(name string) class {
 	if !mayHaveClass(name) {
 		return ordinaryName
 	}

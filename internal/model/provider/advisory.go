@@ -6,6 +6,7 @@ import (
 	goversion "github.com/hashicorp/go-version"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // Advisory is a change of a controller that upstream confirms to replace machines.
@@ -52,8 +53,18 @@ func (r *Range) UnmarshalJSON(data []byte) error {
 
 // Contains is false for a version that is not known.
 func (r Range) Contains(v version.Version) bool {
-	core, err := goversion.NewVersion(v.Core())
-	return !v.IsZero() && err == nil && r.Check(core)
+	if v.IsZero() {
+		return false
+	}
+	core := recentVersions.Get(v.Core(), parseCore)
+	return core != nil && r.Check(core)
+}
+
+var recentVersions memo.Cache[*goversion.Version]
+
+func parseCore(text string) *goversion.Version {
+	core, _ := goversion.NewVersion(text) // nil if it is none
+	return core
 }
 
 // Affects reports whether a version is one of those in To.

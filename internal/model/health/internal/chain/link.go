@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // Link is what one object on the way to the cause reports. Its texts are masked.
@@ -190,6 +191,10 @@ func soundsAlarming(c tree.Condition) bool {
 }
 
 // Printable puts a controller's message on one line, without credentials.
-func Printable(message string) string {
+func Printable(message string) string { return recentMessages.Get(message, maskedLine) }
+
+var recentMessages memo.Cache[string]
+
+func maskedLine(message string) string {
 	return strings.Join(strings.Fields(conditions.Masked(message)), " ")
 }

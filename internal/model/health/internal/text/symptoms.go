@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // Symptom is a kind of error that many controllers report, each in its own words. It chooses the
@@ -43,19 +44,31 @@ var Symptoms = sync.OnceValue(func() []Symptom {
 
 // SymptomIn is zero if a message has none.
 func SymptomIn(message string, step steps.Step) Symptom {
-	lower := strings.ToLower(message)
-	for _, s := range Symptoms() {
+	for _, s := range recentSymptoms.Get(message, symptomsIn) {
 		if len(s.Steps) > 0 && !slices.Contains(s.Steps, step.String()) {
 			continue
 		}
 		if s.OnlyCreation && steps.OfDeletion(step) {
 			continue
 		}
-		if containsAny(lower, s.Phrases) || containsAny(message, s.Codes) {
-			return s
-		}
+		return s
 	}
 	return Symptom{}
+}
+
+var recentSymptoms memo.Cache[[]Symptom]
+
+// symptomsIn lists those of all steps.
+func symptomsIn(message string) []Symptom {
+	lower := strings.ToLower(message)
+
+	var found []Symptom
+	for _, s := range Symptoms() {
+		if containsAny(lower, s.Phrases) || containsAny(message, s.Codes) {
+			found = append(found, s)
+		}
+	}
+	return found
 }
 
 // symptomOf takes the deepest link that has one: a silent object often stands below the error.
