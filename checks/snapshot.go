@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // Snapshot is an immutable set of objects, indexed by group, kind, namespace
@@ -143,10 +144,10 @@ func distinct(list []*Object, choose func(first, second *Object) *Object) []*Obj
 
 // named compares the object with a name in the order of lists.
 func (o *Object) named(namespace, name string) int {
-	if c := cmp.Compare(o.Namespace, namespace); c != 0 {
+	if c := strings.Compare(o.Namespace, namespace); c != 0 {
 		return c
 	}
-	return cmp.Compare(o.Name, name)
+	return strings.Compare(o.Name, name)
 }
 
 // With returns a snapshot in which the objects stand for those of the same

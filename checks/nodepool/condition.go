@@ -1,7 +1,6 @@
 package nodepool
 
 import (
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -50,8 +49,10 @@ func ReadConditions(list checks.Value) Conditions {
 
 // Get finds a condition by type.
 func (cs Conditions) Get(typ string) (Condition, bool) {
-	if i := slices.IndexFunc(cs, func(c Condition) bool { return c.Type == typ }); i >= 0 {
-		return cs[i], true
+	for i := range cs {
+		if cs[i].Type == typ {
+			return cs[i], true
+		}
 	}
 	return Condition{}, false
 }
@@ -60,7 +61,7 @@ func (cs Conditions) Get(typ string) (Condition, bool) {
 // of evaluation; the conditions after the first are stale.
 func (cs Conditions) Blocking() []Condition {
 	return lists.Pick(conditions.StopsPass, func(typ string) (Condition, bool) {
-		c, _ := cs.Get(typ)
-		return c, health.Condition(c).EndsPass()
+		c, found := cs.Get(typ)
+		return c, found && health.Condition(c).EndsPass()
 	})
 }

@@ -35,7 +35,7 @@ type definedIn struct {
 func index(units []*Unit) side {
 	s := side{
 		readers: map[string][]*Unit{},
-		layout:  make(map[string]*Unit, len(units)),
+		layout:  map[string]*Unit{},
 		units:   make(map[render.ID]int, len(units)),
 		nested:  map[render.ID]int{},
 		seeds:   map[definedIn]bool{},

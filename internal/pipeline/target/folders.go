@@ -2,6 +2,7 @@ package target
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
@@ -132,13 +133,18 @@ func foldersWithOwnControllers(head, base *layout) []string {
 // another folder. In one target, the removal would seem to delete both. The folder that changes stays
 // in its target if it can, so that the removal still reaches everything else there.
 func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]bool) []string {
+	shared := base.unitHomes(environments)
+	maps.DeleteFunc(shared, func(_ entryKey, homes []string) bool { return len(homes) < 2 })
+	if len(shared) == 0 {
+		return nil
+	}
 	remaining := head.unitHomes(environments)
 
 	var folders []string
-	for id, homes := range base.unitHomes(environments) {
+	for id, homes := range shared {
 		var keeping, losing []string
-		for home := range homes {
-			if remaining[id][home] {
+		for _, home := range homes {
+			if slices.Contains(remaining[id], home) {
 				keeping = append(keeping, home)
 			} else {
 				losing = append(losing, home)

@@ -96,8 +96,8 @@ func (l *layout) keepsPoolHomesOf(base *layout) bool {
 
 // unitHomes has the homes of the units that each definition stands for. There are several
 // if folders that seem to be one target define the same unit.
-func (l *layout) unitHomes(environments map[string]bool) map[entryKey]map[string]bool {
-	homes := map[entryKey]map[string]bool{}
+func (l *layout) unitHomes(environments map[string]bool) map[entryKey][]string {
+	homes := map[entryKey][]string{}
 	for _, u := range l.units {
 		if u.Definition == nil || u.Owner == nil {
 			continue
@@ -106,10 +106,7 @@ func (l *layout) unitHomes(environments map[string]bool) map[entryKey]map[string
 		// A definition is an object of its owner, wherever the unit itself delivers to.
 		definedIn := Key{Destination: u.Owner.Destination, Folder: innermost(environments, u.Home)}
 		key := entryKey{u.Definition.Reference(), definedIn}
-		if homes[key] == nil {
-			homes[key] = map[string]bool{}
-		}
-		homes[key][u.Home] = true
+		homes[key] = append(homes[key], u.Home)
 	}
 	return homes
 }

@@ -231,6 +231,7 @@ func (o *Options) Run(ctx context.Context) error {
 	}
 	if len(doc.Rows) > largeFleet {
 		debug.FreeOSMemory() // what was read is not needed any more, and the table is large
+		debug.SetGCPercent(firstGCPercent)
 	}
 	return o.Conclude(doc)
 }

@@ -87,8 +87,9 @@ func Int(v cty.Value) (n int, ok bool) {
 	if err != nil || !present(number) {
 		return 0, false
 	}
-	whole, _ := number.AsBigFloat().Int64()
-	return int(whole), number.AsBigFloat().IsInt()
+	exact := number.AsBigFloat()
+	whole, _ := exact.Int64()
+	return int(whole), exact.IsInt()
 }
 
 func hasFields(v cty.Value) bool { return v.Type().IsObjectType() || v.Type().IsMapType() }

@@ -1,6 +1,7 @@
 package display
 
 import (
+	"bytes"
 	"strings"
 	"unicode/utf8"
 
@@ -78,8 +79,9 @@ func Aligned(columns []*Column, style Style, headers bool) string {
 	columns = Fit(columns, style.Width)
 	widths := lists.Map(columns, (*Column).Width)
 	var b strings.Builder
+	var line bytes.Buffer
 	row := func(get func(*Column) Cell) {
-		var line strings.Builder
+		line.Reset()
 		for i, c := range columns {
 			x := get(c)
 			pad := strings.Repeat(" ", widths[i]-utf8.RuneCountInString(x.Text)+ColumnGap)
@@ -90,9 +92,11 @@ func Aligned(columns []*Column, style Style, headers bool) string {
 			if x.Paint != nil {
 				text = x.Paint(text)
 			}
-			line.WriteString(text + pad)
+			line.WriteString(text)
+			line.WriteString(pad)
 		}
-		b.WriteString(strings.TrimRight(line.String(), " ") + "\n")
+		b.Write(bytes.TrimRight(line.Bytes(), " "))
+		b.WriteByte('\n')
 	}
 	if headers {
 		row(func(c *Column) Cell { return Cell{c.title, style.Bold} })
