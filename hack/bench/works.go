@@ -69,9 +69,9 @@ func (s suite) repositoryWorks() []work {
 			out = append(out, work{id: string(l) + "/" + id, name: name + "; kubeconform", ours: ours, peer: s.kubeconform(ours.dir), ratio: ratio, resident: 300})
 		}
 		add("docs", "README edit, `--changed-only`", 0.8, "docs", "--changed-only")
-		add("one", "edit of one Cluster, `--changed-only`", 0.8, "one", "--changed-only")
+		add("one", "edit of one Cluster, `--changed-only`", 0.7, "one", "--changed-only")
 		add("full", "edit of one Cluster, full run", 6, "one")
-		add("class", "ClusterClass edit that rolls every worker, full run", 6, "class")
+		add("class", "ClusterClass edit that rolls every worker, full run", 4, "class")
 	}
 	return append(out, work{
 		id: "scale", name: "`plain/class` with ten times the Clusters; `plain/class`",
