@@ -62,7 +62,7 @@ func outputSchemas(c contract.Contract) map[string]valueSchema {
 }
 
 func validOutputs(in *Input, s *situation) *breach {
-	schemas := outputSchemas(in.Contract)
+	schemas := in.trials().outputs
 	for _, o := range in.Contract.Outputs {
 		problem := schemas[o.Name].problem(o.Name, s.Output(o.Name))
 		if problem == "" {

@@ -127,7 +127,8 @@ func (s *situation) replicas() int {
 func (s *situation) sizeRange() (low, high int, scales bool) {
 	a := s.Inputs[contract.Autoscaling]
 	if a.GetAttr("enabled").False() {
-		return s.replicas(), s.replicas(), false
+		size := s.replicas()
+		return size, size, false
 	}
 	low, _ = trial.Int(a.GetAttr("min"))
 	high, _ = trial.Int(a.GetAttr("max"))

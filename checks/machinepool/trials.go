@@ -3,7 +3,6 @@ package machinepool
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 
@@ -21,10 +20,12 @@ import (
 // trials are the situations of one module with their results.
 type trials struct {
 	sample
-	base      inputs
 	evaluator *trial.Evaluator
-	all       []*situation
-	usual     *situation
+	// base has the usual inputs, from which each situation departs.
+	base    *trial.Run
+	outputs map[string]valueSchema
+	all     []*situation
+	usual   *situation
 	// accepted are those in which the apply succeeds, as far as is known.
 	accepted []*situation
 
@@ -38,7 +39,8 @@ func (in *Input) trials() *trials {
 		return in.tried
 	}
 
-	t := &trials{sample: in.sample(), evaluator: trial.New(in.Module, in.Contract), decoded: map[string]*decodedText{}}
+	t := &trials{sample: in.sample(), outputs: outputSchemas(in.Contract), decoded: map[string]*decodedText{}}
+	t.evaluator = trial.New(in.Module, in.Contract)
 	t.stores = lists.Filter(in.resources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
 	t.all = t.situations()
 	t.usual = t.all[0]
@@ -53,21 +55,26 @@ func (in *Input) trials() *trials {
 
 func (t *trials) start(s *situation) {
 	if t.base == nil {
-		t.base = t.usualInputs()
+		t.base = t.evaluator.Try(t.usualInputs(), trial.Cloud{})
 	}
-	all := maps.Clone(t.base)
-	maps.Copy(all, s.changes)
 
 	cloud := s.cloud
 	if cloud == nil {
-		replicas, _ := trial.Int(all[contract.Replicas])
-		zones := texts(all[failureDomains])
+		replicas, _ := trial.Int(t.input(s, contract.Replicas))
+		zones := texts(t.input(s, failureDomains))
 		if len(zones) == 0 {
 			zones = t.zones[:1]
 		}
 		cloud = running(replicas, replicas, zones)
 	}
-	s.Run = t.evaluator.Try(all, *cloud)
+	s.Run = t.base.With(s.changes, *cloud)
+}
+
+func (t *trials) input(s *situation, name string) cty.Value {
+	if v, changed := s.changes[name]; changed {
+		return v
+	}
+	return t.base.Inputs[name]
 }
 
 func texts(list cty.Value) []string {

@@ -8,6 +8,9 @@
 package trial
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
@@ -71,10 +74,30 @@ type Run struct {
 
 // Try starts a run. An input of the contract that is not given is unknown.
 func (e *Evaluator) Try(inputs map[string]cty.Value, cloud Cloud) *Run {
-	r := &Run{Inputs: inputs, Cloud: cloud, evaluator: e, results: map[declaration]*result{}, current: &result{}}
+	r := e.newRun(inputs, cloud)
 	for _, name := range e.inputs {
 		r.choices = append(r.choices, e.choice(name, r.input(name)))
 	}
+	return r
+}
+
+// With starts a run that differs from this one in some inputs. Only those are compared, which is slow.
+func (r *Run) With(changes map[string]cty.Value, cloud Cloud) *Run {
+	e := r.evaluator
+	next := e.newRun(maps.Clone(r.Inputs), cloud)
+	maps.Copy(next.Inputs, changes)
+
+	next.choices = slices.Clone(r.choices)
+	for n, name := range e.inputs {
+		if v, changed := changes[name]; changed {
+			next.choices[n] = e.choice(name, v)
+		}
+	}
+	return next
+}
+
+func (e *Evaluator) newRun(inputs map[string]cty.Value, cloud Cloud) *Run {
+	r := &Run{Inputs: inputs, Cloud: cloud, evaluator: e, results: map[declaration]*result{}, current: &result{}}
 	r.root = &scope{run: r, module: e.root}
 	return r
 }
