@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync"
 	"sync/atomic"
 )
 
@@ -25,6 +26,8 @@ const (
 	busyHeap = 140 << 20
 	// After ExpectGarbage, at least renderingRoom of garbage may build up between collections.
 	renderingRoom = 120 << 20
+	// firstRenderingCollection is about what such a run reaches anyway. Most of what it reads first stays alive.
+	firstRenderingCollection = 200 << 20
 	// fleetMemory is a soft limit of the process. Near it, collections come sooner.
 	fleetMemory = 410 << 20
 	// For a larger heap the limit rises, so that the collector does not run without pause:
@@ -35,13 +38,27 @@ const (
 
 var rendering, lasting atomic.Bool
 
+// first says whether the memory limit still stands for the first collection.
+var first struct {
+	sync.Mutex
+	pending bool
+}
+
 // ExpectLongRun keeps the minimum heap from rising, for a command that runs until it is stopped:
 // its many collections say nothing about its garbage, and its memory should stay flat.
 func ExpectLongRun() { lasting.Store(true) }
 
 // ExpectGarbage makes collections rare at once, for work that is known to discard most of
 // what it allocates.
-func ExpectGarbage() { rendering.Store(true) }
+func ExpectGarbage() {
+	rendering.Store(true)
+
+	first.Lock()
+	defer first.Unlock()
+	if first.pending {
+		debug.SetMemoryLimit(firstRenderingCollection)
+	}
+}
 
 // Start takes over the collector's target for the rest of the process.
 func Start() {
@@ -51,7 +68,12 @@ func Start() {
 	}
 	debug.SetGCPercent(-1)
 	limit := debug.SetMemoryLimit(firstCollection)
+	first.pending = true
 	afterCollection(func() {
+		first.Lock()
+		defer first.Unlock()
+
+		first.pending = false
 		debug.SetMemoryLimit(limit)
 		adjust(1, -1)
 	})

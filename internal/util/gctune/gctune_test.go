@@ -41,3 +41,16 @@ func TestTheLimitEndsWhenACommandSetsItsOwnTarget(t *testing.T) {
 	assert.Eventually(t, lifted, time.Minute, 10*time.Millisecond)
 	assert.Equal(t, 40, debug.SetGCPercent(40))
 }
+
+func TestRenderingPostponesOnlyOurOwnFirstCollection(t *testing.T) {
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(firstCollection))
+	defer rendering.Store(false)
+
+	ExpectGarbage()
+	assert.EqualValues(t, firstCollection, debug.SetMemoryLimit(-1), "the user's limit stays")
+
+	first.pending = true
+	ExpectGarbage()
+	first.pending = false
+	assert.EqualValues(t, firstRenderingCollection, debug.SetMemoryLimit(-1))
+}
