@@ -91,7 +91,7 @@ drains:
 	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && \
 		go test ./internal/e2e/drains -count 1 -timeout 60m -parallel 8 -v -args -seed $(SEED) -rollouts $(ROLLOUTS)
 
-# The public commits of docs/accuracy.md. CLONES has a mirror OWNER+NAME of each repository in testdata/*.tsv:
+# The public commits of docs/accuracy.md. CLONES has a mirror OWNER+NAME of each repository that it lists:
 #   make replay CLONES=/path/to/clones SETUP=charts REPOS=k0rdent
 replay: SETUP = both
 replay: build
