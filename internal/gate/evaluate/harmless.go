@@ -144,7 +144,7 @@ func (c *objectChange) harmlessField(f field) bool {
 	case kinds.Class:
 		return c.harmlessClassField(f)
 	case kinds.Template:
-		return f.within(harmlessInTemplate) || c.configuresOnlyPods(f)
+		return f.within(harmlessInTemplate)
 	case kinds.Machine:
 		if f.within(harmlessInMachine) {
 			return true
@@ -158,14 +158,6 @@ func (c *objectChange) harmlessField(f field) bool {
 		return f.within(harmlessInSecretMaker)
 	}
 	return false
-}
-
-// configuresOnlyPods is for the template of a hosted control plane, which has no machines in any Cluster.
-func (c *objectChange) configuresOnlyPods(f field) bool {
-	if !f.within(patterns("spec.template.spec.*")) {
-		return false
-	}
-	return provider.ConfiguresOnlyPods(c.object().Group(), c.object().Kind, f.path[3])
 }
 
 // addsUnusedVariables reports whether a field is new variables of a class that no existing Cluster

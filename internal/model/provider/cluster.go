@@ -36,25 +36,6 @@ func clusterLevel(group, kind string) *Kind {
 	return nil
 }
 
-// ConfiguresOnlyPods reports whether a key in the spec of a template belongs to a hosted control plane
-// of which no field reaches a machine, and may take any edit.
-func ConfiguresOnlyPods(group, templateKind, key string) bool {
-	k, described := Lookup(group, strings.TrimSuffix(templateKind, "Template"))
-	if !described || k.Role != RoleHosted {
-		return false
-	}
-	if !slices.Contains(k.Harmless, "*") || len(k.ReachesPools) > 0 {
-		return false
-	}
-
-	// The patches of a class can read the first three.
-	restricted := append([]string{"version", "replicas", "machineTemplate"}, k.Immutable.fields()...)
-	for _, refusal := range k.Refused {
-		restricted = append(restricted, refusal.Field)
-	}
-	return !slices.ContainsFunc(restricted, func(field string) bool { return strings.HasPrefix(field+".", key+".") })
-}
-
 // CompareCluster classifies the changed fields of a cluster-level object.
 func CompareCluster(old, changed Object) ClusterChange {
 	var out ClusterChange
