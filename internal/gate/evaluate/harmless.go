@@ -57,13 +57,6 @@ func (c *objectChange) gainsOwner() bool {
 	return has && !had
 }
 
-// dropsStraySection reports whether a field beside metadata and spec is removed, such as labels that
-// were not indented. No schema of a Cluster has one, so the server never stored it.
-func (f field) dropsStraySection() bool {
-	isStray := f.path[0] != "metadata" && f.path[0] != "spec"
-	return isStray && !f.new.Exists()
-}
-
 func (f field) isSpecPaused() bool { return slices.Equal(f.path, []string{"spec", "paused"}) }
 
 func (f field) isPauseAnnotation() bool {

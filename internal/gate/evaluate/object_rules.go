@@ -273,7 +273,6 @@ func (c *objectChange) plainClusterUpdate() (Disposition, string) {
 	for _, f := range c.fields {
 		switch {
 		case !c.mayAct(f), f.within(harmlessInCluster):
-		case f.dropsStraySection():
 		case f.isPauseAnnotation(): // it holds none of the pools
 		case f.isSpecPaused() && !f.resumes():
 		case f.isSpecPaused() && c.coverage == verdictInput: // the pools' verdicts say what was held back
