@@ -9,9 +9,11 @@ import (
 	"strings"
 
 	"github.com/fluxcd/pkg/envsubst"
+	"github.com/fluxcd/pkg/envsubst/parse"
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
@@ -49,22 +51,21 @@ func (p *postBuild) try(o *checks.Object) []render.Stop {
 	}
 	text := serialized(o.Value)
 	if strings.Count(text, "${") > maxPlaceholders {
-		return nil
+		return []render.Stop{{
+			Position: o.At(o.Value),
+			Kind:     render.BadSubstitution,
+			Subject:  manifest.Hash(text), // any edit may add a fault
+			Reason:   o.Kind + " " + o.Name + " has too many variables to try their substitution",
+			How:      "split the object",
+			Unless:   "Flux builds it",
+		}}
 	}
 
 	if !parses(text) {
 		return p.syntaxErrors(o)
 	}
 
-	var stops []render.Stop
-	for _, name := range p.unset(text) {
-		field := firstField(o, func(value string) bool { return strings.Contains(value, name) && slices.Contains(p.unset(value), name) })
-		stop := p.failure(o, field, "a variable has no value and no default", "define it, or "+escapeIt)
-		stop.Kind = render.UnsetVariable
-		stop.Subject = name
-		stop.Unless = "Flux is older than 2.9 or has StrictPostBuildSubstitutions off, and makes it empty"
-		stops = append(stops, stop)
-	}
+	stops := p.unsetVariables(o, text)
 	if p.breaksYAML(text) {
 		stops = append(stops, p.failure(o, o.Value, "the result is not valid YAML", "put quotes into the value of the variable"))
 	}
@@ -118,41 +119,63 @@ func parses(text string) bool {
 	return err == nil
 }
 
-// firstField is the whole object if no single value matches.
-func firstField(o *checks.Object, matches func(string) bool) checks.Value {
-	var found checks.Value
-	manifest.Leaves(o.Value, func(v checks.Value) {
-		if !found.Present() && matches(v.Text()) {
-			found = v
+// unsetVariables has a stop for each variable without a default that no source can have.
+func (p *postBuild) unsetVariables(o *checks.Object, text string) []render.Stop {
+	if p.unknown.Token != "" {
+		return nil
+	}
+	names := slices.DeleteFunc(requiredVariables(text), p.hasVariable)
+	if len(names) == 0 {
+		return nil
+	}
+
+	firstUse := map[string]checks.Value{}
+	manifest.Leaves(o.Value, func(field checks.Value) {
+		for _, name := range requiredVariables(field.Text()) {
+			firstUse[name] = cmp.Or(firstUse[name], field)
 		}
 	})
-	return cmp.Or(found, o.Value)
+
+	var stops []render.Stop
+	for _, name := range names {
+		stop := p.failure(o, cmp.Or(firstUse[name], o.Value), "a variable has no value and no default", "define it, or "+escapeIt)
+		stop.Kind = render.UnsetVariable
+		stop.Subject = name
+		stop.Unless = "Flux is older than 2.9 or has StrictPostBuildSubstitutions off, and makes it empty"
+		stops = append(stops, stop)
+	}
+	return stops
 }
 
-// maxUnset bounds the variables that are named for one object, since each takes another pass.
-const maxUnset = 32
+func (p *postBuild) hasVariable(name string) bool {
+	_, defined := p.hidden[name]
+	_, given := p.given[name]
+	return defined || given
+}
 
-// unset lists the variables without a default that no source can have.
-func (p *postBuild) unset(text string) []string {
-	if p.unknown.Token != "" {
+// defaultOperators are those with which envsubst accepts an unset variable.
+var defaultOperators = []string{"-", "+", "=", "?", ":-", ":+", ":=", ":?"}
+
+// requiredVariables lists those that need a value. An evaluation would name only the first.
+func requiredVariables(text string) []string {
+	tree, err := parse.Parse(text)
+	if err != nil {
 		return nil
 	}
 
 	var names []string
-	for len(names) < maxUnset {
-		last := ""
-		_, err := envsubst.Eval(text, func(name string) (string, bool) {
-			last = name
-			_, defined := p.hidden[name]
-			_, given := p.given[name]
-			return p.values[name], defined || given || slices.Contains(names, name)
-		})
-		if err == nil || last == "" {
-			break
+	for queue := []parse.Node{tree.Root}; len(queue) > 0; queue = queue[1:] {
+		switch node := queue[0].(type) {
+		case *parse.ListNode:
+			queue = append(queue, node.Nodes...)
+		case *parse.FuncNode:
+			queue = append(queue, node.Args...)
+			if !slices.Contains(defaultOperators, node.Name) {
+				names = append(names, node.Param)
+			}
 		}
-		names = append(names, last)
 	}
-	return names
+	return lists.Distinct(names)
 }
 
 // breaksYAML is false if a value cannot be seen.
