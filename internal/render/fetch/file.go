@@ -9,8 +9,6 @@ import (
 	"os"
 	"regexp"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // releasePath matches the path of a file that stays as it is: one with a version or a commit.
@@ -35,9 +33,6 @@ func (c *Client) File(ctx context.Context, url string) ([]byte, error) {
 		if local, ok := c.local[NormalizeURL(url)]; ok && u.RawQuery == "" {
 			return os.ReadFile(local)
 		}
-		if data, found := c.fileOfClone(ctx, url); found {
-			return data, nil
-		}
 		return c.obtainContent(ctx, r, func(ctx context.Context) ([]byte, string, error) {
 			data, err := c.downloadFile(ctx, u.String())
 			if err != nil || releasePath.MatchString(u.Path) {
@@ -47,34 +42,6 @@ func (c *Client) File(ctx context.Context, url string) ([]byte, error) {
 		})
 	})
 	return data, r.wrap(err)
-}
-
-// rawFile matches the URL at which GitHub serves a file of a repository: its name, the ref and the path.
-var rawFile = regexp.MustCompile(`^https://raw\.githubusercontent\.com/([^/]+/[^/]+)/((?:refs/(?:tags|heads)/)?[^/]+)/([^?#%]+)$`)
-
-// fileOfClone reads such a file from the local copy of its repository.
-func (c *Client) fileOfClone(ctx context.Context, url string) (data []byte, found bool) {
-	parts := rawFile.FindStringSubmatch(url)
-	if parts == nil {
-		return nil, false
-	}
-	repository := "https://github.com/" + parts[1]
-	if _, given := c.local[NormalizeURL(repository)]; !given {
-		return nil, false
-	}
-
-	gitDir, commit, err := c.Git(ctx, repository, parts[2])
-	if err != nil {
-		return nil, false // the cache or the server may have it
-	}
-	ctx, done := context.WithCancel(ctx) // ends the git process
-	defer done()
-	files, err := revision.Commit(ctx, gitDir, commit)
-	if err != nil {
-		return nil, false
-	}
-	data, err = files.ReadFile(parts[3])
-	return data, err == nil
 }
 
 func (c *Client) downloadFile(ctx context.Context, url string) ([]byte, error) {
