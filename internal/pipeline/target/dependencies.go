@@ -2,6 +2,7 @@ package target
 
 import (
 	"cmp"
+	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
@@ -116,7 +117,7 @@ func lostDependency(u *Unit, id render.ID, base, head dependencies) (stop render
 
 	stop.Position = u.Position()
 	stop.Kind = render.LostDependency
-	stop.Reason = "it waits for " + id.Kind + " " + id.Name + ", " + stop.Reason
+	stop.Reason = "it waits for " + id.Kind + " " + path.Join(id.Namespace, id.Name) + ", " + stop.Reason
 	stop.How = "correct dependsOn"
 	return stop, true
 }
