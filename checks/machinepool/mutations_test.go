@@ -10,7 +10,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 )
 
 // mutation is one change of a clean module.
@@ -41,7 +40,7 @@ func judged(findings []checks.Finding, want []string) []string {
 }
 
 func testMutations(t *testing.T, base string, list []mutation) {
-	clean := asReported(input(t, base, module.Terraform))
+	clean := Evaluate(input(t, base, module.Terraform))
 	require.Empty(t, judged(clean.Findings, nil), "the module must be clean before it is changed")
 	assert.Empty(t, clean.NotEvaluated)
 	for _, m := range list {
@@ -52,7 +51,7 @@ func testMutations(t *testing.T, base string, list []mutation) {
 				require.Equal(t, 1, strings.Count(text, pairs[0]), "the text to change must stand once: %q", pairs[0])
 				text = strings.Replace(text, pairs[0], pairs[1], 1)
 			}
-			result := asReported(input(t, text, module.Terraform))
+			result := Evaluate(input(t, text, module.Terraform))
 			want := append([]string{}, m.want...)
 			slices.Sort(want)
 			assert.Equal(t, want, judged(result.Findings, m.want))
@@ -94,7 +93,7 @@ var sharedMutations = []mutation{
 	{name: "payload tested only", old: "payload = var.bootstrap_data", new: `payload = can(regex("^H4sI", var.bootstrap_data)) ? var.bootstrap_data : var.bootstrap_data`, want: nil},
 	{
 		name: "domains not used", old: "length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", new: "var.cluster_failure_domains",
-		want: []string{"warning pool/domains-mismatch", "info pool/domains-unused"},
+		want: []string{"info pool/domains-unused"},
 	},
 	{
 		name: "version not stripped", old: `try(split("+", var.kubernetes_version)[0], "latest")`, new: `coalesce(var.kubernetes_version, "latest")`,
@@ -561,11 +560,6 @@ func TestMutationsOfAzure(t *testing.T) {
 		{name: "disk type of the exports", old: "\"Premium_LRS\"", new: "var.captf_cluster_outputs.disk", want: []string{"info pool/unexpected-roll"}},
 		{name: "provider of an old major", old: "~> 4.10", new: "~> 2.0", want: nil},
 	}...)
-
-	// No trial of this module shows a wrong zone.
-	unused := slices.IndexFunc(list, func(m mutation) bool { return m.name == "domains not used" })
-	list[unused].want = []string{"info pool/domains-unused"}
-
 	testMutations(t, azurePool(), list)
 }
 
@@ -694,10 +688,3 @@ const allInstancesConfig = `  all_instances_config {
     }
   }
 `
-
-// asReported is Evaluate without the symptoms, as lint shows it.
-func asReported(in *Input) checks.Result {
-	result := Evaluate(in)
-	result.Findings, _ = symptom.Split(result.Findings)
-	return result
-}

@@ -93,7 +93,7 @@ func TestPoolVectors(t *testing.T) {
 	} {
 		t.Run(v.name, func(t *testing.T) {
 			var got []string
-			for _, f := range asReported(input(t, v.files, module.Terraform)).Findings {
+			for _, f := range Evaluate(input(t, v.files, module.Terraform)).Findings {
 				text := fmt.Sprintf("%s %s %s", f.Severity, f.Rule, f.Subject)
 				if f.Severity != checks.Info || slices.Contains(v.want, text) {
 					got = append(got, text)
@@ -113,15 +113,15 @@ func TestV44(t *testing.T) {
 			files += "-- module/main.tofu --\n" + string(f.Data)
 		}
 	}
-	tofu := strings.Join(ids(asReported(input(t, files, module.OpenTofu)).Findings), "\n")
+	tofu := strings.Join(ids(Evaluate(input(t, files, module.OpenTofu)).Findings), "\n")
 	assert.Contains(t, tofu, "error pool/bootstrap-rolls")
-	terraform := strings.Join(ids(asReported(input(t, files, module.Terraform)).Findings), "\n")
+	terraform := strings.Join(ids(Evaluate(input(t, files, module.Terraform)).Findings), "\n")
 	assert.NotContains(t, terraform, "pool/bootstrap-rolls")
 }
 
 // TestProofOfV2 shows the whole finding: path, positions and order.
 func TestProofOfV2(t *testing.T) {
-	result := asReported(input(t, awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`), module.Terraform))
+	result := Evaluate(input(t, awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`), module.Terraform))
 	i := slices.IndexFunc(result.Findings, func(f checks.Finding) bool { return f.Rule == "pool/bootstrap-rolls" })
 	require.GreaterOrEqual(t, i, 0)
 	f := result.Findings[i]
@@ -145,7 +145,7 @@ func TestFixesCure(t *testing.T) {
 	edited := map[string]bool{}
 	for _, rule := range slices.Concat(poolRules(), policyRules()) {
 		archive := txtar.Parse([]byte(rule.Fails.Files))
-		before := asReported(input(t, rule.Fails.Files, module.Terraform))
+		before := Evaluate(input(t, rule.Fails.Files, module.Terraform))
 		edits := map[string][]checks.Edit{}
 		for _, f := range before.Findings {
 			if f.Rule == rule.ID && f.Fix != nil {
@@ -166,7 +166,7 @@ func TestFixesCure(t *testing.T) {
 					archive.Files[n].Data = out
 				}
 			}
-			after := asReported(input(t, string(txtar.Format(archive)), module.Terraform))
+			after := Evaluate(input(t, string(txtar.Format(archive)), module.Terraform))
 			assert.NotContains(t, ids(after.Findings), "error "+rule.ID)
 			assert.NotContains(t, ids(after.Findings), "warning "+rule.ID)
 			for _, id := range ids(after.Findings) {

@@ -33,6 +33,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 )
 
 // Input is one module with what its rules share. It must not be copied.
@@ -74,9 +75,10 @@ func passing(files string, rules []Rule) []Rule {
 	return rules
 }
 
-// Evaluate runs all rules and sorts what they found.
+// Evaluate runs all rules and sorts what they found. It leaves out a wrong result whose cause it reports.
 func Evaluate(in *Input) checks.Result {
 	result := checks.Run(rules(), in)
+	result.Findings, _ = symptom.Split(result.Findings)
 	in.assumeNewerMajors(&result)
 	result.Sort()
 	return result

@@ -64,9 +64,9 @@ func TestExamples(t *testing.T) {
 			require.NotEmpty(t, rule.Why)
 			require.NotEmpty(t, rule.Fix)
 			require.NotEmpty(t, rule.Source)
-			fails := asReported(input(t, rule.Fails.Files, module.Terraform))
+			fails := Evaluate(input(t, rule.Fails.Files, module.Terraform))
 			assert.Contains(t, strings.Join(ids(fails.Findings), "\n"), " "+rule.ID)
-			passes := asReported(input(t, rule.Passes.Files, module.Terraform))
+			passes := Evaluate(input(t, rule.Passes.Files, module.Terraform))
 			assert.NotContains(t, strings.Join(ids(passes.Findings), "\n")+"\n", " "+rule.ID+"\n")
 			for _, f := range append(fails.Findings, passes.Findings...) {
 				assert.NotEmpty(t, f.Message)
@@ -77,7 +77,7 @@ func TestExamples(t *testing.T) {
 }
 
 func TestSkeletonIsClean(t *testing.T) {
-	result := asReported(input(t, skeleton, module.Terraform))
+	result := Evaluate(input(t, skeleton, module.Terraform))
 	assert.Empty(t, describe(result.Findings))
 	assert.Empty(t, result.NotEvaluated)
 }

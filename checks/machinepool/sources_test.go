@@ -24,19 +24,19 @@ func TestManyInputs(t *testing.T) {
 		want    []string
 	}{
 		"clean":         {[]change{more}, nil},
-		"unused domain": {[]change{more, lost}, []string{"warning pool/domains-mismatch", "info pool/domains-unused"}},
+		"unused domain": {[]change{more, lost}, []string{"info pool/domains-unused"}},
 		"unused tags": {
 			[]change{more, {"    tags          = merge(var.captf_tags, { Name = var.machinepool_name })", "    tags = { Name = var.own_148 }"}, {"propagate_at_launch = true", "propagate_at_launch = false"}},
 			[]string{"warning pool/tags-coverage"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			findings := asReported(input(t, base(t, c.changes...), module.Terraform)).Findings
+			findings := Evaluate(input(t, base(t, c.changes...), module.Terraform)).Findings
 			assert.Equal(t, c.want, ids(findings), "%v", describe(findings))
 		})
 	}
 	rolls := change{"triggers_replace = var.kubernetes_version", "triggers_replace = [var.kubernetes_version, var.own_149]"}
-	findings := asReported(input(t, base(t, more, rolls), module.Terraform)).Findings
+	findings := Evaluate(input(t, base(t, more, rolls), module.Terraform)).Findings
 	require.Equal(t, []string{"info pool/unexpected-roll"}, ids(findings))
 	assert.Contains(t, findings[0].Message, "var.own_149 rolls the instances")
 	for _, r := range findings[0].Related {

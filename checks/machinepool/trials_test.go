@@ -201,7 +201,7 @@ func TestResults(t *testing.T) {
 					text = strings.Replace(text, pair[0], pair[1], 1)
 				}
 
-				findings := asReported(input(t, text, module.Terraform)).Findings
+				findings := Evaluate(input(t, text, module.Terraform)).Findings
 				if rule == "" {
 					assert.Empty(t, describe(findings))
 					return
@@ -266,4 +266,13 @@ func TestCausesAreRules(t *testing.T) {
 		assert.Contains(t, all, rule)
 		assert.Subset(t, all, causes)
 	}
+}
+
+func TestAnInfoHidesNoOtherMistake(t *testing.T) {
+	findings := []checks.Finding{
+		{Rule: "output/null-literal", Severity: checks.Info},
+		{Rule: "output/replicas-mismatch", Severity: checks.Warning},
+	}
+	shown, _ := symptom.Split(findings)
+	assert.Equal(t, findings, shown)
 }

@@ -183,14 +183,14 @@ locals {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := own(asReported(input(t, base(t, v.changes...), module.Terraform)).Findings)
+			got := own(Evaluate(input(t, base(t, v.changes...), module.Terraform)).Findings)
 			assert.Equal(t, v.want, ids(got), "%v", got)
 		})
 	}
 }
 
 func TestFixOfAWordOutsideTheEnum(t *testing.T) {
-	result := asReported(input(t, base(t, replaceHealth(`{ state = "InService", healthy = "true" }`)), module.Terraform))
+	result := Evaluate(input(t, base(t, replaceHealth(`{ state = "InService", healthy = "true" }`)), module.Terraform))
 	var texts []string
 	for _, f := range own(result.Findings) {
 		require.NotNil(t, f.Fix)

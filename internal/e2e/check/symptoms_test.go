@@ -23,11 +23,11 @@ func inEditedModule(t *testing.T, file, old, edited string) {
 	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(string(text), old, edited, 1)), 0o600))
 }
 
-func TestAnInfoHidesNoWarning(t *testing.T) {
+func TestUnusedDomainsStayAnInfo(t *testing.T) {
 	inEditedModule(t, "payload.tf", "length(var.failure_domains) > 0 ? var.failure_domains : ", "")
 
 	got := program.RunPiped(t, "", "lint .")
-	assert.Regexp(t, `warning +pool/domains-mismatch`, got.Stdout)
+	assert.NotContains(t, got.Stdout, "pool/domains-mismatch")
 	assert.Regexp(t, `info +pool/domains-unused`, got.Stdout)
 }
 

@@ -23,6 +23,9 @@ var ExplainedBy = map[string][]string{
 	"output/invalid-value":        {"output/health-shape", "output/instances-shape"},
 }
 
+// sameFact are the causes that say all that their symptom would, so their severity stands.
+var sameFact = []string{"output/provider-id-format", "pool/domains-unused"}
+
 // Symptom is a finding that is held back while a report shows one of its causes.
 type Symptom struct {
 	Finding checks.Finding
@@ -42,13 +45,34 @@ func Split(findings []checks.Finding) (shown []checks.Finding, held []Symptom) {
 	return shown, held
 }
 
+// Behind finds the symptoms that Split took out, by running their rules again.
+func Behind[T any](shown []checks.Finding, rules []checks.Rule[T], in T) []Symptom {
+	if !slices.ContainsFunc(shown, isCause) {
+		return nil
+	}
+
+	rules = lists.Filter(rules, func(r checks.Rule[T]) bool { return ExplainedBy[r.ID] != nil })
+	others := lists.Filter(shown, func(f checks.Finding) bool { return ExplainedBy[f.Rule] == nil })
+	_, held := Split(slices.Concat(others, checks.Run(rules, in).Findings))
+	return held
+}
+
+func isCause(f checks.Finding) bool {
+	for _, causes := range ExplainedBy {
+		if slices.Contains(causes, f.Rule) {
+			return true
+		}
+	}
+	return false
+}
+
 // explains is false for a milder finding, or a run would pass because it has more findings.
 func explains(cause, f checks.Finding) bool {
 	if !slices.Contains(ExplainedBy[f.Rule], cause.Rule) {
 		return false
 	}
-	if cause.Rule == "output/provider-id-format" {
-		return true // both judge the form of the same text, and this rule has rated it
+	if slices.Contains(sameFact, cause.Rule) {
+		return true
 	}
 	return cause.Severity.Rank() <= f.Severity.Rank()
 }

@@ -109,12 +109,15 @@ func (l Linter) Check(list []*Module) {
 			return
 		}
 		m.Result = machinepool.Evaluate(m.input)
+		m.symptoms = symptom.Behind(m.Result.Findings, machinepool.Rules(), m.input)
 		m.input = nil
 		m.Loaded.Forget()
 		for j := range m.Result.Findings {
 			m.Result.Findings[j].Order = i
 		}
-		m.Result.Findings, m.symptoms = symptom.Split(m.Result.Findings)
+		for j := range m.symptoms {
+			m.symptoms[j].Finding.Order = i
+		}
 		l.allowWarnings(m)
 	})
 }
