@@ -207,3 +207,17 @@ func TestAPreflightWithoutPoolsIsNotComplete(t *testing.T) {
 		assert.Zero(t, templates.Code, templates.Stdout)
 	}
 }
+
+func TestEveryFormOfAnEmptyListIsRead(t *testing.T) {
+	s := newHookScene(t, hookPool)
+	s.run(t, "flux", "pools")
+	paths := s.paths()
+	pools := slices.IndexFunc(paths, func(path string) bool { return strings.HasSuffix(path, "/prod/machinedeployments") })
+	require.GreaterOrEqual(t, pools, 0)
+
+	for body, code := range map[string]int{`{"items": null}`: 0, `{"kind": "MachineDeploymentList"}`: 0, `{"kind": "Status"}`: 2} {
+		s.faults.Store(paths[pools], replying(http.StatusOK, body))
+		got := s.run(t, "flux", "pools", "--timeout", "5s")
+		assert.Equal(t, code, got.Code, body+got.Stdout+got.Stderr)
+	}
+}

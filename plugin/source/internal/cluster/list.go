@@ -67,7 +67,7 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 		if err != nil {
 			return nil, "", err
 		}
-		if !page.Get("items").Present() { // taken for an empty list, it would make every pool look new
+		if !isList(page) { // taken for an empty list, it would make every pool look new
 			return nil, "", errors.New("the answer is not a list: check what stands between here and the API server")
 		}
 		items := page.Get("items").Items()
@@ -82,6 +82,11 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 			return out, strings.Clone(page.Get("metadata", "resourceVersion").Text()), nil
 		}
 	}
+}
+
+// isList accepts an empty list whose items are null, as in a list of metadata, or left out.
+func isList(page checks.Value) bool {
+	return page.Get("items").Present() || strings.HasSuffix(page.Get("kind").Text(), "List")
 }
 
 // selected limits a list or a watch to the wanted objects.
