@@ -5,15 +5,18 @@ import (
 	"errors"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
+	"sigs.k8s.io/kustomize/api/konfig"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -65,6 +68,10 @@ func (p *inputProbe) Empty(desired *checks.Snapshot) []checks.Problem {
 func (p *inputProbe) Foreign() []checks.NotEvaluated {
 	var out []checks.NotEvaluated
 	for _, name := range p.names {
+		if needsNoKind(name) {
+			continue
+		}
+
 		what := "standard input"
 		text := p.stdinHead
 		if name != "-" {
@@ -78,6 +85,11 @@ func (p *inputProbe) Foreign() []checks.NotEvaluated {
 		}
 	}
 	return out
+}
+
+// needsNoKind is true for the files that a script names along with the manifests of a folder.
+func needsNoKind(name string) bool {
+	return slices.Contains(slices.Concat(konfig.RecognizedKustomizationFileNames(), settings.FileNames), filepath.Base(name))
 }
 
 // smallFile is nil for anything else. It leaves errors to the loader, which has read the file already.

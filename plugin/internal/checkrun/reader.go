@@ -76,6 +76,8 @@ type reader struct {
 	stdin     []byte
 	// everyUnit is true in a reading that leaves out no unchanged unit.
 	everyUnit bool
+	// offline forbids downloads, also with --fetch.
+	offline bool
 	// baseHosts are the hosts that the base uses, which a change may use too.
 	baseHosts *sync.Map
 }

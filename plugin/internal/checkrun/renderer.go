@@ -40,7 +40,7 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	if err != nil {
 		return renderer{}, err
 	}
-	fetching := fetch.Options{Enabled: r.Policy.options.Fetch, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: given}
+	fetching := fetch.Options{Enabled: r.Policy.options.Fetch && !r.offline, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: given}
 	if file, ok := r.Log.(interface{ Fd() uintptr }); ok && term.IsTerminal(int(file.Fd())) {
 		fetching.Progress = r.Log
 	}

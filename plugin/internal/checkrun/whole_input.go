@@ -9,6 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -17,7 +19,7 @@ import (
 // unchanged or of another kind. That tells a check which is not needed from one without a subject.
 type wholeInput struct {
 	first *comparison
-	// unabridged is the comparison without --changed-only, or nil if there is no other.
+	// unabridged is the comparison without --changed-only and without downloads, or nil if there is no other.
 	unabridged func() (*pipeline.Change, error)
 	// readings are in the order of their cost. Each is made when it is first needed.
 	readings []func() ([]*checks.Object, error)
@@ -32,8 +34,10 @@ func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput
 
 	if r.canReadAgain() {
 		if first.change.ChangedOnly {
-			in.unabridged = sync.OnceValues(func() (*pipeline.Change, error) { return r.compareAll(ctx) })
-			in.addChange(in.unabridged)
+			offline := r
+			offline.offline = true
+			in.unabridged = func() (*pipeline.Change, error) { return offline.compareAll(ctx) }
+			in.addChange(func() (*pipeline.Change, error) { return r.compareAll(ctx) })
 		}
 		everyKind := r
 		everyKind.everyKind = true
@@ -56,7 +60,7 @@ func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
 	})
 }
 
-// skipsPools reports whether --changed-only has left out pools of the input. Where its files show
+// skipsPools reports whether --changed-only may have left out pools of the input. Where its files show
 // none, only a full comparison tells: a ConfigMap brings in the pools that use it.
 func (in *wholeInput) skipsPools() bool {
 	if in.first.change.MaySkipPools() {
@@ -67,7 +71,15 @@ func (in *wholeInput) skipsPools() bool {
 	}
 
 	all, err := in.unabridged()
-	return err == nil && slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
+	if err != nil {
+		return false
+	}
+	return slices.ContainsFunc(all.Units.Head, isNotAtHand) || slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
+}
+
+// isNotAtHand is true for a remote base or a submodule of the input, which a job need not fetch while it is unchanged.
+func isNotAtHand(u *target.Unit) bool {
+	return u.Selected && slices.ContainsFunc(u.Gaps, func(g render.Gap) bool { return g.Cause == render.Unavailable })
 }
 
 func reportedObjects(change *pipeline.Change) []*checks.Object {
