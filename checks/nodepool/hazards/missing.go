@@ -3,21 +3,15 @@ package hazards
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // Evidence that rules may lack. Every rule says the same about the same
 // evidence, so that a report lists each once with all its rules.
 
-// recentListAdvice is by namespace. The command is long, and several rules of each pool ask for it.
-var recentListAdvice memo.Cache[string]
-
 func lackSecrets(p *nodepool.Pool) checks.NotEvaluated {
 	if len(p.Secrets) > 0 {
-		how := recentListAdvice.Get(p.ControlPlaneNamespace, func(string) string {
-			return "to find missing and leftover ones too, save them as one: " + p.ListSecrets()
-		})
-		return lack(p, "secrets", "the given Secrets are used, but only a SecretList proves that namespace "+p.ControlPlaneNamespace+" has no others", how)
+		return lack(p, "secrets", "the given Secrets are used, but only a SecretList proves that namespace "+p.ControlPlaneNamespace+" has no others",
+			"to find missing and leftover ones too, save them as one: "+p.ListSecrets())
 	}
 	return lack(p, "secrets", "the input has no complete list of the token and user-data secrets in namespace "+p.ControlPlaneNamespace,
 		"add their metadata: "+p.ListSecrets())

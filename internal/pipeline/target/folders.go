@@ -143,8 +143,9 @@ func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]boo
 	var folders []string
 	for id, homes := range shared {
 		var keeping, losing []string
-		for _, home := range homes {
-			if slices.Contains(remaining[id], home) {
+		inHead := lists.Set(remaining[id])
+		for _, home := range lists.Set(homes) {
+			if _, found := slices.BinarySearch(inHead, home); found {
 				keeping = append(keeping, home)
 			} else {
 				losing = append(losing, home)
