@@ -167,7 +167,7 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	out.Notes = append(out.Notes, out.toolWarnings...)
 	o.setup.WithoutPins = r.mask(out.withoutPins())
 	if o.setup.WithoutPins != "" {
-		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.WithoutPins+", which does not support worker version pins, so the profile released applies.")
+		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.WithoutPins+", which does not support worker version pins, so --profile released applies.")
 	}
 	o.setup.GuardsNothing = out.guardsNothing()
 	if len(out.releases) > 0 {
