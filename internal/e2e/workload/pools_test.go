@@ -61,6 +61,9 @@ func class(worker string) string {
 	return object(core, "ClusterClass", "general", "workers: {machineDeployments: [{class: worker, "+worker+"}]}")
 }
 
+// damagedDump fails a run that reads past its first object, which only shows that it is not empty.
+const damagedDump = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n---\nbroken: [\n"
+
 // sampleDump has a blocked pod on one of the two Nodes of shop-web.
 func sampleDump(t *testing.T) string {
 	t.Helper()
@@ -127,7 +130,7 @@ func TestWhoDrains(t *testing.T) {
 		"timeout removed":       {withTimeout(deployment), upgraded(deployment), dump, blocked},
 		"timeout of zero":       {replace(withTimeout(deployment), "600", "0"), "", dump, blocked},
 		"OnDelete":              {replace(deployment, "replicas:", "rollout: {strategy: {type: OnDelete}}, replicas:"), "", dump, "warning: shop/shop-web may hang while draining once"},
-		"excluded":              {replace(deployment, "template: {", "template: {metadata: {annotations: {machine.cluster.x-k8s.io/exclude-node-draining: ''}}, "), "", "broken", "without a drain"},
+		"excluded":              {replace(deployment, "template: {", "template: {metadata: {annotations: {machine.cluster.x-k8s.io/exclude-node-draining: ''}}, "), "", damagedDump, "without a drain"},
 		"drain rule":            {deployment + skipRule, "", dump, drains},
 		"rule of another pool":  {deployment + replace(skipRule, "shop-web", "other"), "", dump, blocked},
 		"rule removed":          {deployment + skipRule, upgraded(deployment), dump, blocked},
@@ -152,10 +155,10 @@ func TestWhoDrains(t *testing.T) {
 		"in place":              {inPlace, "", ofNodePool, blocked},
 		"in place, scaled down": {inPlace, replace(inPlace, "replicas: 2", "replicas: 0"), ofNodePool, timesOut},
 		"Azure":                 {replace(machinePool("AzureMachinePool", "location: a"), infrastructure, "infrastructure.cluster.x-k8s.io/v1beta1"), "", ofMachinePool, blocked},
-		"AWS":                   {aws, "", "broken", "without a drain"},
+		"AWS":                   {aws, "", damagedDump, "without a drain"},
 		"EKS":                   {machinePool("AWSManagedMachinePool", "amiType: AL2023_x86_64_STANDARD"), "", ofMachinePool, "error: shop/shop-web will fail while EKS drains it"},
 		"ROSA":                  {machinePool("ROSAMachinePool", "version: 4.18.1, nodeDrainGracePeriod: 30m"), "", ofMachinePool, "drain timeout of 30m"},
-		"other provider":        {cluster + gcp, cluster, "broken", "unknown whether its provider drains"},
+		"other provider":        {cluster + gcp, cluster, damagedDump, "unknown whether its provider drains"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if test.after == "" {
@@ -176,10 +179,13 @@ func TestOnlyClustersThatDrainAreRead(t *testing.T) {
 		"deleted topology": {topology + skipRule, skipRule},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inFolder(t, sides[0], sides[1], "broken")
+			inFolder(t, sides[0], sides[1], damagedDump)
 			assert.Empty(t, answers(t, check(t, "--prune", "--workload", "shop=dump.yaml", "-o", "json")))
 		})
 	}
+
+	inFolder(t, deployment, upgraded(deployment), damagedDump)
+	assert.Contains(t, check(t, "--workload", "shop=dump.yaml").Stderr, "error: --workload shop=dump.yaml", "a drain reads it all")
 }
 
 func TestDrainRuleOfAnUnchangedUnit(t *testing.T) {
