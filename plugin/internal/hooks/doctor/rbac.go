@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
@@ -64,7 +65,7 @@ func (e *examination) neededRules(ctx context.Context) (rules []rbacv1.PolicyRul
 		return nil, err
 	}
 	return lists.Filter(rules, func(rule rbacv1.PolicyRule) bool {
-		if slices.Equal(rule.Resources, []string{"agentmachinetemplates"}) {
+		if rule.APIGroups[0] == kinds.AgentProvider && slices.Equal(rule.Resources, []string{"agentmachinetemplates"}) {
 			return false // older roles lack it, and the few verdicts that need it say so
 		}
 		return slices.ContainsFunc(served.Groups, func(group metav1.APIGroup) bool { return group.Name == rule.APIGroups[0] })
