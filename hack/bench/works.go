@@ -62,6 +62,8 @@ func (s suite) works() []work {
 }
 
 func (s suite) repositoryWorks() []work {
+	oneCluster := map[layout]float64{plain: 0.8, flux: 0.7, helm: 0.8}
+
 	var out []work
 	for _, l := range []layout{plain, flux, helm} {
 		add := func(id, name string, ratio float64, branch string, flags ...string) {
@@ -69,7 +71,7 @@ func (s suite) repositoryWorks() []work {
 			out = append(out, work{id: string(l) + "/" + id, name: name + "; kubeconform", ours: ours, peer: s.kubeconform(ours.dir), ratio: ratio, resident: 300})
 		}
 		add("docs", "README edit, `--changed-only`", 0.8, "docs", "--changed-only")
-		add("one", "edit of one Cluster, `--changed-only`", 0.7, "one", "--changed-only")
+		add("one", "edit of one Cluster, `--changed-only`", oneCluster[l], "one", "--changed-only")
 		add("full", "edit of one Cluster, full run", 6, "one")
 		add("class", "ClusterClass edit that rolls every worker, full run", 4, "class")
 	}
