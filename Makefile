@@ -58,7 +58,7 @@ test-argocd:
 #   make twins SEED=4711 FLEETS=5000
 FLEETS ?= 1000
 twins:
-	go test ./internal/e2e/cases -run TestTwins -timeout 60m -args -seed $(SEED) -fleets $(FLEETS)
+	go test ./plugin/e2e/cases -run TestTwins -timeout 60m -args -seed $(SEED) -fleets $(FLEETS)
 
 # Random charts with hidden values against Helm's engine with the real ones:
 #   make hidden SEED=4711 CHARTS=10000
@@ -89,7 +89,7 @@ controllers:
 drains: ROLLOUTS = 200
 drains:
 	KUBEBUILDER_ASSETS=$$(hack/tool.sh kube) && export KUBEBUILDER_ASSETS && \
-		go test ./internal/e2e/drains -count 1 -timeout 60m -parallel 8 -v -args -seed $(SEED) -rollouts $(ROLLOUTS)
+		go test ./plugin/e2e/drains -count 1 -timeout 60m -parallel 8 -v -args -seed $(SEED) -rollouts $(ROLLOUTS)
 
 # The public commits of docs/accuracy.md. CLONES has a mirror OWNER+NAME of each repository that it lists:
 #   make replay CLONES=/path/to/clones SETUP=charts REPOS=k0rdent
@@ -123,7 +123,7 @@ lint:
 
 # Prints what each hostile input costs.
 trust:
-	go test ./internal/e2e/secrecy -run TestHostileInputs -count 1 -v
+	go test ./plugin/e2e/secrecy -run TestHostileInputs -count 1 -v
 
 # Rule pages, the outputs in the manual, roles and whatever else is written by the program itself.
 generate:
@@ -132,7 +132,7 @@ generate:
 	go run ./cmd/gen preflight
 	go run ./cmd/gen alerts
 	go test ./internal/model/health -count 1 -run TestManualHasTheLimits -update
-	go test ./internal/e2e/docs -count 1 -run TestTranscripts -update
+	go test ./plugin/e2e/docs -count 1 -run TestTranscripts -update
 
 # The manual as a site, in dist/site. It needs Debian's mkdocs, mkdocs-material and python3-pymdownx.
 docs:

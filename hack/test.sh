@@ -12,7 +12,7 @@ cd "$(dirname "$0")/.."
 . hack/env.sh
 
 # Every test of these packages runs on an API server.
-server_packages=(./internal/e2e/livetest ./internal/e2e/policytest)
+server_packages=(./plugin/e2e/livetest ./plugin/e2e/policytest)
 
 test_go() {
   echo "==> Tests that need only Go"

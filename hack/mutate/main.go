@@ -22,7 +22,7 @@ import (
 
 // whole are tests of more than one package: of the lint that flow is made for, of the
 // comparison with its rules, the examples of rules and the conformance cases.
-var whole = []struct{ pkg, tests string }{{"./checks/machinepool", "."}, {"./checks/rollout", "."}, {"./internal/e2e/docs", "^TestExamples$"}, {"./internal/e2e/cases", "."}}
+var whole = []struct{ pkg, tests string }{{"./checks/machinepool", "."}, {"./checks/rollout", "."}, {"./plugin/e2e/docs", "^TestExamples$"}, {"./plugin/e2e/cases", "."}}
 
 // options say what is changed and who has to notice.
 type options struct {

@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"net/http"
@@ -17,22 +18,28 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/program"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
-const archiveName = "rollout-pin_" + runtime.GOOS + "_" + runtime.GOARCH + ".tar.gz"
+const (
+	programName = "kubectl-rollout_pin"
+	archiveName = "rollout-pin_" + runtime.GOOS + "_" + runtime.GOARCH + ".tar.gz"
+)
 
 // The archive holds a launcher for this test binary, which saves linking and packing the plugin.
 func TestMain(m *testing.M) {
-	program.TestMain(m)
+	if filepath.Base(os.Args[0]) == programName {
+		os.Exit(plugin.Main(context.Background(), os.Args, os.Stdin, os.Stdout, os.Stderr))
+	}
+	os.Exit(m.Run())
 }
 
 func release(t *testing.T) fstest.MapFS {
 	t.Helper()
 	self, err := os.Executable()
 	require.NoError(t, err)
-	launcher := fmt.Appendf(nil, "#!/usr/bin/env bash\nexec -a %s '%s' \"$@\"\n", program.Name, self)
+	launcher := fmt.Appendf(nil, "#!/usr/bin/env bash\nexec -a %s '%s' \"$@\"\n", programName, self)
 	return releaseOf(t, launcher)
 }
 

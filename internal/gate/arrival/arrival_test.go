@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 )
 
-// The tests in internal/e2e/livetest follow whole changes. These cover the comparison of
+// The tests in plugin/e2e/livetest follow whole changes. These cover the comparison of
 // fields, and the limits of time.
 
 func object(t *testing.T, text string) *checks.Object {

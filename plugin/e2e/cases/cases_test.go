@@ -1,0 +1,136 @@
+package cases
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const root = "../../../testdata/cases"
+
+var pool = make(workers, runtime.GOMAXPROCS(0))
+
+func TestMain(m *testing.M) {
+	if os.Getenv(workerEnv) == "" {
+		code := m.Run()
+		pool.stop()
+		os.Exit(code)
+	}
+	if err := serve(os.Stdin, os.Stdout); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+// TestCases runs each folder of testdata/cases that has a case.json. One folder
+// or one case: go test ./plugin/e2e/cases -run TestCases/lint/v41.
+func TestCases(t *testing.T) {
+	files, err := filepath.Glob(filepath.Join(root, "*", "*", "case.json"))
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	pending := readPending(t)
+
+	selected := 0
+	t.Cleanup(func() {
+		if selected == len(files) {
+			assert.Greater(t, invalidatedApprovals.Load(), int64(30), "hardly any approval was tried")
+		}
+	})
+
+	for _, file := range files {
+		dir := filepath.Dir(file)
+		name, err := filepath.Rel(root, dir)
+		require.NoError(t, err)
+		name = filepath.ToSlash(name)
+		reason, isPending := pending[name]
+		delete(pending, name)
+		t.Run(name, func(t *testing.T) {
+			selected++
+			t.Parallel()
+			c, err := load(dir)
+			require.NoError(t, err)
+			err = runCase(t, dir, c)
+			switch {
+			case isPending && err == nil:
+				t.Errorf("%s passes: remove it from the list in pending.txt", name)
+			case isPending:
+				t.Skipf("pending (%s): %v", reason, err)
+			case err != nil:
+				t.Errorf("%s\n%v", c.Title, err)
+			}
+		})
+	}
+	assert.Empty(t, pending, "pending.txt names cases that do not exist")
+}
+
+func runCase(t *testing.T, dir string, c testCase) error {
+	require.NotEmpty(t, c.Runs)
+	for i, r := range c.Runs {
+		fresh := t.TempDir()
+		if c.Git {
+			makeRepository(t, dir, fresh, c.Symlinks)
+		} else {
+			require.NoError(t, os.CopyFS(fresh, os.DirFS(dir)))
+		}
+		var stdin []byte
+		if r.Stdin != "" {
+			var err error
+			stdin, err = os.ReadFile(filepath.Join(dir, r.Stdin))
+			require.NoError(t, err)
+		}
+		a, err := pool.run(request{fresh, r.Args, stdin})
+		if err == nil {
+			err = r.judge(a)
+		}
+		if err == nil && c.Git {
+			err = agreesWithChangedOnly(request{fresh, r.Args, stdin}, a)
+		}
+		if err == nil && slices.Contains(plainGroups, filepath.Base(filepath.Dir(dir))) {
+			err = invalidatesApprovals(t.Context(), request{fresh, r.Args, stdin}, a)
+		}
+		if err != nil {
+			return fmt.Errorf("run %d, %s: %w", i+1, strings.Join(r.Args, " "), err)
+		}
+	}
+	return nil
+}
+
+// agreesWithChangedOnly repeats a comparison of revisions with the shortcut, or without it if it has it.
+func agreesWithChangedOnly(first request, want answer) error {
+	if first.Args[0] != "check" || !slices.Contains(first.Args, "--base-ref") {
+		return nil
+	}
+	flag := "--changed-only"
+	if slices.Contains(first.Args, flag) {
+		flag += "=false"
+	}
+	got, err := pool.run(request{first.Dir, append(slices.Clone(first.Args), flag), first.Stdin})
+	if err == nil && got.Code != want.Code {
+		return fmt.Errorf("exit code %d with %s, and %d without: %.600s", got.Code, flag, want.Code, got.Stdout)
+	}
+	return err
+}
+
+// readPending reads the cases whose feature is not there yet, with the reason:
+// one a line, "#" starts a comment.
+func readPending(t *testing.T) map[string]string {
+	text, err := os.ReadFile(filepath.Join(root, "pending.txt"))
+	require.NoError(t, err)
+	pending := map[string]string{}
+	for line := range strings.Lines(string(text)) {
+		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+			continue
+		}
+		name, reason, _ := strings.Cut(line, " ")
+		require.NotEmpty(t, strings.TrimSpace(reason), "pending.txt: %s lacks a reason", name)
+		pending[name] = strings.TrimSpace(reason)
+	}
+	return pending
+}

@@ -1,0 +1,58 @@
+package docs
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
+)
+
+// TestIndexListsEveryPage also keeps the site's navigation whole, which is made from the index.
+func TestIndexListsEveryPage(t *testing.T) {
+	index := fixture.Read(t, filepath.Join(top, "docs", "README.md"))
+	for _, page := range manualPages(t) {
+		if filepath.Base(page) == "README.md" {
+			continue
+		}
+		row := regexp.MustCompile(`(?m)^\| \[[^\]]+\]\(` + regexp.QuoteMeta(strings.TrimPrefix(page, "docs/")) + `\)`)
+		assert.True(t, row.MatchString(index), "add a row for %s to docs/README.md", page)
+	}
+}
+
+var (
+	relativeLink    = regexp.MustCompile(`\]\(([^)#:]*)(?:#([^)]*))?\)`)
+	markdownHeading = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	notInAnchor     = regexp.MustCompile(`[^\w -]`)
+)
+
+// TestLinksOfDocs checks that linked files and headings exist.
+func TestLinksOfDocs(t *testing.T) {
+	for _, page := range append(manualPages(t), "CONTRIBUTING.md") {
+		file := filepath.Join(top, page)
+		for _, link := range relativeLink.FindAllStringSubmatch(fixture.Read(t, file), -1) {
+			target := file
+			if link[1] != "" {
+				target = filepath.Join(filepath.Dir(file), link[1])
+			}
+
+			_, err := os.Stat(target)
+			if assert.NoError(t, err, page) && link[2] != "" {
+				assert.Contains(t, headingAnchors(fixture.Read(t, target)), link[2], "%s links to %s", page, link[1])
+			}
+		}
+	}
+}
+
+// headingAnchors lists the anchors that GitHub gives to the headings of a page.
+func headingAnchors(text string) []string {
+	var anchors []string
+	for _, m := range markdownHeading.FindAllStringSubmatch(text, -1) {
+		anchors = append(anchors, strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
+	}
+	return anchors
+}

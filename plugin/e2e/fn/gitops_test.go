@@ -1,0 +1,86 @@
+package fn
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+)
+
+func manifests(t *testing.T, parts ...string) []map[string]any {
+	t.Helper()
+	data, err := os.ReadFile(filepath.Join(append([]string{"../../..", "gitops"}, parts...)...))
+	require.NoError(t, err)
+	var out []map[string]any
+	dec := yaml.NewDecoder(bytes.NewReader(data))
+	for {
+		var doc map[string]any
+		err := dec.Decode(&doc)
+		if errors.Is(err, io.EOF) {
+			return out
+		}
+		require.NoError(t, err)
+		out = append(out, doc)
+	}
+}
+
+// at follows keys and list indexes.
+func at(v any, path ...any) any {
+	for _, p := range path {
+		switch key := p.(type) {
+		case string:
+			m, _ := v.(map[string]any)
+			v = m[key]
+		case int:
+			list, _ := v.([]any)
+			if key >= len(list) {
+				return nil
+			}
+			v = list[key]
+		}
+	}
+	return v
+}
+
+// TestIntegrationConfigManagementPlugin runs the generate script as Argo CD does.
+func TestIntegrationConfigManagementPlugin(t *testing.T) {
+	kustomize := realtest.Kustomize(t)
+	plugin := manifests(t, "argocd", "cmp", "plugin.yaml")[0]
+	script, _ := at(plugin, "spec", "generate", "args", 0).(string)
+	require.NotEmpty(t, script)
+	for _, shell := range []string{"sh", "bash"} {
+		for version, want := range map[string]bool{goodVersion: true, badVersion: false} {
+			t.Run(shell+"/"+version, func(t *testing.T) {
+				dir := t.TempDir()
+				require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join("../../..", "gitops", "kustomize", "cluster"))))
+				rewrite(t, filepath.Join(dir, "cluster.yaml"), goodVersion, version)
+				cmd := exec.Command(realtest.Program(t, shell), "-c", script)
+				cmd.Dir = dir
+				cmd.Env = append(os.Environ(), "TMPDIR="+dir, "KUBECONFIG="+dir+"/none",
+					"PATH="+strings.Join([]string{program.InPath(t), filepath.Dir(kustomize), os.Getenv("PATH")}, string(os.PathListSeparator)))
+				var stdout, stderr bytes.Buffer
+				cmd.Stdout, cmd.Stderr = &stdout, &stderr
+				err := cmd.Run()
+				require.Equal(t, want, err == nil, stderr.String())
+				if !want {
+					require.Empty(t, stdout.String())
+					require.Contains(t, stderr.String(), "topology/version-syntax")
+					return
+				}
+				var doc map[string]any
+				require.NoError(t, yaml.Unmarshal(stdout.Bytes(), &doc), "only manifests on standard output")
+				require.Equal(t, "Cluster", doc["kind"])
+			})
+		}
+	}
+}
