@@ -2,7 +2,7 @@ package plugin
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
 
 // Set by the linker in a release.

@@ -18,9 +18,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/completion"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/completion"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 )
 
 // Main runs the program and returns its exit code. argv[0] decides the name

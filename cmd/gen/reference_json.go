@@ -22,12 +22,12 @@ func jsonOutputs() ([]jsonOutput, error) {
 		return nil, err
 	}
 	own := func(command, file string) jsonOutput {
-		return jsonOutput{title: command, commands: []string{command}, shape: s.ofFile("plugin/internal/" + file)}
+		return jsonOutput{title: command, commands: []string{command}, shape: s.ofFile("plugin/internal/cmd/" + file)}
 	}
 	outputs := []jsonOutput{
 		{"check", "`preflight flux` and `preflight argocd` print the same.", []string{"check", "preflight flux", "preflight argocd"}, s.ofReport("Check")},
 		{"explain", "`shard`, `contexts` and `rows` are only in the report of a shard, for `report merge`.", []string{"explain"}, s.ofReport("Explain")},
-		{"wait", "One object per line. `explain --watch` prints the same.", []string{"wait"}, s.ofFile("plugin/internal/feed/feed.go")},
+		{"wait", "One object per line. `explain --watch` prints the same.", []string{"wait"}, s.ofFile("plugin/internal/cmd/feed/feed.go")},
 		{"lint", "", []string{"lint"}, s.ofReport("Lint")},
 		{"render-version", "", []string{"render-version check", "render-version diff", "render-version init", "render-version pin"}, s.ofReport("Render")},
 		{"report merge", "Merging the shards of `explain` gives the report of `explain` instead.", []string{"report merge"}, s.ofReport("Merged")},

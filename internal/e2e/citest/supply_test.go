@@ -21,7 +21,7 @@ func TestActionsArePinnedByCommit(t *testing.T) {
 	const root = "../../../"
 	files, err := filepath.Glob(root + ".github/workflows/*.yml")
 	require.NoError(t, err)
-	files = append(files, root+"gitops/ci/action.yml", root+"gitops/ci/rollouts.yml", root+"plugin/internal/onboard/workflow.yml.tmpl")
+	files = append(files, root+"gitops/ci/action.yml", root+"gitops/ci/rollouts.yml", root+"plugin/internal/cmd/onboard/workflow.yml.tmpl")
 	revisions := map[string]string{}
 	for _, file := range files {
 		text, err := os.ReadFile(file)

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
-	command "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explain"
+	command "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"

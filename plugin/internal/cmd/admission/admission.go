@@ -1,0 +1,78 @@
+// Package admission is the `admission` command.
+package admission
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+)
+
+// NewCommand builds `admission`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	cmd := cli.Group(&cobra.Command{
+		Use:   "admission",
+		Short: "Generate and test admission policies that enforce the rules",
+		Long: `Generate ValidatingAdmissionPolicies from the rules that need only the old and the new
+object. The API server then enforces them for every client, without a webhook.
+Requires Kubernetes ` + policy.Oldest.String() + ` or newer. The policies for Cluster API need its v1beta2 API
+(1.11 or newer): without it they enforce nothing, which 'admission diff' reports.`,
+	})
+	cmd.AddCommand(newAdmissionPrintCommand(sh), newAdmissionTestCommand(sh), newAdmissionDiffCommand(sh))
+	return cmd
+}
+
+// admissionOptions are the flags that decide what the policies say.
+type admissionOptions struct {
+	policy.Options
+	profile      string
+	warnHeadroom bool
+}
+
+func (o *admissionOptions) addFlags(fs *pflag.FlagSet) {
+	fs.StringVar(&o.profile, "profile", string(topology.CAEP), "rules for worker version pins (the design proposal, its draft implementation, or released Cluster API, which has none): "+strings.Join(topology.Profiles(), ", "))
+	cli.Offer(fs, "profile", topology.Profiles()...)
+	fs.BoolVar(&o.warnHeadroom, "warn-headroom", false, "add the headroom policy, which only warns")
+	fs.StringVar(&o.ExemptGroup, "exempt-group", "", "group whose members bypass the policies, for emergencies (default: none)")
+	fs.StringVar(&o.Operator, "operator", "", "username of the HyperShift operator (default: "+policy.Operator+")")
+	fs.StringVar(&o.NamespaceSelector, "namespace-selector", "", "enforce only in namespaces that match this label selector (default: all)")
+}
+
+// complete checks the flags and finds the policies by name.
+func (o *admissionOptions) complete(names []string) ([]policy.Policy, error) {
+	var err error
+	if o.Profile, err = topology.ParseProfile(o.profile); err != nil {
+		return nil, fmt.Errorf("--profile: %w", err)
+	}
+	if err := o.Options.Complete(); err != nil {
+		return nil, err
+	}
+	catalog := policy.Catalog(o.Options)
+	if len(names) == 0 {
+		names = []string{catalog[0].Name}
+	}
+	if o.warnHeadroom {
+		names = append(names, "headroom")
+	}
+	out := lists.Filter(catalog, func(p policy.Policy) bool { return slices.Contains(names, p.Name) })
+	if i := slices.IndexFunc(out, func(p policy.Policy) bool { return len(p.Rules) == 0 }); i >= 0 {
+		return nil, fmt.Errorf("the profile %s has no rule for the policy %s: leave it out, or choose another --profile", o.Profile, out[i].Name)
+	}
+	for _, name := range names {
+		if !slices.ContainsFunc(out, func(p policy.Policy) bool { return p.Name == name }) {
+			return nil, fmt.Errorf("there is no policy %q: use one of %s", name, strings.Join(policyNames(), ", "))
+		}
+	}
+	return out, nil
+}
+
+func policyNames() []string {
+	return lists.Map(policy.Catalog(policy.Options{Profile: topology.CAEP}), func(p policy.Policy) string { return p.Name })
+}

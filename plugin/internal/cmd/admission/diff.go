@@ -1,0 +1,153 @@
+package admission
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+type admissionDiffOptions struct{ *cli.Shared }
+
+func newAdmissionDiffCommand(sh *cli.Shared) *cobra.Command {
+	o := &admissionDiffOptions{Shared: sh}
+	return &cobra.Command{
+		Use:   "diff",
+		Short: "Check whether the installed policies are up to date",
+		Long: `Compare the installed policies with those that this version generates from the same
+options. Exits with 1 if they differ, if none is installed, or if the cluster does not serve
+the API version that one reads.`,
+		Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return o.Run(cmd.Context()) },
+	}
+}
+
+// Run reads the policies and their bindings, and compares each.
+func (o *admissionDiffOptions) Run(ctx context.Context) error {
+	installed, err := o.installed(ctx)
+	if err != nil {
+		return err
+	}
+	served, err := discoverAPIs(o.Config)
+	if err != nil {
+		return err
+	}
+	differ, found := false, false
+	for _, obj := range installed.List(checks.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicy"}, "") {
+		text, ours := obj.Annotation(policy.OptionsAnnotation)
+		if !ours {
+			continue
+		}
+		found = true
+		lines, err := compared(obj, text, installed)
+		if err != nil {
+			return fmt.Errorf("%s: %w", obj.Name, err)
+		}
+		gaps, err := served.unenforced(obj)
+		if err != nil {
+			return fmt.Errorf("%s: %w", obj.Name, err)
+		}
+		lines = append(gaps, lines...)
+		if len(lines) == 0 {
+			lines = []string{"up to date"}
+		} else {
+			differ = true
+		}
+		fmt.Fprintf(o.Out, "%s: %s\n", report.Clean(obj.Name), strings.Join(lines, "\n  "))
+	}
+	if !found {
+		fmt.Fprintln(o.Out, "No policy is installed: kubectl rollout-pin admission print | kubectl apply -f -")
+	}
+	if differ || !found {
+		return cli.ExitError{Code: cli.ExitFindings}
+	}
+	return nil
+}
+
+func (o *admissionDiffOptions) installed(ctx context.Context) (*checks.Snapshot, error) {
+	c, err := live.Open(o.Config)
+	if err != nil {
+		return nil, err
+	}
+	r, err := live.AdmissionPolicies(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	return r.Snapshot(), nil
+}
+
+// compared tells how an installed policy differs from that of this version, and what
+// to do about it; nothing when it does not.
+func compared(obj *checks.Object, options string, installed *checks.Snapshot) ([]string, error) {
+	made, err := policy.ParseOptions(options)
+	if err != nil {
+		return nil, err
+	}
+	catalog := policy.Catalog(made)
+	i := slices.IndexFunc(catalog, func(p policy.Policy) bool { return p.ObjectName() == obj.Name })
+	if i < 0 {
+		return []string{"this version has no such policy", "kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding " + report.Clean(obj.Name)}, nil
+	}
+	definition, binding := catalog[i].Objects(made)
+	lines, err := specDifferences(obj, definition)
+	if err != nil {
+		return nil, err
+	}
+	if !catalog[i].Warns && refusesAsInvalid(obj) {
+		lines = append(lines, "upgrade now: this policy refuses with HTTP 422, so a forced apply (kubectl, Flux, Argo CD) deletes the object and its machines")
+	}
+	if catalog[i].Name == "rollouts" && !hasCondition(obj, "not-the-operator") {
+		lines = append(lines, "upgrade now: this policy refuses the writes of the HyperShift operator and of other controllers that own pools, so their rollouts stall")
+	}
+	bound, ok := installed.Get(checks.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicyBinding"}, "", obj.Name)
+	if !ok {
+		lines = append(lines, "its binding is missing, so it is not enforced")
+	} else {
+		more, err := specDifferences(bound, binding)
+		if err != nil {
+			return nil, err
+		}
+		lines = append(lines, more...)
+	}
+	if len(lines) == 0 {
+		return nil, nil
+	}
+	return append(append([]string{"differs"}, lines...), "kubectl rollout-pin admission print "+strings.Join(append([]string{catalog[i].Name}, made.Args()...), " ")+" | kubectl apply -f -"), nil
+}
+
+// refusesAsInvalid reports whether a validation has the reason Invalid, which is the default.
+func refusesAsInvalid(installed *checks.Object) bool {
+	return slices.ContainsFunc(installed.Get("spec", "validations").Items(), func(v checks.Value) bool {
+		reason := v.Get("reason").Text()
+		return reason == "" || reason == "Invalid"
+	})
+}
+
+func hasCondition(installed *checks.Object, name string) bool {
+	return slices.ContainsFunc(installed.Get("spec", "matchConditions").Items(), func(c checks.Value) bool { return c.Get("name").Text() == name })
+}
+
+func specDifferences(installed *checks.Object, made any) ([]string, error) {
+	has, err := installed.Get("spec").Plain()
+	if err != nil {
+		return nil, err
+	}
+	wants, err := runtime.DefaultUnstructuredConverter.ToUnstructured(made)
+	if err != nil {
+		return nil, fmt.Errorf("encode a policy: %w", err)
+	}
+	return lists.Map(engine.Differences("spec", has, wants["spec"]), func(d engine.Difference) string {
+		return installed.Kind + " " + report.Clean(d.Path)
+	}), nil
+}

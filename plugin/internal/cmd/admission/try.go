@@ -1,0 +1,251 @@
+package admission
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/cli-runtime/pkg/printers"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+type admissionTestOptions struct {
+	*cli.Shared
+	admissionOptions
+	input    cli.InputOptions
+	base     cli.BaseOptions
+	limits   gate.Limits
+	output   string
+	policies []policy.Policy
+	programs []*policy.Program
+}
+
+func newAdmissionTestCommand(sh *cli.Shared) *cobra.Command {
+	o := &admissionTestOptions{Shared: sh, input: cli.InputOptions{Shared: sh}}
+	cmd := &cobra.Command{
+		Use:   "test [POLICY...] -f NEW --base OLD",
+		Short: "Test a change against the policies, and compare the result with check",
+		Long: `Evaluate a change in the API server's CEL environment, and explain where the result
+differs from 'check'. --as and --as-group set the requesting user.
+Exits with 1 if the API server would refuse the change.`,
+		Example: `  # would the policies refuse this edit?
+  kubectl rollout-pin admission test -f new.yaml --base old.yaml`,
+		ValidArgsFunction: completePolicies,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.Complete(args); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	fs := cmd.Flags()
+	o.input.AddFlags(fs)
+	o.input.AddVariableFlags(fs)
+	o.base.AddFlags(fs)
+	o.admissionOptions.addFlags(fs)
+	cli.AddOutputFlag(fs, &o.output, "table", "table", "json")
+	return cmd
+}
+
+// Complete checks the flags and compiles the policies.
+func (o *admissionTestOptions) Complete(names []string) error {
+	if !o.input.FromFiles() {
+		return errors.New("name the changed manifests with --filename or --kustomize, and the previous state with --base")
+	}
+	err := errors.Join(o.ChooseOutput(&o.output, "table", "json"), o.input.Complete(), o.input.ReadVariables(), o.base.Validate(&o.input))
+	if err != nil {
+		return err
+	}
+	if o.policies, err = o.complete(names); err != nil {
+		return err
+	}
+	for _, p := range o.policies {
+		definition, _ := p.Objects(o.Options)
+		program, err := policy.Compile(definition, policy.Oldest)
+		if err != nil {
+			return err
+		}
+		o.programs = append(o.programs, program)
+		o.limits.NoRollout = o.limits.NoRollout || p.Name == "rollouts"
+	}
+	return nil
+}
+
+// judge runs the rules and the gate on objects as they stand, which is how a policy sees them.
+func (o *admissionTestOptions) judge(desired *checks.Snapshot, b cli.Base) []checks.Finding {
+	options := evaluate.Options{
+		Settings: topology.Settings{Profile: o.Profile, Gates: topology.Gates{topology.PinningGate: true}},
+		Limits:   o.limits, Selects: func(*checks.Object) bool { return true }, Affected: true,
+		Now: o.input.Clock, NowGiven: o.input.Now != "",
+	}
+	return evaluate.Written(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
+}
+
+// triedObject is what both say about the write of an object.
+type triedObject struct {
+	Object *checks.ObjectRef `json:"object"`
+	// Refused is true when the API server would refuse the write; Messages are its words,
+	// also those of policies that only warn.
+	Refused  bool        `json:"refused"`
+	Messages []string    `json:"messages,omitempty"`
+	Rules    []triedRule `json:"rules,omitempty"`
+}
+
+type triedRule struct {
+	Rule    string `json:"rule"`
+	Subject string `json:"subject,omitempty"`
+	// Admission and Check tell who finds it, Because why only one does.
+	Admission bool   `json:"admission"`
+	Check     bool   `json:"check"`
+	Because   string `json:"because,omitempty"`
+}
+
+// Run judges every object that a policy looks at.
+func (o *admissionTestOptions) Run(ctx context.Context) error {
+	opts := o.input.FileOptions()
+	opts.Kinds = checkrun.Reads
+	desired, err := source.Load(ctx, opts)
+	if err != nil {
+		return err
+	}
+	base, err := o.base.Load(ctx, &o.input, opts, desired)
+	if err != nil {
+		return err
+	}
+	findings := o.judge(desired, base)
+	var tried []triedObject
+	for _, obj := range desired.All() {
+		t, err := o.try(ctx, obj, base, findings)
+		if err != nil {
+			return err
+		}
+		if t != nil {
+			tried = append(tried, *t)
+		}
+	}
+	if len(tried) == 0 {
+		return fmt.Errorf("no policy applies to the input: the policies cover %s", o.resources())
+	}
+	if err := o.print(tried); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(tried, func(t triedObject) bool { return t.Refused }) {
+		return cli.ExitError{Code: cli.ExitFindings}
+	}
+	return nil
+}
+
+func (o *admissionTestOptions) resources() string {
+	var out []string
+	for _, p := range o.policies {
+		for _, r := range p.Resources {
+			if name := r.Resource + " of " + strings.TrimPrefix(r.Group+"/"+r.Version, "/"); !slices.Contains(out, name) {
+				out = append(out, name)
+			}
+		}
+	}
+	return strings.Join(out, ", ")
+}
+
+// try judges one write; nil when no policy looks at it.
+func (o *admissionTestOptions) try(ctx context.Context, obj *checks.Object, base cli.Base, findings []checks.Finding) (*triedObject, error) {
+	w := policy.Write{User: *o.Config.Impersonate, Groups: *o.Config.ImpersonateGroup}
+	var err error
+	if w.New, err = policy.Stored(obj); err != nil {
+		return nil, err
+	}
+	var old *checks.Object
+	if base.Snapshot != nil {
+		old, _ = base.Snapshot.Get(obj.GroupKind(), obj.Namespace, obj.Name)
+	}
+	if old != nil {
+		if w.Old, err = policy.Stored(old); err != nil {
+			return nil, err
+		}
+	}
+	c := comparison{options: o, object: obj, old: old}
+	for _, f := range findings {
+		if f.Object != nil && *f.Object == *obj.Ref() && (f.Severity == checks.Error || o.warns(f)) {
+			c.note(f).Check = true
+		}
+	}
+	for i, p := range o.policies {
+		var ok bool
+		if w.Resource, ok = p.Resource(obj.GroupKind()); !ok {
+			continue
+		}
+		for _, side := range []*checks.Object{obj, old} {
+			if side != nil && side.Version() != w.Resource.Version {
+				return nil, fmt.Errorf("%s: %s is %s, but the policies see the converted object: give it as %s",
+					report.Place(side.At(side.Value)), report.About(side.Ref(), ""), side.Version(), w.Resource.Version)
+			}
+		}
+		if err := c.judge(ctx, p, o.programs[i], w); err != nil {
+			return nil, fmt.Errorf("%s %s: %w", obj.Kind, obj.Name, err)
+		}
+	}
+	if c.looked == nil {
+		return nil, nil
+	}
+	c.explain()
+	return &c.triedObject, nil
+}
+
+// warns tells whether a policy that only warns has the rule of a warning.
+func (o *admissionTestOptions) warns(f checks.Finding) bool {
+	return slices.ContainsFunc(o.policies, func(p policy.Policy) bool {
+		return p.Warns && slices.ContainsFunc(p.Rules, func(m checks.Meta) bool { return m.ID == f.Rule })
+	})
+}
+
+func (o *admissionTestOptions) print(tried []triedObject) error {
+	if o.output == "json" {
+		return o.JSON(map[string]any{"apiVersion": report.APIVersion, "kind": "AdmissionTest", "items": tried})
+	}
+	for _, t := range tried {
+		verdict := "accepts"
+		if t.Refused {
+			verdict = "refuses"
+		}
+		fmt.Fprintf(o.Out, "The API server %s %s\n", verdict, report.About(t.Object, ""))
+		for _, m := range t.Messages {
+			fmt.Fprintf(o.Out, "  %s\n", report.Clean(m))
+		}
+		if len(t.Rules) == 0 {
+			continue
+		}
+		var table strings.Builder
+		w := printers.GetNewTabWriter(&table)
+		fmt.Fprintln(w, "\n  RULE\tSUBJECT\tADMISSION\tCHECK\tWHY THEY DIFFER")
+		for _, r := range t.Rules {
+			fmt.Fprintf(w, "  %s\t%s\t%s\t%s\t%s\n", r.Rule, report.Clean(r.Subject), found(r.Admission), found(r.Check), r.Because)
+		}
+		if err := w.Flush(); err != nil {
+			return err
+		}
+		for line := range strings.Lines(table.String()) {
+			fmt.Fprintln(o.Out, strings.TrimRight(line, " \n"))
+		}
+	}
+	return nil
+}
+
+func found(yes bool) string {
+	if yes {
+		return "finds it"
+	}
+	return "-"
+}

@@ -1,0 +1,231 @@
+package checkflags
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+)
+
+// Complete resolves the flags, and takes from the settings what no flag says.
+func (f *Flags) Complete() error {
+	if f.Base.Ref != "" && !f.Input.FromFiles() {
+		root, _ := workdir.RepositoryRoot() // outside a repository, reading the base says so
+		f.Input.Filenames = []string{root}
+	}
+	if err := errors.Join(f.Input.Complete(), f.Input.ReadVariables(), f.completeBase(), f.validateGroups()); err != nil {
+		return err
+	}
+
+	var err error
+	if f.options, err = f.Options().WithSettings(f.Input.Loaded); err != nil {
+		return err
+	}
+	f.selects, err = f.selection()
+	return err
+}
+
+func (f *Flags) validateGroups() error {
+	if f.all.Changed("checks") && len(f.groups) == 0 {
+		return errors.New("--checks is empty: name groups, such as render,lint")
+	}
+	for _, group := range f.groups {
+		if !slices.Contains(checkrun.GroupNames, group) {
+			return fmt.Errorf("--checks %q: use %s", group, strings.Join(checkrun.GroupNames, ", "))
+		}
+	}
+	return nil
+}
+
+func (f *Flags) completeBase() error {
+	s, err := f.Input.Settings()
+	if err != nil {
+		return err
+	}
+	given := f.all.Changed("base") || f.all.Changed("base-ref")
+	if given || s.Base == nil {
+		return nil
+	}
+
+	if len(s.Base.Objects) > 0 {
+		return fmt.Errorf("%s: base.objects is for the function only: name files", s.File)
+	}
+	for _, file := range s.Base.Files {
+		f.Base.Bases = append(f.Base.Bases, checkrun.NamedFile(s.Path(file)))
+	}
+	return nil
+}
+
+// selection decides which clusters are reported.
+func (f *Flags) selection() (func(*checks.Object) bool, error) {
+	namespace := f.Input.SelectedNamespace()
+	matches, err := f.Input.Matcher()
+	return func(obj *checks.Object) bool {
+		return (namespace == "" || obj.Namespace == namespace) && (matches == nil || matches(obj))
+	}, err
+}
+
+// Validate checks that the flags fit together.
+func (f *Flags) Validate() error {
+	if f.maxMinorSkew < 0 {
+		return fmt.Errorf("--max-minor-skew %d: give 0 or more", f.maxMinorSkew)
+	}
+	if f.maxMachines < 0 {
+		return fmt.Errorf("--max-machines %d: give 0 or more", f.maxMachines)
+	}
+	if f.rendering.Prune && f.Base.Kind() == cli.BaseLive {
+		return errors.New("--prune needs --base FILE or --base-ref: a cluster holds more than one input delivers")
+	}
+	if !f.Input.FromFiles() {
+		return errors.New("nothing to compare: use --base-ref origin/main for the changes of this repository, or name manifests with --filename or --kustomize")
+	}
+	return errors.Join(f.Base.Validate(&f.Input), f.Output.Validate(), f.validateSchemas())
+}
+
+func (f *Flags) validateSchemas() error {
+	switch {
+	case f.schemas.ServerDryRun && f.Base.Kind() != cli.BaseLive:
+		return errors.New("--server-dry-run needs the cluster as the base: use --base live")
+	case slices.Contains(f.schemas.CRDs, "-"), slices.Contains(f.schemas.CRDs, ""):
+		return errors.New("--crds needs the path of a file or directory")
+	}
+	return nil
+}
+
+// Options are the choices of the flags and, after Complete and Validate, of the current settings.
+func (f *Flags) Options() checkrun.Options {
+	o := f.options
+	o.Inputs = f.Input.Filenames
+	if f.Input.Kustomize != "" {
+		o.Inputs = []string{f.Input.Kustomize}
+	}
+	o.Unrelated = lists.Concat(o.Unrelated, splitGlobs)
+	o.Ignore = f.Input.Ignore
+	o.FailOn = f.Output.FailOn
+	o.RequireComplete = f.Output.RequireComplete
+
+	o.Given = map[string]bool{}
+	f.all.VisitAll(func(flag *pflag.Flag) { o.Given[flag.Name] = flag.Changed })
+	if o.Given["max-minor-skew"] {
+		o.Topology.MaxMinorSkew = &f.maxMinorSkew
+	}
+	if o.Given["max-machines"] {
+		o.Limits.MaxMachines = &f.maxMachines
+	}
+	return o
+}
+
+// splitGlobs cuts at each comma that is no part of a glob's syntax.
+func splitGlobs(text string) []string {
+	var globs []string
+	start := 0
+	depth := 0
+	for i := 0; i < len(text); i++ {
+		switch text[i] {
+		case '\\':
+			i++
+		case '{', '[':
+			depth++
+		case '}', ']':
+			depth--
+		case ',':
+			if depth == 0 {
+				globs = append(globs, text[start:i])
+				start = i + 1
+			}
+		}
+	}
+
+	globs = lists.Map(append(globs, text[start:]), strings.TrimSpace)
+	return lists.Filter(globs, func(glob string) bool { return glob != "" })
+}
+
+// freeStdin is nil if a side of the change comes from standard input.
+func (f *Flags) freeStdin() io.Reader {
+	if slices.Contains(slices.Concat(f.Input.Filenames, f.Base.Bases), "-") {
+		return nil
+	}
+	return f.Input.In
+}
+
+// warnOfChecksSetting tells a user who expects the setting to add groups to a gate.
+func (f *Flags) warnOfChecksSetting() {
+	listed := f.Input.Loaded.Checks
+	if f.command.Lookup("checks") == nil || len(listed) == 0 {
+		return
+	}
+	if slices.ContainsFunc(listed, func(group string) bool { return !slices.Contains(f.groups, group) }) {
+		fmt.Fprintf(f.Input.ErrOut, "warning: the setting checks is for fn only, and has no effect here: pass --checks %s\n", strings.Join(lists.Distinct(slices.Concat(f.groups, listed)), ","))
+	}
+}
+
+// FindRevision resolves --base-ref. It comes before a request that compares with that revision.
+func (f *Flags) FindRevision(ctx context.Context) error { return f.Base.FindRevision(ctx, &f.Input) }
+
+// Request is that of a gate with these options.
+func (f *Flags) Request(ctx context.Context, options checkrun.Options) (checkrun.Request, error) {
+	f.Input.WarnOfUnusedSettings(append(slices.Clone(f.Input.Filenames), f.Input.Kustomize))
+	f.warnOfChecksSetting()
+	policy, err := checkrun.NewPolicy(ctx, options, f.Input.SettingsRevisions(), f.Base.Ref)
+	req := f.request(ctx, policy)
+	if err == nil && len(f.workloads) > 0 {
+		req.Workloads, err = req.Cluster.Workloads(f.workloads, f.freeStdin())
+	}
+	return req, err
+}
+
+// UngatedRequest is that of a command that lets no change pass or fail.
+func (f *Flags) UngatedRequest(ctx context.Context) (checkrun.Request, error) {
+	policy, err := checkrun.NewUngatedPolicy(ctx, f.Options(), f.Input.SettingsRevisions(), f.Base.Ref)
+	req := f.request(ctx, policy)
+	req.VerdictsOnly = true
+	return req, err
+}
+
+func (f *Flags) request(ctx context.Context, policy checkrun.Policy) checkrun.Request {
+	input := f.rendering
+	input.Files = f.Input.FileOptions()
+	input.Placeholders = f.Input.Placeholders
+	input.Version = f.Input.Build.Version
+	input.Commit = f.Input.Build.Commit
+
+	return checkrun.Request{
+		Policy:       policy,
+		Source:       f.source(ctx),
+		Input:        input,
+		Checks:       f.groups,
+		Schemas:      f.schemas,
+		Selects:      f.selects,
+		Selectors:    f.selectors(),
+		Affected:     f.affected,
+		Now:          f.Input.Clock,
+		NowGiven:     f.Input.Now != "",
+		Suppressions: f.Output.Suppressions(),
+		ApproveArgs:  f.approveArgs,
+		Cluster:      f.Input.Connection(),
+		Log:          f.Input.ErrOut,
+	}
+}
+
+func (f *Flags) source(ctx context.Context) checkrun.Source {
+	switch f.Base.Kind() {
+	case cli.BaseRef:
+		return checkrun.Revisions{}
+	case cli.BaseFiles:
+		return checkrun.Files{Base: f.Base.Bases, Hint: func(err error) error { return f.Base.SuggestRef(ctx, err) }}
+	case cli.BaseLive:
+		return checkrun.Cluster{Hint: func(err error) error { return f.Base.SuggestOffline(ctx, &f.Input, err) }}
+	default:
+		return checkrun.Files{}
+	}
+}

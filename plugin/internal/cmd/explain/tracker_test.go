@@ -1,0 +1,114 @@
+package explain
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// demoTracker has evaluated the sample fleet.
+func demoTracker(t *testing.T) *tracker {
+	t.Helper()
+	sh := &cli.Shared{IOStreams: genericiooptions.NewTestIOStreamsDiscard(), Config: genericclioptions.NewConfigFlags(true)}
+	o := &Options{InputOptions: cli.InputOptions{Shared: sh}, Generation: "auto", demo: true}
+	require.NoError(t, o.Complete(nil))
+	v, err := o.Look(t.Context(), nil)
+	require.NoError(t, err)
+	tr := &tracker{Options: o, listed: v}
+	tr.pools = tr.judged(v.snapshot)
+	return tr
+}
+
+// judged evaluates without a cluster.
+func (t *tracker) judged(s *checks.Snapshot) []tracked {
+	v := t.newView()
+	v.judge(s)
+	return lists.Map(v.records(), func(r record) tracked { return t.track(r, func(text string) string { return text }, nil) })
+}
+
+// after gives the records after one object came or went, and how many were evaluated.
+func (t *tracker) after(before []tracked, now *checks.Snapshot, o *checks.Object) (records []tracked, evaluated int) {
+	t.listed, t.pools = &view{snapshot: now}, before
+	stale := t.staleClusters([]source.Change{{Reference: o.Reference(), Object: o}})
+	if stale.all {
+		records = t.judged(now)
+		return records, len(records)
+	}
+	fresh := t.judged(now.Without(stale.leavesOut))
+	records = append(lists.Filter(before, func(p tracked) bool { return stale.spares(p.Object) }), fresh...)
+	slices.SortFunc(records, inReportOrder)
+	return records, len(fresh)
+}
+
+func TestEvaluatingTheChangedClusterIsLikeEvaluatingAll(t *testing.T) {
+	tr := demoTracker(t)
+	whole, wholeRecords := tr.listed.snapshot, tr.pools
+	partial := 0
+	for _, o := range whole.All() {
+		less := whole.Without(func(other *checks.Object) bool { return other == o })
+		if !sameKinds(whole, less) {
+			continue
+		}
+		lessRecords := tr.judged(less)
+		got, evaluated := tr.after(wholeRecords, less, o)
+		require.Equal(t, lessRecords, got, "without %v", o.Reference())
+		got, _ = tr.after(lessRecords, whole, o)
+		require.Equal(t, wholeRecords, got, "with %v", o.Reference())
+		if evaluated < len(wholeRecords)/2 {
+			partial++
+		}
+	}
+	assert.Greater(t, partial, whole.Objects()/2, "most changes concern a part of the fleet")
+}
+
+func TestBatchesAreLikeTheWhole(t *testing.T) {
+	tr := demoTracker(t)
+	got := lists.Concat(divide(tr.listed.snapshot, 3), tr.judged)
+	slices.SortFunc(got, inReportOrder)
+	assert.Equal(t, tr.pools, got)
+}
+
+func TestWhatMakesAClusterStale(t *testing.T) {
+	tr := demoTracker(t)
+	for i := range tr.pools {
+		tr.pools[i].Health, tr.pools[i].Due = health.Healthy, time.Time{}
+	}
+	first := &tr.pools[0]
+	own := map[clusterKey]bool{{namespace: live.PlaneOf(first.Object)}: true}
+	change := func(kind checks.GroupKind, namespace string) []source.Change {
+		o := &checks.Object{APIVersion: "v1", Kind: kind.Kind, Namespace: namespace, Name: "x"}
+		return []source.Change{{Reference: o.Reference(), Object: o}}
+	}
+	event := change(checks.GroupKind{Kind: "Event"}, live.PlaneOf(first.Object))
+
+	assert.Empty(t, tr.staleClusters(nil).keys)
+	assert.True(t, tr.staleClusters([]source.Change{{}}).all)
+	foreign := tr.staleClusters(change(nodepool.SecretKind, "kube-system"))
+	assert.False(t, foreign.all)
+	assert.Empty(t, foreign.keys)
+	assert.Equal(t, own, tr.staleClusters(change(nodepool.SecretKind, live.PlaneOf(first.Object))).keys)
+	assert.Empty(t, tr.staleClusters(event).keys, "Events are not read for Healthy pools")
+	first.Health = health.Stuck
+	assert.Equal(t, own, tr.staleClusters(event).keys)
+	last := tr.pools[len(tr.pools)-1]
+	require.NotEqual(t, first.Namespace, last.Namespace)
+	assert.Subset(t, tr.staleClusters(change(checks.GroupKind{Kind: "ClusterClass"}, last.Namespace)).keys, own)
+	assert.NotSubset(t, tr.staleClusters(change(checks.GroupKind{Kind: "Event"}, last.Namespace)).keys, own)
+	assert.True(t, tr.staleClusters([]source.Change{{Reference: checks.Reference{GroupKind: install.DeploymentKind, Namespace: last.Namespace}}}).all)
+	first.Health, first.Due = health.Healthy, tr.Clock
+	assert.Equal(t, own, tr.staleClusters(nil).keys)
+}

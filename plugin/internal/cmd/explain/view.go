@@ -1,0 +1,415 @@
+package explain
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"k8s.io/cli-runtime/pkg/genericclioptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// view is what one input, files or a cluster, says about the chosen pools.
+type view struct {
+	*Options
+	snapshot  *checks.Snapshot
+	namespace string
+	total     int
+	// pools are NodePools, clusterPools those of Cluster API alone; both are
+	// explained. Missing are the names that no pool has.
+	pools        []*nodepool.Pool
+	clusterPools []*pools.Pool
+	missing      []poolname.Ref
+	// names are those of the selection, with the meaning that the input gives them.
+	names []poolname.Ref
+	// named are all pools of the input, if the selection has names.
+	named []poolname.Pool
+	// everywhere are the pools of all namespaces, if surveyed is true.
+	everywhere []poolname.Pool
+	surveyed   bool
+	// rows stand for the pools where nobody asks for more.
+	rows report.Rows
+	// left are pools of the input that the report does not speak about.
+	left map[*checks.Object]bool
+	// changes are those since an earlier input, nil when none was given.
+	changes *since.Comparison
+	// unread says what was left out to spare the cluster, "" when nothing was.
+	unread string
+	// management is the cluster that was read, nil for files.
+	management *source.Cluster
+	// workloadGaps say what --workload could not read.
+	workloadGaps []checks.NotEvaluated
+	// bundleGaps say that a trust bundle could not be read.
+	bundleGaps []checks.NotEvaluated
+	// asked has what each pool wanted for its cause, and unanswered the reads that ended in an error.
+	asked      map[checks.Reference][]checks.Reference
+	unanswered map[checks.Reference]bool
+	// sparing is true for a part of a fleet whose origins are too many to read.
+	sparing bool
+	// holds tells the pools that are this view's where manifests define a name twice, else it is nil.
+	holds func(*checks.Object) bool
+}
+
+// Look reads an input and explains the chosen pools.
+func (o *Options) Look(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
+	if len(o.workload) == 0 {
+		return o.lookAtManagement(ctx, flags)
+	}
+
+	// A wrong value is refused before a large input is read.
+	reader, err := live.NewWorkloadReader(flags, workload.Options{Values: o.workload, Events: true})
+	if err != nil {
+		return nil, err
+	}
+	v, err := o.lookAtManagement(ctx, flags)
+	if err != nil {
+		return nil, err
+	}
+	return v, v.addWorkloadClusters(ctx, reader)
+}
+
+func (o *Options) lookAtManagement(ctx context.Context, flags *genericclioptions.ConfigFlags) (*view, error) {
+	v := &view{Options: o, namespace: o.selection.namespace}
+	if !o.live() {
+		s, err := o.read(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if v.part != nil {
+			v.part.host(s.List(nodepool.HostedClusterKind, ""))
+		}
+		v.judgeSources(s)
+		return v, nil
+	}
+	c, err := live.Open(flags)
+	if err != nil {
+		return nil, err
+	}
+	if v.namespace, err = o.liveNamespace(flags, o.placedNames(ctx, flags)); err != nil {
+		return nil, err
+	}
+	v.management = c
+	c.Read = o.progress.Add
+	s, err := o.readLive(ctx, c, v.namespace)
+	if err != nil {
+		return nil, err
+	}
+	v.judge(s)
+	if err := v.addOwners(ctx, c); err != nil {
+		return nil, err
+	}
+	if err := v.refusedError(); err != nil {
+		return nil, err
+	}
+	v.addTrustBundles(ctx, c)
+	return v, v.addDetails(ctx, c)
+}
+
+// addTrustBundles is not for a watch: no shipped role may watch ConfigMaps.
+func (v *view) addTrustBundles(ctx context.Context, c *source.Cluster) {
+	broken, gaps := live.BrokenTrustBundles(ctx, c, v.pools)
+	v.bundleGaps = gaps
+	if len(broken) > 0 {
+		v.judge(v.snapshot.With(broken...))
+	}
+}
+
+// addDetails reads what the chosen pools refer to, and explains again.
+func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
+	if err := v.addOrigins(ctx, c); err != nil {
+		return err
+	}
+	if err := v.addInstallations(ctx, v, c); err != nil {
+		return err
+	}
+	if v.Payloads {
+		if err := v.addPayloads(ctx, c); err != nil {
+			return err
+		}
+	}
+	return v.addCauses(ctx, c)
+}
+
+// choose applies the selection to a snapshot. It returns the NodePools, and keeps the others.
+func (v *view) choose(s *checks.Snapshot) (*nodepool.Fleet, []*checks.Object) {
+	v.snapshot = s
+	fleet, all := nodepool.NewFleet(s, v.params), s.List(nodepool.NodePoolKind, "")
+	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.params.Now, Clock: v.params.Clock, Controllers: v.controllers, Claimed: fleet.Claims})
+	if v.holds != nil {
+		all = lists.Filter(all, v.holds)
+		own = lists.Filter(own, func(p *pools.Pool) bool { return v.holds(p.Object) })
+	}
+	v.total = len(all) + len(own)
+	selection := v.selection
+	selection.namespace, selection.part = v.namespace, v.part
+	selection.owners = ownersOfWorkloads(s, selection)
+	if len(selection.names) > 0 {
+		v.named = describePools(all, own)
+		v.names = selection.resolved(v.named)
+	}
+	selection.names = v.names
+	var chosen []*checks.Object
+	chosen, v.clusterPools, v.missing = selection.pick(all, own)
+	for _, name := range v.params.Strangers(all) {
+		v.missing = append(v.missing, poolname.Ref{Text: name, Name: name})
+	}
+	v.leave(all, own, chosen)
+	return fleet, chosen
+}
+
+// judge links and explains the chosen pools of a snapshot.
+func (v *view) judge(s *checks.Snapshot) {
+	fleet, chosen := v.choose(s)
+	if len(chosen)+len(v.clusterPools) > 1 && v.holds == nil && v.tabular() {
+		v.list(fleet, chosen)
+		return
+	}
+
+	noteDumpAge := v.dumpAgeNoter()
+	v.pools = make([]*nodepool.Pool, len(chosen))
+	parallel.Each(parallel.Processors, chosen, func(i int, o *checks.Object) {
+		v.pools[i] = fleet.Pool(o)
+		hazards.Explain(v.pools[i])
+		noteDumpAge(v.pools[i].Health())
+	})
+	parallel.Each(parallel.Processors, v.clusterPools, func(_ int, p *pools.Pool) {
+		p.Explain()
+		noteDumpAge(p.Health())
+	})
+}
+
+// tabular reports whether rows are all that is shown of several pools.
+func (v *view) tabular() bool {
+	if len(v.workload) > 0 {
+		return false // a row cannot be refined
+	}
+
+	filtered := len(v.states)+len(v.rolls)+len(v.healths)+len(v.upgrades) > 0 || v.issues
+	compared := len(v.since) > 0 || v.history || v.shard != nil
+	return !v.live() && !filtered && !compared &&
+		len(v.Targets) > 0 && !slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return !t.Format.Rows })
+}
+
+// list explains the pools and keeps their rows: a large fleet costs little more than
+// its table.
+func (v *view) list(fleet *nodepool.Fleet, chosen []*checks.Object) {
+	noteDumpAge := v.dumpAgeNoter()
+	collector := newRowCollector(len(chosen) + len(v.clusterPools))
+	rows := report.RowMaker{
+		Rows:    make(report.Rows, len(chosen)+len(v.clusterPools)),
+		Reasons: slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return t.Format.Reasons }),
+	}
+	parallel.Each(parallel.Processors, chosen, func(i int, o *checks.Object) {
+		p := fleet.Pool(o)
+		p.Brief = true
+		hazards.Explain(p)
+		noteDumpAge(p.Health())
+		rows.NodePool(i, p)
+		collector.rowAdded()
+	})
+	parallel.Each(parallel.Processors, v.clusterPools, func(i int, p *pools.Pool) {
+		p.Explain()
+		noteDumpAge(p.Health())
+		rows.ClusterPool(len(chosen)+i, p)
+		v.clusterPools[i] = nil
+		collector.rowAdded()
+	})
+	v.rows, v.pools, v.clusterPools = rows.Rows, nil, nil
+}
+
+// leave notes the pools that are not reported: neither the chosen NodePools nor the
+// pools of Cluster API that are left.
+func (v *view) leave(all []*checks.Object, own []*pools.Pool, chosen []*checks.Object) {
+	v.left = map[*checks.Object]bool{}
+	for _, o := range slices.Concat(all, objectsOf(own)) {
+		v.left[o] = true
+	}
+	for _, o := range slices.Concat(chosen, objectsOf(v.clusterPools)) {
+		delete(v.left, o)
+	}
+}
+
+func objectsOf(own []*pools.Pool) []*checks.Object {
+	return lists.Map(own, func(p *pools.Pool) *checks.Object { return p.Object })
+}
+
+// document is the report of the view.
+func (v *view) document() *report.Explain {
+	stats := v.snapshot.Stats()
+	doc := &report.Explain{At: v.Clock, Pools: v.pools, ClusterPools: v.clusterPools, Rows: v.rows, Read: &stats, Table: v.table, Past: v.history, Since: v.changes, Shard: v.shard, Unreadable: unreadableKinds(v.snapshot)}
+	doc.Result.NotEvaluated = append(unreadable(v.snapshot), v.workloadGaps...)
+	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
+	doc.Result.Merge(v.upgradeResult())
+	if v.unread != "" {
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
+			ID: "pool-origins", Because: v.unread, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
+		})
+	}
+	if _, hidden := v.poolRefusal(); doc.Count() > 0 || hidden {
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, live.RefusedKinds(v.snapshot)...)
+	}
+	return doc
+}
+
+// judged tells that the report speaks about everything but the pools that were not
+// chosen.
+func (v *view) judged() suppression.Judged {
+	return suppression.Judged{Clock: v.Clock, Snapshots: []*checks.Snapshot{v.snapshot}, Covers: func(o *checks.Object) bool { return !v.left[o] && v.part.owns(o) }}
+}
+
+// MissingError is about names that no pool has.
+func (v *view) MissingError() error {
+	if len(v.missing) == 0 {
+		return nil
+	}
+	if workloads := namedWorkloads(v.snapshot, v.namespace, v.missing[0]); len(workloads) > 0 {
+		return errors.New(ownerMissing(workloads[0]))
+	}
+	elsewhere := v.otherNamespaces(v.missing[0])
+	where := "in the cluster"
+	switch {
+	case !v.live() && v.namespace != "" && elsewhere != "":
+		where = "in namespace " + v.namespace + " of the input"
+	case !v.live():
+		where = "in the input, which has " + poolCount(v.total)
+	case v.namespace != "":
+		where = "in namespace " + v.namespace + " of the cluster"
+	}
+	others := lists.Set(lists.Map(slices.Collect(maps.Keys(v.left)), func(o *checks.Object) string { return o.Name }))
+	near, isNear := checks.Nearest(v.missing[0].Name, others)
+	switch {
+	case elsewhere != "":
+		where += ": " + elsewhere
+	case isNear:
+		where += ": did you mean " + near + "?"
+	case v.hasNoPools():
+		where += ", which has no pools: " + live.IsManagement
+	}
+	return fmt.Errorf("%w%s", notFound(v.missing, where), v.refusedHint())
+}
+
+func poolCount(n int) string {
+	switch n {
+	case 0:
+		return "no pools"
+	case 1:
+		return "1 pool"
+	}
+	return fmt.Sprintf("%d pools", n)
+}
+
+// nothing says that no pool was found, as kubectl does for an empty list.
+func (v *view) nothing() string {
+	switch {
+	case v.total > 0:
+		return "No pool matches the filters; the input has " + poolCount(v.total) + "."
+	case !v.live():
+		return "No pools found in the input." + v.ownerless()
+	case v.namespace != "":
+		return fmt.Sprintf("No pools found in namespace %s.%s", v.namespace, sentence(v.whereElse()))
+	}
+	return "No pools found." + sentence(v.whereElse())
+}
+
+// ownerless names a NodePool of which the input holds the workload alone, as a dump
+// of the control plane's namespace does.
+func (v *view) ownerless() string {
+	for _, gk := range []checks.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind} {
+		for _, o := range v.snapshot.List(gk, "") {
+			if _, ok := nodepool.Owner(o); ok {
+				return " " + ownerMissing(o)
+			}
+		}
+	}
+	return ""
+}
+
+// liveNamespace is the namespace to read, "" for all: -A, -n, the one that the
+// named pools carry, else that of the context.
+func (o *Options) liveNamespace(flags *genericclioptions.ConfigFlags, names []poolname.Ref) (string, error) {
+	if o.AllNamespaces {
+		return "", nil
+	}
+	if o.SelectedNamespace() == "" && len(names) > 0 {
+		if spaces, ok := namespacesOf(names); ok {
+			if len(spaces) == 1 {
+				return spaces[0], nil
+			}
+			return "", nil
+		}
+	}
+	ns, _, err := flags.ToRawKubeConfigLoader().Namespace()
+	if err != nil {
+		return "", fmt.Errorf("read the kubeconfig: %w", err)
+	}
+	return ns, nil
+}
+
+// namespacesOf lists the namespaces of names of the form NAMESPACE/NAME; ok is
+// false when one has none.
+func namespacesOf(names []poolname.Ref) (out []string, ok bool) {
+	for _, n := range names {
+		if n.KindWord == "clusters" && n.Namespace == "" {
+			n.Namespace = n.KindWord
+		}
+		if n.Namespace == "" {
+			return nil, false
+		}
+		out = append(out, n.Namespace)
+	}
+	return lists.Set(out), true
+}
+
+// readLive reads a namespace, or all of them, as far as the shard needs it.
+func (o *Options) readLive(ctx context.Context, c *source.Cluster, namespace string) (*checks.Snapshot, error) {
+	var own []string
+	if namespace != "" {
+		own = []string{namespace}
+	}
+	if o.part == nil {
+		return live.Pools(ctx, c, own, nil)
+	}
+	own, err := o.part.survey(ctx, c, own)
+	if err != nil || len(own) == 0 {
+		return checks.NewBuilder().Snapshot(), err
+	}
+	return live.Pools(ctx, c, own, o.part.owns)
+}
+
+// addPayloads reads the payloads of the NodePools, and explains again.
+func (v *view) addPayloads(ctx context.Context, c *source.Cluster) error {
+	found, err := live.Payloads(ctx, c, v.pools)
+	if len(found) > 0 {
+		v.judge(v.snapshot.With(found...))
+	}
+	return err
+}
+
+// addObjects reads single objects, and explains again with them.
+func (v *view) addObjects(ctx context.Context, c *source.Cluster, wanted []checks.Reference) error {
+	if len(wanted) == 0 {
+		return nil
+	}
+	found, err := live.Objects(ctx, c, wanted)
+	if err != nil {
+		return err
+	}
+	v.judge(v.snapshot.With(found...))
+	return nil
+}

@@ -1,0 +1,85 @@
+package fn
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// manifestGroups are the groups that judge the items as manifests. Check evaluates all but
+// render, for which it still reports how the items are written, such as repeated keys.
+var manifestGroups = []string{"topology", "machinepool", "nodepool", "render"}
+
+// newRequest is that of `check -f -` with the functionConfig as its settings. A function never
+// reads a cluster.
+func (o *fnOptions) newRequest(ctx context.Context, call *fnCall) (*checkrun.Request, error) {
+	input := cli.InputOptions{Shared: o.Shared, Filenames: []string{"-"}, Recursive: true, Now: o.now}
+	if err := errors.Join(input.Complete(), input.ReadVariables()); err != nil {
+		return nil, err
+	}
+	o.output.ApplySettings(call.settings)
+
+	options := checkrun.Options{FailOn: o.output.FailOn, RequireComplete: o.output.RequireComplete, Ignore: input.Ignore}
+	options, err := options.WithSettings(call.settings)
+	if err != nil {
+		return nil, err
+	}
+	policy, err := checkrun.NewPolicy(ctx, options, o.SettingsRevisions(), "")
+	if err != nil {
+		return nil, err
+	}
+
+	prune := settings.Enabled(call.settings.Prune)
+	if prune && !call.hasBase() {
+		return nil, errors.New("functionConfig: prune needs a base: " + checkrun.GiveBase)
+	}
+	base, baseList, err := call.baseInput()
+	if err != nil {
+		return nil, err
+	}
+
+	return &checkrun.Request{
+		Policy:       policy,
+		Source:       checkrun.Items{List: call.manifests, Base: base, BaseList: baseList},
+		Input:        checkrun.Input{Files: input.FileOptions(), Prune: prune},
+		Affected:     true,
+		Now:          input.Clock,
+		NowGiven:     o.now != "",
+		Suppressions: o.output.Suppressions(),
+		Log:          o.ErrOut,
+	}, nil
+}
+
+// judgeChange evaluates the items as a change of the base.
+func judgeChange(ctx context.Context, req checkrun.Request, call *fnCall) (*report.Check, error) {
+	// A gate needs the verdict of every pool, whichever groups are listed.
+	if !req.Policy.Gates() {
+		req.PoolsOptional = call.poolsOptional()
+		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
+		if len(req.Groups) == 0 {
+			return report.NewCheck(req.Policy.Options().Profile, nil, checks.Result{}), nil
+		}
+	}
+	result, err := checkrun.Run(ctx, req)
+	return result.Report, err
+}
+
+// poolsOptional reports whether the function is there for something else than pools.
+func (c *fnCall) poolsOptional() bool {
+	switch {
+	case len(c.settings.Checks) > 0:
+		return !slices.ContainsFunc([]string{"topology", "machinepool", "nodepool"}, c.lists)
+	case c.settings.RenderPin != nil, len(c.settings.Modules) > 0:
+		return true
+	}
+	return slices.ContainsFunc(c.items, render.IsPin) || slices.ContainsFunc(c.items, rendercheck.HasVersion)
+}

@@ -1,0 +1,241 @@
+// Package lint is the `lint` command.
+package lint
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime/debug"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// Options are the flags of `lint`.
+type Options struct {
+	cli.InputOptions
+	cli.OutputOptions
+
+	Dirs           []string
+	plans          []string
+	role           string
+	contract       string
+	Runtime        string
+	runtimeGiven   bool
+	Recursive      bool
+	strict         bool
+	allowWarnings  []string
+	showUnknown    bool
+	compatibleJSON bool
+	fix            bool
+	diff           bool
+}
+
+const lintExample = `  # one module, failing on warnings as in CI
+  %[1]s lint . --strict
+
+  # every module of a repository, in one process
+  %[1]s lint modules --recursive --report sarif=lint.sarif
+
+  # a module and its manifests
+  %[1]s lint modules/aws-pool -f clusters/
+
+  # in place of tfcapi-lint
+  %[1]s lint modules/aws-pool --role machinepool --json --allow-warning pool/version-suffix
+
+  # does a new join token roll the pool? Compare two plans
+  %[1]s lint modules/aws-pool --plan base.json --plan rotated.json
+
+  # preview the automatic fixes, then apply them
+  %[1]s lint . --fix --diff
+  %[1]s lint . --fix`
+
+// NewCommand builds `lint`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	o := &Options{InputOptions: cli.InputOptions{Shared: sh}, OutputOptions: cli.OutputOptions{Shared: sh, Command: "lint"}}
+	cmd := &cobra.Command{
+		Use:   "lint DIR...",
+		Short: "Check Terraform and OpenTofu machine pool modules for unintended rollouts",
+		Long: `Check Terraform and OpenTofu modules that implement the MachinePool role of the Cluster
+API Terraform provider (CAPTF). lint checks their variables and outputs against the
+contract, and traces each input to the scaling group to see whether changing it replaces
+instances. Findings show the traced path.
+
+Only proven problems are errors. --show-unknown lists the checks that could not be
+evaluated. lint does not run Terraform or download anything.`,
+		Example: fmt.Sprintf(lintExample, "kubectl rollout-pin"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := errors.Join(o.Complete(args), o.Validate()); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	o.addFlags(cmd.Flags())
+	return cmd
+}
+
+func (o *Options) addFlags(fs *pflag.FlagSet) {
+	o.OutputOptions.AddFlags(fs)
+	fs.StringArrayVarP(&o.Filenames, "filename", "f", nil, "manifests to check: file, directory, glob, archive or - (stdin); repeatable")
+	fs.StringVarP(&o.Kustomize, "kustomize", "k", "", "kustomization directory whose manifests are rendered and checked")
+	fs.StringArrayVar(&o.Ignore, "ignore", nil, "glob of paths to skip within a directory; repeatable")
+	o.AddVariableFlags(fs)
+	fs.StringVar(&o.Now, "now", "", "time used for ages, RFC 3339 (default: the current time)")
+	fs.StringVar(&o.role, "role", "machinepool", "role of the modules: machinepool")
+	fs.StringVar(&o.contract, "contract", contract.V1Alpha1().Version, "version of the module contract")
+	fs.StringVar(&o.Runtime, "runtime", string(module.Terraform), "runtime whose files are read: terraform, opentofu")
+	fs.BoolVar(&o.Recursive, "recursive", false, "check every module below the directories that no other module calls")
+	fs.StringArrayVar(&o.plans, "plan", nil, "plan in JSON (terraform show -json) to evaluate; with two plans, report what only the second one changes")
+	fs.BoolVar(&o.strict, "strict", false, "exit 1 on warnings too")
+	fs.StringSliceVar(&o.allowWarnings, "allow-warning", nil, "downgrade warnings of these rules to info; errors cannot be downgraded; repeatable")
+	fs.BoolVar(&o.showUnknown, "show-unknown", false, "list the rules that could not be evaluated")
+	fs.BoolVar(&o.compatibleJSON, "json", false, "print JSON in the format of tfcapi-lint, for one module")
+	fs.BoolVar(&o.fix, "fix", false, "apply automatic fixes")
+	fs.BoolVar(&o.diff, "diff", false, "with --fix: show what would change, and write nothing")
+	cli.Offer(fs, "role", o.role)
+	cli.Offer(fs, "contract", o.contract)
+	cli.Offer(fs, "runtime", string(module.Terraform), string(module.OpenTofu))
+}
+
+// Complete resolves arguments and flags.
+func (o *Options) Complete(args []string) error {
+	o.runtimeGiven = o.Flags.Changed("runtime")
+	o.Dirs = lists.Distinct(args)
+	o.InputOptions.Recursive = true
+	return errors.Join(o.InputOptions.Complete(), o.ReadVariables())
+}
+
+// Validate checks that the flags fit together.
+func (o *Options) Validate() error {
+	known := contract.V1Alpha1()
+	switch {
+	case len(o.Dirs) == 0 && !o.FromFiles() && len(o.plans) == 0:
+		return errors.New("nothing to check: specify module directories, manifests with --filename, or plans with --plan")
+	case o.role != known.Role:
+		return fmt.Errorf("--role %q: only modules of the role %s are checked", o.role, known.Role)
+	case o.contract != known.Version:
+		return fmt.Errorf("--contract %q: the only version is %s", o.contract, known.Version)
+	case o.Runtime != string(module.Terraform) && o.Runtime != string(module.OpenTofu):
+		return fmt.Errorf("--runtime %q: use terraform or opentofu", o.Runtime)
+	case o.strict && o.Flags.Changed("fail-on") && o.FailOn != "warning" && o.FailOn != "info":
+		return fmt.Errorf("--strict and --fail-on %s contradict each other", o.FailOn)
+	}
+	return errors.Join(o.validateCompatible(), o.validateFix(), o.validatePlans(), o.OutputOptions.Validate())
+}
+
+// validateCompatible checks what goes with --json.
+func (o *Options) validateCompatible() error {
+	switch {
+	case !o.compatibleJSON:
+		return nil
+	case len(o.Dirs) != 1 || o.Recursive || o.FromFiles():
+		return errors.New("--json supports one module directory, without --recursive or --filename; use -o json for more")
+	case o.Flags.Changed("output"):
+		return errors.New("--json and --output cannot be used together")
+	}
+	o.Format = report.CompatibleLint
+	return nil
+}
+
+func (o *Options) validateFix() error {
+	switch {
+	case o.diff && !o.fix:
+		return errors.New("--diff requires --fix")
+	case o.diff && (o.compatibleJSON || o.Flags.Changed("output") && o.Format != "table"):
+		return errors.New("--diff cannot be combined with an output format (JSON reports include the fixes as edits)")
+	case o.fix && len(o.Dirs) == 0:
+		return errors.New("--fix requires at least one module directory")
+	}
+	return nil
+}
+
+// Run checks and writes the report.
+func (o *Options) Run(ctx context.Context) error {
+	if o.strict && o.FailOn != "info" {
+		o.FailOn = "warning"
+	}
+	if o.diff {
+		o.Targets = slices.DeleteFunc(o.Targets, func(t cli.Target) bool { return t.File == "-" })
+	}
+	o.noteUnknownRules()
+	// Most of what the analysis makes is garbage at once: collecting a little less
+	// often saves more time than it costs memory.
+	defer debug.SetGCPercent(debug.SetGCPercent(150))
+	trees, failures := modulelint.ReadTrees(o.Dirs)
+	modules, err := o.linter().Modules(trees)
+	failures = errors.Join(failures, err)
+	if o.fix {
+		if modules, err = o.fixModules(trees, modules); err != nil {
+			return errors.Join(failures, err)
+		}
+	}
+	doc := &report.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
+	doc.Name = "lint"
+	record := new(coverage.Record)
+	if len(o.Dirs) > 0 {
+		coverModules(record, trees, modules)
+	}
+	told := map[string]bool{}
+	for _, m := range modules {
+		m.AddTo(doc, told)
+	}
+	if err := o.planned(ctx, doc, modules, record); err != nil {
+		return errors.Join(failures, err)
+	}
+	snapshot, err := o.manifests(ctx, doc, record)
+	if failures = errors.Join(failures, err); failures != nil && len(doc.Modules) == 0 && snapshot == nil {
+		return failures
+	}
+	record.Close(doc, &doc.Result)
+	err = o.Finish(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*checks.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
+	if failures == nil {
+		return err
+	}
+	var exit cli.ExitError
+	if err != nil && !errors.As(err, &exit) {
+		failures = errors.Join(failures, err)
+	}
+	return failures
+}
+
+// coverModules expects a pool module in each named folder.
+func coverModules(record *coverage.Record, trees []*module.Tree, modules []*modulelint.Module) {
+	const how = "name a module's own folder, without --recursive"
+	entry := record.Open(coverage.Modules, checks.NotEvaluated{ID: "input", Because: "no pool module was read", How: how})
+	entry.Examined(len(modules))
+	for _, tree := range trees {
+		if !slices.ContainsFunc(modules, func(m *modulelint.Module) bool { return m.Tree.Name == tree.Name }) {
+			entry.Missed(checks.NotEvaluated{ID: "input", Because: "no pool module was checked in " + tree.Name, How: how})
+		}
+	}
+}
+
+// noteUnknownRules tells about ids of --allow-warning that no rule has; they
+// are no error, since a command line may come from another program.
+func (o *Options) noteUnknownRules() {
+	for _, id := range o.allowWarnings {
+		if !slices.ContainsFunc(catalog.Rules(), func(m checks.Meta) bool { return m.ID == id }) {
+			fmt.Fprintf(o.InputOptions.ErrOut, "--allow-warning: no rule has the id %s\n", report.Clean(id))
+		}
+	}
+}
+
+func (o *Options) linter() modulelint.Linter {
+	return modulelint.Linter{
+		Runtime: module.Runtime(o.Runtime), RuntimeGiven: o.runtimeGiven, Recursive: o.Recursive,
+		Ignore: o.Ignore, AllowWarnings: o.allowWarnings, Log: o.InputOptions.ErrOut,
+	}
+}

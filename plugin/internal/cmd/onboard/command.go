@@ -1,0 +1,254 @@
+package onboard
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// setupOptions are the flags of `init`.
+type setupOptions struct {
+	*cli.Shared
+	flags *checkflags.Flags
+
+	folder, ci, output string
+	history            int
+	write              bool
+
+	// setup is what --write writes.
+	setup Setup
+}
+
+// NewCommand builds `init`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	o := &setupOptions{Shared: sh}
+	cmd := &cobra.Command{
+		Use:   "init [--write]",
+		Short: "Try the gate on a repository's history, and set it up",
+		Long: `Show the management clusters, pools and unreadable units of a git repository, and
+replay its last commits to list those that the gate would have blocked.
+
+With --write, create the settings and a GitHub or GitLab job, which installs this
+very release or commit of the plugin. No file is overwritten, the index is not touched,
+and nothing is downloaded without --fetch.`,
+		Example: `  # what would the gate have said about the last 30 commits?
+  kubectl rollout-pin init --fetch
+
+  # write the settings and the CI job
+  kubectl rollout-pin init --fetch --write`,
+		Args: cli.TakesNone("filename"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := o.Validate(); err != nil {
+				return err
+			}
+			if err := o.Complete(cmd); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	fs := cmd.Flags()
+	o.flags = checkflags.New(sh, fs)
+	o.flags.Offer(checkflags.Remote...)
+	o.flags.Offer("ignore")
+	fs.StringVarP(&o.folder, "filename", "f", "", "folder with the manifests (default: the root of the repository)")
+	fs.IntVar(&o.history, "history", 30, "number of commits to replay")
+	fs.BoolVar(&o.write, "write", false, "create the settings file and the CI job")
+	fs.StringVar(&o.ci, "ci", "", "job to write: github, gitlab or none (default: what the repository uses)")
+	cli.Offer(fs, "ci", GitHub, GitLab, NoCI)
+	fs.StringVar(&o.setup.Plugin.Repository, "plugin-repository", "", "git URL from which the job installs the plugin (default: the origin of this binary)")
+	fs.StringVar(&o.setup.Plugin.Version, "plugin-version", "", "release tag that the job downloads, or commit that it builds (default: that of this binary)")
+	cli.AddOutputFlag(fs, &o.output, "table", "table", "wide", "json", "yaml")
+	return cmd
+}
+
+// Validate checks the flags.
+func (o *setupOptions) Validate() error {
+	switch {
+	case o.history < 0:
+		return fmt.Errorf("--history %d: give 0 or more", o.history)
+	case !slices.Contains([]string{"", GitHub, GitLab, NoCI}, o.ci):
+		return fmt.Errorf("--ci %q: use github, gitlab or none", o.ci)
+	}
+	if info, err := os.Stat(cmp.Or(o.folder, ".")); err != nil || !info.IsDir() {
+		return fmt.Errorf("--filename %s: name a folder of the repository", mask.Text(o.folder))
+	}
+	return o.ChooseOutput(&o.output, "table", "wide", "json")
+}
+
+// Complete finds the repository, and sets up `check` as the CI job runs it.
+func (o *setupOptions) Complete(cmd *cobra.Command) error {
+	if err := o.findRepository(cmd.Context()); err != nil {
+		return err
+	}
+	if err := o.setup.Plugin.complete(o.Build); err != nil {
+		return err
+	}
+	given := o.flags.Options()
+	o.setup.Unrelated = given.Unrelated
+	o.setup.IgnorePaths = slices.Clone(given.Ignore)
+	o.setup.FetchAllow = given.FetchAllow
+	if text := strings.Join(o.setup.FetchAllow, " "); o.write && mask.Text(text) != text {
+		return errors.New("--fetch-allow seems to contain a credential, and would be committed: name only the host")
+	}
+	// As a flag it wins over the setting, so that only --fetch connects.
+	if err := o.flags.Set("fetch", strconv.FormatBool(given.Fetch)); err != nil {
+		return err
+	}
+	if err := o.flags.Set("filename", o.folder); err != nil {
+		return err
+	}
+	if err := o.flags.Complete(); err != nil {
+		return err
+	}
+	return o.flags.Output.Validate()
+}
+
+func (o *setupOptions) findRepository(ctx context.Context) error {
+	root, inRepository := workdir.RepositoryRoot()
+	if !inRepository {
+		return errors.New("this is not a git repository: run init in a clone of the repository with your clusters; to check a plain folder, use `check -f FOLDER --base none`")
+	}
+	o.folder = cmp.Or(o.folder, root)
+	top, err := source.Repository(ctx, o.folder)
+	if err != nil {
+		return fmt.Errorf("%s: %w", o.folder, err)
+	}
+	here, hereErr := os.Stat(root)
+	there, thereErr := os.Stat(top)
+	if hereErr != nil || thereErr != nil || !os.SameFile(here, there) {
+		return fmt.Errorf("--filename %s is in another repository: run init there", o.folder)
+	}
+	prefix, err := git.Run(ctx, o.folder, "rev-parse", "--show-prefix")
+	o.setup.Root, o.setup.Manifests = root, filepath.ToSlash(filepath.Clean(prefix))
+	return err
+}
+
+// Run replays the history, surveys the work tree, and writes the files if it is asked to.
+func (o *setupOptions) Run(ctx context.Context) error {
+	ctx, done := context.WithCancel(ctx) // ends the git processes
+	defer done()
+	commits, note, err := LastCommits(ctx, o.setup.Root, o.history)
+	if err != nil {
+		return err
+	}
+	r, err := newReplayer(ctx, o.flags)
+	if err != nil {
+		return err
+	}
+	if err := r.replay(ctx, commits); err != nil {
+		return err
+	}
+	out := &Report{APIVersion: report.APIVersion, Kind: "Init", Commits: commits, Files: []File{}, Notes: []string{}}
+	if out.Survey, err = r.survey(ctx); err != nil {
+		return err
+	}
+	out.Proposals = Propose(out.Survey, commits)
+	out.Notes = append(out.Notes, out.toolWarnings...)
+	o.setup.WithoutPins = r.mask(out.withoutPins())
+	if o.setup.WithoutPins != "" {
+		out.Notes = append(out.Notes, "This repository installs Cluster API "+o.setup.WithoutPins+", which does not support worker version pins, so --profile released applies.")
+	}
+	o.setup.GuardsNothing = out.guardsNothing()
+	if len(out.releases) > 0 {
+		out.Releases = out.releases
+		o.setup.Releases = lists.Map(out.releases, Release.entry)
+		out.Notes = append(out.Notes, releasesNote(o.setup.Releases))
+	} else if o.setup.GuardsNothing && len(out.unreadValues) > 0 {
+		o.setup.ValuesFile = likelyValues(out.unreadValues)
+		out.notesRelease = true
+		out.Notes = append(out.Notes, "No unit reads "+lists.Few(out.unreadValues, fewFiles)+", so an edit of such a file fails the gate. For "+
+			o.setup.ValuesFile+": "+evaluate.DeclareRelease(o.setup.ValuesFile)+".")
+	}
+	if note != "" {
+		out.Notes = append(out.Notes, note)
+	}
+	if hosts := r.history.RefusedHosts(); len(hosts) > 0 {
+		out.Notes = append(out.Notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
+	}
+	if o.setup.Checks, err = checkrun.UsefulChecks(ctx, r.request); err != nil {
+		return err
+	}
+	if len(o.setup.Checks) > 0 {
+		out.Notes = append(out.Notes, checksNote(o.setup.Checks))
+	}
+	if out.usesProviders() && len(o.flags.Input.SettingsRevisions().Current.CRDs) == 0 {
+		out.Notes = append(out.Notes, out.crdsNote())
+	}
+	if sources := r.request.Input.Sources; o.write && len(sources) > 0 {
+		out.Notes = append(out.Notes, r.mask(sourcesNote(sources)))
+	}
+	if o.write && r.request.Input.FetchStrict {
+		out.Notes = append(out.Notes, "The job does not get --fetch-strict: add it to its arguments.")
+	}
+	if err := o.finish(ctx, out); err != nil {
+		return err
+	}
+	if o.output == "json" {
+		return o.JSON(out)
+	}
+
+	style := o.flags.Output.Style()
+	style.Wide = o.output == "wide"
+	return out.Print(o.Out, style)
+}
+
+// checksNote says why the job runs more than the replay did.
+func checksNote(groups []string) string {
+	subjects := map[string]string{checkrun.RenderGroup: "a RenderPin", checkrun.LintGroup: "a pool module"}
+	found := lists.Map(groups, func(group string) string { return subjects[group] })
+	flag := "--checks " + strings.Join(groups, ",")
+	return "The repository has " + strings.Join(found, " and ") + ", so a new job gets " + flag + ". The replay ran without it: try `check --base-ref HEAD " + flag + "`."
+}
+
+// sourcesNote says what the job lacks. It gets no copy that a pull request could edit.
+func sourcesNote(pairs []string) string {
+	urls := lists.Map(pairs, func(pair string) string {
+		url, _, _ := strings.Cut(pair, "=")
+		return fetch.NormalizeURL(url)
+	})
+	return "The job does not get your copies of " + strings.Join(lists.Set(urls), ", ") + ", and downloads them instead. " +
+		"If CI cannot reach them or needs a login, add a step for that, or one that provides the copies for --source."
+}
+
+// likelyValues picks the file to show in an entry of releases.
+func likelyValues(names []string) string {
+	return names[max(0, slices.IndexFunc(names, func(name string) bool { return strings.Contains(filepath.Base(name), "values") }))]
+}
+
+func (o *setupOptions) finish(ctx context.Context, out *Report) error {
+	if !o.write {
+		out.Notes = append(out.Notes, "Nothing was written. Add --write to create the settings and the CI job.")
+		return nil
+	}
+	o.setup.Proposals = out.Proposals
+	o.setup.Units = out.units
+	o.setup.DefaultBranch = defaultBranch(ctx, o.setup.Root)
+	if o.setup.CI = cmp.Or(o.ci, DetectCI(ctx, o.setup.Root)); o.setup.CI == "" {
+		o.setup.CI = GitHub
+		out.Notes = append(out.Notes, "Nothing shows which CI system this repository uses, so the job is for GitHub. --ci gitlab writes the other.")
+	}
+	files, steps, err := o.setup.Write()
+	out.Files, out.Notes = files, append(out.Notes, steps...)
+	return err
+}

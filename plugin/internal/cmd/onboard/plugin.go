@@ -1,0 +1,89 @@
+package onboard
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+)
+
+// Plugin says where a CI job gets the plugin. An empty field is unknown.
+type Plugin struct {
+	// Repository is a git URL.
+	Repository string
+	// Version is the tag of a release, which is downloaded, or a commit or branch, which is built.
+	Version string
+
+	// releaseCommit is the commit of Version, if that is the release of this binary.
+	releaseCommit string
+}
+
+// The values are written into YAML and read by a shell. A URL with credentials does not match.
+var (
+	repositoryURL = regexp.MustCompile(`^((https?|git)://[\w.:-]+|file://)/[\w.~+/-]+$`)
+	gitRevision   = regexp.MustCompile(`^\w[\w./-]*$`)
+)
+
+// complete takes from this binary what no flag gives.
+func (p *Plugin) complete(build cli.Build) error {
+	if p.Repository == "" {
+		p.Repository = build.Repository
+	}
+	p.Repository = strings.TrimSuffix(strings.TrimSuffix(p.Repository, "/"), ".git")
+	if p.Version == "" {
+		p.Version = build.Commit
+		// Snapshots and Go's pseudo-versions begin with v0.0.0-, and have no release.
+		if project.IsReleaseTag(build.Version) && !strings.HasPrefix(build.Version, "v0.0.0-") {
+			p.Version = build.Version
+		}
+	}
+	if p.Repository == build.Repository && p.Version == build.Version {
+		p.releaseCommit = build.Commit
+	}
+	switch {
+	case p.Repository != "" && !repositoryURL.MatchString(p.Repository):
+		return errors.New("--plugin-repository: give a git URL without credentials, such as https://github.com/OWNER/NAME")
+	case p.Version != "" && !gitRevision.MatchString(p.Version):
+		return fmt.Errorf("--plugin-version %q: give a release tag or a commit", p.Version)
+	}
+	return nil
+}
+
+// actionRevision prefers a commit, because an organisation can forbid actions that name a tag.
+func (p Plugin) actionRevision() string {
+	if p.releaseCommit == "" {
+		return p.Version
+	}
+	return p.releaseCommit + " # " + p.Version
+}
+
+// FromSource reports whether the job builds the plugin.
+func (p Plugin) FromSource() bool { return p.Version != "" && !project.IsReleaseTag(p.Version) }
+
+// isKnown reports whether a job can install the plugin.
+func (p Plugin) isKnown() bool { return p.Repository != "" && p.Version != "" }
+
+// note says what the job installs, or what it lacks for that.
+func (p Plugin) note(system, job string) string {
+	var flags []string
+	if p.Repository == "" {
+		flags = append(flags, "--plugin-repository URL")
+	}
+	if p.Version == "" {
+		flags = append(flags, "--plugin-version TAG_OR_COMMIT")
+	}
+	switch {
+	case len(flags) > 0:
+		return "The job cannot run yet: the origin of this binary is unknown or local, so CI cannot install it. " +
+			"Delete " + job + " and run init --write again with " + strings.Join(flags, " ") + "."
+	case p.FromSource() && system == GitLab:
+		return "The job builds " + p.Version + " of " + p.Repository + ", which must be pushed there. Every run builds it, which takes several minutes. " +
+			"To download a release instead, set ROLLOUT_PIN_VERSION in " + job + " to its tag."
+	case p.FromSource():
+		return "The job builds " + p.Version + " of " + p.Repository + ", which must be pushed there. A build takes several minutes; that of a commit is cached."
+	}
+	return "The job installs the release " + p.Version + " of " + p.Repository + "."
+}

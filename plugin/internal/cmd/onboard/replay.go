@@ -1,0 +1,100 @@
+package onboard
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// replayer runs `check --changed-only` on commits, with the settings of the work tree.
+type replayer struct {
+	request checkrun.Request
+	history *checkrun.History
+	// output knows which findings fail.
+	output *cli.OutputOptions
+}
+
+func newReplayer(ctx context.Context, flags *checkflags.Flags) (*replayer, error) {
+	options := flags.Options()
+	options.Limits.RequireApproval = true
+	req, err := flags.Request(ctx, options)
+	if err != nil {
+		return nil, err
+	}
+	history, err := checkrun.OpenHistory(ctx, req)
+	return &replayer{request: req, history: history, output: &flags.Output}, err
+}
+
+func (r *replayer) mask(text string) string { return mask.Text(r.request.Mask(text)) }
+
+// replay records the gate's answer in each commit. They are given newest first.
+func (r *replayer) replay(ctx context.Context, commits []Commit) error {
+	progress := NewProgress(r.request.Log, len(commits))
+	defer progress.Stop()
+	for i := range slices.Backward(commits) {
+		answer := r.judge(ctx, commits[i])
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		commits[i].Subject = r.mask(commits[i].Subject)
+		commits[i].Record(answer, r.mask)
+		if commits[i].Result != Passes && commits[i].File == "" {
+			commits[i].File = r.mask(firstChangedFile(ctx, r.request.Input.Files.Filenames[0], commits[i]))
+		}
+		progress.Step()
+	}
+	return nil
+}
+
+func (r *replayer) judge(ctx context.Context, commit Commit) Answer {
+	source := &checkrun.Commit{History: r.history, ID: commit.ID, Parent: commit.Parent}
+	req := r.request
+	req.Source = source
+	req.Now = commit.Time
+	result, err := checkrun.Run(ctx, req)
+	if err != nil {
+		return Answer{Err: err}
+	}
+
+	doc := result.Report
+	if req.Input.Files.Variables.Secret() {
+		doc.Mask(req.Mask)
+	}
+	doc.Seal()
+	answer := Answer{Verdict: doc.Verdict(), Gaps: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
+	answer.UndeclaredValues = evaluate.UndeclaredValues(doc.Changes)
+	switch r.output.ExitCode(doc) {
+	case cli.ExitFailed:
+		answer.Err = fmt.Errorf("a rule failed; run `check --base-ref %s` on this commit for details", Short(commit.Parent))
+	case cli.ExitFindings:
+		answer.Failing = lists.Filter(doc.Findings(), r.output.Context().Fails)
+	case cli.ExitIncomplete:
+		answer.Incomplete = true
+	}
+	return answer
+}
+
+func rollsMachines(doc *report.Check) bool {
+	if slices.ContainsFunc(doc.Rollouts, func(r rollout.Rollout) bool { return r.Rolls == rollout.Yes }) {
+		return true
+	}
+	return slices.ContainsFunc(doc.NodePools, func(n nodepools.Change) bool { return rollout.Answer(n.Rolls) == rollout.Yes })
+}
+
+func (r *replayer) survey(ctx context.Context) (Survey, error) {
+	side, err := r.history.WorkTree(ctx)
+	if err != nil {
+		return Survey{}, err
+	}
+	return NewSurvey(side, r.request.Policy.MachineKinds(), r.mask), nil
+}

@@ -1,0 +1,98 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+)
+
+// preflightArgoCDOptions are the flags of `preflight argocd`.
+type preflightArgoCDOptions struct {
+	preflightOptions
+	application, address, serverName, tokenFile, caFile string
+
+	name   types.NamespacedName
+	server *url.URL
+}
+
+func newPreflightArgoCDCommand(sh *cli.Shared) *cobra.Command {
+	o := &preflightArgoCDOptions{}
+	cmd := &cobra.Command{
+		Use:   "argocd --application NAME",
+		Short: "Check the running sync of an Argo CD Application",
+		Long: `Get the manifests of an Application's running sync from the Argo CD API, and compare them
+with the live cluster. The token only needs to read that Application.
+
+Exits 1 if the sync is refused, and 2 if it could not be checked. This is the command
+of the PreSync Job that preflight init argocd generates.`,
+		Example: `  kubectl rollout-pin preflight argocd --application clusters --argocd-server argocd.example.com --argocd-token-file token`,
+		Args:    cli.TakesNone("application"),
+	}
+	o.bind(sh, cmd, o)
+	flags := cmd.Flags()
+	flags.StringVar(&o.application, "application", "", "Application to check, as [NAMESPACE/]NAME")
+	flags.StringVar(&o.address, "argocd-server", "", "HTTPS address of Argo CD (default: $ARGOCD_SERVER)")
+	flags.StringVar(&o.serverName, "argocd-server-name", "", "name that Argo CD's certificate must be valid for (default: the host of --argocd-server)")
+	flags.StringVar(&o.tokenFile, "argocd-token-file", "", "file with the API token (default: the token in $ARGOCD_AUTH_TOKEN)")
+	flags.StringVar(&o.caFile, "argocd-ca-file", "", "PEM file with the CA of Argo CD's certificate (default: the system's CAs)")
+	return cmd
+}
+
+// Validate parses the name and the address.
+func (o *preflightArgoCDOptions) Validate() (err error) {
+	if o.name, err = parseName("--application", o.application, ""); err != nil {
+		return err
+	}
+	o.subject = "Application " + o.application
+	if o.server, err = hooks.ParseServer(cmp.Or(o.address, os.Getenv("ARGOCD_SERVER"))); err != nil {
+		return fmt.Errorf("--argocd-server: %w", err)
+	}
+	return nil
+}
+
+// Next gets the manifests of the running sync.
+func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ manifest.Parser) (*checkrun.NextSync, error) {
+	client, err := o.client()
+	if err != nil {
+		return nil, err
+	}
+	running, err := client.RunningSync(ctx, o.name)
+	if err != nil {
+		return nil, err
+	}
+	o.revision = strings.Join(running.Revisions, ", ")
+	plan := func(options pipeline.Options, _ func(string)) (*hooks.Plan, error) {
+		return running.Plan(ctx, read, options.Parse)
+	}
+	return &checkrun.NextSync{Plan: plan, Approvals: checkrun.Approvals{Ledger: approval.NewLedger(), DeliveredFrom: running.Path}}, nil
+}
+
+func (o *preflightArgoCDOptions) client() (client *hooks.ArgoCD, err error) {
+	token, ca := []byte(os.Getenv("ARGOCD_AUTH_TOKEN")), []byte(nil)
+	if o.tokenFile != "" {
+		// The path is left out of the error, in case it is the token itself.
+		if token, err = os.ReadFile(o.tokenFile); err != nil {
+			return nil, fmt.Errorf("--argocd-token-file: %w; create the Job's Secret with the key token, as preflight init prints it", errors.Unwrap(err))
+		}
+	}
+	if o.caFile != "" {
+		if ca, err = os.ReadFile(o.caFile); err != nil {
+			return nil, fmt.Errorf("--argocd-ca-file: %w; add the key ca.crt to the Job's Secret", err)
+		}
+	}
+	return hooks.NewArgoCD(o.server, o.serverName, string(token), ca)
+}

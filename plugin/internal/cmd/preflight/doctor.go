@@ -1,0 +1,172 @@
+package preflight
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+	batchv1 "k8s.io/api/batch/v1"
+	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/doctor"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// preflightDoctorOptions are the flags of `preflight doctor`.
+type preflightDoctorOptions struct {
+	*cli.Shared
+	kustomization, application, output string
+	filenames                          []string
+
+	target checks.Reference
+}
+
+func newPreflightDoctorCommand(sh *cli.Shared) *cobra.Command {
+	o := &preflightDoctorOptions{Shared: sh}
+	cmd := &cobra.Command{
+		Use:   "doctor [--kustomization NAMESPACE/NAME | --application NAME]",
+		Short: "Check that the installed preflights can run, and find what bypasses them",
+		Long: `Check each preflight's Job, RBAC, Secrets, certificate and network policies against the
+cluster, and list what can change machines without passing it. Nothing is changed.
+
+Without a name, all preflights are checked, and whatever applies clusters or pools
+without one is a problem too. Exits 1 if there is a problem, and 3 if there is none
+but something could not be checked.`,
+		Example: `  kubectl rollout-pin preflight doctor
+  kubectl rollout-pin preflight doctor --kustomization flux-system/clusters`,
+		Args: cli.TakesNone(""),
+		RunE: cli.Validated(o),
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.kustomization, "kustomization", "", "check only the preflight of this Kustomization, as [NAMESPACE/]NAME")
+	flags.StringVar(&o.application, "application", "", "check only the preflight of this Application, as [NAMESPACE/]NAME")
+	flags.StringArrayVarP(&o.filenames, "filename", "f", nil, "manifest of a Job that the cluster does not have yet; repeatable (default: rollout-pin/NAME/hook/job.yaml)")
+	cli.AddOutputFlag(flags, &o.output, "", "json", "yaml")
+	return cmd
+}
+
+// Validate parses the name.
+func (o *preflightDoctorOptions) Validate() error {
+	flag := "--kustomization"
+	switch {
+	case o.kustomization != "" && o.application != "":
+		return errors.New("pass --kustomization or --application, not both")
+	case o.application != "":
+		flag, o.target.GroupKind = "--application", manifest.Application
+	default:
+		o.target = hooks.KustomizationRef("", "")
+	}
+	if value := cmp.Or(o.kustomization, o.application); value != "" {
+		name, err := parseName(flag, value, "")
+		if err != nil {
+			return err
+		}
+		o.target.Namespace, o.target.Name = name.Namespace, name.Name
+	}
+	if o.output == "" {
+		return nil
+	}
+	return o.ChooseOutput(&o.output, "json")
+}
+
+// Run examines the cluster.
+func (o *preflightDoctorOptions) Run(ctx context.Context) error {
+	if _, err := o.Settings(); err != nil {
+		return err
+	}
+	jobs, err := o.readJobs()
+	if err != nil {
+		return err
+	}
+	cluster, err := inspectCluster(ctx, o.Shared)
+	if errors.Is(err, live.ErrNoCluster) {
+		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig")
+	} else if err != nil {
+		return err
+	}
+	found, err := doctor.Examine(ctx, cluster, doctor.Options{Target: o.target, Namespace: *o.Config.Namespace, Jobs: jobs, ApprovalsDir: approvalsDir(o.Shared)})
+	if err != nil {
+		return err
+	}
+	if o.output == "json" {
+		err = o.JSON(found)
+	} else {
+		err = found.Write(o.Out, func(text string) string { return report.Sanitize(report.Clean(text)) })
+	}
+	switch {
+	case err != nil:
+		return err
+	case found.Count(doctor.Problem) > 0:
+		return cli.ExitError{Code: cli.ExitFindings}
+	case found.Count(doctor.NotChecked) > 0:
+		return cli.ExitError{Code: cli.ExitIncomplete}
+	}
+	return nil
+}
+
+// readJobs reads a generated file by default only for a named target, because one
+// repository may hold the hooks of several clusters.
+func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
+	names := o.filenames
+	if generated := filepath.Join(defaultHookDir(o.target.Name), "hook", "job.yaml"); len(names) == 0 && o.target.Name != "" {
+		if _, err := os.Stat(generated); err == nil {
+			names = []string{generated}
+		}
+	}
+	var jobs []batchv1.Job
+	for _, name := range names {
+		text, err := workdir.ReadNow(name)
+		if err != nil {
+			return nil, err
+		}
+		inFile := leadingJobs(text)
+		if !slices.ContainsFunc(inFile, doctor.IsPreflight) {
+			return nil, fmt.Errorf("%s is not the manifest of a preflight Job: name the hook/job.yaml that preflight init wrote", name)
+		}
+		jobs = append(jobs, inFile...)
+	}
+	return jobs, nil
+}
+
+// leadingJobs reads up to the first document that does not decode as a Job.
+func leadingJobs(text []byte) []batchv1.Job {
+	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
+	var jobs []batchv1.Job
+	for {
+		var job batchv1.Job
+		document, err := documents.Read()
+		if err != nil || yaml.Unmarshal(document, &job) != nil {
+			return jobs
+		}
+		jobs = append(jobs, job)
+	}
+}
+
+func inspectCluster(ctx context.Context, sh *cli.Shared) (*inspect.Cluster, error) {
+	cluster, err := live.Open(sh.Config)
+	if err != nil {
+		return nil, err
+	}
+	return inspect.Connect(ctx, sh.Config, cluster)
+}
+
+// approvalsDir is relative to the root of the repository. The settings must be loaded.
+func approvalsDir(sh *cli.Shared) string {
+	return cmp.Or(sh.Loaded.ApprovalsDir, checkrun.DefaultApprovalsDir)
+}

@@ -1,0 +1,102 @@
+package preflight
+
+import (
+	"cmp"
+	"context"
+	"path"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+)
+
+// preflightFluxOptions are the flags of `preflight flux`.
+type preflightFluxOptions struct {
+	preflightOptions
+	kustomization, preflight string
+
+	gated, runner types.NamespacedName
+}
+
+func newPreflightFluxCommand(sh *cli.Shared) *cobra.Command {
+	o := &preflightFluxOptions{}
+	cmd := &cobra.Command{
+		Use:   "flux --kustomization NAMESPACE/NAME",
+		Short: "Check the revision that a Flux Kustomization is about to apply",
+		Long: `Download the artifact of a Kustomization's source, verify its digest, render it as Flux
+would, and compare it with the live cluster. Deletions come from the inventory.
+
+Exits 1 if the revision is refused, and 2 if it could not be checked. This is the
+command of the Job that preflight init flux generates; it must reach source-controller.`,
+		Example: `  kubectl rollout-pin preflight flux --kustomization flux-system/clusters --require-approval`,
+		Args:    cli.TakesNone("kustomization"),
+	}
+	o.bind(sh, cmd, o)
+	flags := cmd.Flags()
+	flags.StringVar(&o.kustomization, "kustomization", "", "Kustomization to check, as NAMESPACE/NAME")
+	flags.StringVar(&o.preflight, "preflight", "", "Kustomization that runs this Job, whose revision must be the source's (default: NAME-preflight, if it exists)")
+	o.flags.Offer(checkflags.Remote...)
+	return cmd
+}
+
+// Validate parses the names.
+func (o *preflightFluxOptions) Validate() (err error) {
+	if o.gated, err = parseName("--kustomization", o.kustomization, cmp.Or(*o.Config.Namespace, "flux-system")); err != nil {
+		return err
+	}
+	o.subject = "Kustomization " + o.gated.String()
+	o.runner, err = parseName("--preflight", cmp.Or(o.preflight, hooks.RunnerName(o.gated.Name)), o.gated.Namespace)
+	return err
+}
+
+// Next downloads the source's current artifact.
+func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, parse manifest.Parser) (*checkrun.NextSync, error) {
+	getRunner := read
+	if o.preflight != "" {
+		getRunner = read.Require
+	}
+	runner, err := getRunner(ctx, hooks.KustomizationRef(o.runner.Namespace, o.runner.Name))
+	if err != nil {
+		return nil, err
+	}
+	next, err := hooks.NextReconciliation(ctx, read, hooks.KustomizationRef(o.gated.Namespace, o.gated.Name), runner)
+	if err != nil {
+		return nil, err
+	}
+	o.revision = next.Revision
+	approvals, err := o.readApprovals(next, parse)
+	if err != nil {
+		return nil, err
+	}
+	plan := func(options pipeline.Options, trust func(string)) (*hooks.Plan, error) {
+		return next.Plan(ctx, options.Renderer(), trust)
+	}
+	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files}, nil
+}
+
+// readApprovals takes the approvals from the artifact, delivered or not. Of the artifact's
+// settings only approvalsDir counts: the others would let a revision weaken its own gate.
+func (o *preflightFluxOptions) readApprovals(next *hooks.Reconciliation, parse manifest.Parser) (checkrun.Approvals, error) {
+	dir := o.Loaded.ApprovalsDir
+	if text, err := next.Files.ReadFile(config.FileName); err == nil && dir == "" {
+		settings, err := config.Parse(text, config.FileName)
+		if err != nil {
+			return checkrun.Approvals{}, err
+		}
+		dir = settings.ApprovalsDir
+	}
+	manifests, err := next.Approvals(path.Clean(dir), parse)
+	if err != nil {
+		return checkrun.Approvals{}, err
+	}
+	a := checkrun.Approvals{Ledger: approval.NewLedger(), OnlyLedger: dir != ""}
+	return a, a.Ledger.Add(manifests)
+}

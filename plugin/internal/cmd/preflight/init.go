@@ -1,0 +1,231 @@
+package preflight
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/distribution/reference"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// preflightInitOptions are the flags of `preflight init`.
+type preflightInitOptions struct {
+	*cli.Shared
+	hook                                  install.Hook
+	target                                string
+	apiGroups                             []string
+	offline, reportOnly, write, overwrite bool
+}
+
+func newPreflightInitCommand(sh *cli.Shared) *cobra.Command {
+	cmd := cli.Group(&cobra.Command{Use: "init", Short: "Generate the Job, RBAC and network policy of a preflight hook"})
+	cmd.AddCommand(newInitFluxCommand(sh), newInitArgoCDCommand(sh))
+	return cmd
+}
+
+// command builds what both controllers share. job is the command that the Job runs, and
+// parse turns the controller's own flags into the hook.
+func (o *preflightInitOptions) command(job func(*cli.Shared) *cobra.Command, parse func(job *pflag.FlagSet) error) *cobra.Command {
+	cmd := &cobra.Command{
+		Long: `Print the manifests of a preflight hook and the steps to install it. What no flag
+sets is read from the cluster, where nothing is changed, or else from the repository. The
+Job runs in the namespace of the gated object, or in --namespace. Flags after -- are added
+to the Job's command.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			jobCommand := job(o.Shared)
+			if err := o.completeJob(jobCommand, args); err != nil {
+				return err
+			}
+			if err := parse(jobCommand.Flags()); err != nil {
+				return err
+			}
+			if err := o.parseShared(); err != nil {
+				return err
+			}
+			if err := o.discover(cmd.Context()); err != nil {
+				return err
+			}
+			return o.run()
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.hook.Image, "image", o.Build.Image, "container image of rollout-pin; a release defaults to its own")
+	flags.StringArrayVar(&o.hook.PullSecrets, "image-pull-secret", nil, "Secret in the Job's namespace to pull the image with; repeatable")
+	flags.StringArrayVar(&o.apiGroups, "api-group", nil, "API group of another provider, whose objects the Job may get; repeatable")
+	flags.IntSliceVar(&o.hook.Ports, "egress-port", nil, "another TCP port that the Job may connect to, such as the API server's; repeatable")
+	flags.BoolVar(&o.offline, "offline", false, "do not read the cluster; assume a stock installation")
+	flags.StringVar(&o.hook.Dir, "dir", "", "folder of the files, relative to the root of the repository (default: rollout-pin/NAME)")
+	flags.BoolVar(&o.write, "write", false, "write the files into --dir instead of printing them")
+	flags.BoolVar(&o.overwrite, "overwrite", false, "like --write, and replace files that differ")
+	flags.BoolVar(&o.reportOnly, "report-only", false, "make the Job report without blocking")
+	return cmd
+}
+
+// completeJob finds mistakes now that would otherwise block every sync.
+func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) error {
+	if err := job.Flags().Parse(args); err != nil {
+		return fmt.Errorf("flags after --: %w", err)
+	}
+	if rest := job.Flags().Args(); len(rest) > 0 {
+		return fmt.Errorf("unexpected argument %q: only flags for the Job may follow --", rest[0])
+	}
+	if err := job.PreRunE(job, nil); err != nil {
+		return fmt.Errorf("flags after --: %w", err)
+	}
+	if o.hook.Args = args; o.reportOnly {
+		o.hook.Args = append(o.hook.Args, "--report-only")
+	}
+	if o.hook.Image == "" {
+		return errors.New("this build has no published image: name the container image of rollout-pin with --image REPOSITORY:TAG")
+	}
+	if _, err := reference.Parse(o.hook.Image); err != nil {
+		return fmt.Errorf("--image %q: name the container image of rollout-pin, as REPOSITORY:TAG", o.hook.Image)
+	}
+	return nil
+}
+
+// plainPath needs no quotes in YAML or in a shell.
+var plainPath = regexp.MustCompile(`^[\w.][\w./-]*$`)
+
+func defaultHookDir(target string) string { return "rollout-pin/" + target }
+
+func (o *preflightInitOptions) parseShared() error {
+	hook := &o.hook
+	hook.Namespace = *o.Config.Namespace
+	if err := validDNSLabel("--namespace", hook.Namespace); err != nil {
+		return err
+	}
+	if err := validNames("--image-pull-secret", hook.PullSecrets...); err != nil {
+		return err
+	}
+	hook.Providers = map[string][]string{}
+	for _, group := range o.apiGroups {
+		// A built-in group has no dot. The core group would expose Secrets.
+		if !strings.Contains(group, ".") || len(validation.IsDNS1123Subdomain(group)) > 0 {
+			return fmt.Errorf("--api-group %q: name a provider's group, such as vmware.infrastructure.cluster.x-k8s.io", group)
+		}
+		hook.Providers[group] = []string{"*"}
+	}
+	for _, port := range hook.Ports {
+		if len(validation.IsValidPortNum(port)) > 0 {
+			return fmt.Errorf("--egress-port %d: give a port from 1 to 65535", port)
+		}
+	}
+	dir := path.Clean(filepath.ToSlash(cmp.Or(hook.Dir, defaultHookDir(hook.Target.Name))))
+	if dir == "." || !fs.ValidPath(dir) || !plainPath.MatchString(dir) {
+		return fmt.Errorf("--dir %q: name a folder below the root of the repository, using letters, digits and . _ - /", hook.Dir)
+	}
+	hook.Dir = dir
+	return nil
+}
+
+// validNames checks the names of objects. An empty one stands for a flag that was not given.
+func validNames(flag string, names ...string) error {
+	for _, name := range names {
+		if name != "" && len(validation.IsDNS1123Subdomain(name)) > 0 {
+			return fmt.Errorf("%s %q is not a valid name", flag, name)
+		}
+	}
+	return nil
+}
+
+// validDNSLabel is like validNames for namespaces and Services, whose names have no dots.
+func validDNSLabel(flag, name string) error {
+	if name != "" && len(validation.IsDNS1123Label(name)) > 0 {
+		return fmt.Errorf("%s: %q is not a valid name", flag, name)
+	}
+	return nil
+}
+
+// discover completes the hook, from the cluster if there is one.
+func (o *preflightInitOptions) discover(ctx context.Context) error {
+	var cluster *inspect.Cluster
+	var err error
+	if !o.offline {
+		cluster, err = inspectCluster(ctx, o.Shared)
+	}
+	switch {
+	case errors.Is(err, live.ErrNoCluster):
+		fmt.Fprintln(o.ErrOut, "No cluster is configured: assuming a stock installation.")
+	case err != nil && o.hook.Flux != nil:
+		return fmt.Errorf("%w; to generate the files without the cluster, pass --source", err)
+	case err != nil:
+		fmt.Fprintf(o.ErrOut, "Warning: assuming a stock installation, because the cluster could not be read. (%v)\n", err)
+	}
+	notes, err := o.hook.Complete(ctx, cluster, func(kind checks.GroupKind) ([]*checks.Object, error) { return objectsInRepository(ctx, kind) })
+	for _, note := range notes {
+		fmt.Fprintln(o.ErrOut, report.Clean(note))
+	}
+	return err
+}
+
+// objectsInRepository renders the working directory, if that is in a git repository.
+// It downloads nothing.
+func objectsInRepository(ctx context.Context, kind checks.GroupKind) ([]*checks.Object, error) {
+	if _, found := workdir.RepositoryRoot(); !found {
+		return nil, nil
+	}
+
+	objects, err := source.Load(ctx, source.Options{
+		Filenames: []string{"."}, Recursive: true, Tolerant: true,
+		Kinds: func(other checks.GroupKind) bool { return other == kind },
+	})
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(objects.Every(), func(o *checks.Object) bool { return o.GroupKind() == kind }), nil
+}
+
+func (o *preflightInitOptions) run() error {
+	hook := o.hook
+	files, instructions, err := hook.Generate()
+	if err != nil {
+		return err
+	}
+	if !o.write && !o.overwrite {
+		return install.Print(o.Out, files, instructions)
+	}
+	if err := o.writeFiles(files); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(o.Out, "Wrote %s. Next:\n\n%s", hook.Dir, instructions)
+	return err
+}
+
+func (o *preflightInitOptions) writeFiles(files []install.File) error {
+	for _, file := range files {
+		if old, err := os.ReadFile(file.Path); err == nil && !o.overwrite && !bytes.Equal(old, file.Content) {
+			return fmt.Errorf("%s exists with other content: pass --overwrite to replace it, or another --dir", file.Path)
+		}
+	}
+	for _, file := range files {
+		if err := os.MkdirAll(filepath.Dir(file.Path), 0o755); err != nil {
+			return err
+		}
+		if err := workdir.WriteFile(file.Path, file.Content); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,67 @@
+package preflight
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
+)
+
+// initArgoCDOptions are the flags of `preflight init argocd`.
+type initArgoCDOptions struct {
+	preflightInitOptions
+	server              string
+	systemCA, serviceCA bool
+}
+
+func newInitArgoCDCommand(sh *cli.Shared) *cobra.Command {
+	argo := &install.ArgoCD{}
+	o := &initArgoCDOptions{preflightInitOptions: preflightInitOptions{Shared: sh, hook: install.Hook{ArgoCD: argo}}}
+	cmd := o.command(newPreflightArgoCDCommand, o.parse)
+	cmd.Use = "argocd --application NAME [--image IMAGE] [-- JOB_FLAG...]"
+	cmd.Short = "Generate a PreSync hook for an Argo CD Application"
+	cmd.Example = `  # in the root of the repository
+  kubectl rollout-pin preflight init argocd --application clusters -n clusters --image "$IMAGE" --write`
+	flags := cmd.Flags()
+	flags.StringVar(&o.target, "application", "", "Application to gate, as [NAMESPACE/]NAME")
+	flags.StringVar(&argo.Project, "project", "", "project of the Application (default: from the cluster or the repository, else default)")
+	flags.StringVar(&argo.Namespace, "argocd-namespace", "", "namespace of Argo CD (default: from the cluster, else argocd)")
+	flags.StringVar(&argo.Service, "argocd-service", "", "Service of its API server (default: from the cluster, else argocd-server)")
+	flags.StringVar(&o.server, "argocd-server", "", "HTTPS address at which the Job reaches Argo CD (default: that Service)")
+	flags.StringVar(&argo.ServerName, "argocd-server-name", "", "name in Argo CD's certificate, if it is not the host of that address")
+	flags.StringVar(&argo.Account, "argocd-account", "", "ServiceAccount of the application controller, if it needs a Role to create the Job")
+	flags.BoolVar(&o.systemCA, "system-ca", false, "trust public certificate authorities instead of ca.crt in the Job's Secret")
+	flags.BoolVar(&o.serviceCA, "service-ca", false, "trust OpenShift's service CA instead of ca.crt in the Job's Secret")
+	return cmd
+}
+
+func (o *initArgoCDOptions) parse(*pflag.FlagSet) (err error) {
+	argo := o.hook.ArgoCD
+	if err := cmp.Or(
+		validDNSLabel("--argocd-namespace", argo.Namespace), validDNSLabel("--argocd-service", argo.Service),
+		validNames("--project", argo.Project), validNames("--argocd-server-name", argo.ServerName), validNames("--argocd-account", argo.Account),
+	); err != nil {
+		return err
+	}
+	switch {
+	case o.systemCA && o.serviceCA:
+		return errors.New("pass --system-ca or --service-ca, not both")
+	case o.systemCA:
+		argo.CA = install.SystemCA
+	case o.serviceCA:
+		argo.CA = install.ServiceCA
+	}
+	if o.server != "" {
+		if argo.Server, err = hooks.ParseServer(o.server); err != nil {
+			return fmt.Errorf("--argocd-server: %w", err)
+		}
+	}
+	o.hook.Target, err = parseName("--application", o.target, "")
+	return err
+}

@@ -1,0 +1,94 @@
+package preflight
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/fluxcd/pkg/sourceignore"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
+)
+
+// initFluxOptions are the flags of `preflight init flux`.
+type initFluxOptions struct {
+	preflightInitOptions
+	source, shard string
+	secrets       []string
+}
+
+func newInitFluxCommand(sh *cli.Shared) *cobra.Command {
+	flux := &install.Flux{Secrets: map[string][]string{}}
+	o := &initFluxOptions{preflightInitOptions: preflightInitOptions{Shared: sh, hook: install.Hook{Flux: flux}}}
+	cmd := o.command(newPreflightFluxCommand, o.parse)
+	cmd.Use = "flux --kustomization NAMESPACE/NAME [--image IMAGE] [-- JOB_FLAG...]"
+	cmd.Short = "Generate a preflight for a Flux Kustomization"
+	cmd.Example = `  # in the root of the repository
+  kubectl rollout-pin preflight init flux --kustomization flux-system/clusters --image "$IMAGE" --write`
+	flags := cmd.Flags()
+	flags.StringVar(&o.target, "kustomization", "", "Kustomization to gate, as NAMESPACE/NAME")
+	flags.StringVar(&o.source, "source", "", "its source, as KIND/[NAMESPACE/]NAME; implies --offline")
+	flags.StringArrayVar(&o.secrets, "secret", nil, "Secret of substituteFrom or valuesFrom that the Job may read, as [NAMESPACE/]NAME; repeatable")
+	flags.StringVar(&flux.Namespace, "flux-namespace", "", "namespace of source-controller (default: from the cluster, else flux-system)")
+	flags.StringVar(&o.shard, "shard", "", "shard of the Kustomization and its source, as in the label "+inspect.ShardLabel)
+	flags.StringVar(&flux.ServiceAccount, "service-account", "", "account that Flux impersonates to apply the Job (default: the Kustomization's)")
+	flags.StringVar(&flux.ChartCredentials, "chart-credentials", "", "Secret in the Job's namespace with the key .dockerconfigjson or repositories.yaml; adds --fetch to the Job")
+	return cmd
+}
+
+func (o *initFluxOptions) parse(job *pflag.FlagSet) (err error) {
+	flux := o.hook.Flux
+	if err := cmp.Or(
+		validDNSLabel("--flux-namespace", flux.Namespace), validDNSLabel("--shard", o.shard),
+		validNames("--service-account", flux.ServiceAccount), validNames("--chart-credentials", flux.ChartCredentials),
+	); err != nil {
+		return err
+	}
+	if o.hook.Target, err = parseName("--kustomization", o.target, cmp.Or(flux.Namespace, install.FluxNamespace)); err != nil {
+		return err
+	}
+	for _, value := range o.secrets {
+		secret, err := parseName("--secret", value, o.hook.Target.Namespace)
+		if err != nil {
+			return err
+		}
+		flux.Secrets[secret.Namespace] = lists.Set(append(flux.Secrets[secret.Namespace], secret.Name))
+	}
+	if o.shard != "" {
+		flux.Labels = map[string]string{inspect.ShardLabel: o.shard}
+	}
+	if flux.Fetch, err = job.GetBool("fetch"); err != nil {
+		return err
+	}
+	if flux.ChartCredentials != "" && !flux.Fetch {
+		if job.Changed("fetch") {
+			return errors.New("--chart-credentials are only used to fetch charts: remove --fetch=false")
+		}
+		flux.Fetch, o.hook.Args = true, append(o.hook.Args, "--fetch")
+	}
+	ignored, _ := os.ReadFile(sourceignore.IgnoreFile) // few repositories have one
+	flux.IgnoreFile, flux.ApprovalsDir = string(ignored), approvalsDir(o.Shared)
+	return o.parseSource()
+}
+
+func (o *initFluxOptions) parseSource() error {
+	if o.source == "" {
+		return nil
+	}
+	kind, name, _ := strings.Cut(o.source, "/")
+	if !slices.Contains([]string{"GitRepository", "OCIRepository", "Bucket", "ExternalArtifact"}, kind) {
+		return fmt.Errorf("--source %q: use KIND/NAME with GitRepository, OCIRepository, Bucket or ExternalArtifact", o.source)
+	}
+	source, err := parseName("--source", name, o.hook.Target.Namespace)
+	ref := &o.hook.Flux.Source
+	ref.Kind, ref.Namespace, ref.Name, o.offline = kind, source.Namespace, source.Name, true
+	return err
+}

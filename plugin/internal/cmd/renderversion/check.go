@@ -1,0 +1,196 @@
+package renderversion
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// defaultPin is the pin file when none is named.
+const defaultPin = "renderpin.yaml"
+
+// renderCheckOptions are those of `render-version check`, and the part that
+// `pin` shares.
+type renderCheckOptions struct {
+	cli.OutputOptions
+	pinFile string
+	bases   []string
+	baseRef string
+	paths   renderPathOptions
+}
+
+// renderPathOptions say what of a document counts, in all render-version commands.
+type renderPathOptions struct {
+	ignorePaths, secretPaths []string
+	openEmbedded             bool
+}
+
+func (o *renderPathOptions) addFlags(cmd *cobra.Command) {
+	fs := cmd.Flags()
+	fs.StringArrayVar(&o.ignorePaths, "ignore-path", nil, "fields to leave out, as a glob over JSON pointers, for example /data/host*; repeatable")
+	fs.StringArrayVar(&o.secretPaths, "secret-path", nil, "fields whose values are never shown, as a glob over JSON pointers; repeatable")
+	fs.BoolVar(&o.openEmbedded, "open-embedded", false, "compare documents inside strings (also base64, gzip and data: URLs) path by path")
+}
+
+func (o *renderPathOptions) validate() error {
+	return errors.Join(render.Globs(o.ignorePaths).Validate(), render.Globs(o.secretPaths).Validate())
+}
+
+func (o *renderPathOptions) reader(revision string) rendercheck.Reader {
+	return rendercheck.Reader{
+		Revision: revision, Ignore: o.ignorePaths, Secret: o.secretPaths, OpenEmbedded: o.openEmbedded,
+	}
+}
+
+func newRenderCheckCommand(sh *cli.Shared) *cobra.Command {
+	o := &renderCheckOptions{OutputOptions: cli.OutputOptions{Shared: sh, Command: "render-version check"}}
+	cmd := &cobra.Command{
+		Use:   "check [-c renderpin.yaml]",
+		Short: "Compare version and output with the pin, and with a base",
+		Example: `  # does the output still match the pin?
+  kubectl rollout-pin render-version check -c renderpin.yaml
+
+  # which paths differ from the main branch?
+  kubectl rollout-pin render-version check -c renderpin.yaml --base-ref origin/main`,
+		Args: cli.TakesNone("pin-file"),
+		RunE: cli.Validated(o),
+	}
+	o.addPinFlags(cmd)
+	cmd.Flags().StringArrayVar(&o.bases, "base", nil, "compare with the pin file of another checkout, or its folder")
+	cmd.Flags().StringVar(&o.baseRef, "base-ref", "", "compare with this git revision: with its output, or with its pin if the renders are not committed")
+	return cmd
+}
+
+func (o *renderCheckOptions) addPinFlags(cmd *cobra.Command) {
+	cmd.Flags().StringVarP(&o.pinFile, "pin-file", "c", defaultPin, "the RenderPin file")
+	o.paths.addFlags(cmd)
+	o.OutputOptions.AddFlags(cmd.Flags())
+}
+
+// Validate checks the flags.
+func (o *renderCheckOptions) Validate() error {
+	if err := o.OutputOptions.Validate(); err != nil {
+		return err
+	}
+	if len(o.bases) > 1 || (len(o.bases) == 1 && o.baseRef != "") {
+		return errors.New("give one base: --base PATH or --base-ref REF")
+	}
+	return o.paths.validate()
+}
+
+// Run compares and reports.
+func (o *renderCheckOptions) Run(ctx context.Context) error {
+	pin, c, err := o.compareWithPin(ctx)
+	if err != nil {
+		return err
+	}
+	var gap string
+	if c.Base, gap, err = o.readBase(ctx, pin); err != nil {
+		return err
+	}
+	return o.reportComparison(c, gap)
+}
+
+func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *render.Comparison, error) {
+	if _, err := os.Stat(o.pinFile); errors.Is(err, os.ErrNotExist) {
+		return nil, nil, fmt.Errorf("%s: no such file; create it with `kubectl rollout-pin render-version init`", o.pinFile)
+	}
+	reader := o.paths.reader("")
+	pin, err := reader.Pin(ctx, o.pinFile)
+	if err != nil {
+		return nil, nil, err
+	}
+	head, err := reader.PinnedSide(ctx, o.pinFile, pin)
+	if err != nil {
+		return nil, nil, err
+	}
+	return pin, rendercheck.AgainstPin(o.pinFile, pin, head), nil
+}
+
+// reportComparison prints the result. gap is why the output of --base-ref was not read, if it was not.
+func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) error {
+	doc := renderDocument(o.Command, c)
+	baseNote := checks.NotEvaluated{ID: "base", Because: gap, How: "render the base in another checkout and give it with --base PATH"}
+	if gap != "" && c.Base == nil {
+		cover(doc, baseNote)
+		return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+	}
+	cover(doc)
+
+	// With these notes the answer is complete, and only the changed paths are missing.
+	switch {
+	case gap != "" && doc.BaseFingerprint != doc.HeadFingerprint:
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, baseNote)
+	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
+			ID: "base", Because: "a pin stores only digests, so it cannot show the changed paths",
+			How: "run `render-version check` with --base-ref REVISION or --base PATH",
+		})
+	}
+	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+}
+
+// cover records what a comparison examined. Output that is empty, or has no counterpart, shows nothing.
+func cover(doc *report.Render, missed ...checks.NotEvaluated) {
+	var record coverage.Record
+	entry := record.Open(coverage.RenderVersions, checks.NotEvaluated{
+		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
+	})
+	entry.Examined(doc.Summary.Objects)
+	if doc.Verdict != render.OK {
+		entry.Examined(1) // the loss of all output can be a missing bump
+	}
+	entry.Missed(slices.Concat(doc.Result.NotEvaluated, missed)...)
+	record.Close(doc, &doc.Result)
+}
+
+// renderDocument reports the head against the base, or else against the pin.
+func renderDocument(command string, c *render.Comparison) *report.Render {
+	base := c.Base
+	if base == nil && c.Pinned != nil {
+		base = c.Pinned.Side()
+	}
+	doc := &report.Render{
+		Verdict: c.Verdict(), BaseVersion: integerVersion(base), HeadVersion: integerVersion(c.Head),
+		SemanticVersion: semanticVersions(base, c.Head), HeadFingerprint: c.Head.Digests.Fingerprint,
+	}
+	if base != nil {
+		head := c.HeadAgainst(base)
+		doc.BaseFingerprint, doc.HeadFingerprint = base.Digests.Fingerprint, head.Digests.Fingerprint
+		doc.Changes = head.ChangesSince(base)
+	}
+	doc.Name, doc.Chart = command, c.Chart
+	doc.Result = checks.Run(render.Rules(), c)
+	for _, o := range c.Head.Outputs {
+		doc.Summary.Objects += len(o.Documents)
+	}
+	return doc
+}
+
+func integerVersion(side *render.Side) *int64 {
+	if side == nil || side.VersionErr != nil || side.Version.Semantic != "" {
+		return nil
+	}
+	return &side.Version.Number
+}
+
+func semanticVersions(base, head *render.Side) report.SemanticVersionPair {
+	versions := report.SemanticVersionPair{Head: head.Version.Semantic}
+	if base != nil {
+		versions.Base = base.Version.Semantic
+	}
+	return versions
+}

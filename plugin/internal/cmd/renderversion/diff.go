@@ -1,0 +1,237 @@
+package renderversion
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+type renderDiffOptions struct {
+	cli.OutputOptions
+	paths                    renderPathOptions
+	base, head               string
+	baseVersion, headVersion renderVersionFlag
+	versionKey, versionFrom  string
+	explicit                 bool
+	key                      render.VersionKey
+}
+
+// renderVersionFlag is a flag that takes an integer or a semantic version.
+type renderVersionFlag struct{ version render.Version }
+
+func (f *renderVersionFlag) String() string { return f.version.Text() }
+func (f *renderVersionFlag) Type() string   { return "version" }
+
+func (f *renderVersionFlag) Set(text string) (err error) {
+	if number, err := strconv.ParseInt(text, 0, 64); err == nil {
+		f.version = render.Version{Number: number}
+		return nil
+	}
+	f.version, err = render.ParseVersion(text)
+	return err
+}
+
+func newRenderDiffCommand(sh *cli.Shared) *cobra.Command {
+	o := &renderDiffOptions{OutputOptions: cli.OutputOptions{Shared: sh, Command: "render-version diff"}}
+	cmd := &cobra.Command{
+		Use:   "diff OLD NEW [--base-version N --head-version M]",
+		Short: "Compare two renders, or two sets of manifests that carry their version",
+		Long: `Compare two renders. Each side is a file, a folder or a RenderPin, given as an
+argument or with --base and --head.
+
+With --base-version and --head-version each side has one version.
+Without them the versions come from the manifests themselves: from an annotation
+or field of each object (--version-key), or from one ConfigMap (--version-from).`,
+		Example: `  # two renders with their versions
+  kubectl rollout-pin render-version diff old/ new/ --base-version 7 --head-version 8
+
+  # manifests that carry their version in an annotation
+  kubectl rollout-pin render-version diff old.yaml new.yaml`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.sides(args); err != nil {
+				return err
+			}
+			o.explicit = cmd.Flags().Changed("base-version") || cmd.Flags().Changed("head-version")
+			if o.explicit && !(cmd.Flags().Changed("base-version") && cmd.Flags().Changed("head-version")) {
+				return errors.New("give both --base-version and --head-version, or neither")
+			}
+			if err := o.Validate(); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	fs := cmd.Flags()
+	fs.StringVar(&o.base, "base", "", "the old output: file, folder or RenderPin")
+	fs.StringVar(&o.head, "head", "", "the new output: file, folder or RenderPin")
+	fs.Var(&o.baseVersion, "base-version", "render version of the base: an integer or a semantic version")
+	fs.Var(&o.headVersion, "head-version", "render version of the head")
+	fs.StringVar(&o.versionKey, "version-key", render.DefaultVersionKey, "annotation, or JSONPath such as {.spec.renderVersion}, that carries an object's version")
+	fs.StringVar(&o.versionFrom, "version-from", "", "one version for all objects: configmap/NAMESPACE/NAME:KEY")
+	o.paths.addFlags(cmd)
+	o.OutputOptions.AddFlags(fs)
+	return cmd
+}
+
+// sides takes the two renders from the arguments, or leaves them to the flags.
+func (o *renderDiffOptions) sides(args []string) error {
+	switch {
+	case len(args) == 0:
+		return nil
+	case o.base != "" || o.head != "":
+		return errors.New("name the two renders as arguments or with --base and --head, not both")
+	case len(args) != 2:
+		return fmt.Errorf("expected two renders, got %d: give OLD and NEW", len(args))
+	}
+	o.base, o.head = args[0], args[1]
+	return nil
+}
+
+// Validate checks the flags.
+func (o *renderDiffOptions) Validate() error {
+	if o.base == "" || o.head == "" {
+		return errors.New("expected two renders: give OLD and NEW")
+	}
+	if o.base == "-" && o.head == "-" {
+		return errors.New("only one render can come from standard input: write the other to a file")
+	}
+	if o.explicit && o.versionFrom != "" {
+		return errors.New("--version-from and --base-version/--head-version cannot be used together")
+	}
+	var err error
+	if o.key, err = render.ParseVersionKey(o.versionKey); err != nil {
+		return fmt.Errorf("--version-key: %w", err)
+	}
+	if o.versionFrom != "" {
+		if _, err := render.ParseConfigMapKey(o.versionFrom); err != nil {
+			return fmt.Errorf("--version-from: %w", err)
+		}
+	}
+	return errors.Join(o.paths.validate(), o.OutputOptions.Validate())
+}
+
+// Run compares and reports.
+func (o *renderDiffOptions) Run(ctx context.Context) error {
+	base, basePin, err := o.outputs(ctx, o.base)
+	if err != nil {
+		return err
+	}
+	head, headPin, err := o.outputs(ctx, o.head)
+	if err != nil {
+		return err
+	}
+	if basePin != nil && headPin != nil {
+		basePin.side = rendercheck.WithNewCases(ctx, basePin.side, headPin.file, headPin.pin, basePin.file, basePin.pin)
+		base = basePin.side.Outputs
+	}
+
+	var doc *report.Render
+	var missed []checks.NotEvaluated
+	switch {
+	case o.explicit:
+		doc = o.whole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
+	case basePin != nil && headPin != nil:
+		doc = o.whole(basePin.side, headPin.side)
+	case o.versionFrom != "":
+		doc = o.configMap(base, head)
+	default:
+		doc, missed = o.objects(base, head)
+	}
+	cover(doc, missed...)
+	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+}
+
+// pinnedSide is a side that is given as a RenderPin.
+type pinnedSide struct {
+	file rendercheck.PinFile
+	pin  *render.Pin
+	side *render.Side
+}
+
+// outputs reads one side. The second result is nil unless it is a RenderPin.
+func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.Output, *pinnedSide, error) {
+	reader := o.paths.reader("")
+	reader.Stdin = o.In
+	docs, err := reader.Render(ctx, name)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(docs) == 1 && render.IsPin(docs[0].Root) {
+		pin, err := reader.Pin(ctx, docs[0].File)
+		if err != nil {
+			return nil, nil, err
+		}
+		side, err := reader.PinnedSide(ctx, docs[0].File, pin)
+		if err != nil {
+			return nil, nil, err
+		}
+		return side.Outputs, &pinnedSide{o.paths.pinFile(docs[0].File, ""), pin, side}, nil
+	}
+	opts := reader.Options(render.Options{})
+	if !o.explicit {
+		opts = o.key.Options(opts)
+	}
+	var only render.Case
+	if err := reader.AddRender(ctx, &only, name, docs); err != nil {
+		return nil, nil, err
+	}
+	return []render.Output{only.Merge(opts)}, nil, nil
+}
+
+// whole judges two outputs under one version each.
+func (o *renderDiffOptions) whole(base, head *render.Side) *report.Render {
+	c := &render.Comparison{Base: base, Head: head, Where: checks.Position{File: o.head}}
+	return renderDocument(o.Command, c)
+}
+
+// configMap judges two sets of manifests under the version of a ConfigMap.
+func (o *renderDiffOptions) configMap(base, head []render.Output) *report.Render {
+	key, _ := render.ParseConfigMapKey(o.versionFrom) // validated
+	side := func(outputs []render.Output, file string) *render.Side {
+		version, rest, err := key.Take(outputs)
+		if err != nil {
+			err = fmt.Errorf("%s: %w", file, err)
+		}
+		return render.NewSide(version, err, rest)
+	}
+	return o.whole(side(base, o.base), side(head, o.head))
+}
+
+// objects judges object by object, each under its own version.
+func (o *renderDiffOptions) objects(base, head []render.Output) (*report.Render, []checks.NotEvaluated) {
+	sides := &render.Comparison{
+		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),
+		Where: checks.Position{File: strings.TrimSuffix(o.head, "/")},
+	}
+	doc := &report.Render{
+		Verdict: render.OK, Changes: render.Diff(base, head),
+		BaseFingerprint: sides.Base.Digests.Fingerprint, HeadFingerprint: sides.Head.Digests.Fingerprint,
+	}
+	doc.Name = o.Command
+
+	pairs, missed := rendercheck.Pairs(base[0], head[0], o.key)
+	for _, c := range pairs {
+		v := c.Verdict()
+		doc.Verdict = render.Worst(doc.Verdict, v)
+		doc.Result.Merge(checks.Run(render.Rules(), c))
+		doc.Objects = append(doc.Objects, report.RenderObject{
+			Object: c.Object, Verdict: v, Version: report.VersionPair{Base: integerVersion(c.Base), Head: integerVersion(c.Head)},
+			SemanticVersion: semanticVersions(c.Base, c.Head),
+		})
+		doc.Summary.Objects++
+	}
+	doc.Result.Merge(checks.Run(render.SideRules(), sides))
+	return doc, missed.NotEvaluated
+}

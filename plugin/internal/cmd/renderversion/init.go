@@ -1,0 +1,207 @@
+package renderversion
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// chartLabel repeats the chart's version in every object, and the version is not output.
+const chartLabel = "/**/helm.sh~1chart"
+
+type renderInitOptions struct {
+	renderCheckOptions
+	chart                  render.PinChart
+	renders, cases, values []string
+	versionFrom            string
+}
+
+func newRenderInitCommand(sh *cli.Shared) *cobra.Command {
+	o := &renderInitOptions{}
+	o.OutputOptions = cli.OutputOptions{Shared: sh, Command: "render-version init"}
+	cmd := &cobra.Command{
+		Use:   "init (--chart DIR | RENDER...)",
+		Short: "Create a pin file for a chart or for rendered files",
+		Long: `Create a pin file and pin the current output. An existing file is never overwritten.
+
+With --chart, the version is that of Chart.yaml and each --values is one case. The
+default cases are the chart's ci/*-values.yaml, or else its own values. The chart is
+rendered twice, so that generated passwords and certificates are left out.
+
+For any other renderer, name two files or folders that it rendered from the same
+inputs with different secrets.`,
+		Example: `  # a Helm chart
+  kubectl rollout-pin render-version init --chart charts/node-pool
+
+  # a renderer written in Go
+  kubectl rollout-pin render-version init worker-a.yaml worker-b.yaml --version-from version.go:Version`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.renders = args
+			return cli.Validated(o)(cmd, args)
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.chart.Path, "chart", "", "folder of the Helm chart to pin")
+	flags.StringArrayVarP(&o.values, "values", "f", nil, "values of one case of the chart, as FILE or FILE,OVERRIDE...; repeatable")
+	flags.StringVar(&o.chart.KubeVersion, "kube-version", "", "Kubernetes version to render the chart for (default: Helm's)")
+	flags.StringSliceVar(&o.chart.APIVersions, "api-versions", nil, "extra API versions to render the chart for")
+	flags.StringArrayVar(&o.cases, "case", nil, "a named case as NAME=FILE,FILE...: its renders, or with --chart its values files; repeatable")
+	flags.StringVar(&o.versionFrom, "version-from", "", "where the version is: FILE.go:CONSTANT or FILE.yaml:FIELD (default: Chart.yaml, or the number 1 in the pin)")
+	o.addPinFlags(cmd)
+	return cmd
+}
+
+// Validate checks the flags.
+func (o *renderInitOptions) Validate() error {
+	if _, err := os.Lstat(o.pinFile); err == nil {
+		return fmt.Errorf("%s already exists: update it with `render-version pin`, or name another file with -c", o.pinFile)
+	}
+	// `init DIR`, and `init` inside a chart, can only mean that chart.
+	dir := cmp.Or(cmp.Or(o.renders...), ".")
+	if _, err := os.Stat(filepath.Join(dir, "Chart.yaml")); err == nil && o.chart.Path == "" && len(o.renders) < 2 && len(o.cases) == 0 {
+		o.chart.Path, o.renders = dir, nil
+	}
+	switch chart := o.chart.Path != ""; {
+	case chart && len(o.renders) > 0:
+		return fmt.Errorf("--chart takes no arguments: for a values file, use --values %s", o.renders[0])
+	case !chart && (len(o.values)+len(o.chart.APIVersions) > 0 || o.chart.KubeVersion != ""):
+		return errors.New("--values, --kube-version and --api-versions need --chart DIR")
+	case !chart && len(o.renders)+len(o.cases) == 0:
+		return errors.New("nothing to pin: give --chart DIR, or two files rendered with different secrets")
+	}
+	return o.renderCheckOptions.Validate()
+}
+
+// Run writes the file only after everything that it names has been read.
+func (o *renderInitOptions) Run(ctx context.Context) error {
+	text, err := o.pinText()
+	if err != nil {
+		return err
+	}
+	pin, err := render.ParsePin(o.pinFile, text)
+	if err != nil {
+		return err
+	}
+	reader := rendercheck.Reader{UnusedTemplates: func(names []string) {
+		fmt.Fprintf(o.ErrOut, "note: no case renders %s; add a case with values that do\n", report.Clean(lists.Few(names, 3)))
+	}}
+	head, err := reader.PinnedSide(ctx, o.pinFile, pin)
+	if errors.Is(err, helm.ErrMissingValues) {
+		return fmt.Errorf("%w; give the values that the chart needs with --values FILE[,FILE...]", err)
+	}
+	if err != nil {
+		return err
+	}
+	c := rendercheck.AgainstPin(o.pinFile, pin, head)
+	if head.VersionErr != nil {
+		return fmt.Errorf("cannot read the version: %w", head.VersionErr)
+	}
+	if unequal := c.Unequal(); len(unequal) > 0 {
+		return fmt.Errorf("only some renders have %s: the renders of a case must come from the same inputs; use --case for each set of inputs", lists.Few(unequal, 3))
+	}
+	return o.savePin(text, c, head.Pinned())
+}
+
+func (o *renderInitOptions) pinText() ([]byte, error) {
+	spec := render.PinSpec{IgnorePaths: o.paths.ignorePaths, SecretPaths: o.paths.secretPaths, OpenEmbedded: o.paths.openEmbedded}
+	var casesErr, versionErr error
+	spec.Cases, casesErr = o.pinCases()
+	spec.VersionFrom, versionErr = o.versionSource()
+	folder, err := filepath.Abs(cmp.Or(o.chart.Path, filepath.Dir(o.pinFile)))
+	if err := cmp.Or(casesErr, versionErr, err); err != nil {
+		return nil, err
+	}
+	if chart := o.chart; chart.Path != "" {
+		// The default is stored, so that a new release of this program renders the same.
+		chart.Path, chart.KubeVersion = o.relativeToPin(chart.Path), cmp.Or(chart.KubeVersion, helm.DefaultKubeVersion())
+		spec.Chart, spec.IgnorePaths = &chart, append(spec.IgnorePaths, chartLabel)
+	}
+	text := bytes.NewBufferString("# Check with `kubectl rollout-pin render-version check`. When the output changes,\n" +
+		"# raise the version and run `kubectl rollout-pin render-version pin`.\n")
+	encoder := yaml.NewEncoder(text)
+	encoder.SetIndent(2)
+	err = encoder.Encode(render.Pin{APIVersion: render.PinAPIVersion, Kind: render.PinKind, Metadata: render.PinMeta{Name: filepath.Base(folder)}, Spec: spec})
+	return text.Bytes(), err
+}
+
+func (o *renderInitOptions) pinCases() ([]render.PinCase, error) {
+	var cases []render.PinCase
+	add := func(name string, files []string) {
+		c := render.PinCase{Name: name, Renders: lists.Map(files, o.relativeToPin)}
+		for n := 2; slices.ContainsFunc(cases, func(other render.PinCase) bool { return other.Name == c.Name }); n++ {
+			c.Name = fmt.Sprintf("%s-%d", name, n)
+		}
+		if o.chart.Path != "" {
+			c.Values, c.Renders = c.Renders, nil
+		}
+		cases = append(cases, c)
+	}
+	for _, text := range o.cases {
+		name, files, ok := strings.Cut(text, "=")
+		if !ok || name == "" {
+			return nil, fmt.Errorf("--case %s: use NAME=FILE,FILE", text)
+		}
+		add(name, strings.FieldsFunc(files, func(r rune) bool { return r == ',' }))
+	}
+	for _, files := range o.valuesFiles() {
+		last := filepath.Base(files[len(files)-1])
+		add(strings.TrimSuffix(strings.TrimSuffix(last, filepath.Ext(last)), "-values"), files)
+	}
+	if len(cases) == 0 || len(o.renders) > 0 {
+		add("default", o.renders)
+	}
+	return cases, nil
+}
+
+// valuesFiles lists the files of each unnamed case of a chart.
+func (o *renderInitOptions) valuesFiles() [][]string {
+	if o.chart.Path == "" || len(o.values)+len(o.cases) > 0 {
+		return lists.Map(o.values, func(files string) []string { return strings.Split(files, ",") })
+	}
+	found, _ := fs.Glob(os.DirFS(o.chart.Path), "ci/*-values.yaml") // fails only for a malformed pattern
+	return lists.Map(found, func(name string) []string { return []string{filepath.Join(o.chart.Path, name)} })
+}
+
+func (o *renderInitOptions) versionSource() (render.VersionFrom, error) {
+	from := o.versionFrom
+	if from == "" && o.chart.Path == "" {
+		return render.VersionFrom{Value: yaml.Node{Kind: yaml.ScalarNode, Value: "1"}}, nil
+	}
+	from = cmp.Or(from, filepath.Join(o.chart.Path, "Chart.yaml")+":version")
+	colon := strings.LastIndex(from, ":")
+	if colon < 1 || colon == len(from)-1 {
+		return render.VersionFrom{}, fmt.Errorf("--version-from %s: use FILE.go:CONSTANT or FILE.yaml:FIELD", from)
+	}
+	file, name := o.relativeToPin(from[:colon]), from[colon+1:]
+	if filepath.Ext(file) == ".go" {
+		return render.VersionFrom{GoConst: &render.GoConstSource{File: file, Name: name}}, nil
+	}
+	return render.VersionFrom{Field: &render.FieldSource{File: file, Path: name}}, nil
+}
+
+// relativeToPin leaves a path as it is if it has no relative form; reading it then fails.
+func (o *renderInitOptions) relativeToPin(name string) string {
+	dir, dirErr := filepath.Abs(filepath.Dir(o.pinFile))
+	absolute, nameErr := filepath.Abs(name)
+	if relative, err := filepath.Rel(dir, absolute); cmp.Or(dirErr, nameErr, err) == nil {
+		return filepath.ToSlash(relative)
+	}
+	return name
+}

@@ -1,0 +1,108 @@
+package renderversion
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+type renderPinOptions struct {
+	renderCheckOptions
+	allowUnbumped string
+}
+
+func newRenderPinCommand(sh *cli.Shared) *cobra.Command {
+	o := &renderPinOptions{renderCheckOptions: renderCheckOptions{
+		OutputOptions: cli.OutputOptions{Shared: sh, Command: "render-version pin"},
+	}}
+	cmd := &cobra.Command{
+		Use:   "pin [-c renderpin.yaml]",
+		Short: "Write the current version and fingerprint into the pin file",
+		Long: `Write the current version, fingerprint and digests into the pin file. Comments and
+layout are kept. If the output changed without a new version, nothing is written and
+the exit code is 1, unless --allow-unbumped gives a reason, which is stored in the file.`,
+		Args: cli.TakesNone("pin-file"),
+		RunE: cli.Validated(o),
+	}
+	o.addPinFlags(cmd)
+	cmd.Flags().StringVar(&o.allowUnbumped, "allow-unbumped", "", "pin although the version was not raised, for this reason")
+	return cmd
+}
+
+// Run pins, or refuses and reports why.
+func (o *renderPinOptions) Run(ctx context.Context) error {
+	_, c, err := o.compareWithPin(ctx)
+	if err != nil {
+		return err
+	}
+	switch c.Verdict() {
+	case render.VersionUnreadable, render.UnequalBundles, render.VersionLowered:
+		return o.refuse(c)
+	case render.MissingBump:
+		if o.allowUnbumped == "" {
+			return o.refuse(c)
+		}
+	}
+	state := c.Head.Pinned()
+	state.Unbumped = o.unbumpedReason(c)
+	text, err := source.ReadFile(ctx, "", o.pinFile)
+	if err != nil {
+		return err
+	}
+	return o.savePin(text, c, state)
+}
+
+// unbumpedReason also takes a reason that the pin alone does not ask for: with a first pin
+// or a new case, only a base shows the missing bump. A stored reason ends with its output.
+func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
+	switch c.Verdict() {
+	case render.OK:
+		return cmp.Or(c.Pinned.Unbumped, o.allowUnbumped)
+	case render.StalePin, render.NeedlessBump:
+		if c.Head.Version.Text() != c.Pinned.Side().Version.Text() {
+			return ""
+		}
+	}
+	return o.allowUnbumped
+}
+
+// savePin writes the text of the pin file with a new pinned state, and reports that state.
+func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state render.Pinned) error {
+	for _, output := range c.Head.Outputs {
+		if len(output.Documents) == 0 {
+			return fmt.Errorf("%s: case %s has no documents to pin: check its renders or values", o.pinFile, output.Case)
+		}
+	}
+	updated, err := render.SetPinned(text, state)
+	if err != nil {
+		return fmt.Errorf("%s: %w", o.pinFile, err)
+	}
+	if string(updated) != string(text) {
+		if err := workdir.WriteFile(o.pinFile, updated); err != nil {
+			return err
+		}
+	}
+	c.Pinned = &state
+	doc := renderDocument(o.Command, c)
+	doc.Pinned = o.pinFile
+	return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
+}
+
+// refuse reports the verdict and exits with 1, whatever --fail-on says: nothing
+// was written, and a script must notice.
+func (o *renderPinOptions) refuse(c *render.Comparison) error {
+	fmt.Fprintf(o.ErrOut, "%s was not changed: the verdict is %s\n", o.pinFile, c.Verdict())
+	if err := o.reportComparison(c, ""); err != nil {
+		return err
+	}
+	return cli.ExitError{Code: cli.ExitFindings}
+}

@@ -1,0 +1,101 @@
+package rules
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+)
+
+type rulesExplainOptions struct {
+	cli.OutputOptions
+	rule checks.Meta
+	// missing is set instead of rule for an id under "not evaluated".
+	missing *evidence.Kind
+}
+
+func newRulesExplainCommand(sh *cli.Shared) *cobra.Command {
+	o := &rulesExplainOptions{OutputOptions: cli.OutputOptions{Shared: sh, Color: "auto"}}
+	cmd := &cobra.Command{
+		Use:   "explain ID",
+		Short: "Explain a rule, or an id that a report lists as not evaluated",
+		Args:  cobra.ExactArgs(1),
+		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+			ids := lists.Map(catalog.Rules(), func(m checks.Meta) string { return m.ID + "\t" + m.Title })
+			for _, kind := range evidence.Kinds() {
+				ids = append(ids, kind.ID+"\t"+kind.Title)
+			}
+			return ids, cobra.ShellCompDirectiveNoFileComp
+		},
+		RunE: func(_ *cobra.Command, args []string) error {
+			if err := o.Complete(args[0]); err != nil {
+				return err
+			}
+			return o.Run()
+		},
+	}
+	cli.AddOutputFlag(cmd.Flags(), &o.Format, "text", "text", "json", "yaml", "markdown")
+	return cmd
+}
+
+// Complete finds the rule and checks the flags.
+func (o *rulesExplainOptions) Complete(id string) error {
+	if err := o.ChooseOutput(&o.Format, "text", "json", "markdown"); err != nil {
+		return err
+	}
+	var ok bool
+	if o.rule, ok = catalog.Named(id); ok {
+		return nil
+	}
+	if kind, found := evidence.Named(id); found {
+		o.missing = &kind
+		return nil
+	}
+
+	ids := lists.Map(evidence.Kinds(), func(kind evidence.Kind) string { return kind.ID })
+	for _, m := range catalog.Rules() {
+		ids = append(ids, m.ID)
+		if strings.HasSuffix(m.ID, "/"+id) {
+			return fmt.Errorf("there is no rule %q: did you mean %q?", id, m.ID)
+		}
+	}
+	if near, ok := checks.Nearest(id, ids); ok {
+		return fmt.Errorf("there is no rule %q: did you mean %q?", id, near)
+	}
+	return fmt.Errorf("there is no rule %q: 'rules list' shows all", id)
+}
+
+// Run prints the description.
+func (o *rulesExplainOptions) Run() error {
+	if o.missing != nil {
+		return o.explainMissing(*o.missing)
+	}
+
+	switch o.Format {
+	case "json":
+		return o.JSON(newRuleJSON(o.rule))
+	case "markdown":
+		_, err := o.Out.Write(rulePage(o.rule))
+		return err
+	}
+	_, err := o.Out.Write(ruleText(o.rule, o.Style()))
+	return err
+}
+
+func (o *rulesExplainOptions) explainMissing(kind evidence.Kind) error {
+	switch o.Format {
+	case "json":
+		return o.JSON(kind)
+	case "markdown":
+		_, err := o.Out.Write(evidenceTable(kind))
+		return err
+	}
+	_, err := o.Out.Write(evidenceText(kind, o.Style()))
+	return err
+}

@@ -1,0 +1,286 @@
+// Package snapshot is the `snapshot` command.
+package snapshot
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// applyLimit is the default size of a ConfigMap's data. Client-side apply, the default of
+// kubectl and Argo CD, copies the object as JSON into an annotation of at most 256 KiB.
+const applyLimit = 250_000
+
+// maxConfigMap bounds the data of one ConfigMap. The API server's limit is one
+// MiB for the whole request.
+const maxConfigMap = 900_000
+
+// snapshotOptions are the flags of `snapshot`.
+type snapshotOptions struct {
+	*cli.InputOptions
+	flags *checkflags.Flags
+
+	output   string
+	name     string
+	into     string
+	revision string
+	maxSize  int
+
+	annotations map[string]string
+}
+
+// NewCommand builds `snapshot`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	o := &snapshotOptions{}
+	cmd := &cobra.Command{
+		Use:   "snapshot -f MANIFESTS [-o configmap|json]",
+		Short: "Pack manifests into ConfigMaps for a check that runs in the cluster",
+		Long: `Render the input as check does, for a hook to compare with the cluster. Secrets are left out;
+scripts, files and credentials are replaced by short checksums. Add the ConfigMaps to the
+application, mount all of them into the hook, and pass the folder to check -f.
+
+A snapshot must be written again for every commit, and a matching checksum does not prove
+that a script is unchanged. The preflight command has neither limit.`,
+		Example: `  kubectl rollout-pin snapshot -f rendered/ --configmap-namespace clusters > desired.yaml`,
+		Args:    cli.TakesNone("filename"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := errors.Join(o.InputOptions.Complete(), o.ReadVariables(), o.Validate()); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	fs := cmd.Flags()
+	o.flags = checkflags.New(sh, fs)
+	o.InputOptions = &o.flags.Input
+	o.flags.Offer("filename", "kustomize", "recursive", "ignore", "now", "set", "set-from")
+	o.flags.Offer(checkflags.Remote...)
+	cli.AddOutputFlag(fs, &o.output, "configmap", "configmap", "json", "yaml")
+	fs.StringVar(&o.name, "name", "rollout-pin-desired", "name of the ConfigMap; further ones get -2, -3 and so on")
+	fs.StringToStringVar(&o.annotations, "annotation", nil, "annotation KEY=VALUE of the ConfigMap, for example argocd.argoproj.io/hook=PreSync; repeatable")
+	fs.StringVar(&o.into, "configmap-namespace", "", "namespace of the ConfigMap (default: none, the one that it is applied to)")
+	fs.StringVar(&o.revision, "revision", "HEAD", "source revision to record, \"\" for none; HEAD is the commit of the working directory, if it is one")
+	fs.IntVar(&o.maxSize, "max-size", applyLimit, "maximum bytes of manifests in one ConfigMap; more than the default needs server-side apply")
+	return cmd
+}
+
+// Validate checks the flags.
+func (o *snapshotOptions) Validate() error {
+	switch {
+	case !o.FromFiles():
+		return errors.New("name the manifests with --filename or --kustomize")
+	case o.maxSize < 1000 || o.maxSize > maxConfigMap:
+		return fmt.Errorf("--max-size %d: use 1000 to %d", o.maxSize, maxConfigMap)
+	}
+	return o.ChooseOutput(&o.output, "configmap", "json")
+}
+
+// Run reads, reduces and writes.
+func (o *snapshotOptions) Run(ctx context.Context) error {
+	s, err := o.render(ctx)
+	if err != nil {
+		return err
+	}
+	for _, obj := range s.All() {
+		if len(obj.Duplicates) > 0 {
+			d := obj.Duplicates[0]
+			return fmt.Errorf("%s:%d:%d: key %s is defined twice, first on line %d: keep one of them", d.Second.File, d.Second.Line, d.Second.Column, d.Path, d.First.Line)
+		}
+	}
+	if len(desired.Objects(s)) == 0 {
+		return errors.New("the input has no Cluster API or HyperShift objects")
+	}
+	if o.revision == "HEAD" {
+		o.revision = git.Repository{}.Commit(ctx, "HEAD")
+	}
+	if o.output == "json" {
+		return o.writeJSON(s)
+	}
+	return o.writeConfigMaps(s)
+}
+
+func (o *snapshotOptions) writeJSON(s *checks.Snapshot) error {
+	list := struct {
+		APIVersion string            `json:"apiVersion"`
+		Kind       string            `json:"kind"`
+		Metadata   map[string]any    `json:"metadata"`
+		Items      []json.RawMessage `json:"items"`
+	}{"v1", "List", map[string]any{"annotations": map[string]string{format.RevisionAnnotation: o.revision}}, nil}
+	for _, obj := range desired.Objects(s) {
+		text, err := nodeJSON(snapshotManifest(obj, ""))
+		if err != nil {
+			return fmt.Errorf("%s: %w", obj.Name, err)
+		}
+		list.Items = append(list.Items, text)
+	}
+	return o.JSON(list)
+}
+
+// nodeJSON writes a tree as JSON with every scalar that YAML readers may take
+// for something else kept as it is written.
+func nodeJSON(n *yaml.Node) (json.RawMessage, error) {
+	v, err := decode(n)
+	if err != nil {
+		return nil, errors.New("cannot be written as JSON")
+	}
+	return json.Marshal(v)
+}
+
+// decode leaves only scalars to the YAML library, which compares every key of a map with every other.
+func decode(n *yaml.Node) (v any, err error) {
+	switch n.Kind {
+	case yaml.MappingNode:
+		fields := map[string]any{}
+		for field := range slices.Chunk(n.Content, 2) {
+			if fields[field[0].Value], err = decode(field[1]); err != nil {
+				return nil, err
+			}
+		}
+		return fields, nil
+	case yaml.SequenceNode:
+		items := make([]any, len(n.Content))
+		for i, item := range n.Content {
+			if items[i], err = decode(item); err != nil {
+				return nil, err
+			}
+		}
+		return items, nil
+	}
+	err = n.Decode(&v)
+	return v, err
+}
+
+func (o *snapshotOptions) writeConfigMaps(s *checks.Snapshot) error {
+	parts, err := o.split(s)
+	if err != nil {
+		return err
+	}
+	var buf bytes.Buffer
+	for i, part := range parts {
+		name := o.name
+		if i > 0 {
+			name = fmt.Sprintf("%s-%d", o.name, i+1)
+		}
+		enc := yaml.NewEncoder(&buf)
+		enc.SetIndent(2)
+		buf.WriteString("---\n")
+		if err := enc.Encode(o.configMap(name, fmt.Sprintf("desired-%d.yaml", i+1), part)); err != nil {
+			return fmt.Errorf("encode ConfigMap %s: %w", name, err)
+		}
+	}
+	if len(parts) > 1 {
+		fmt.Fprintf(o.ErrOut, "%d ConfigMaps hold the desired state: mount all of them into the hook with a projected volume\n", len(parts))
+	}
+	_, err = o.Out.Write(buf.Bytes())
+	return err
+}
+
+type configMap struct {
+	APIVersion string            `yaml:"apiVersion"`
+	Kind       string            `yaml:"kind"`
+	Metadata   configMapMeta     `yaml:"metadata"`
+	Data       map[string]string `yaml:"data"`
+}
+
+type configMapMeta struct {
+	Name        string            `yaml:"name"`
+	Namespace   string            `yaml:"namespace,omitempty"`
+	Labels      map[string]string `yaml:"labels"`
+	Annotations map[string]string `yaml:"annotations,omitempty"`
+}
+
+func (o *snapshotOptions) configMap(name, key, data string) configMap {
+	m := configMap{APIVersion: "v1", Kind: "ConfigMap", Data: map[string]string{key: data}}
+	m.Metadata = configMapMeta{Name: name, Labels: map[string]string{source.DesiredLabel: "true"}}
+	m.Metadata.Namespace = o.into
+	m.Metadata.Annotations = maps.Clone(o.annotations)
+	if o.revision != "" {
+		if m.Metadata.Annotations == nil {
+			m.Metadata.Annotations = map[string]string{}
+		}
+		m.Metadata.Annotations[format.RevisionAnnotation] = o.revision
+	}
+	return m
+}
+
+// snapshotManifest reduces an object and adds the markers of the format.
+func snapshotManifest(obj *checks.Object, part string) *yaml.Node {
+	n := desired.Reduce(obj)
+	format.Annotate(n, format.VersionAnnotation, format.Version)
+	if part != "" {
+		format.Annotate(n, format.PartAnnotation, part)
+	}
+	return n
+}
+
+func snapshotText(part string, objects ...*checks.Object) (string, error) {
+	var out strings.Builder
+	for _, obj := range objects {
+		text, err := yaml.Marshal(snapshotManifest(obj, part))
+		if err != nil {
+			return "", fmt.Errorf("%s %s: %w", obj.Kind, obj.Name, err)
+		}
+		out.WriteString("---\n" + string(text))
+	}
+	return out.String(), nil
+}
+
+// split returns the data of each ConfigMap.
+func (o *snapshotOptions) split(s *checks.Snapshot) ([]string, error) {
+	groups, err := o.pack(desired.Objects(s))
+	if err != nil {
+		return nil, err
+	}
+	texts := make([]string, len(groups))
+	for i, objects := range groups {
+		part := ""
+		if len(groups) > 1 {
+			part = format.Part(i+1, len(groups), o.name)
+		}
+		if texts[i], err = snapshotText(part, objects...); err != nil {
+			return nil, err
+		}
+	}
+	return texts, nil
+}
+
+// pack groups objects by their size as a JSON string, which is what apply sends.
+func (o *snapshotOptions) pack(objects []*checks.Object) ([][]*checks.Object, error) {
+	var groups [][]*checks.Object
+	room, longestPart := 0, format.Part(len(objects), len(objects), o.name)
+	for _, obj := range objects {
+		text, err := snapshotText(longestPart, obj)
+		if err != nil {
+			return nil, err
+		}
+		if len(text) > maxConfigMap || len(text) > o.maxSize && o.maxSize != applyLimit {
+			return nil, fmt.Errorf("%s %s/%s alone is larger than --max-size %d", obj.Kind, obj.Namespace, obj.Name, o.maxSize)
+		}
+		quoted, _ := json.Marshal(text) // a string always encodes
+		if len(quoted) > applyLimit {
+			fmt.Fprintf(o.ErrOut, "warning: %s %s/%s is too large for client-side apply: use server-side apply\n", obj.Kind, obj.Namespace, obj.Name)
+		}
+		if len(quoted) > room {
+			groups, room = append(groups, nil), o.maxSize
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], obj)
+		room -= len(quoted)
+	}
+	return groups, nil
+}

@@ -1,0 +1,204 @@
+package wait
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"golang.org/x/term"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// printer reports changes of progress: as lines, as JSON, or on a terminal as a display.
+type printer struct {
+	genericiooptions.IOStreams
+	json bool
+	// display is nil unless the output is a terminal.
+	display *display
+	// unevaluated are the parts of a change that every result must name.
+	unevaluated []string
+
+	last              []pool.Status
+	unsynced, failure string
+	noted             map[string]bool
+}
+
+func newPrinter(streams genericiooptions.IOStreams, json bool) *printer {
+	p := &printer{IOStreams: streams, json: json, noted: map[string]bool{}}
+	file, ok := streams.Out.(*os.File)
+	if ok && !json && term.IsTerminal(int(file.Fd())) && os.Getenv("TERM") != "dumb" && os.Getenv("CI") == "" {
+		p.display = &display{out: file, size: func() (int, int, error) { return term.GetSize(int(file.Fd())) }}
+	}
+	return p
+}
+
+// warn prints each warning once.
+func (p *printer) warn(warnings []string) {
+	for _, text := range warnings {
+		p.sayOnce("warning: " + report.Clean(text))
+	}
+}
+
+func (p *printer) announceSearch() {
+	p.sayOnce("searching the git history, to tell whether the cluster is behind the change or ahead of it")
+}
+
+func (p *printer) sayOnce(line string) {
+	if p.noted[line] {
+		return
+	}
+	p.noted[line] = true
+	p.display.clear()
+	fmt.Fprint(p.ErrOut, feed.Line(p.ErrOut, line))
+}
+
+func (p *printer) show(r *reading) error {
+	p.display.clear()
+	p.warn(r.warnings)
+	for _, notice := range r.notices {
+		p.sayOnce(report.Clean(notice))
+	}
+	if r.doubt != "" {
+		p.warn([]string{r.doubt})
+	}
+	events := p.changes(r)
+	switch {
+	case p.display != nil:
+		p.display.draw(headline(r), r.remaining())
+		return nil
+	case !p.json:
+		return p.writeLines(r.at, events)
+	}
+	for _, e := range events {
+		e.Time = r.at
+		if err := feed.WriteJSON(p.Out, e); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func headline(r *reading) string {
+	if r.unsynced != "" {
+		return "Waiting for the commit"
+	}
+	return fmt.Sprintf("Healthy pools: %d of %d", len(r.with(healthy)), len(r.pools))
+}
+
+// changes compares a reading with the one before. Pools are left out until the commit is
+// applied: their health would be that of the old spec.
+func (p *printer) changes(r *reading) []feed.Event {
+	if r.err != nil {
+		if r.err.Error() == p.failure {
+			return nil
+		}
+		p.failure = r.err.Error()
+		return []feed.Event{{Type: feed.Error, Message: p.failure}}
+	}
+	p.failure = ""
+	var out []feed.Event
+	if r.unsynced != p.unsynced {
+		p.unsynced = r.unsynced
+		message := "the commit is applied"
+		switch {
+		case r.unsynced != "":
+			message = r.unsynced
+		case r.doubt != "":
+			message = "the commit is assumed to be applied"
+		}
+		out = append(out, feed.Event{Type: feed.Revision, Message: message})
+	}
+	if r.unsynced != "" {
+		return out
+	}
+	now := lists.Map(r.all(), func(s status) pool.Status { return s.Status })
+	for _, c := range pool.Diff(p.last, now) {
+		switch {
+		case c.Now != nil && c.Progressed():
+			out = append(out, feed.Event{Type: feed.Changed, Status: *c.Now, Message: status{Status: *c.Now}.String()})
+		case c.Now == nil && c.Before.Kind != "Cluster":
+			out = append(out, feed.Event{Type: feed.Gone, Status: pool.Status{ID: c.Before.ID}, Message: "is gone"})
+		}
+	}
+	p.last = now
+	return out
+}
+
+// manyAlike is the number of pools from which the same change takes one line.
+const manyAlike = 10
+
+func (p *printer) writeLines(now time.Time, events []feed.Event) error {
+	var text strings.Builder
+	at := now.UTC().Format(time.RFC3339)
+	for _, alike := range lists.Groups(events, func(e feed.Event) string { return e.Message }) {
+		message := report.Clean(alike[0].Message)
+		names := lists.Map(alike, func(e feed.Event) string { return e.ID.String() })
+		switch {
+		case alike[0].Type == feed.Error:
+			fmt.Fprint(p.ErrOut, feed.Line(p.ErrOut, at+" error: "+message+"; trying again"))
+		case alike[0].Type == feed.Revision:
+			text.WriteString(feed.Line(p.Out, at+" "+message))
+		case len(alike) >= manyAlike:
+			text.WriteString(feed.Line(p.Out, fmt.Sprintf("%s %d pools: %s (%s)", at, len(alike), message, report.Some(names, cli.DefaultLimit))))
+		default:
+			for _, name := range names {
+				text.WriteString(feed.Line(p.Out, at+" "+report.Clean(name)+" "+message))
+			}
+		}
+	}
+	_, err := io.WriteString(p.Out, text.String())
+	return err
+}
+
+// fail ends the command with the causes of the failures.
+func (p *printer) fail(failures []status) error {
+	var lines []string
+	for _, s := range failures {
+		lines = append(lines, s.ID.String()+" "+s.String())
+		for _, link := range s.Chain {
+			lines = append(lines, "  so "+link.Line)
+		}
+		for _, advice := range s.Advice {
+			lines = append(lines, "  "+advice)
+		}
+		lines = append(lines, fmt.Sprintf("  Details: kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(s.Kind), s.Name, s.Namespace))
+	}
+	healths := lists.Set(lists.Map(failures, func(s status) string { return string(s.Health) }))
+	return p.finish(cli.ExitFindings, countPools(len(failures))+" "+strings.Join(healths, " or "), lines)
+}
+
+// finish prints the result with the lines that explain it, and returns its exit code.
+func (p *printer) finish(code int, result string, lines []string) error {
+	p.display.clear()
+	if len(p.unevaluated) > 0 && code == cli.ExitOK {
+		code = cli.ExitFailed
+		result += ", but a part of the change cannot be evaluated"
+	}
+	for _, part := range p.unevaluated {
+		lines = append(lines, "not evaluated: "+part)
+	}
+
+	var err error
+	if p.json {
+		message := strings.Join(append([]string{result}, lines...), "\n")
+		err = feed.WriteJSON(p.Out, feed.Event{Time: time.Now(), Type: feed.Result, Message: message, ExitCode: &code})
+	} else {
+		text := feed.Line(p.Out, "Result: "+result)
+		for _, line := range lines {
+			text += feed.Line(p.Out, "  "+report.Clean(line))
+		}
+		_, err = io.WriteString(p.Out, text)
+	}
+	if err != nil || code == cli.ExitOK {
+		return err
+	}
+	return cli.ExitError{Code: code}
+}

@@ -1,0 +1,227 @@
+package wait
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/synced"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+)
+
+// Options are the flags of `wait`.
+type Options struct {
+	*cli.Shared
+	observer    *explain.Observer
+	timeout     time.Duration
+	interval    feed.Interval
+	keepWaiting bool
+	revision    string
+	format      string
+	input       changeOptions
+
+	// commit is empty without --revision.
+	commit synced.Commit
+}
+
+// NewCommand builds `wait`.
+func NewCommand(sh *cli.Shared) *cobra.Command {
+	o := &Options{Shared: sh}
+	cmd := &cobra.Command{
+		Use:   "wait [[KIND/]NAME...]",
+		Short: "Wait until pools are healthy, and fail with the cause when one is stuck",
+		Long: `Wait until the latest edits have passed through the ClusterClass, Cluster, HostedCluster
+and NodePool to the machines, and every selected pool is Healthy. It selects pools as
+explain does; cluster/NAME includes the pools that an edit creates.
+
+With --filename and --base-ref it waits for a change, rendered as check renders it: it
+selects the pools that the change creates, deletes, scales, may roll or may repair, waits
+until the changed fields are in the cluster, and then for the pools. Any tool may apply it.
+
+Exit codes: 0 all are Healthy, paused with nothing pending or deleted, 1 a pool is Stuck or
+Degraded, or the change was rolled back, 2 wrong usage, no matching pool, no access to the
+cluster or a change that cannot be followed, 3 the time ran out. --keep-waiting turns 1 into 3.`,
+		Example: `  # after a merge, with the commit that the branch had before the push
+  kubectl rollout-pin wait -f . --base-ref "$PREVIOUS" --timeout 2h
+
+  # after kubectl apply
+  kubectl rollout-pin wait cluster/shop -n prod
+
+  # without the repository: first wait for Flux or Argo CD to apply a commit
+  kubectl rollout-pin wait -A --revision 3f2a9c1
+
+  # a NodePool, with one JSON object for each change
+  kubectl rollout-pin wait np/workers -n clusters -o json`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.Complete(cmd, args); err != nil {
+				return err
+			}
+			if err := o.Validate(); err != nil {
+				return err
+			}
+			return o.Run(cmd.Context())
+		},
+	}
+	o.observer = explain.NewObserver(sh, cmd, &o.interval)
+	fs := cmd.Flags()
+	fs.DurationVar(&o.timeout, "timeout", 30*time.Minute, "how long to wait; 0 for no limit")
+	o.interval.AddFlag(fs, 5*time.Second, "polling interval")
+	fs.BoolVar(&o.keepWaiting, "keep-waiting", false, "keep waiting when a pool is Stuck or Degraded")
+	fs.StringVar(&o.revision, "revision", "", "first wait until the Flux or Argo CD objects that deliver the pools have applied this commit")
+	fs.StringVarP(&o.format, "output", "o", "text", "Output format. One of: (text, json). json prints one object per line.")
+	cli.Offer(fs, "output", "text", "json")
+	o.input.addFlags(sh, fs)
+	return cmd
+}
+
+// Complete resolves arguments and flags. An empty --revision is an error, since it is
+// usually a variable that was not set.
+func (o *Options) Complete(cmd *cobra.Command, args []string) error {
+	if err := o.input.complete(cmd, args); err != nil {
+		return err
+	}
+	if cmd.Flags().Changed("revision") {
+		var err error
+		if o.commit, err = synced.ParseCommit(o.revision); err != nil {
+			return fmt.Errorf("--revision %q: %w", o.revision, err)
+		}
+	}
+	return o.observer.Complete(args)
+}
+
+// Validate checks the flags.
+func (o *Options) Validate() error {
+	switch {
+	case o.timeout < 0:
+		return fmt.Errorf("--timeout %s: give a positive duration, or 0 for no limit", o.timeout)
+	case o.interval.Duration < 100*time.Millisecond:
+		return fmt.Errorf("--interval %s: give 100ms or more", o.interval)
+	case o.format != "text" && o.format != "json":
+		return fmt.Errorf("unknown output format %q: use text or json", o.format)
+	}
+	return nil
+}
+
+var errTimeout = errors.New("the time ran out")
+
+// Run reads the cluster until there is a result.
+func (o *Options) Run(ctx context.Context) error {
+	var deadline time.Time
+	if o.timeout > 0 {
+		deadline = time.Now().Add(o.timeout)
+	}
+
+	r := &reader{observer: o.observer}
+	out := newPrinter(o.IOStreams, o.format == "json")
+	if o.input.given() {
+		plan, err := o.input.plan(ctx)
+		if err != nil {
+			return err
+		}
+		if out.warn(plan.Notes); len(plan.Pools) == 0 {
+			return out.finish(cli.ExitOK, o.input.nothingToWaitFor(), nil)
+		}
+		o.observer.SelectClusters(plan.Clusters())
+		r.change = o.input.follow(ctx, plan, o.input.Base.Ref, deadline, out)
+		out.unevaluated = plan.Unevaluated
+	}
+	if o.commit != "" {
+		r.revision = newRevision(ctx, o.commit)
+	}
+	_, err := live.Open(o.Config)
+	if errors.Is(err, live.ErrNoCluster) {
+		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig")
+	}
+	if err != nil {
+		return err
+	}
+	defer o.observer.Close()
+	return o.follow(ctx, r, out, deadline)
+}
+
+func (o *Options) follow(ctx context.Context, r *reader, out *printer, deadline time.Time) error {
+	p := &progress{keepWaiting: o.keepWaiting}
+	// The timeout leaves the requests of the first read alone: without them there is nothing to report.
+	current, err := o.readFirst(ctx, r, out)
+	if err != nil {
+		return err
+	}
+
+	limited := ctx
+	if !deadline.IsZero() {
+		var cancel context.CancelFunc
+		limited, cancel = context.WithDeadlineCause(ctx, deadline, errTimeout)
+		defer cancel()
+	}
+
+	for {
+		verdict := p.take(current)
+		if err := out.show(current); err != nil {
+			return err
+		}
+
+		readCtx := limited
+		switch verdict {
+		case succeeded:
+			result, lines := p.success(current)
+			return out.finish(cli.ExitOK, result, lines)
+		case failed:
+			return out.fail(p.lasting(current.at))
+		case undone:
+			return out.finish(cli.ExitFindings, "the change was applied and then rolled back", current.rolledBack)
+		case confirming, doubting: // read again at once, even if the time has run out
+			o.observer.Refresh()
+			readCtx = ctx
+		case waiting:
+			if !o.observer.Wait(limited) {
+				return o.giveUp(limited, out, current)
+			}
+		}
+
+		next, err := r.next(readCtx, current)
+		if readCtx.Err() != nil {
+			return o.giveUp(readCtx, out, current)
+		}
+		if err != nil {
+			return err
+		}
+		current = next
+	}
+}
+
+// readFirst reads twice if the cluster turns out to lack commits that concern more pools.
+func (o *Options) readFirst(ctx context.Context, r *reader, out *printer) (*reading, error) {
+	first, err := r.read(ctx)
+	if err != nil || r.change == nil {
+		return first, err
+	}
+
+	wider := o.input.withUnappliedCommits(ctx, r.change, out)
+	if wider == nil {
+		return first, nil
+	}
+	r.change = wider
+	o.observer.SelectClusters(wider.plan.Clusters())
+	return r.read(ctx)
+}
+
+// giveUp ends the command at the timeout or at a signal.
+func (o *Options) giveUp(ctx context.Context, out *printer, last *reading) error {
+	if !errors.Is(context.Cause(ctx), errTimeout) {
+		return out.finish(cli.ExitFailed, "interrupted; the rollout continues", last.remaining())
+	}
+	if failures := last.failures(); len(failures) > 0 && !o.keepWaiting {
+		return out.fail(failures)
+	}
+	lines := last.remaining()
+	if last.unsynced != "" {
+		lines = append(lines, "if a later commit overtook this one, no status may ever show it; "+useFilename)
+	}
+	return out.finish(cli.ExitIncomplete, fmt.Sprintf("timed out after %s", o.timeout), lines)
+}
