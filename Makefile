@@ -30,7 +30,7 @@ install: build
 		echo "note: a job from init --write builds this commit from the origin, so commit and push your changes." >&2; fi
 
 # The inner loop: one package or one test, without the slow ones.
-#   make test-unit PACKAGES=./internal/gate/evaluate RUN=TestObjectRules
+#   make test-unit PACKAGES=./plugin/internal/gate/evaluate RUN=TestObjectRules
 PACKAGES ?= ./...
 test-unit:
 	go test -short -run '$(value RUN)' $(PACKAGES)

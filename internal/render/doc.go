@@ -14,7 +14,7 @@
 //     the folder that it builds from, so a planner cannot forget them. See internal/render/owned.go,
 //     and reached.go for files that name others.
 //   - A file that no unit reads is judged by its own evidence. internal/render/valuesfile compares its
-//     keys with those of charts, and internal/gate/evaluate/unread.go decides.
+//     keys with those of charts, and plugin/internal/gate/evaluate/unread.go decides.
 //   - Add-ons stay pending. The cache has a summary of each release that held nothing machine-related,
 //     under its digest. Without one, the text of a chart can show the same.
 //     internal/pipeline/unchanged.go lists when an unchanged unit is left out.

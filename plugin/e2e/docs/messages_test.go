@@ -18,11 +18,11 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
 var message = regexp.MustCompile("(?m)^\\| `(.+)` \\| \\d \\| .*\\|$")

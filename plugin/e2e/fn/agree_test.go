@@ -22,11 +22,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
 // fnInvocation is a command line expressed as a call of the function.

@@ -12,8 +12,8 @@ import (
 var layers = [][]string{
 	{"cmd", "plugin"},
 	{"plugin/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
-	{"plugin/source", "internal/catalog", "internal/demo", "internal/secretstate"},
-	{"internal/gate"},
+	{"plugin/source", "plugin/internal/catalog", "internal/demo", "internal/secretstate"},
+	{"plugin/internal/gate"},
 	{"internal/pipeline"},
 	{"internal/render"},
 	{"internal/repo"},

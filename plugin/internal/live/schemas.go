@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/apiserver"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 )
 
 // Definitions reads CRDs from the cluster, as far as the user may.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
 // WarnOfMisreadFlags warns of flags that are valid, but do not do what their user probably expects.

@@ -13,11 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
 )
 
 // quietTime is how long a search may take before the user is told of it.

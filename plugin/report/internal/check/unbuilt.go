@@ -1,8 +1,8 @@
 package check
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
 // breaksBuild reports whether a change fails the gate with a unit that Flux or Argo CD cannot build

@@ -1,0 +1,95 @@
+// Package catalog lists every rule, with the commands that run it.
+package catalog
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
+)
+
+// section is a group of rules with the commands that run them.
+type section struct {
+	rules []checks.Meta
+	runIn []string
+}
+
+// sections list every rule of every group, in order of groups. Documentation,
+// `rules`, SARIF help and completion read them; there is no other registry.
+func sections() []section {
+	check, all := []string{"check", "fn"}, []string{"explain", "check", "lint", "fn"}
+	return []section{
+		{checks.Metas(hazards.Rules()), []string{"explain", "fn"}},
+		{checks.Metas(machinepool.Rules()), []string{"lint", "fn", "check"}},
+		{checks.Metas(render.Rules()), []string{"render-version", "fn", "check"}},
+		{checks.Metas(topology.Rules()), check},
+		{checks.Metas(rollout.Rules()), check},
+		{append(checks.Metas(gate.Rules()), gate.Weakened()), check},
+		{checks.Metas(advisory.Rules()), []string{"check", "explain", "fn"}},
+		{delivery.Rules(), check},
+		{drain.Rules(), check},
+		{checks.Metas(pools.Rules()), []string{"explain", "fn"}},
+		{checks.Metas(nodepools.Rules()), check},
+		{checks.Metas(manifest.Rules()), []string{"check", "lint", "fn"}},
+		{checks.ConfigRules(), all},
+		{suppress.Rules(), all},
+	}
+}
+
+// Rules lists the rules of all sections. Nobody may change it.
+func Rules() []checks.Meta { return allRules() }
+
+var allRules = sync.OnceValue(func() []checks.Meta {
+	var out []checks.Meta
+	for _, s := range sections() {
+		for _, m := range s.rules {
+			m.RunsIn = slices.Clone(s.runIn)
+			if slices.ContainsFunc(hazards.ManifestRules(), func(r checks.Rule[*nodepool.Pool]) bool { return r.ID == m.ID }) {
+				m.RunsIn = append(m.RunsIn, "check")
+			}
+			if NotInFunction[m.ID] != "" {
+				m.RunsIn = slices.DeleteFunc(m.RunsIn, func(command string) bool { return command == "fn" })
+			}
+			if m.CEL != "" {
+				m.RunsIn = append(m.RunsIn, "admission")
+			}
+			out = append(out, m)
+		}
+	}
+	return slices.Clip(out)
+})
+
+// NotInFunction lists the rules that the function cannot report, each with its reason.
+var NotInFunction = map[string]string{
+	"render/files-unpinned":   "it is about the files of a folder, and the items are objects",
+	"render/single-bundle":    "the items are always one render, so the warning would be in every build",
+	"render/unequal-bundles":  "it compares several renders of one case, and the items are one",
+	"rollout/drain-at-risk":   "it reads a workload cluster, and a function has only its items",
+	"rollout/drain-blocked":   "it reads a workload cluster, and a function has only its items",
+	"rollout/gate-weakened":   "it compares the settings of two git revisions, and a function has one configuration",
+	"rollout/unstable-render": "it renders a chart twice, and the items are rendered already",
+}
+
+// Named finds a rule by its current or a former id.
+func Named(id string) (checks.Meta, bool) {
+	rules := Rules()
+	i := slices.IndexFunc(rules, func(m checks.Meta) bool { return slices.Contains(suppress.RuleIDs(m.ID), id) })
+	if i < 0 {
+		return checks.Meta{}, false
+	}
+	return rules[i], true
+}

@@ -1,0 +1,203 @@
+package arrival
+
+import (
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
+)
+
+// edit is what a change does to one object, as far as the cluster can show it.
+type edit struct {
+	ref checks.Reference
+	// version is the API version in which the object is best read.
+	version string
+	// created is true if the base lacks the object. Its fields are then all that it sets.
+	created bool
+	fields  []field
+	// refused is true if check expects the cluster to refuse the edit.
+	refused bool
+}
+
+// newEdit returns nil if nothing of the object can be compared.
+func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
+	if o == nil || !o.Changes() || len(o.Desired) == 0 {
+		return nil
+	}
+	if !kinds.Describes(o.GroupKind) && o.GroupKind != manifest.ConfigMap {
+		return nil // Secrets are never read
+	}
+	e := &edit{ref: o.Reference, version: o.Desired[0].Version(), created: len(o.Old) == 0}
+	e.fields = comparableFields(o, schemas)
+	if len(e.fields) == 0 && !e.created {
+		return nil
+	}
+	return e
+}
+
+// comparableFields are the changed fields whose new value is known, and stays once it is applied.
+func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
+	old := &checks.Object{}
+	if len(o.Old) > 0 {
+		old = stored(o.Old[0], schemas)
+	}
+	changed := stored(o.Desired[0], schemas)
+	if old == nil || changed == nil {
+		return nil
+	}
+
+	var fields []field
+	ignoresSize := o.IgnoresSize()
+	for _, f := range changedFields(old, changed) {
+		if hidden(o.Head, o.Desired[0], f.new) || hidden(o.Head, o.Desired[0], f.old) && unset(f.new) {
+			continue
+		}
+		if f.isSize() && (ignoresSize || f.autoscaled(changed)) {
+			continue
+		}
+		f.oldHidden = f.old.Exists() && hidden(o.Base, o.Old[0], f.old)
+		fields = append(fields, f)
+	}
+	return fields
+}
+
+// isIn reports whether a manifest gives every changed field its new value.
+func (e *edit) isIn(o *checks.Object) bool {
+	for _, f := range e.fields {
+		if !diff.Equal(f.new, f.path.In(o.Value), manifestRules{}) {
+			return false
+		}
+	}
+	return true
+}
+
+// changedFields leaves out the labels and annotations that no controller of machines acts on.
+// Delivery tools rewrite those.
+func changedFields(old, changed *checks.Object) []field {
+	var out []field
+	for _, name := range []string{"spec", "data", "binaryData"} {
+		out = append(out, fieldsBelow(diff.PathOf(name), old, changed)...)
+	}
+	for _, name := range []string{"labels", "annotations"} {
+		for _, f := range fieldsBelow(diff.PathOf("metadata", name), old, changed) {
+			if domain, _, _ := strings.Cut(f.name(), "/"); kinds.InAPI(domain) {
+				out = append(out, f)
+			}
+		}
+	}
+	return out
+}
+
+// stored gives an object one form, whichever version it was written or read in: Cluster API's
+// own kinds in v1beta2, and with the defaults of its CRD. It is nil if that fails.
+func stored(o *checks.Object, schemas *crd.Catalog) *checks.Object {
+	if !crd.Relevant(o.GroupKind()) {
+		return o
+	}
+	if o.Version() == "v1beta1" && engine.TypeOf(o.APIVersion, o.Kind) != nil && o.Group() != kinds.HyperShift {
+		if o = converted(o); o == nil {
+			return nil
+		}
+	}
+	return schemas.For(o).Default(crd.WithCurrentReferences(o))
+}
+
+func converted(o *checks.Object) *checks.Object {
+	data, ok := crd.Unstructured(o)
+	if !ok {
+		return nil
+	}
+	hub, err := engine.ToHub(data)
+	if err != nil {
+		return nil
+	}
+	hub["apiVersion"], hub["kind"] = o.Group()+"/v1beta2", o.Kind
+	var node yaml.Node
+	if node.Encode(hub) != nil {
+		return nil
+	}
+	return checks.NewObject(&node, o.Origin)
+}
+
+// hidden reports whether a value of a manifest is a stand-in, or has one in it.
+func hidden(members []target.Member, o *checks.Object, v checks.Value) bool {
+	if !v.Exists() {
+		return false
+	}
+	keys := manifest.Keys(v.Path())
+	for _, m := range members {
+		for _, opaque := range m.Opaque {
+			other := manifest.Keys(opaque.Field)
+			if n := min(len(keys), len(other)); !opaque.Guard && slices.Equal(keys[:n], other[:n]) {
+				return true
+			}
+		}
+	}
+	return crd.Opaque(o, v.Path()) || poolspec.OpaqueText(v.Text())
+}
+
+func (f field) name() string { return f.path[len(f.path)-1].Name }
+
+// holder is the path of the object or the entry of a topology whose size or version the field
+// may be. It is nil for the object.
+func (f field) holder() (holder diff.Path, rest string) {
+	text := f.path.String()
+	for _, prefix := range []struct {
+		text  string
+		steps int
+	}{{"spec.topology.workers.", 5}, {"spec.topology.controlPlane.", 3}} {
+		if strings.HasPrefix(text, prefix.text) && len(f.path) > prefix.steps {
+			return f.path[:prefix.steps], f.path[prefix.steps:].String()
+		}
+	}
+	return nil, strings.TrimPrefix(text, "spec.")
+}
+
+func (f field) isSize() bool {
+	_, rest := f.holder()
+	return rest == "replicas"
+}
+
+func (f field) autoscaled(o *checks.Object) bool {
+	holder, _ := f.holder()
+	return poolspec.SizeIn(holder.In(o.Value)).Autoscaled()
+}
+
+// scalesOrUpgrades reports whether the edit sets the size or the version of a pool. No verdict
+// calls that a rollout if the pool is deferred or empty, or a hosted control plane.
+func (e *edit) scalesOrUpgrades(p *Pool) bool {
+	if e == nil {
+		return false
+	}
+	for _, f := range e.fields {
+		holder, rest := f.holder()
+		switch {
+		case holder != nil && !p.isAt(holder):
+		case rest == "replicas", strings.HasPrefix(rest, "autoScaling."):
+			return true
+		case rest == "version", rest == "topology.version", rest == "template.spec.version":
+			return true
+		}
+	}
+	return false
+}
+
+// isAt reports whether a path leads to the pool's entry in a topology.
+func (p *Pool) isAt(holder diff.Path) bool {
+	last := holder[len(holder)-1]
+	if p.Entry == "" {
+		return last.Name == "controlPlane"
+	}
+	list := holder[len(holder)-2].Name
+	return strings.EqualFold(list, p.Kind+"s") && (last.Kind == diff.ByIndex || last.Value == p.Entry)
+}

@@ -1,0 +1,167 @@
+package arrival
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
+)
+
+// field is a scalar that a change sets, edits or removes, or a list whose entries cannot be paired.
+type field struct {
+	path     diff.Path
+	old, new checks.Value
+	// oldHidden is true if the old value is a stand-in.
+	oldHidden bool
+}
+
+// fieldsBelow lists the fields below a path that differ between two manifests.
+func fieldsBelow(at diff.Path, old, changed *checks.Object) []field {
+	var out []field
+	root := diff.Pair{Path: at, Old: at.In(old.Value), New: at.In(changed.Value)}
+	for p := range diff.Differences(root, manifestRules{}) {
+		out = append(out, field{path: p.Path, old: p.Old, new: p.New})
+	}
+	return out
+}
+
+// manifestRules split two manifests only into what a path can find again in a stored object.
+type manifestRules struct{}
+
+// listKeys are the fields that name the entries of lists in Cluster API, its providers and HyperShift.
+var listKeys = []string{"name", "class", "key", "path"}
+
+func (manifestRules) Split(p diff.Pair) ([]diff.Part, bool) {
+	if bothAre(checks.Value.IsMap, p) {
+		return p.AllFields(), true
+	}
+	if !bothAre(checks.Value.IsList, p) {
+		return nil, false
+	}
+
+	for _, key := range listKeys {
+		if parts, ok := p.ItemsByKey(key); ok {
+			return parts, true
+		}
+	}
+	if slices.ContainsFunc(p.New.Items(), checks.Value.IsScalar) {
+		return nil, false
+	}
+	return p.ItemsByIndex()
+}
+
+func (manifestRules) Same(p diff.Pair) bool { return holds(p.Old, p.New) && holds(p.New, p.Old) }
+
+// bothAre allows for one side to be absent.
+func bothAre(is func(checks.Value) bool, p diff.Pair) bool {
+	if !p.Old.Exists() {
+		return is(p.New)
+	}
+	if !p.New.Exists() {
+		return is(p.Old)
+	}
+	return is(p.Old) && is(p.New)
+}
+
+// owner is what an object records about who applied the field.
+func (f field) owner(live *checks.Object) ownership.Fields {
+	owned, reached := f.descend(ownership.Of(live, nil), live)
+	if !reached {
+		return ownership.Fields{}
+	}
+	return owned
+}
+
+// writtenBy finds a manager of the field that has a role, and the time of its last write.
+func (f field) writtenBy(role ownership.Role, live *checks.Object) (at time.Time, found bool) {
+	for _, manager := range ownership.Managers(live) {
+		if manager.Role != role {
+			continue
+		}
+		if owned, _ := f.descend(manager.Fields, live); owned.Owned() {
+			return manager.Time, true
+		}
+	}
+	return time.Time{}, false
+}
+
+// lastWritten is the latest write of any manager of the field, zero if it has none.
+func (f field) lastWritten(live *checks.Object) time.Time {
+	var last time.Time
+	for _, manager := range ownership.Managers(live) {
+		if owned, _ := f.descend(manager.Fields, live); owned.Owned() && manager.Time.After(last) {
+			last = manager.Time
+		}
+	}
+	return last
+}
+
+// setByHand reports whether a person wrote the field, and the delivery tool has not since.
+func (f field) setByHand(live *checks.Object) bool {
+	_, manual := f.writtenBy(ownership.Manual, live)
+	_, applied := f.writtenBy(ownership.Applier, live)
+	return manual && !applied
+}
+
+// delivered reports whether a push wrote the field since an earlier reading of the object.
+func (f field) delivered(live, earlier *checks.Object) bool {
+	if _, applied := f.writtenBy(ownership.Applier, live); applied {
+		return true
+	}
+	if f.setByHand(live) {
+		return false
+	}
+
+	// A script that delivers with kubectl apply may also use kubectl patch.
+	if _, patched := f.writtenBy(ownership.Other, live); patched {
+		return !hasOwnDeliveryTool(live)
+	}
+
+	// Nobody owns a removed field, so the tool must at least have written the object.
+	written := lastDelivery(live)
+	return written.IsZero() || written.After(lastDelivery(earlier))
+}
+
+// lastDelivery is when the delivery tool last changed an object, zero if that is not recorded.
+func lastDelivery(live *checks.Object) time.Time {
+	var last time.Time
+	for _, manager := range ownership.Managers(live) {
+		if manager.Role == ownership.Applier && manager.Time.After(last) {
+			last = manager.Time
+		}
+	}
+	return last
+}
+
+// hasOwnDeliveryTool reports whether a program other than kubectl applies an object.
+func hasOwnDeliveryTool(live *checks.Object) bool {
+	for _, manager := range ownership.Managers(live) {
+		if manager.Role != ownership.Applier || strings.HasPrefix(manager.Name, "kubectl") {
+			continue
+		}
+		if manager.Get("spec").Owned() || manager.Get("data").Owned() {
+			return true
+		}
+	}
+	return false
+}
+
+// descend follows the path in a record of ownership. It stops at a list without keys.
+func (f field) descend(owned ownership.Fields, live *checks.Object) (_ ownership.Fields, reached bool) {
+	v := live.Value
+	for _, s := range f.path {
+		v = s.Into(v)
+		switch s.Kind {
+		case diff.ByField:
+			owned = owned.Get(s.Name)
+		case diff.ByKey:
+			owned = owned.Entry(s.Name, v)
+		case diff.ByIndex:
+			return owned, false
+		}
+	}
+	return owned, true
+}

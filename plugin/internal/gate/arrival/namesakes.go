@@ -1,0 +1,74 @@
+package arrival
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
+)
+
+// verifyNamesakes is for a pool that several management clusters have. It does not matter which
+// one is read if the change does the same in all, as when a bootstrap cluster and its successor
+// share their manifests.
+func (p *planner) verifyNamesakes(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) error {
+	folder := s.Folder
+	alike := true
+	for _, other := range p.change.Scopes {
+		if o := other.Outcome(pool.Definition); o == nil || !defines(other, o, r) {
+			continue
+		}
+		folder = cmp.Or(folder, other.Folder)
+		if !p.changesAlike(r, pool, s, other) {
+			alike = false
+		}
+	}
+	if alike {
+		return nil
+	}
+
+	advice := "name the folder of one with --filename"
+	if folder != "" {
+		advice += ", such as " + folder
+	}
+	return fmt.Errorf("%s is in several management clusters, and changes differently in them: %s", title(pool.Definition), advice)
+}
+
+// changesAlike reports whether there is the same to wait for in two management clusters.
+func (p *planner) changesAlike(r *rollout.Rollout, pool *Pool, s, other *pipeline.Scope) bool {
+	if s.Reached(pool.Definition) != other.Reached(pool.Definition) {
+		return false
+	}
+	fateIn := func(s *pipeline.Scope) Fate { return p.fateOf(r, s.Outcome(pool.Definition), s.Outcome(pool.Cluster)) }
+	if fateIn(s) != fateIn(other) {
+		return false
+	}
+
+	for _, ref := range slices.Concat(inputsOf(r, pool, s), inputsOf(r, pool, other)) {
+		if !p.editOf(s.Outcome(ref)).equal(p.editOf(other.Outcome(ref))) {
+			return false
+		}
+	}
+	return true
+}
+
+// equal allows for nil on either side.
+func (e *edit) equal(other *edit) bool {
+	if e == nil || other == nil {
+		return e == other
+	}
+	return e.created == other.created && slices.EqualFunc(e.fields, other.fields, field.equal)
+}
+
+func (f field) equal(other field) bool {
+	if f.path.String() != other.path.String() {
+		return false
+	}
+	return diff.Equal(f.old, other.old, manifestRules{}) && diff.Equal(f.new, other.new, manifestRules{})
+}
+
+func (p *Pool) isNamesake(other *Pool) bool {
+	return p.Definition == other.Definition && p.Kind == other.Kind && p.Entry == other.Entry
+}

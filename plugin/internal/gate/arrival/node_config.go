@@ -1,0 +1,58 @@
+package arrival
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+)
+
+// addNodeConfigs selects the NodePools that use an edited MachineConfig or the like, where the
+// input has none. Only the cluster knows which they are.
+func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*checks.Object) bool) {
+	for _, o := range s.Outcomes() {
+		if !editsNodeConfig(o) || p.used[o] {
+			continue
+		}
+		if !s.Reports(o.Desired[0]) || selects != nil && !selects(o.Desired[0]) {
+			continue
+		}
+
+		pool := &Pool{Definition: o.Reference, Kind: manifest.NodePool.Kind}
+		if e := p.editOf(o); e != nil {
+			pool.edits = []*edit{e}
+		}
+		pool.hidden = len(pool.edits) == 0
+		delete(p.unaccounted, title(o.Reference))
+		p.Pools = append(p.Pools, pool)
+	}
+}
+
+func editsNodeConfig(o *apply.Outcome) bool {
+	if o.GroupKind != manifest.ConfigMap || len(o.Old) == 0 || len(o.Desired) == 0 {
+		return false
+	}
+	if !kinds.IsNodeConfig(o.Old[0]) && !kinds.IsNodeConfig(o.Desired[0]) {
+		return false
+	}
+	return o.Doubt != "" || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
+}
+
+// isNodeConfig is true for what stands for the NodePools that use a ConfigMap.
+func (p *Pool) isNodeConfig() bool { return p.Definition.GroupKind == manifest.ConfigMap }
+
+// configsOf lists what a NodePool puts on its nodes. Other pools have none.
+func configsOf(live propagation.Pool) []checks.Reference {
+	if live.GroupKind() != manifest.NodePool {
+		return nil
+	}
+	return kinds.NodeContent(live.Object)
+}
+
+func (p *Pool) configures(live propagation.Pool) bool {
+	return slices.Contains(configsOf(live), p.Definition)
+}

@@ -1,0 +1,78 @@
+package arrival
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+)
+
+// pausedByDesign leaves out the pools that somebody has paused since the first reading, as one
+// does to stop a bad rollout.
+func (p *pass) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.Pool) map[checks.Reference]bool {
+	latest := sync.OnceValue(func() manifests { return p.latestManifests(ctx) })
+	byDesign := map[checks.Reference]bool{}
+	for _, pool := range p.plan.Pools {
+		for _, one := range live[pool] {
+			ref := one.Reference()
+			paused := pool.isPausedBy(p.Now, one.Object, p.find(clusterOf(one.Kind, one.Namespace, one.Cluster)))
+			if p.started.IsZero() || !paused {
+				p.pausedAllAlong[ref] = paused
+			}
+
+			switch {
+			case !paused, byDesign[ref]:
+			case p.pausedAllAlong[ref], pool.isPausedBy(p.Now, pool.declared...):
+				byDesign[ref] = true
+			default:
+				pushed := slices.Concat(latest()[pool.Definition].objects, latest()[pool.Cluster].objects)
+				byDesign[ref] = pool.isPausedBy(p.Now, pushed...)
+			}
+		}
+	}
+	return byDesign
+}
+
+// latestManifests are those of the last commit after the change, if the clone has one.
+func (f *Follower) latestManifests(ctx context.Context) manifests {
+	if f.history.FindLater == nil {
+		return nil
+	}
+	later := f.history.FindLater(ctx)
+	if len(later) == 0 {
+		return nil
+	}
+
+	objects, _ := f.manifestsAt(ctx, later[len(later)-1]) // at a timeout or a signal, it declares nothing
+	return objects
+}
+
+// isPausedBy takes the pool and its Cluster or HostedCluster, live or as manifests. Any may be nil.
+func (p *Pool) isPausedBy(now time.Time, objects ...*checks.Object) bool {
+	return slices.ContainsFunc(objects, func(o *checks.Object) bool { return o != nil && p.hasPauseIn(o, now) })
+}
+
+func (p *Pool) hasPauseIn(o *checks.Object, now time.Time) bool {
+	switch o.GroupKind() {
+	case manifest.HostedCluster:
+		return poolspec.PausedUntil(o, now).Active()
+	case manifest.Cluster:
+		return poolspec.ClusterPause(o).Active() || p.hasPauseInTopology(o)
+	}
+	return poolspec.PauseOf(o, nil, now).Active()
+}
+
+func (p *Pool) hasPauseInTopology(cluster *checks.Object) bool {
+	if !p.inTopology() {
+		return false
+	}
+
+	entry := rollout.Rollout{Kind: p.Kind, Pool: p.Entry}.TopologyEntry(cluster)
+	return poolspec.TopologyPause(cluster).Active() || poolspec.PauseAnnotation(entry).Present()
+}

@@ -1,0 +1,61 @@
+package coverage
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+)
+
+// Status is what becomes of a run. The exit code and the verdict both come from it.
+type Status int
+
+// The statuses, in their order of precedence.
+const (
+	// Broken is for a run in which a rule hit a bug.
+	Broken Status = iota
+	// Failed is for a run with a failing finding.
+	Failed
+	// Incomplete is for a run that only --require-complete fails.
+	Incomplete
+	// Passed is for any other.
+	Passed
+)
+
+// Outcome is a status with the findings and notes that lead to it.
+type Outcome struct {
+	Status   Status
+	Findings []*checks.Finding
+	Notes    []checks.NotEvaluated
+}
+
+// Policy has the values of --fail-on and --require-complete.
+type Policy struct {
+	FailOn          string
+	RequireComplete bool
+}
+
+// Fails reports whether a finding fails the run.
+func (p Policy) Fails(f *checks.Finding) bool {
+	if f.Suppressed != nil || p.FailOn == "never" {
+		return false
+	}
+	return f.Severity.Rank() <= checks.Severity(p.FailOn).Rank()
+}
+
+// Judge takes the findings and notes of a report whose record is closed.
+func (p Policy) Judge(findings []*checks.Finding, notes []checks.NotEvaluated) Outcome {
+	failing := lists.Filter(findings, p.Fails)
+	switch {
+	case slices.ContainsFunc(notes, isBug):
+		return Outcome{Status: Broken, Findings: failing, Notes: lists.Filter(notes, isBug)}
+	case len(failing) > 0:
+		return Outcome{Status: Failed, Findings: failing}
+	case p.RequireComplete && evidence.Incomplete(notes):
+		return Outcome{Status: Incomplete, Notes: lists.Filter(notes, evidence.Required)}
+	}
+	return Outcome{Status: Passed}
+}
+
+func isBug(n checks.NotEvaluated) bool { return n.ID == checks.InternalError }

@@ -1,0 +1,50 @@
+package delivery
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+)
+
+// twoWindows deletes two pools. The window of the first closes on 3 March.
+func twoWindows(secondOpens string) checks.Example {
+	approvals := checks.ExampleObject("v1", "ConfigMap", "approval-default-prod", `  labels:
+    rollout-pin.dev/approval: v1
+data:
+  approvals: |
+    - subject: MachineDeployment/default/prod-md-1
+      reason: retired
+      until: 2030-03-03T00:00:00Z
+      digest: 049748d401eb5c03fcd62a8f6eff51fe
+    - subject: MachineDeployment/default/prod-md-2
+      reason: retired
+      notBefore: `+secondOpens+`
+      digest: 9543935cfc9b40e758bf20472ee75d9e
+`)
+	return checks.Example{
+		Args: "check -f new.yaml --base base.yaml --prune --require-approval --now 2030-03-01T00:00:00Z",
+		Files: "-- new.yaml --\n" + pool("prod-md-0", "prod") + "---\n" + approvals +
+			"-- base.yaml --\n" + pool("prod-md-0", "prod") + "---\n" + pool("prod-md-1", "prod") + "---\n" + pool("prod-md-2", "prod"),
+	}
+}
+
+var disjointWindows = checks.Meta{
+	ID: "rollout/disjoint-windows", Severity: checks.Warning,
+	Title:  "The approval windows of one sync never overlap",
+	Why:    "A preflight blocks a whole sync until all its approvals are open. If one window closes before another opens, the change passes in CI and is never applied, and neither is any later commit.",
+	Fix:    "Approve the pools for one window, or make a pull request for each window.",
+	Source: "our own: Flux and Argo CD apply a revision as a whole",
+	Fails:  twoWindows("2030-03-09T00:00:00Z"),
+	Passes: twoWindows("2030-03-02T00:00:00Z"),
+}
+
+// DisjointWindows reports an approval that opens only after another has closed.
+func DisjointWindows(earlier, later approval.Entry) checks.Finding {
+	f := disjointWindows.Finding(fmt.Sprintf(
+		"the approval of %s ends at %s, and that of %s opens at %s: the windows never overlap, so a preflight never lets this change sync",
+		earlier.Subject, earlier.Until.UTC().Format(time.RFC3339), later.Subject, later.NotBefore.UTC().Format(time.RFC3339)))
+	f.Subject, f.Position = later.Subject, later.Position
+	return *f
+}

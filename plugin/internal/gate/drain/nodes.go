@@ -1,0 +1,195 @@
+package drain
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"strings"
+
+	"k8s.io/apiserver/pkg/storage/names"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/labels/format"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+type node = workloadcluster.Node
+
+const (
+	machine           = "Machine"
+	machineSet        = "MachineSet"
+	machineDeployment = "MachineDeployment"
+	machinePool       = "MachinePool"
+
+	nodePoolLabel = "hypershift.openshift.io/nodePool"
+	// random stands for the random part of a generated name, in a glob.
+	random = "?????"
+)
+
+var templateField = regexp.MustCompile(`\{\{-?\s*([.\w]+)\s*-?\}\}`)
+
+// nodes finds the Nodes of the pool.
+func (p *pool) nodes(c *workloadcluster.Cluster) ([]*node, *unavailable) {
+	own := p.ownerPattern(p.namePattern())
+	siblings := p.siblingPatterns()
+
+	var nodes []*node
+	for _, n := range c.Nodes {
+		belongs, known := p.provenOwnerOf(n)
+		if !known && p.ownerMatches(n, own) {
+			rival := bestMatch(siblings, n.Annotations[clusterv1.OwnerNameAnnotation])
+			if rival == own {
+				return nil, &unavailable{Because: "the generated names on its Nodes fit another pool too", How: "use --base live, or add the Machines to the base"}
+			}
+			belongs = precision(own) > precision(rival)
+		}
+		if belongs {
+			nodes = append(nodes, n)
+		}
+	}
+
+	switch {
+	case len(nodes) > 0:
+		return nodes, nil
+	case p.Machines != nil && *p.Machines+p.ScaledDown == 0:
+		return nil, nil
+	case p.IsNodePool():
+		return nil, &unavailable{Because: "no Node has the label " + nodePoolLabel + "=" + p.Name, How: "check that --workload names the right cluster, and that its dump is current"}
+	}
+	return nil, &unavailable{
+		Because: "no Node names it in the annotation " + clusterv1.OwnerNameAnnotation,
+		How:     "check that --workload names the right cluster and that its dump is current, or use --base live",
+	}
+}
+
+func inWorkerPool(n *node) bool {
+	switch n.Annotations[clusterv1.OwnerKindAnnotation] {
+	case machineSet, machinePool:
+		return true
+	}
+	return n.Labels[nodePoolLabel] != ""
+}
+
+// machine is the Machine of a Node. It is absent unless the base has it.
+func (p *pool) machine(n *node) checks.Value {
+	kind := checks.GroupKind{Group: kinds.ClusterAPI, Kind: machine}
+	if o := p.sides.latest(checks.Reference{GroupKind: kind, Namespace: p.machineNamespace(), Name: n.Annotations[clusterv1.MachineAnnotation]}); o != nil {
+		return o.Value
+	}
+	return checks.Value{}
+}
+
+// provenOwnerOf decides without looking at generated names, where that is possible.
+func (p *pool) provenOwnerOf(n *node) (belongs, known bool) {
+	switch {
+	case p.IsNodePool():
+		return n.Labels[nodePoolLabel] == p.Name, true
+	case p.isControlPlane():
+		return strings.HasSuffix(n.Annotations[clusterv1.OwnerKindAnnotation], "ControlPlane"), true
+	case p.Kind == machine:
+		return n.Annotations[clusterv1.MachineAnnotation] == p.Name, true
+	case p.Kind != machineDeployment:
+		return false, false
+	}
+
+	labels := p.machine(n).Find("metadata", "labels")
+	if p.inTopology() {
+		entry := labels.Find(clusterv1.ClusterTopologyMachineDeploymentNameLabel)
+		return entry.Text() == p.Rollout.Pool, entry.Exists()
+	}
+	deployment := labels.Find(clusterv1.MachineDeploymentNameLabel)
+	return format.MustEqualValue(p.Name, deployment.Text()), deployment.Exists()
+}
+
+func (p *pool) ownerMatches(n *node, pattern string) bool {
+	kind := p.Kind
+	if kind == machineDeployment {
+		kind = machineSet
+	}
+	return n.Annotations[clusterv1.OwnerKindAnnotation] == kind && matches(pattern, n.Annotations[clusterv1.OwnerNameAnnotation])
+}
+
+func matches(pattern, name string) bool {
+	matched, _ := path.Match(pattern, name) // a malformed pattern matches nothing
+	return matched
+}
+
+// precision is how many characters of a name a pattern fixes.
+func precision(pattern string) int { return len(pattern) - strings.Count(pattern, "?") }
+
+func bestMatch(patterns []string, name string) string {
+	best := ""
+	for _, pattern := range patterns {
+		if precision(pattern) > precision(best) && matches(pattern, name) {
+			best = pattern
+		}
+	}
+	return best
+}
+
+// namePattern is a glob for the name of the pool's object, which only a live base shows for a topology.
+func (p *pool) namePattern() string {
+	if p.Name != "" {
+		return p.Name
+	}
+	return p.entryPattern(p.TopologyEntry(p.definition))
+}
+
+// entryPattern fills in the naming template of the class. One with functions matches no Node.
+func (p *pool) entryPattern(entry checks.Value) string {
+	values := map[string]string{
+		".cluster.name":                   p.Cluster,
+		".machineDeployment.topologyName": entry.Find("name").Text(),
+		".machinePool.topologyName":       entry.Find("name").Text(),
+		".random":                         random,
+	}
+
+	template := first(p.classEntry(entry), "naming.template", "namingStrategy.template").Text()
+	template = cmp.Or(template, "{{ .cluster.name }}-{{ .machineDeployment.topologyName }}-{{ .random }}")
+	name := templateField.ReplaceAllStringFunc(template, func(field string) string {
+		return cmp.Or(values[templateField.FindStringSubmatch(field)[1]], field)
+	})
+
+	if len(name) > names.MaxGeneratedNameLength+len(random) {
+		return generated(name)
+	}
+	return name
+}
+
+// ownerPattern is a glob for the owner that the Nodes of an object of the pool's kind name.
+func (p *pool) ownerPattern(name string) string {
+	if p.Kind == machineDeployment {
+		return generated(name + "-")
+	}
+	return name
+}
+
+func generated(prefix string) string {
+	return prefix[:min(len(prefix), names.MaxGeneratedNameLength)] + random
+}
+
+// siblingPatterns are the owner patterns of the cluster's other pools of the same kind.
+func (p *pool) siblingPatterns() []string {
+	var patterns []string
+	for _, o := range p.sides.listBefore(checks.GroupKind{Group: kinds.ClusterAPI, Kind: p.Kind}, p.Namespace) {
+		if o.Name == p.Name || o.Find("spec", "clusterName").Text() != p.Cluster {
+			continue
+		}
+		if _, fromTopology := o.Label(clusterv1.ClusterTopologyOwnedLabel); !fromTopology {
+			patterns = append(patterns, p.ownerPattern(o.Name))
+		}
+	}
+	if !p.inTopology() {
+		return patterns
+	}
+
+	for _, entry := range p.sides.before(verdict.ClusterOf(p.Rollout)).Find("spec", "topology", "workers", p.workerList()).Items() {
+		if entry.Find("name").Text() != p.Rollout.Pool {
+			patterns = append(patterns, p.ownerPattern(p.entryPattern(entry)))
+		}
+	}
+	return patterns
+}

@@ -1,0 +1,174 @@
+package drain
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// pool is a verdict with the objects that describe its pool.
+type pool struct {
+	verdict.Pool
+	sides sides
+	// definition is the pool's object, or the Cluster whose topology has it. It is that after
+	// the change, whose timeout and labels reach the old Machines, unless the pool is deleted.
+	definition *checks.Object
+	// cluster is the Cluster or HostedCluster, and nil if the input lacks it.
+	cluster *checks.Object
+	// clusterPools are all pools of that cluster, with this one.
+	clusterPools []*pool
+}
+
+// sides finds the objects of one management cluster.
+type sides struct {
+	*pipeline.Scope
+	// onlyBefore hides the change.
+	onlyBefore bool
+}
+
+func (s sides) before(ref checks.Reference) *checks.Object {
+	if s.Base != nil {
+		if o, found := s.Base.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
+			return o
+		}
+	}
+	if outcome := s.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
+		return outcome.Old[0]
+	}
+	return nil
+}
+
+// latest is the object after the change, or else before it.
+func (s sides) latest(ref checks.Reference) *checks.Object {
+	if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found && !s.onlyBefore {
+		return o
+	}
+	return s.before(ref)
+}
+
+func (s sides) listBefore(kind checks.GroupKind, namespace string) []*checks.Object {
+	if s.Base == nil {
+		return nil
+	}
+	return s.Base.List(kind, namespace)
+}
+
+func (s sides) action(ref checks.Reference) apply.Action {
+	if outcome := s.Outcome(ref); outcome != nil {
+		return outcome.Action
+	}
+	return apply.Unchanged
+}
+
+func losingPools(in Input) []*pool {
+	var pools []*pool
+	for _, v := range verdict.Join(slices.Clone(in.Rollouts), in.NodePools) {
+		if p := newPool(v, in.Scopes); p != nil {
+			pools = append(pools, p)
+		}
+	}
+
+	for _, group := range groupByCluster(pools) {
+		for _, p := range group {
+			p.clusterPools = group
+		}
+	}
+	return slices.DeleteFunc(pools, func(p *pool) bool { return !p.losesMachines() })
+}
+
+// newPool finds the management cluster that a verdict is about.
+func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
+	ref := verdict.DefinitionOf(v.Rollout)
+	var p *pool
+	for _, scope := range scopes {
+		if v.Folder != "" && v.Folder != scope.Folder {
+			continue
+		}
+		definition := sides{Scope: scope}.latest(ref)
+		if definition == nil {
+			continue
+		}
+		if changedHere := scope.Reached(ref) && scope.Reports(definition); p == nil || changedHere {
+			p = &pool{Pool: v, sides: sides{Scope: scope}, definition: definition}
+		}
+	}
+	if p == nil {
+		return nil
+	}
+
+	if old := p.sides.before(ref); old != nil && p.How == rollout.Deleted {
+		p.definition = old
+	}
+	if p.IsNodePool() {
+		p.Cluster = p.definition.Find("spec", "clusterName").Text()
+		p.Most = poolspec.SizeOf(p.definition).Most()
+	}
+	p.cluster = p.sides.latest(verdict.ClusterOf(p.Rollout))
+	return p
+}
+
+func (p *pool) losesMachines() bool {
+	mayRoll := p.Replaces() || p.Rolls == rollout.Unknown
+	switch {
+	case !mayRoll && p.ScaledDown == 0:
+		return false
+	case p.Hosted, p.sides.before(verdict.DefinitionOf(p.Rollout)) == nil:
+		return false
+	case p.How == rollout.Deleted && p.sides.action(verdict.ClusterOf(p.Rollout)) >= apply.MayDelete:
+		return false // Cluster API drains no Node of a Cluster that is being deleted
+	}
+	return p.losesAll() || p.ScaledDown > 0
+}
+
+// losesAll reports whether this change rolls or deletes the pool, or may.
+func (p *pool) losesAll() bool { return gate.NeedsApproval(*p.Rollout) }
+
+func (p *pool) title() string { return wording.Pool(p.Owner(), p.Label()) }
+
+func (p *pool) isControlPlane() bool { return strings.HasSuffix(p.Kind, "ControlPlane") }
+
+func (p *pool) inTopology() bool { return p.Group == "" && !p.IsNodePool() }
+
+func (p *pool) clusterID() workloadcluster.ID {
+	id := workloadcluster.ID{Namespace: p.Namespace, Name: p.Cluster, Hosted: p.IsNodePool()}
+	if old := p.sides.before(verdict.ClusterOf(p.Rollout)); old != nil && id.Hosted {
+		id.InfraID = old.Find("spec", "infraID").Text()
+	}
+	return id
+}
+
+func groupByCluster(pools []*pool) [][]*pool {
+	var groups [][]*pool
+	places := map[checks.Reference]int{}
+	for _, p := range pools {
+		cluster := verdict.ClusterOf(p.Rollout)
+		if _, seen := places[cluster]; !seen {
+			places[cluster] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[places[cluster]] = append(groups[places[cluster]], p)
+	}
+	return groups
+}
+
+// hasNamesakes reports whether pools with one cluster name belong to several management clusters.
+func hasNamesakes(pools []*pool) bool {
+	seen := map[string]bool{}
+	for _, p := range pools {
+		name := p.Kind + "/" + p.Label()
+		if seen[name] || p.Folder != pools[0].Folder {
+			return true
+		}
+		seen[name] = true
+	}
+	return false
+}

@@ -1,0 +1,100 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// controllerChanges are the pools after what the changed controllers do to them.
+type controllerChanges struct {
+	pools       []verdict.Pool
+	controllers advisory.Assessment
+	found       checks.Result
+}
+
+// withControllerChanges adds what an upgraded controller does to pools that may not change themselves.
+func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool, config rules.Config) controllerChanges {
+	out := controllerChanges{pools: pools}
+	if config.Groups.Has("topology") {
+		out.found = sides.Reported(advisory.Unserved(sides.Base, sides.Desired), sides.Desired)
+	}
+
+	judgesPools := config.Groups.Has("topology") || config.Groups.Has("nodepool")
+	if sides.Base == nil || !judgesPools {
+		return out
+	}
+	changes := advisory.Changes(sides.Base.All(), sides.Desired.All())
+	if len(changes) == 0 {
+		return out
+	}
+
+	out.controllers = advisory.Assess(advisory.Input{
+		Changes:    changes,
+		Existing:   sides.Existing(),
+		Desired:    sides.Desired,
+		Complete:   sides.Change.Live && sides.Whole,
+		Selects:    sides.Judges,
+		Resize:     sizes.Resize,
+		Gates:      config.Settings.Gates,
+		Parameters: nodepool.Parameters{Now: config.Now},
+	})
+	out.found.Merge(out.controllers.Result())
+	out.pools = withUpgrades(pools, out.controllers.Verdicts())
+	return out
+}
+
+func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Pool {
+	index := map[verdict.Key]verdict.Pool{}
+	for _, p := range pools {
+		index[verdict.KeyOf(p.Rollout)] = p
+	}
+	for _, upgraded := range upgrades {
+		key := verdict.KeyOf(&upgraded)
+		if _, judged := index[key]; !judged {
+			index[key] = unchangedPool(upgraded)
+			pools = append(pools, index[key])
+		}
+		advisory.Amend(index[key], upgraded)
+	}
+	verdict.Sort(pools)
+	return pools
+}
+
+// unchangedPool is the verdict about a pool that only an upgrade reaches, without that upgrade.
+func unchangedPool(upgraded rollout.Rollout) verdict.Pool {
+	if upgraded.Kind == manifest.NodePool.Kind {
+		return verdict.OfNodePool(nodepools.Change{
+			Namespace: upgraded.Namespace, Name: upgraded.Name, Change: "unchanged", Rolls: nodepool.No, Machines: upgraded.Machines,
+		})
+	}
+	unchanged := advisory.Unchanged(upgraded)
+	return verdict.Of(&unchanged)
+}
+
+// dispositionOf is that of a changed object. The advisories decide about one that installs a controller.
+func dispositionOf(c *objectChange, controllers advisory.Assessment) (Disposition, string) {
+	disposition, reason := c.disposition()
+	if c.action != updated || !install.Defines(c.new) {
+		return disposition, reason
+	}
+	if disposition != NoEffect && disposition != Outside {
+		return disposition, reason
+	}
+	ref := c.new.Reference()
+	if why := controllers.Unaccounted(ref); why != "" {
+		return Unaccounted, why
+	}
+	if controllers.Rolls(ref) {
+		return Evaluated, "an advisory gives the pools of this controller their verdicts"
+	}
+	return NoEffect, "it is a controller, and no advisory matches the change"
+}

@@ -1,0 +1,125 @@
+package evaluate
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+)
+
+// Disposition says how a change is accounted for.
+type Disposition int
+
+// The dispositions. The zero value fails the gate, so a change that no rule mentions cannot pass.
+const (
+	// Unaccounted changes may reach a machine. They need an approval.
+	Unaccounted Disposition = iota
+	// Evaluated changes pass or fail by the verdicts that rest on them.
+	Evaluated
+	// NoEffect changes cannot reach an existing machine.
+	NoEffect
+	// Excluded changes are named by --ignore or --unrelated, or are outside the selection.
+	Excluded
+	// NotCovered changes are for a node manager that this tool does not evaluate.
+	NotCovered
+	// Outside changes are not machine-related.
+	Outside
+)
+
+var dispositionNames = []string{"unaccounted", "evaluated", "no effect", "excluded", "not covered", "outside"}
+
+func (d Disposition) String() string { return dispositionNames[d] }
+
+// MarshalText writes the name.
+func (d Disposition) MarshalText() ([]byte, error) { return []byte(d.String()), nil }
+
+// Type is what changed.
+type Type string
+
+// The types.
+const (
+	Object Type = "object"
+	Unit   Type = "unit"
+	File   Type = "file"
+)
+
+// Change is a changed object, unit or file with its disposition.
+type Change struct {
+	Type      Type   `json:"type"`
+	Kind      string `json:"kind,omitempty"`
+	Namespace string `json:"namespace,omitempty"`
+	// Name is the path of a file.
+	Name string `json:"name"`
+	// Target is the management cluster, if there are several.
+	Target      string      `json:"target,omitempty"`
+	Disposition Disposition `json:"disposition"`
+	Reason      string      `json:"reason"`
+	checks.Position
+	// OfUnit is true for a file that has the disposition of the unit which reads it.
+	OfUnit bool `json:"-"`
+	// PassesUnread is true for a file that passes only because no unit reads it, and is no documentation.
+	PassesUnread bool `json:"-"`
+	// Note says why the change was not evaluated, if it has no object by which to find that among
+	// the notes of the result.
+	Note *checks.NotEvaluated `json:"-"`
+
+	// object is nil unless an object changed.
+	object *checks.Object
+	// subject is what an approval must name. It is nil unless the change is unaccounted,
+	// and where the subject of another change stands for it.
+	subject *subject
+	// needsRelease is that of the suspicion against a file.
+	needsRelease bool
+}
+
+// Title is "Kind namespace/name", or the path of a file.
+func (c Change) Title() string {
+	return strings.TrimSpace(c.Kind + " " + strings.TrimPrefix(c.Namespace+"/", "/") + c.Name)
+}
+
+// NeedsApproval reports whether the change fails the gate by itself, and not through a unit
+// that could not be rendered.
+func (c Change) NeedsApproval() bool { return c.subject != nil && c.Type != Unit }
+
+func sortChanges(changes []Change) []Change {
+	slices.SortStableFunc(changes, func(a, b Change) int {
+		return cmp.Or(
+			cmp.Compare(a.Disposition, b.Disposition),
+			cmp.Compare(b.Type, a.Type),
+			cmp.Compare(a.Target, b.Target),
+			cmp.Compare(a.Namespace, b.Namespace),
+			cmp.Compare(a.Kind, b.Kind),
+			cmp.Compare(a.Name, b.Name),
+		)
+	})
+	return changes
+}
+
+// unaccountedID is the id of such changes among what was not evaluated.
+const unaccountedID = "unaccounted"
+
+const reviewIt = delivered.ReviewIt
+
+// describeChanges tells of the changes that were not evaluated, whether or not a gate is set.
+func describeChanges(changes []Change) (out checks.Result) {
+	for _, c := range changes {
+		switch {
+		case c.Disposition == NotCovered && c.object != nil:
+			out.Findings = append(out.Findings, delivery.NotCovered(c.object, c.Reason))
+		case !c.NeedsApproval():
+		case c.object == nil:
+			out.NotEvaluated = append(out.NotEvaluated, *c.subject.note())
+		default:
+			id := unaccountedID
+			if c.object.GroupKind() == manifest.ClusterClass {
+				id = "input" // as released
+			}
+			out.NotEvaluated = append(out.NotEvaluated, checks.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.subject.How})
+		}
+	}
+	return out
+}

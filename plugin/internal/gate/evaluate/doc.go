@@ -1,0 +1,157 @@
+// Package evaluate decides what a change does to machines, and whether it passes the gate.
+// Nothing after it changes a verdict.
+//
+// Run passes the change through stages that return values:
+//
+//	findGaps      lists what was not rendered (gaps.go)
+//	prepare       gives both sides of a management cluster as its API server stores them (input.go)
+//	judge         gives each of its pools a verdict (judge.go)
+//	accountFor... give each changed object, unit and file a disposition (objects.go, units.go, files.go)
+//	gatekeeper    holds verdicts and dispositions to the user's limits and approvals (gate.go)
+//
+// The packages below this one are the parts of judge:
+//
+//	scope      holds the two sides, which every stage reads
+//	rules      asks the rules in checks for the first verdicts
+//	delivered  amends them for deletions and hidden values
+//	references follows the references to templates
+//	size       counts machines
+//	locate     finds the edited line behind a cause
+//
+// A fleet has many verdicts, so a stage that returns a list of pools or findings reuses the one
+// that it was given.
+//
+// # Design
+//
+//   - The gate and wait share a walker. plugin/internal/gate/diff pairs the fields and items of two versions.
+//     evaluate, arrival and propagation give it their rules for what counts as equal.
+//   - The gate has one verdict. After the rules, plugin/internal/gate/verdict holds every pool in one form,
+//     and only Revise changes an answer.
+//
+// # What is machine-related
+//
+//   - Machine APIs: HyperShift and *cluster.x-k8s.io; BareMetalHosts and Agents, if you use their
+//     provider.
+//   - Referenced objects: what a pool or Cluster names as its template, infrastructure or control
+//     plane, in any API group, and the CRD of that kind.
+//   - Node configuration: HyperShift's ConfigMaps and Secrets, and their SealedSecrets or
+//     ExternalSecrets.
+//   - Other products: what EKS Anywhere, Rancher, Tanzu, k0rdent, Cozystack or Azimuth turn into
+//     Cluster API objects, and what that references; kro and Crossplane instances; kinds in the setting
+//     machineKinds.
+//   - Wrappers: whatever embeds a pool, control plane, cluster or template, even as text (except Weave
+//     GitOps templates, which no controller applies); embedded units.
+//   - Inputs: objects that an unrendered release uses.
+//
+// # Changes without effect
+//
+// These edits pass:
+//
+//   - Any object: edit metadata that no controller acts on; remove it from git if it stays in the
+//     cluster.
+//   - New objects: add what no existing pool references, or a cluster of EKS Anywhere, Rancher, Tanzu
+//     or the like.
+//   - Health checks, identities, IP pools, add-ons, controllers: edit anything that no rule or advisory
+//     objects to.
+//   - A ClusterClass: add or remove a worker class; add an optional variable without default or patch;
+//     edit descriptions and fields that update in place.
+//   - A Cluster whose class is missing: edit health checks, replicas, autoscaler limits, unprefixed
+//     labels, and Flux, Argo CD or Helm metadata. A patch could read them, so --require-complete
+//     refuses.
+//   - A Cluster whose class has external patches: edit health checks, replicas and autoscaler limits.
+//     The report states the assumption that no patch reads the size.
+//   - A MachineSet without MachineDeployment: edit its size or template.
+//   - A BareMetalHost: edit how it is reached, inspected or next provisioned (bmc, architecture, raid,
+//     disk hints), but not image, customDeploy, online, consumerRef or externallyProvisioned.
+//   - A HetznerBareMetalHost: edit disk hints and description.
+//   - An add-on: delete its folder while its Application or Kustomization stays.
+//   - A kustomization that fails to build: edit it, if it has no cluster objects and no edited release.
+//   - An unrendered chart, ApplicationSet, PolicyGenerator or Fleet bundle: edit it, if it cannot
+//     produce anything machine-related. Showing that for a remote chart takes --fetch.
+//
+// # Units that are not rendered
+//
+// Such a unit fails the gate when you:
+//
+//   - edit its definition. Timeouts, retries and intervals are exempt. With valuesFiles the interval
+//     counts, as it alters the chart's version.
+//   - edit a ConfigMap or Secret that it reads, in any key. Helm values that are only formatted
+//     differently do not count.
+//   - edit a file that it uses: one that it names, also through scripts and Jsonnet, or one in its
+//     folder that no other unit reads. Documentation is exempt.
+//   - edit a ClusterClass or its templates in the same management cluster, because the unit may hold
+//     Clusters of that class.
+//   - remove it. That passes if its objects stay, no Namespace or CRD goes with it, and it syncs no
+//     file that you also edit.
+//   - compare with a cluster or a dump, where nothing shows that it is unchanged.
+//
+// A helmfile uses only the files that it leads to, and its lock file. A computed path such as
+// "values/{{ .Environment.Name }}.yaml" stands for its whole folder, and "apps/{{ .Release.Name
+// }}/values.yaml" for the files of the releases that it lists.
+//
+// The gate also fails if you change an unrendered add-on that may supply a pool's values, or edit or
+// remove a Jinja, Go, Jsonnet or CUE template of pools. Moving such a template passes.
+//
+// For a chart that no unit installs, these edits are unknown:
+//
+//   - The chart: editing a disabled part, which other values may enable; workloads such as Deployments
+//     are exempt.
+//   - A chart that does not render with its defaults: any, although its values files are still
+//     compared.
+//   - A values file: removing it, or renaming and editing it in one change.
+//   - One of several values files: editing a value that has no effect with this file alone, or more
+//     than 16 values; adding or removing a value that another file sets.
+//   - values-example.yaml, or a file below examples, docs or tests: any: examples are not rendered.
+//
+// For an ApplicationSet that depends on data outside git, a change has these results:
+//
+//   - An add-on, or its values: Passes. It is unknown if a pool references its ConfigMaps or Secrets,
+//     or if it may deliver a pool's Namespace.
+//   - A pool, a unit, a chart that can produce one, or its values: Unknown.
+//   - The generators or the template: Unknown if a matching folder can deliver machines.
+//   - A folder or values file named after a cluster whose Secret is in the input: Evaluated through
+//     that cluster's Application.
+//   - Any file that the set may read, if outside data supplies its URL, revision, chart name, directory
+//     options or source patch: Unknown.
+//
+// Give an add-on's Namespace a plain name. "name: {{ .Values.namespace }}" is followed, but name: {{
+// include "chart.name" . }} could be that of a pool, and makes the edit unknown.
+//
+// Two inputs make those answers exact:
+//
+//   - The cluster Secrets. A SealedSecret or ExternalSecret will do, if its template has the labels. If
+//     you edit what it encrypts or fetches, check cannot see where the cluster is, and asks for an
+//     approval if it may get machines. If its labels come from a secret store, that holds for any edit.
+//   - argocd-cmd-params-cm, in the set's namespace. Without it, check takes the stricter style of file
+//     globbing, and does not trust create-only or create-update to prevent a deletion.
+//
+// # Rancher Fleet
+//
+// A bundle's manifests are evaluated as written, without Fleet's targeting and overlays. So these
+// changes are unknown if they can affect a pool or what it uses:
+//
+//   - editing fleet.yaml, an overlay or .fleetignore, or editing or removing a GitRepo;
+//   - renaming a bundle, or moving a pool to another;
+//   - changing valuesFrom, or the values of a Fleet Cluster or ClusterGroup.
+//
+// # Embedded manifests
+//
+// Some objects apply the manifests inside them. A HelmRelease, Kustomization or Application there is
+// rendered like any other, but an edit of an embedded pool is unknown.
+//
+// Each wrapper has its own destination:
+//
+//   - ManifestWork, Hive SyncSet: the cluster that its namespace names; local-cluster is the hub.
+//   - ManifestWorkReplicaSet, SelectorSyncSet, Policy, ConfigurationPolicy: the clusters that it
+//     selects.
+//   - Crossplane Object: the cluster of its ProviderConfig; default is the local one.
+//
+// Edits of a wrapper have these results:
+//
+//   - Only pools change, and keep their machines, as with more replicas: passes, if the wrapper has no
+//     variables or templating.
+//   - Editing a machine template, or moving it into a wrapper: passes, if nothing else is embedded and
+//     only plain pools in the input use it.
+//   - Any edit of a policy whose unit is templated or in object-templates-raw: unknown.
+//   - Deleting a pool's Namespace, by pruning or mustnothave: unknown.
+package evaluate

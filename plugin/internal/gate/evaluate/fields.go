@@ -1,0 +1,189 @@
+package evaluate
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
+)
+
+// field is one difference between two versions of an object.
+type field struct {
+	// path has "*" for the item of a list.
+	path     []string
+	old, new checks.Value
+}
+
+// pattern is a path and everything below it. "*" stands for any key or item.
+type pattern []string
+
+func patterns(dotted ...string) []pattern {
+	return lists.Map(dotted, func(text string) pattern { return strings.Split(text, ".") })
+}
+
+func (f field) within(list []pattern) bool {
+	for _, p := range list {
+		if len(p) <= len(f.path) && slices.EqualFunc(p, f.path[:len(p)], stepMatches) {
+			return true
+		}
+	}
+	return false
+}
+
+func stepMatches(wanted, step string) bool { return wanted == "*" || wanted == step }
+
+// paths names fields as a user would find them.
+func paths(fields []field) []string {
+	return lists.Distinct(lists.Map(fields, func(f field) string {
+		if f.new.Exists() || !f.old.Present() {
+			return f.new.Path()
+		}
+		return f.old.Path()
+	}))
+}
+
+// changedFields compares two versions of an object, apart from its status and what a server
+// adds to its metadata. An object of a cluster has fields that no manifest set: those
+// count as removed only if an earlier apply owns them.
+func changedFields(old, changed *checks.Object) []field {
+	if old.Value == changed.Value {
+		return nil
+	}
+	d := differ{stored: ownership.Stored(old), typed: kinds.InAPI(old.Group())}
+	if d.stored && !ownership.Stored(changed) {
+		owned := ownership.Of(old, nil)
+		d.owned = &owned
+	}
+
+	var fields []field
+	for p := range diff.Differences(diff.Pair{Old: old.Value, New: changed.Value}, d) {
+		fields = append(fields, field{p.Path.Keys(), p.Old, p.New})
+	}
+	return fields
+}
+
+// differ has the rules by which two versions of an object are compared.
+type differ struct {
+	// owned is nil unless the old version is one that a server stored.
+	owned *ownership.Fields
+	// stored is true if the old version comes from a server, where a controller may have
+	// dropped its empty values.
+	stored bool
+	// typed is true if the API server drops nulls. In free-form values, a null switches off a default.
+	typed bool
+}
+
+func (d differ) Split(p diff.Pair) ([]diff.Part, bool) {
+	inMetadata := len(p.Path) > 0 && p.Path[0].Name == "metadata"
+	switch {
+	case len(p.Path) == 0:
+		return p.Fields(sections(p)), true
+	case inMetadata && len(p.Path) == 1:
+		return p.Fields([]string{"labels", "annotations"}), true
+	case inMetadata && len(p.Path) == 2: // key by key, even if one side has none
+		return p.AllFields(), true
+	case p.Old.IsMap() && p.New.IsMap():
+		return p.AllFields(), true
+	case p.Old.IsList() && p.New.IsList():
+		return pairItems(p), true
+	}
+	return nil, false
+}
+
+// sections are the top-level fields that count, with the metadata first.
+func sections(object diff.Pair) []string {
+	keys := []string{"metadata"}
+	for _, key := range diff.Keys(object.New, object.Old) {
+		if !slices.Contains([]string{"apiVersion", "kind", "metadata", "status", "sops"}, key) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+func (d differ) Same(p diff.Pair) bool {
+	switch {
+	case !p.New.Exists() && !d.removes(p.Path.Keys()):
+		return true
+	case !p.Old.Exists() && !p.New.Exists():
+		dropsNulls := d.typed || d.stored
+		return p.Old.Null() == p.New.Null() || dropsNulls
+	case p.Old.IsScalar() && p.New.IsScalar():
+		return d.sameScalar(p.Old, p.New)
+	}
+	emptyList := p.New.IsList() && len(p.New.Items()) == 0
+	mayBeDropped := d.stored && !p.Old.Exists()
+	return mayBeDropped && emptyList
+}
+
+// removes reports whether leaving a field out of the manifest removes it from the object.
+func (d differ) removes(path []string) bool {
+	if d.owned == nil {
+		return true
+	}
+	ownerIsKnown := d.owned.Certain && !slices.Contains(path, "*")
+	return ownerIsKnown && d.owned.Get(path...).Owned()
+}
+
+// sameScalar tells false from "false" in free-form values, where a template takes the string for true.
+func (d differ) sameScalar(old, changed checks.Value) bool {
+	if poolspec.Text(old) != poolspec.Text(changed) {
+		return false
+	}
+	return d.typed || isNumberOrBool(old) == isNumberOrBool(changed)
+}
+
+func isNumberOrBool(v checks.Value) bool {
+	_, isBool := poolspec.Bool(v)
+	return isBool || slices.Contains([]string{"!!int", "!!float"}, v.Tag())
+}
+
+// pairItems pairs the items of equally long lists by position, and others by their names as far
+// as the remaining ones keep their order, which may matter.
+func pairItems(p diff.Pair) []diff.Part {
+	if parts, ok := p.ItemsByIndex(); ok {
+		return parts
+	}
+
+	var parts []diff.Part
+	anyItem := diff.Step{Kind: diff.ByIndex}
+	unmatched := func(old, changed checks.Value) {
+		parts = append(parts, diff.Part{Step: anyItem, Old: old, New: changed, Unmatched: true})
+	}
+
+	after := p.New.Items()
+	remaining := map[string]bool{}
+	for _, item := range after {
+		remaining[itemName(item)] = true
+	}
+	for _, item := range p.Old.Items() {
+		if !remaining[itemName(item)] || itemName(item) == "" {
+			unmatched(item, checks.Value{})
+			continue
+		}
+		for len(after) > 0 && itemName(after[0]) != itemName(item) {
+			unmatched(checks.Value{}, after[0])
+			after = after[1:]
+		}
+		if len(after) == 0 {
+			unmatched(item, item) // moved
+			continue
+		}
+		parts = append(parts, diff.Part{Step: anyItem, Old: item, New: after[0]})
+		after = after[1:]
+	}
+	for _, item := range after {
+		unmatched(checks.Value{}, item)
+	}
+	return parts
+}
+
+func itemName(item checks.Value) string {
+	return cmp.Or(item.Find("name").Text(), item.Find("class").Text())
+}

@@ -1,0 +1,55 @@
+package evaluate
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+)
+
+// hiddenBranches ties the approval of a pool to what its manifests do not show: the branches
+// that only hidden inputs select, and the text around a stand-in. It holds the inputs of the
+// unit, since the tokens of those fields may be digests of secrets.
+func hiddenBranches(sides scope.Sides, ref checks.Reference) []approval.Supplement {
+	o := sides.Delivery.Outcome(ref)
+	if o == nil || len(o.Head) == 0 {
+		return nil
+	}
+	now := branchTokens(o.Head)
+	before := branchTokens(o.Base)
+	if len(now)+len(before) == 0 {
+		return nil
+	}
+	unit := o.Head[0].Unit
+	inputs := []string{unit.Approval}
+	supplements := unit.Supplements()
+	for _, name := range slices.Sorted(maps.Keys(supplements)) {
+		inputs = append(inputs, name, supplements[name])
+	}
+	return []approval.Supplement{{
+		Name:    "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
+		Digest:  manifest.Hash(inputs...),
+		Changed: sides.Change.ComparesRevisions() && !slices.Equal(now, before),
+		Shown:   o.Doubt == "",
+	}}
+}
+
+// branchTokens are those of the fields that can roll machines, and that a chart computes from hidden inputs.
+func branchTokens(side []target.Member) []string {
+	if len(side) == 0 {
+		return nil
+	}
+	var tokens []string
+	for _, field := range side[0].Opaque {
+		if field.Computed && render.AffectsSpec(manifest.Keys(field.Field)) {
+			tokens = append(tokens, field.Token+field.Layout)
+		}
+	}
+	return lists.Set(tokens)
+}

@@ -1,0 +1,126 @@
+package delivered
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// This file decides which pools are listed.
+
+func isReported(sides scope.Sides, o *apply.Outcome) bool {
+	object := scope.LastManifest(o)
+	return object != nil && sides.Reports(object)
+}
+
+// unlistedPools gives a verdict to each deleted object with machines for which the rules have none.
+func unlistedPools(sides scope.Sides) []verdict.Pool {
+	var out []verdict.Pool
+	for _, o := range sides.Delivery.Outcomes() {
+		switch {
+		case o.Action < apply.MayDelete, !isReported(sides, o):
+		case o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
+			out = append(out, verdict.OfNodePool(removedNodePool(o), sides.Desired, sides.Base))
+		case hasUnlistedMachines(sides.Delivery, o):
+			out = append(out, unlistedPool(o))
+		}
+	}
+	return out
+}
+
+func removedNodePool(o *apply.Outcome) nodepools.Change {
+	removed := nodepools.Change{Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed}
+	if object := scope.LastManifest(o); !object.Rendered() || !o.IgnoresSize() {
+		removed.Machines = cmp.Or(poolspec.SizeOf(object).Replicas.Count(), object.Find("status", "replicas").Count())
+	}
+	return removed
+}
+
+// hasUnlistedMachines reports whether an object has machines that no verdict covers.
+func hasUnlistedMachines(of *pipeline.Scope, o *apply.Outcome) bool {
+	if o.GroupKind != manifest.HostedCluster {
+		return kinds.RoleOf(o.GroupKind) == kinds.Machine
+	}
+	for user := range of.Dependencies().Users(o.Reference) {
+		if user.GroupKind == manifest.NodePool && of.Outcome(user) != nil {
+			return false
+		}
+	}
+	return true
+}
+
+func unlistedPool(o *apply.Outcome) verdict.Pool {
+	object := scope.LastManifest(o)
+	cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
+	r := &rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}
+	if o.Group == kinds.ClusterAPI && o.Kind == "MachineSet" {
+		r.Machines, r.Most = size.OfMachineSet(object, o)
+	}
+	return verdict.Of(r)
+}
+
+// nameHostedClusters is for removed NodePools, which neither side has.
+func nameHostedClusters(of *pipeline.Scope, pools []verdict.Pool) {
+	for _, p := range pools {
+		if !p.IsNodePool() || p.Cluster != "" {
+			continue
+		}
+		if own := of.Outcome(verdict.DefinitionOf(p.Rollout)); own != nil {
+			p.Cluster = scope.LastManifest(own).Find("spec", "clusterName").Text()
+		}
+	}
+}
+
+// keptPools tells of the pools that stay without a manifest, unless they go with their owner.
+func keptPools(sides scope.Sides, pools []verdict.Pool) []string {
+	deleted := map[checks.Reference]bool{}
+	for _, p := range pools {
+		if p.How == rollout.Deleted {
+			deleted[verdict.DefinitionOf(p.Rollout)] = true
+		}
+	}
+
+	var notes []string
+	for _, o := range sides.Delivery.Outcomes() {
+		if o.Action != apply.Keep || deleted[o.Reference] {
+			continue
+		}
+		if kinds.HasVerdict(o.GroupKind) && isReported(sides, o) {
+			notes = append(notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why+". It would still be deleted by "+o.DeletedLaterBy()+".")
+		}
+	}
+	return notes
+}
+
+// withoutPlainClusters leaves out a Cluster without a topology if its pools are listed: it has
+// no other machines.
+func withoutPlainClusters(of *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+	hasPools := map[checks.Reference]bool{}
+	for _, p := range pools {
+		if p.Kind != manifest.Cluster.Kind {
+			hasPools[verdict.ClusterOf(p.Rollout)] = true
+		}
+	}
+
+	return slices.DeleteFunc(pools, func(p verdict.Pool) bool {
+		if p.Kind != manifest.Cluster.Kind || !hasPools[verdict.ClusterOf(p.Rollout)] {
+			return false
+		}
+		o := of.Outcome(verdict.ClusterOf(p.Rollout))
+		if o == nil || len(o.Old) == 0 {
+			return false
+		}
+		return checks.ClassOf(o.Old[0]).Name == ""
+	})
+}

@@ -1,0 +1,144 @@
+package locate
+
+import (
+	"regexp"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+)
+
+// insideText keeps the position of a cause unless a text of several lines begins there. The diff
+// knows the line in any style of text. Without one, the values of the objects must tell.
+func (l *Locator) insideText(cause rollout.Cause, objects ...checks.Reference) checks.Position {
+	at := cause.Position
+	if at.Line == 0 {
+		return at
+	}
+	if file, changed := l.sides.Change.Files[at.File]; changed && l.sides.Change.ComparesRevisions() {
+		return l.diffs.firstEditInText(at, file)
+	}
+	for _, ref := range objects {
+		old := scope.Find(ref, l.sides.Base)
+		now := scope.Find(ref, l.sides.Written)
+		if old == nil || now == nil {
+			continue
+		}
+		if len(now.Sources) > 0 { // a source may write the text in another style
+			continue
+		}
+		edit, found := diff.First(diff.Pair{Old: old.Follow(cause.Path), New: now.Follow(cause.Path)}, changedScalars{})
+		text := edit.New
+		beginsHere := found && now.At(text) == at
+		if beginsHere && text.Node().Style&yaml.LiteralStyle != 0 {
+			at.Line += firstChangedLine(edit.Old.Text(), text.Text())
+			at.Column = 0
+			break
+		}
+	}
+	return at
+}
+
+// changedScalars are the diff.Rules that find only scalars which both sides have.
+type changedScalars struct{}
+
+func (changedScalars) Split(p diff.Pair) ([]diff.Part, bool) {
+	switch {
+	case p.New.IsMap():
+		return p.Fields(diff.Keys(p.New)), true
+	case p.New.IsList():
+		return p.ItemsByIndex()
+	}
+	return nil, false
+}
+
+func (changedScalars) Same(p diff.Pair) bool {
+	if !p.Old.IsScalar() || !p.New.IsScalar() {
+		return true
+	}
+	return p.Old.Text() == p.New.Text()
+}
+
+// firstChangedLine counts from 1. It is the last line if the text only lost its end.
+func firstChangedLine(old, now string) int {
+	before := strings.Split(old, "\n")
+	lines := strings.Split(strings.TrimSuffix(now, "\n"), "\n")
+	for i, line := range lines {
+		if i >= len(before) || line != before[i] {
+			return i + 1
+		}
+	}
+	return len(lines)
+}
+
+// textStart begins a block scalar, a quoted one or a plain one, after its anchor and tag.
+var textStart = regexp.MustCompile(`^([&!]\S+ +)*([|>"']|[\w/$]([^:]|:\S)*$)`)
+
+// firstEditInText keeps a position where no text begins, or whose own line is edited.
+func (d *fileDiffs) firstEditInText(at checks.Position, file pipeline.ChangedFile) checks.Position {
+	edited := d.diffOf(at.File, file)
+	text, found := textAt(edited.lines, at)
+	if !found {
+		return at
+	}
+
+	for _, e := range edited.edits {
+		if e.Line == at.Line {
+			break
+		}
+		if e.Line > at.Line && text.reaches(e) {
+			at.Line = min(e.Line, text.last)
+			at.Column = indent(edited.lines[at.Line-1]) + 1
+			break
+		}
+	}
+	return at
+}
+
+// textBlock is the extent of a scalar in a file.
+type textBlock struct {
+	// depth is the indentation that its lines exceed, and last the number of its last line.
+	depth, last int
+}
+
+func textAt(lines []string, at checks.Position) (text textBlock, found bool) {
+	if at.Line > len(lines) {
+		return text, false
+	}
+	start := lines[at.Line-1]
+	if at.Column < 1 || at.Column > len(start) {
+		return text, false
+	}
+	if !textStart.MatchString(start[at.Column-1:]) {
+		return text, false
+	}
+
+	key := start[:at.Column-1]
+	text.depth = len(key) - len(strings.TrimLeft(key, " -")) // the text is indented more than its key
+	if text.depth == len(key) {
+		text.depth = max(strings.LastIndex(key, "-"), indent(key)-1) // or than the dash of its item
+	}
+
+	text.last = at.Line
+	for _, line := range lines[at.Line:] {
+		if indent(line) <= text.depth && strings.TrimSpace(line) != "" {
+			break
+		}
+		text.last++
+	}
+	return text, true
+}
+
+// reaches reports whether the text extends to an edit, or did before the edit removed its end.
+func (t textBlock) reaches(e edit) bool {
+	if e.Line <= t.last {
+		return true
+	}
+	removesText := e.added == "" && indent(e.removed) > t.depth
+	return e.Line == t.last+1 && removesText
+}

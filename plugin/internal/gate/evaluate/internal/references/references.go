@@ -1,0 +1,166 @@
+// Package references follows the references of pools, control planes, classes and Clusters through
+// a change. It reports those that no longer resolve or never did, and doubts the pools whose
+// reference begins to resolve.
+//
+// A template that a pool names must exist, or the pool cannot make a machine. The same holds for
+// control planes, ClusterClasses and the objects that a Cluster names.
+//
+//   - If you prune a template that is still named, the gate fails with rollout/missing-template. If the
+//     deletion is not certain, the pool is unknown.
+//   - If you name a template that the cluster lacks, with "--base live" or in a preflight, the gate
+//     fails with the same rule.
+//   - If you name a template that the repository lacks, the gate warns, if the pool's other templates
+//     are there. Otherwise the template is taken to come from elsewhere.
+//   - If you add a template that a pool already names, the gate says unknown, because a rollout that
+//     waited for it may now start. Approve it, or use "--base live" if the cluster has it already.
+//
+// A template may move to another unit, stay in the cluster, or go together with its pool.
+package references
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// Unrendered says which side has a changed part that was not rendered, and may deliver any object.
+type Unrendered struct{ Head, Base bool }
+
+// Input is one management cluster, after delivery has amended its verdicts.
+type Input struct {
+	Sides scope.Sides
+	// Pools are used up: read those of the Result afterwards.
+	Pools      []verdict.Pool
+	Lost       delivered.LostUnits
+	Unrendered Unrendered
+}
+
+// Result has the revised verdicts, and what there is to say about references.
+type Result struct {
+	Pools []verdict.Pool
+	Found checks.Result
+}
+
+type follower struct {
+	Input
+	// The rest is found when first needed, since most changes leave all references alone.
+	before, after func() *holdings
+	unused        func() unusedObjects
+	deleted       func() map[checks.Reference]bool
+	clusters      func() checks.Clusters
+}
+
+// Follow looks at each reference that exists after the change.
+func Follow(in Input) Result {
+	sides := in.Sides
+	f := &follower{Input: in}
+	f.before = sync.OnceValue(func() *holdings { return newHoldings(sides.Base) })
+	f.after = sync.OnceValue(func() *holdings { return newHoldings(sides.Desired) })
+	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(sides) })
+	f.deleted = sync.OnceValue(func() map[checks.Reference]bool { return deletedPools(in.Pools) })
+	f.clusters = sync.OnceValue(func() checks.Clusters { return findClusters(sides) })
+
+	var found checks.Result
+	var supplied []supply
+	for _, from := range f.referrers() {
+		old := kinds.Parts(scope.Find(from.Reference(), sides.Base))
+		for _, part := range kinds.Parts(from) {
+			isNew := !kinds.Names(old, part.Reference)
+			if u, broken := f.unresolved(from, part, isNew); broken {
+				found.Findings = append(found.Findings, delivery.MissingTemplate(u))
+			} else if !isNew && f.supplies(from, part) {
+				supplied = append(supplied, supply{from: from, part: part})
+			}
+		}
+	}
+
+	pools, notes := f.doubt(supplied)
+	found.NotEvaluated = notes
+	return Result{Pools: pools, Found: found}
+}
+
+// referrers lists the reported objects whose references people write, as they are after the change.
+func (f *follower) referrers() []*checks.Object {
+	var out []*checks.Object
+	for _, o := range kinds.Referrers(f.Sides.Desired, f.Sides.Base) {
+		switch {
+		case generated(o), f.Sides.Untouched(o.Reference()):
+		case f.Sides.Latest(o.Reference()) != o, !f.Sides.Reports(o):
+		default:
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+// generated reports whether a controller writes the references of an object.
+func generated(o *checks.Object) bool {
+	if _, owned := o.Label("topology.cluster.x-k8s.io/owned"); owned {
+		return true
+	}
+	if o.Kind == "MachineSet" {
+		return o.Find("metadata", "ownerReferences").Exists()
+	}
+	return o.GroupKind() == manifest.Cluster && o.Find("spec", "topology").Exists()
+}
+
+// leaves reports whether an object is, or may be, deleted, by itself or with its Cluster.
+func (f *follower) leaves(o *checks.Object) bool {
+	if f.deleted()[o.Reference()] || o.Find("metadata", "deletionTimestamp").Exists() {
+		return true
+	}
+
+	cluster := checks.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: f.clusters().Of(o)}
+	return removed(f.Sides.Delivery.Outcome(o.Reference())) || removed(f.Sides.Delivery.Outcome(cluster))
+}
+
+// removed is false for an object that moves to another unit, which creates it again. The outcome may be nil.
+func removed(o *apply.Outcome) bool {
+	if o == nil || o.Action < apply.MayDelete {
+		return false
+	}
+	return len(o.Desired) == 0 || o.WithContainer
+}
+
+func deletedPools(pools []verdict.Pool) map[checks.Reference]bool {
+	out := map[checks.Reference]bool{}
+	for _, p := range pools {
+		if p.How == rollout.Deleted {
+			out[verdict.DefinitionOf(p.Rollout)] = true
+		}
+	}
+	return out
+}
+
+func findClusters(sides scope.Sides) checks.Clusters {
+	if sides.Base == nil {
+		return checks.FindClusters(sides.Desired)
+	}
+	return checks.FindClusters(sides.Base.With(sides.Delivery.Removed...), sides.Desired)
+}
+
+// baseUnread reports whether the cluster refused to show the objects of a kind.
+func (f *follower) baseUnread(gk checks.GroupKind) bool {
+	if f.Sides.Base == nil {
+		return false
+	}
+	return slices.ContainsFunc(f.Sides.Base.Problems(), func(p checks.Problem) bool { return p.Kind == gk })
+}
+
+// clusterLacks reports whether an object that the base lacks is known not to be in the cluster.
+func (f *follower) clusterLacks(ref checks.Reference) bool {
+	change := f.Sides.Change
+	if change.Live {
+		return true
+	}
+	return change.BaseIsPlain() && f.Sides.Base.Complete(ref.GroupKind, ref.Namespace)
+}

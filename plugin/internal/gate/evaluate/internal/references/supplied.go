@@ -1,0 +1,101 @@
+package references
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A pool whose template does not exist cannot begin the rollout that its reference asks for. The
+// change that adds the template begins it, although it leaves the pool alone.
+
+// supply is a part that the change adds for a pool which names it already.
+type supply struct {
+	from *checks.Object
+	part kinds.Part
+}
+
+// supplies reports whether the change adds a part of a pool or control plane. The verdicts of a
+// topology compare the templates of its class themselves.
+func (f *follower) supplies(from *checks.Object, part kinds.Part) bool {
+	sides := f.Sides
+	ref := part.Reference
+	switch {
+	case scope.Find(ref, sides.Base) != nil, scope.Find(ref, sides.Desired) == nil:
+		return false
+	case from.Group() == kinds.ClusterAPI && kinds.RoleOf(from.GroupKind()) != kinds.Pool:
+		return false
+	case !sides.Whole && !f.clusterLacks(ref), f.baseUnread(ref.GroupKind), f.Unrendered.Base:
+		return false // the base does not show that it was missing
+	case part.OwnGroup() && !sides.Change.Live && !sides.Change.ComparesRevisions():
+		return false // a snapshot leaves out such kinds
+	}
+	return !f.before().mayHold(from, ref) && !f.before().embeds(ref)
+}
+
+// doubt makes the verdicts about those pools unknown, unless they say more already.
+func (f *follower) doubt(supplied []supply) ([]verdict.Pool, []checks.NotEvaluated) {
+	pools := f.Pools
+	if len(supplied) == 0 {
+		return pools, nil
+	}
+
+	verdicts := map[checks.Reference]verdict.Pool{}
+	for _, p := range pools {
+		verdicts[verdict.DefinitionOf(p.Rollout)] = p
+	}
+
+	var notes []checks.NotEvaluated
+	for _, s := range supplied {
+		p, judged := verdicts[s.from.Reference()]
+		if !judged {
+			if !f.Sides.Judges(s.from) {
+				continue
+			}
+			p = f.onlyInBase(s.from)
+			verdicts[s.from.Reference()] = p
+			pools = append(pools, p)
+		}
+
+		if mayStart(p) {
+			note := f.note(s)
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, Reason: note.Because})
+			notes = append(notes, note)
+		}
+	}
+
+	verdict.Sort(pools)
+	return pools, notes
+}
+
+func mayStart(p verdict.Pool) bool {
+	if p.Empty() || p.How != "" {
+		return false
+	}
+	return p.Rolls == rollout.No || p.Rolls == rollout.Unknown
+}
+
+// onlyInBase is the verdict about a pool that the input lacks, to which the rules gave none.
+func (f *follower) onlyInBase(o *checks.Object) verdict.Pool {
+	return verdict.Of(&rollout.Rollout{
+		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: f.clusters().Of(o),
+		Rolls: rollout.No, Because: []rollout.Cause{}, Machines: poolspec.SizeOf(o).Replicas.Count(),
+		Inputs: lists.Map(kinds.Parts(o), func(p kinds.Part) checks.Reference { return p.Reference }),
+	})
+}
+
+func (f *follower) note(s supply) checks.NotEvaluated {
+	how := delivered.ReviewIt
+	if !f.clusterLacks(s.part.Reference) {
+		how = "use --base live to see whether the cluster has it already, or " + how
+	}
+	return checks.NotEvaluated{
+		ID: "template-added", Object: s.from.Ref(), How: how,
+		Because: "the change adds " + s.part.Kind + " " + s.part.Name + ", which " + s.from.Kind + " " + s.from.Name + " already names: that may start its rollout",
+	}
+}

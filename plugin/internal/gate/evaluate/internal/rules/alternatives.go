@@ -1,0 +1,103 @@
+package rules
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// maxAlternatives bounds how often the rules run again.
+const maxAlternatives = 8
+
+// RunWithAlternatives is Run for input in which several files may define one pool, of which a user
+// applies one. The rules call such a pool unknown. If the change rolls it in each of the files,
+// it gets the verdict of its first definition.
+func RunWithAlternatives(in Input) Answer {
+	answer := Run(in)
+	now := in.Sides.Desired.Copies()
+	if len(now) == 0 {
+		return answer
+	}
+	before := in.Sides.Base.Copies()
+
+	rollingByCount := map[int]map[verdict.Key]verdict.Pool{}
+	for i, p := range answer.Pools {
+		ref := verdict.DefinitionOf(p.Rollout)
+		count := len(now[ref])
+		if p.Rolls != rollout.Unknown || count != len(before[ref]) {
+			continue
+		}
+		if count < 2 || count > maxAlternatives {
+			continue
+		}
+
+		if rollingByCount[count] == nil {
+			trials := runEachDefinition(in, count)
+			rollingByCount[count] = rollingInAll(trials)
+			for _, trial := range trials {
+				answer.Ambiguous = append(answer.Ambiguous, trial.Ambiguous...)
+			}
+		}
+		if rolling, found := rollingByCount[count][verdict.KeyOf(p.Rollout)]; found {
+			answer.Pools[i] = rolling
+		}
+	}
+	return answer
+}
+
+// runEachDefinition runs the rules once for each definition of the objects that have a number of them.
+func runEachDefinition(in Input, count int) []Answer {
+	answers := make([]Answer, count)
+	for i := range answers {
+		trial := in
+		trial.Sides.Desired = withDefinition(in.Sides.Desired, i, count)
+		trial.Sides.Base = withDefinition(in.Sides.Base, i, count)
+		trial.Resize = size.NewReader(trial.Sides).Resize
+		trial.Admission = Admission{CRDs: in.Admission.CRDs}
+		if i == 0 { // a refusal is about the first definition
+			trial.Admission.Rejected = in.Admission.Rejected
+		}
+		answers[i] = Run(trial)
+	}
+	return answers
+}
+
+// rollingInAll finds the pools that roll in each of the answers, at their largest size.
+func rollingInAll(answers []Answer) map[verdict.Key]verdict.Pool {
+	rolling := rollingIn(answers[0])
+	for _, answer := range answers[1:] {
+		other := rollingIn(answer)
+		for key, kept := range rolling {
+			switch p, found := other[key]; {
+			case !found:
+				delete(rolling, key)
+			case p.Machines == nil:
+				kept.Machines = nil
+			case kept.Machines != nil && *p.Machines > *kept.Machines:
+				kept.Machines = p.Machines
+			}
+		}
+	}
+	return rolling
+}
+
+func rollingIn(answer Answer) map[verdict.Key]verdict.Pool {
+	rolling := map[verdict.Key]verdict.Pool{}
+	for _, p := range answer.Pools {
+		if p.Rolls == rollout.Yes {
+			rolling[verdict.KeyOf(p.Rollout)] = p
+		}
+	}
+	return rolling
+}
+
+func withDefinition(side *checks.Snapshot, index, count int) *checks.Snapshot {
+	var chosen []*checks.Object
+	for _, copies := range side.Copies() {
+		if len(copies) == count {
+			chosen = append(chosen, copies[index])
+		}
+	}
+	return side.Choose(chosen...)
+}

@@ -1,0 +1,153 @@
+package rules
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// groupAnswers are what the groups of rules say, each in its own form.
+type groupAnswers struct {
+	clusters  []upgrade.Judged
+	rollouts  []rollout.Rollout
+	nodePools []nodepools.Change
+	checks.Result
+}
+
+func askGroups(in Input) groupAnswers {
+	sides := in.Sides
+	var out groupAnswers
+	var found checks.Result
+
+	if in.Groups.Has("topology") {
+		out.clusters, found = judgeTopologies(sides, in.Settings, in.Admission.CRDs)
+		out.Merge(found)
+		out.rollouts, found = judgeRollouts(in, out.clusters)
+		out.Merge(found)
+	}
+	if in.Groups.Has("machinepool") {
+		found = poolmanifest.Evaluate(&poolmanifest.Input{New: sides.Desired, Base: sides.Base, Clock: in.Now, ClockKnown: in.NowGiven})
+		out.Merge(sides.Reported(found, sides.Desired))
+	}
+	if in.Groups.Has("nodepool") {
+		out.nodePools, found = judgeNodePools(sides, in.Admission.Rejected, in.Now)
+		out.Merge(found)
+		out.Merge(judgeNodePoolManifests(sides, in.Now))
+	}
+
+	out.Findings = rollout.Join(out.Findings)
+	return out
+}
+
+func judgeTopologies(sides scope.Sides, settings topology.Settings, crds []*checks.Object) ([]upgrade.Judged, checks.Result) {
+	in := topology.Input{Settings: settings, New: sides.Desired, Base: sides.Base, Live: sides.Change.Live}
+	if in.Base != nil {
+		in.Base = withCRDs(in.Base, crds)
+	} else {
+		in.New = withCRDs(in.New, crds)
+	}
+
+	var changes []*topology.Change
+	for _, c := range topology.Changes(in) {
+		if !sides.Reports(c.New.Object) {
+			continue
+		}
+		if sides.Affected || c.Reported() {
+			changes = append(changes, c)
+		}
+	}
+
+	answers, found := topology.EvaluateAll(changes)
+	clusters := make([]upgrade.Judged, len(changes))
+	for i, answer := range answers {
+		clusters[i] = upgrade.Judged{Change: changes[i], Outcome: answer}
+	}
+	return clusters, found
+}
+
+// withCRDs adds those that a side lacks. The CRD of Clusters tells whether pins exist.
+func withCRDs(side *checks.Snapshot, crds []*checks.Object) *checks.Snapshot {
+	missing := lists.Filter(crds, func(o *checks.Object) bool { return scope.Find(o.Reference(), side) == nil })
+	if len(missing) == 0 {
+		return side
+	}
+	return side.With(missing...)
+}
+
+func judgeRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, checks.Result) {
+	refused := map[*checks.Object]bool{}
+	steps := map[*checks.Object][]plan.Step{}
+	for _, c := range clusters {
+		refused[c.New.Object] = c.Refused
+		steps[c.New.Object] = c.Steps()
+	}
+
+	sides := in.Sides
+	return rollout.Evaluate(rollout.Input{
+		New:      sides.Desired,
+		Base:     sides.Base,
+		Whole:    sides.Whole,
+		Rejected: in.Admission.Rejected,
+		Removed:  lists.Filter(sides.Delivery.Removed, sides.Reports),
+		Gone:     in.Gone,
+		Now:      in.Now,
+		Gates:    in.Settings.Gates,
+		Pins:     pinsHold(clusters, in.Settings),
+		Selects:  sides.Judges,
+		Resize:   in.Resize,
+		Renamed:  func(o *checks.Object) bool { return in.Renamed != nil && in.Renamed(sides.Base, o) },
+		Steps:    func(cluster *checks.Object) []plan.Step { return steps[cluster] },
+		Refused:  func(cluster *checks.Object) bool { return refused[cluster] },
+	})
+}
+
+// pinsHold follows the Clusters, whose profile the controller's release and the CRD override.
+// Where they differ, the upgrade plan still rolls the pools whose pins do not hold.
+func pinsHold(clusters []upgrade.Judged, settings topology.Settings) bool {
+	if len(clusters) == 0 {
+		return settings.Profile != topology.Released
+	}
+	return slices.ContainsFunc(clusters, func(c upgrade.Judged) bool { return c.Profile != topology.Released })
+}
+
+func judgeNodePools(sides scope.Sides, rejected []checks.Finding, now time.Time) ([]nodepools.Change, checks.Result) {
+	all, found := nodepools.Evaluate(&nodepools.Input{
+		New: sides.Desired, Base: sides.Base, Whole: sides.Whole, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
+	})
+
+	var reported []nodepools.Change
+	for _, n := range all {
+		if o := sides.Latest(verdict.NodePoolOf(n)); o == nil || sides.Reports(o) {
+			reported = append(reported, n)
+		}
+	}
+	return reported, sides.Reported(found, sides.Desired, sides.Base)
+}
+
+// judgeNodePoolManifests runs the rules of explain that need only manifests. They see the
+// input as it is written, without what the base or an API server adds.
+func judgeNodePoolManifests(sides scope.Sides, now time.Time) (found checks.Result) {
+	pools := lists.Filter(sides.Written.List(manifest.NodePool, ""), sides.Reports)
+	if len(pools) == 0 {
+		return found
+	}
+
+	fleet := nodepool.NewFleet(sides.Written, nodepool.Parameters{Now: now})
+	for _, o := range pools {
+		found.Merge(checks.Run(hazards.ManifestRules(), fleet.Pool(o)))
+	}
+	return found
+}

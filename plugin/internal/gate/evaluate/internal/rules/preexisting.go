@@ -1,0 +1,52 @@
+package rules
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+)
+
+// downgradePreexisting lowers errors to warnings where they are about faults that the base
+// revision already had: a duplicate, or an invalid object that the change does not reach.
+// The outcomes are for Answer.Ambiguous.
+func downgradePreexisting(sides scope.Sides, findings []checks.Finding) ([]checks.Finding, []*apply.Outcome) {
+	if !sides.Change.ComparesRevisions() {
+		return findings, nil
+	}
+
+	var ambiguous []*apply.Outcome
+	for i := range findings {
+		f := &findings[i]
+		if f.Severity != checks.Error || f.Object == nil {
+			continue
+		}
+
+		switch o := sides.Delivery.Outcome(f.Object.Reference()); {
+		case o == nil:
+		case f.Rule == "rollout/defined-twice" && len(o.Old) >= len(o.Desired):
+			f.Severity = checks.Warning
+		case !reportsInvalidObject(f.Rule):
+		case sides.Untouched(o.Reference):
+			f.Severity = checks.Warning
+		case hasAmbiguousBase(o):
+			f.Severity = checks.Warning
+			ambiguous = append(ambiguous, o)
+		}
+	}
+	return findings, ambiguous
+}
+
+func reportsInvalidObject(rule string) bool {
+	return strings.HasPrefix(rule, "admission/") || strings.HasPrefix(rule, "config/")
+}
+
+// hasAmbiguousBase is for HyperShift. The rules of Cluster API call such an object ambiguous themselves.
+func hasAmbiguousBase(o *apply.Outcome) bool {
+	if o.Group != kinds.HyperShift || len(o.Head) == 0 {
+		return false
+	}
+	return scope.DefinedDifferently(o.Old)
+}

@@ -1,0 +1,157 @@
+package evaluate
+
+import (
+	"encoding/json"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A MachineSet without a MachineDeployment only adds and removes machines. Its template is for
+// new ones.
+
+var (
+	machineSet        = checks.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineSet"}
+	machineDeployment = checks.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineDeployment"}
+)
+
+var harmlessInMachineSet = patterns("spec.template.spec", "spec.machineNaming", "spec.machineNamingStrategy")
+
+// standsAlone reports whether an object is a MachineSet that no MachineDeployment owns.
+func standsAlone(o *checks.Object) bool {
+	if _, labeled := o.Label(kinds.ClusterAPI + "/deployment-name"); labeled || o.GroupKind() != machineSet {
+		return false
+	}
+	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
+		if kinds.RoleOf(checks.RefKind(owner)) == kinds.Pool {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *objectChange) harmlessInMachineSet(f field) bool {
+	if !standsAlone(c.old) || !standsAlone(c.new) {
+		return false
+	}
+	if f.path[0] == "metadata" {
+		return poolspec.IsAutoscalerAnnotation(f.path[len(f.path)-1])
+	}
+	return f.within(harmlessInMachineSet)
+}
+
+// adoptionHazard tells of a MachineSet that a MachineDeployment with another template begins to
+// select. It adopts such a set, and replaces its machines.
+func adoptionHazard(sides scope.Sides, c *objectChange) string {
+	if c.new == nil || sides.Base == nil {
+		return ""
+	}
+	switch c.new.GroupKind() {
+	case machineDeployment:
+		for _, set := range remaining(sides, machineSet, c.new.Namespace) {
+			if sides.IsNew(set.Reference()) {
+				continue
+			}
+			if replacesSet(c.new, set) && !selectsSet(c.old, set) {
+				return "its selector matches MachineSet " + set.Name + ", which it may adopt and replace"
+			}
+		}
+	case machineSet:
+		if c.old == nil {
+			return ""
+		}
+		for _, pool := range remaining(sides, machineDeployment, c.new.Namespace) {
+			if replacesSet(pool, c.new) && !selectsSet(pool, c.old) {
+				return "the selector of MachineDeployment " + pool.Name + " now matches it, which may adopt and replace it"
+			}
+		}
+	}
+	return ""
+}
+
+// remaining lists the objects of a kind as they are after the change.
+func remaining(sides scope.Sides, gk checks.GroupKind, namespace string) []*checks.Object {
+	out := slices.Clip(sides.Desired.List(gk, namespace))
+	for _, o := range sides.Base.List(gk, namespace) {
+		outcome := sides.Delivery.Outcome(o.Reference())
+		gone := outcome != nil && outcome.Action >= apply.Delete
+		if !gone && scope.Find(o.Reference(), sides.Desired) == nil {
+			out = append(out, o)
+		}
+	}
+	return out
+}
+
+func replacesSet(pool, set *checks.Object) bool {
+	if !standsAlone(set) || !selectsSet(pool, set) {
+		return false
+	}
+	return manifest.Canonical(pool.Find("spec", "template", "spec")) != manifest.Canonical(set.Find("spec", "template", "spec"))
+}
+
+// selectsSet reports whether a MachineDeployment, which may be nil, selects a MachineSet. Cluster API
+// asks for the set's own labels. Those of its template count too: the pool then selects its Machines.
+func selectsSet(pool, set *checks.Object) bool {
+	if pool == nil || pool.Find("spec", "clusterName").Text() != set.Find("spec", "clusterName").Text() {
+		return false
+	}
+	var written metav1.LabelSelector
+	text, _ := manifest.JSON(pool.Find("spec", "selector")) // the API server refuses what cannot be read
+	if json.Unmarshal(text, &written) != nil {
+		return false
+	}
+	selector, err := metav1.LabelSelectorAsSelector(&written)
+	if err != nil || selector.Empty() { // an empty one gets the name of the pool
+		return false
+	}
+	for _, metadata := range []checks.Value{set.Find("metadata"), set.Find("spec", "template", "metadata")} {
+		has := labels.Set{kinds.ClusterAPI + "/cluster-name": set.Find("spec", "clusterName").Text()}
+		for key, value := range metadata.Find("labels").Fields() {
+			has[key] = value.Text()
+		}
+		if selector.Matches(has) {
+			return true
+		}
+	}
+	return false
+}
+
+// shrinkingMachineSets gives a verdict to those that only lose machines, so that these are counted.
+func shrinkingMachineSets(sides scope.Sides, sizes *size.Reader) []verdict.Pool {
+	var out []verdict.Pool
+	for _, o := range sides.Desired.List(machineSet, "") {
+		old := scope.Find(o.Reference(), sides.Base)
+		if old == nil || !sides.Reports(o) {
+			continue
+		}
+		if !standsAlone(o) || !o.Rendered() {
+			continue
+		}
+		if outcome := sides.Delivery.Outcome(o.Reference()); outcome != nil && !isVisibleUpdate(outcome) {
+			continue
+		}
+
+		c := &objectChange{role: kinds.Machine, old: old, new: o, fields: changedFields(old, o)}
+		r := &rollout.Rollout{
+			Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: o.Find("spec", "clusterName").Text(),
+			Rolls: rollout.No, Machines: poolspec.SizeOf(o).Replicas.Count(), Because: []rollout.Cause{},
+		}
+		if sizes.Shrinks(r) && c.harmless() {
+			out = append(out, verdict.Of(r))
+		}
+	}
+	return out
+}
+
+func isVisibleUpdate(o *apply.Outcome) bool { return o.Action == apply.Update && o.Doubt == "" }

@@ -1,0 +1,104 @@
+package evaluate
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// Verdicts are the answers about clusters and pools, with the findings behind them.
+type Verdicts struct {
+	// Clusters are those with a topology, sorted by namespace and name.
+	Clusters []upgrade.Judged
+	// Rollouts are sorted by namespace, cluster, kind and name.
+	Rollouts []rollout.Rollout
+	// NodePools are sorted by namespace and name.
+	NodePools []nodepools.Change
+	// Classes names the ClusterClass of Clusters, by namespace and name.
+	Classes map[[2]string]string
+	checks.Result
+}
+
+// Decide marks the Clusters whose change the findings refuse, and joins each upgrade plan
+// with the verdicts about templates, so that a pool has one verdict.
+func (v *Verdicts) Decide() {
+	v.Rollouts = verdict.Decide(v.Clusters, v.Rollouts, v.Findings)
+}
+
+// Join adds the verdicts of another management cluster. Those about an ambiguous name get
+// its folder, and only the ones for which something changes are kept.
+func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(checks.Reference) bool) {
+	other.label(folder, ambiguous)
+	v.Merge(other.Result)
+	if v.Classes == nil {
+		v.Classes = map[[2]string]string{}
+	}
+	maps.Copy(v.Classes, other.Classes)
+
+	v.Clusters = join(v.Clusters, other.Clusters,
+		func(a, b upgrade.Judged) int { return a.New.Ref().Compare(b.New.Ref()) },
+		func(c upgrade.Judged) bool { return c.Kind == topology.Unchanged })
+	v.Rollouts = join(v.Rollouts, other.Rollouts, compareIgnoringFolder,
+		func(r rollout.Rollout) bool { return r.Rolls == rollout.No && r.ScaledDown == 0 })
+	slices.SortStableFunc(v.Rollouts, func(a, b rollout.Rollout) int { return a.Compare(&b) })
+	v.NodePools = join(v.NodePools, other.NodePools, compareNodePools,
+		func(n nodepools.Change) bool { return n.Rolls == nodepool.No && n.ScaledDown == 0 })
+}
+
+func (v *Verdicts) label(folder string, ambiguous func(checks.Reference) bool) {
+	for i := range v.Clusters {
+		if c := &v.Clusters[i]; ambiguous(c.New.Reference()) {
+			c.Folder = folder
+		}
+	}
+	for i := range v.Rollouts {
+		if r := &v.Rollouts[i]; ambiguous(verdict.DefinitionOf(r)) || ambiguous(verdict.ClusterOf(r)) {
+			r.Folder = folder
+		}
+	}
+	for i := range v.Findings {
+		if f := &v.Findings[i]; f.Object != nil && ambiguous(f.Object.Reference()) {
+			f.Folder = folder
+		}
+	}
+}
+
+func compareIgnoringFolder(a, b rollout.Rollout) int {
+	a.Folder = ""
+	b.Folder = ""
+	return a.Compare(&b)
+}
+
+func compareNodePools(a, b nodepools.Change) int {
+	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+}
+
+// join sorts two lists into one. Of those that compare as equal, the unaffected ones go.
+func join[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []T {
+	rank := func(t T) int {
+		if unaffected(t) {
+			return 1
+		}
+		return 0
+	}
+	out := slices.Concat(a, b)
+	slices.SortStableFunc(out, func(a, b T) int { return cmp.Or(compare(a, b), rank(a)-rank(b)) })
+	return slices.CompactFunc(out, func(a, b T) bool { return compare(a, b) == 0 && rank(a)+rank(b) > 0 })
+}
+
+// pools lists all verdicts in one form, NodePools last.
+func (v *Verdicts) pools(sides ...*checks.Snapshot) []rollout.Rollout {
+	out := slices.Clip(v.Rollouts)
+	for _, n := range v.NodePools {
+		out = append(out, *verdict.OfNodePool(n, sides...).Rollout)
+	}
+	return out
+}

@@ -1,0 +1,94 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A preflight blocks a whole sync until every approval in it is open. This file finds the
+// approvals for which that never happens.
+
+// window is an approval that counts, with the unit whose sync applies its subject.
+type window struct {
+	approval.Entry
+	// sync is nil if no controller is known.
+	sync *target.Unit
+}
+
+// disjointWindows reports each sync whose last window opens after its first has closed.
+func disjointWindows(windows []window) []checks.Finding {
+	var out []checks.Finding
+	for _, together := range lists.Groups(windows, func(w window) *target.Unit { return w.sync }) {
+		var closesFirst, opensLast approval.Entry
+		for _, w := range together {
+			closesEarlier := closesFirst.Until.IsZero() || w.Until.Before(closesFirst.Until)
+			if !w.Until.IsZero() && closesEarlier {
+				closesFirst = w.Entry
+			}
+			if w.NotBefore.After(opensLast.NotBefore) {
+				opensLast = w.Entry
+			}
+		}
+		if closesFirst.Expired(opensLast.NotBefore) {
+			out = append(out, delivery.DisjointWindows(closesFirst, opensLast))
+		}
+	}
+	return out
+}
+
+// windowsOf lists the approvals that let the pools and units of a scope pass.
+func windowsOf(of *pipeline.Scope, in *gate.Input) []window {
+	matcher, isApprover := in.Approver.(approver)
+	if !isApprover {
+		return nil
+	}
+	var out []window
+	for _, r := range in.Rollouts {
+		if !gate.NeedsApproval(r) || in.Approval(r) == (gate.Approval{}) {
+			continue
+		}
+		if e, found := matcher.Valid(matcher.PoolSubject(r)); found {
+			out = append(out, window{e, syncOf(of, verdict.DefinitionOf(&r))})
+		}
+	}
+	for _, u := range in.Units {
+		if e, found := matcher.Valid(matcher.UnitSubject(u)); found && u.Object != nil {
+			out = append(out, window{e, syncOf(of, u.Object.Reference())})
+		}
+	}
+	return out
+}
+
+// syncOf is the Kustomization or Application that applies an object. A HelmRelease is checked
+// with the unit that delivers it.
+func syncOf(of *pipeline.Scope, ref checks.Reference) *target.Unit {
+	o := of.Outcome(ref)
+	if o == nil {
+		return nil
+	}
+	var u *target.Unit
+	switch {
+	case len(o.Head) > 0:
+		u = o.Head[0].Unit
+	case len(o.Base) > 0:
+		u = o.Base[0].Unit
+		for u.Peer == nil && u.Owner != nil {
+			u = u.Owner
+		}
+		u = u.Peer
+	}
+	for u != nil && u.Kind == manifest.HelmRelease.Kind {
+		u = u.Owner
+	}
+	if u == nil || u.Definition == nil {
+		return nil
+	}
+	return u
+}

@@ -1,0 +1,218 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+)
+
+// A wrapper is an object that embeds manifests, such as an ExternalSecret or a Job's script.
+// Where and when they are applied is not known, so they never get a verdict. This file finds
+// the changes that are harmless even if they are applied.
+
+// contents says what a change does to the manifests in a wrapper.
+type contents int
+
+const (
+	// unknownContents may roll machines.
+	unknownContents contents = iota
+	// poolTemplates are all that the wrapper embeds, and only pools use them.
+	poolTemplates
+	// unaffectedPools are all that changes in the wrapper, and the rules say that they do not roll.
+	unaffectedPools
+)
+
+func judgeContents(c *objectChange, own judgement, all []judgement, options Options) contents {
+	switch {
+	case c.doubt != "":
+		return unknownContents
+	case embedsOnlyPoolTemplates(c, own.templates(), all):
+		return poolTemplates
+	case c.action == updated && keepsMachines(own.sides, c, options):
+		return unaffectedPools
+	}
+	return unknownContents
+}
+
+func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []judgement) bool {
+	for _, wrapper := range []*checks.Object{c.old, c.new} {
+		if wrapper == nil {
+			continue
+		}
+		for _, link := range kinds.Embedded(wrapper) {
+			switch {
+			case !kinds.IsTemplate(checks.GroupKind{Group: link.Group, Kind: link.Kind}):
+				return false
+			case !slices.ContainsFunc(use.ofPools, link.Names):
+				return false // its users are elsewhere, and may be classes
+			case wrapper == c.old && !use.embedded[link]:
+				return false // it may be deleted under its pool
+			case slices.ContainsFunc(all, func(j judgement) bool { return j.templates().classMayUse(link) }):
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// templateUse says who uses and embeds the templates of a scope.
+type templateUse struct {
+	// ofPools are the templates of pools and control planes after the change, and ofClasses
+	// those of ClusterClasses and their topologies on either side.
+	ofPools, ofClasses []checks.Reference
+	// unseenClass is true if there is a ClusterClass whose templates are not known.
+	unseenClass bool
+	// embedded are the manifests in wrappers after the change.
+	embedded map[kinds.Link]bool
+}
+
+func (u *templateUse) classMayUse(template kinds.Link) bool {
+	return u.unseenClass || slices.ContainsFunc(u.ofClasses, template.Names)
+}
+
+func findTemplateUse(sides scope.Sides) *templateUse {
+	u := &templateUse{embedded: map[kinds.Link]bool{}}
+	for _, side := range []*checks.Snapshot{sides.Desired, sides.Base} {
+		if side == nil {
+			continue
+		}
+		for _, o := range side.All() {
+			_, owned := o.Label(ownedLabel)
+			switch {
+			case owned, o.GroupKind() == manifest.ClusterClass:
+				u.ofClasses = append(u.ofClasses, manifest.References(o)...)
+			case lacksClassOf(sides, o):
+				u.unseenClass = true
+			case side != sides.Desired:
+			case kinds.HasVerdict(o.GroupKind()):
+				u.ofPools = append(u.ofPools, manifest.References(o)...)
+			case !kinds.InAPI(o.Group()):
+				u.addWrapper(o)
+			}
+		}
+	}
+	for _, o := range sides.Delivery.Outcomes() { // the sides lack the Clusters that are not reported
+		if slices.ContainsFunc(o.Desired, func(object *checks.Object) bool { return lacksClassOf(sides, object) }) {
+			u.unseenClass = true
+		}
+	}
+	for _, unit := range sides.Change.Units.Head {
+		unseen := unit.Pending && !unit.IsAddOn()
+		if unseen && unit.Content.Has(manifest.Clusters|manifest.Machines) {
+			u.unseenClass = true
+		}
+	}
+	return u
+}
+
+func lacksClassOf(sides scope.Sides, o *checks.Object) bool {
+	class := checks.ClassOf(o)
+	return class.Name != "" && sides.Latest(class) == nil
+}
+
+func (u *templateUse) addWrapper(o *checks.Object) {
+	for _, link := range kinds.Embedded(o) {
+		u.embedded[link] = true
+		u.unseenClass = u.unseenClass || link.HasKind(manifest.ClusterClass)
+	}
+}
+
+// goneForGood lists the classes and templates that leave, except the templates of pools that
+// move into a wrapper.
+func goneForGood(gone []*checks.Object, templates func() *templateUse) []*checks.Object {
+	if len(gone) == 0 {
+		return nil
+	}
+	use := templates()
+	return slices.DeleteFunc(slices.Clone(gone), func(o *checks.Object) bool {
+		link := kinds.Link{Group: o.Group(), Kind: o.Kind, Name: o.Name}
+		movesIntoWrapper := kinds.IsTemplate(o.GroupKind()) && use.embedded[link]
+		return movesIntoWrapper && !use.classMayUse(link)
+	})
+}
+
+// keepsMachines applies the ordinary rules to the manifests in both versions of a wrapper.
+func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
+	for _, f := range c.fields {
+		if f.path[0] == "metadata" && c.mayAct(f) {
+			return false
+		}
+	}
+	old, oldIsPlain := unwrap(c.old)
+	changed, isPlain := unwrap(c.new)
+	if !oldIsPlain || !isPlain {
+		return false
+	}
+	if old.shell != changed.shell {
+		return false
+	}
+	before := checks.NewBuilder()
+	after := checks.NewBuilder()
+	for i, o := range changed.manifests {
+		if !editsPoolOnly(old.manifests[i], o) {
+			return false
+		}
+		if !kinds.InAPI(o.Group()) {
+			continue
+		}
+		if sides.Latest(o.Reference()) != nil {
+			return false // applying it again may undo what the other definition says
+		}
+		before.Add(old.manifests[i])
+		after.Add(o)
+	}
+	change, err := pipeline.Compare(&pipeline.Side{Plain: after.Snapshot()}, &pipeline.Side{Plain: before.Snapshot()}, pipeline.Mode{})
+	if err != nil {
+		return false
+	}
+	everything := func(*checks.Object) bool { return true }
+	result, err := Run(change, Options{Settings: options.Settings, Selects: everything, Now: options.Now, Store: options.Store})
+	return err == nil && result.keepsEveryMachine()
+}
+
+// editsPoolOnly is false for the edit of an object that pools outside the wrapper may depend on.
+func editsPoolOnly(old, changed *checks.Object) bool {
+	nothing := func(string, checks.Value) bool { return false }
+	if old.Canonical(nothing) == changed.Canonical(nothing) {
+		return true
+	}
+	roles := []kinds.Role{kinds.Pool, kinds.ControlPlane, kinds.Auxiliary}
+	if !slices.Contains(roles, kinds.RoleOf(changed.GroupKind())) || old.APIVersion != changed.APIVersion {
+		return false
+	}
+	// The manifest may be a patch, in which a field that is left out does not have its default.
+	for _, f := range changedFields(old, changed) {
+		inBoth := f.old.Exists() && f.new.Exists()
+		if !inBoth && f.path[0] != "metadata" {
+			return false
+		}
+	}
+	return true
+}
+
+func (r *Result) keepsEveryMachine() bool {
+	for i := range r.Rollouts {
+		if pool := &r.Rollouts[i]; pool.Rolls != rollout.No || pool.ScaledDown > 0 {
+			return false
+		}
+	}
+	for i := range r.NodePools {
+		if pool := &r.NodePools[i]; pool.Rolls != nodepool.No || pool.ScaledDown > 0 {
+			return false
+		}
+	}
+	for _, f := range r.Findings {
+		if f.Severity == checks.Error || f.Rule == scaleDownRule {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Disposition == Unaccounted })
+}
+
+const scaleDownRule = "rollout/scale-down"

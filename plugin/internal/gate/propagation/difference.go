@@ -1,0 +1,122 @@
+package propagation
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
+)
+
+// pair is a live object with what the topology controller would apply to it.
+type pair struct {
+	live    *checks.Object
+	desired engine.Object
+}
+
+// topologyEntry is the entry of the topology controller in managedFields.
+func topologyEntry(o *checks.Object) checks.Value {
+	for _, entry := range o.Get("metadata", "managedFields").Items() {
+		if entry.Get("manager").Text() == "capi-topology" && entry.Get("operation").Text() == "Apply" {
+			return entry
+		}
+	}
+	return checks.Value{}
+}
+
+// comparable reports whether both sides and the record of the last apply have one API version.
+func (p pair) comparable() bool {
+	if p.live == nil || p.desired["apiVersion"] != p.live.APIVersion {
+		return false
+	}
+	return topologyEntry(p.live).Get("apiVersion").Text() == p.live.APIVersion
+}
+
+// difference is the first field of the spec that a server-side apply would change: one that
+// is wanted otherwise, or one that the controller owns and no longer wants.
+func (p pair) difference(rename *strings.Replacer) string {
+	var desired yaml.Node
+	if desired.Encode(p.desired["spec"]) != nil {
+		return "spec"
+	}
+
+	rules := applyRules{owned: topologyEntry(p.live).Get("fieldsV1"), whole: wholeRules{rename}}
+	spec := diff.Pair{Path: diff.PathOf("spec"), Old: p.live.Get("spec"), New: checks.NewValue(&desired)}
+	first, _ := diff.First(spec, rules)
+	return strings.Join(first.Path.Keys(), ".")
+}
+
+// ignored are labels and annotations, which replace no machines, and the references to
+// templates, which are compared by their content.
+var ignored = []string{"metadata", "selector", "configRef", "infrastructureRef"}
+
+// applyRules compare a live value, as the old one, with what a manager would apply. Below a map
+// with entries in owned, fields of other managers and defaults are ignored. Anything else is
+// replaced as a whole.
+type applyRules struct {
+	owned checks.Value
+	whole wholeRules
+}
+
+func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
+	if !p.Old.IsMap() && !p.New.IsMap() {
+		return nil, false
+	}
+	owned := r.owned
+	for _, step := range p.Path {
+		owned = owned.Get("f:" + step.Name)
+	}
+
+	keys := diff.Keys(p.New)
+	entries := diff.Keys(owned)
+	atomic := owned.Present() && len(entries) == 0
+	if atomic && len(keys) > 0 {
+		keys = diff.Keys(p.New, p.Old)
+	}
+	for _, entry := range entries {
+		if name, ok := strings.CutPrefix(entry, "f:"); ok {
+			keys = append(keys, name)
+		}
+	}
+	keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(ignored, key) })
+	return p.Fields(lists.Set(keys)), true
+}
+
+func (r applyRules) Same(p diff.Pair) bool { return diff.Equal(p.Old, p.New, r.whole) }
+
+// wholeRules compare all of two values. An empty value equals an absent one, which typed clients omit.
+type wholeRules struct{ rename *strings.Replacer }
+
+func (wholeRules) Split(p diff.Pair) ([]diff.Part, bool) {
+	switch {
+	case p.Old.IsMap(), !p.Old.Exists() && p.New.IsMap():
+		return p.AllFields(), true
+	case p.Old.IsList(), !p.Old.Exists() && p.New.IsList():
+		return p.ItemsByIndex()
+	}
+	return nil, false
+}
+
+func (r wholeRules) Same(p diff.Pair) bool {
+	if p.Old.IsList() || p.New.IsList() {
+		return false
+	}
+	have := scalarText(p.Old)
+	want := scalarText(p.New)
+	return have == want || r.rename.Replace(have) == want
+}
+
+// scalarText spells a number in one way, and is empty for an absent value.
+func scalarText(v checks.Value) string {
+	plain, err := poolspec.Plain(v)
+	if err != nil || plain == nil {
+		return ""
+	}
+	return fmt.Sprint(plain)
+}
