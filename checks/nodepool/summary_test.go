@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/secretstate"
 )
 
 // What a report leads with holds in every remaining state, and for what the simulated operator really does.

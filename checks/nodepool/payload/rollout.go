@@ -3,7 +3,7 @@ package payload
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
 // RolloutInputs are what rollout hashes of dual-hash operators are made of

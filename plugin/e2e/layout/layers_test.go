@@ -12,7 +12,7 @@ import (
 var layers = [][]string{
 	{"cmd", "plugin"},
 	{"plugin/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
-	{"plugin/source", "plugin/internal/catalog", "internal/demo", "internal/secretstate"},
+	{"plugin/source", "plugin/internal/catalog", "internal/demo", "checks/nodepool/secretstate"},
 	{"plugin/internal/gate"},
 	{"internal/pipeline"},
 	{"internal/render"},

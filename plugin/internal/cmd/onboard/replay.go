@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
@@ -88,7 +88,7 @@ func rollsMachines(doc *report.Check) bool {
 	if slices.ContainsFunc(doc.Rollouts, func(r rollout.Rollout) bool { return r.Rolls == rollout.Yes }) {
 		return true
 	}
-	return slices.ContainsFunc(doc.NodePools, func(n nodepools.Change) bool { return rollout.Answer(n.Rolls) == rollout.Yes })
+	return slices.ContainsFunc(doc.NodePools, func(n predict.Change) bool { return rollout.Answer(n.Rolls) == rollout.Yes })
 }
 
 func (r *replayer) survey(ctx context.Context) (Survey, error) {

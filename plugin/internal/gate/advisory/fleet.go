@@ -5,10 +5,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -93,7 +93,7 @@ func nodePools(in Input) []*pool {
 		out = append(out, &pool{
 			verdict: verdict, object: o, operator: operator, baseline: baselineOf(p, operator), manual: !p.Automated,
 			subject: provider.Subject{
-				Kinds: []string{o.Kind}, Self: self, HAProxy: nodepools.HAProxySource(o, p.HostedCluster), ProxyRoute: proxyRoute(p.HostedCluster),
+				Kinds: []string{o.Kind}, Self: self, HAProxy: predict.HAProxySource(o, p.HostedCluster), ProxyRoute: proxyRoute(p.HostedCluster),
 				IPv6: hasIPv6(p.HostedCluster),
 			},
 		})

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -28,7 +28,7 @@ type unavailable = workloadcluster.UnavailableError
 type Input struct {
 	Scopes    []*pipeline.Scope
 	Rollouts  []rollout.Rollout
-	NodePools []nodepools.Change
+	NodePools []predict.Change
 	Now       time.Time
 
 	// ReadCluster is called once for each cluster in which Nodes are drained.

@@ -1,7 +1,7 @@
 package evaluate
 
 import (
-	hostedcluster "github.com/rollout-pin/kubectl-rollout-pin/internal/model/hosted"
+	hostedcluster "github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 

@@ -3,8 +3,8 @@ package evaluate
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -72,7 +72,7 @@ func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Po
 // unchangedPool is the verdict about a pool that only an upgrade reaches, without that upgrade.
 func unchangedPool(upgraded rollout.Rollout) verdict.Pool {
 	if upgraded.Kind == manifest.NodePool.Kind {
-		return verdict.OfNodePool(nodepools.Change{
+		return verdict.OfNodePool(predict.Change{
 			Namespace: upgraded.Namespace, Name: upgraded.Name, Change: "unchanged", Rolls: nodepool.No, Machines: upgraded.Machines,
 		})
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -224,7 +224,7 @@ func hostedClusterRolls(old, changed *checks.Object, now time.Time) bool {
 	})
 	pool.Kind = manifest.NodePool.Kind
 	empty := checks.NewBuilder().Snapshot()
-	verdicts, _ := nodepools.Evaluate(&nodepools.Input{
+	verdicts, _ := predict.Evaluate(&predict.Input{
 		New: empty.With(changed, pool), Base: empty.With(old, pool), Whole: true, Parameters: nodepool.Parameters{Now: now},
 	})
 	return len(verdicts) != 1 || verdicts[0].Rolls != nodepool.No

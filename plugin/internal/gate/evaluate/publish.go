@@ -5,10 +5,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -41,7 +41,7 @@ func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]stri
 
 // unknownNodePools lists unknown verdicts as not evaluated, as the rules of Cluster API
 // do themselves, so that --require-complete sees them.
-func unknownNodePools(desired *checks.Snapshot, nodePools []nodepools.Change, listed []checks.NotEvaluated) (out checks.Result) {
+func unknownNodePools(desired *checks.Snapshot, nodePools []predict.Change, listed []checks.NotEvaluated) (out checks.Result) {
 	explained := map[checks.Reference]bool{}
 	for _, n := range listed {
 		if n.Object != nil {

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -48,7 +48,7 @@ func withoutRepeatsOf(s, other scopeVerdicts) scopeVerdicts {
 	s.Rollouts = withoutRepeats(s.Rollouts, other.Rollouts, func(r rollout.Rollout) (checks.Reference, [6]string) {
 		return verdict.DefinitionOf(&r), [...]string{r.Kind, r.Pool, string(r.Rolls), r.How, r.Cause(), r.Allowed}
 	}, s.of, other.of)
-	s.NodePools = withoutRepeats(s.NodePools, other.NodePools, func(n nodepools.Change) (checks.Reference, [4]string) {
+	s.NodePools = withoutRepeats(s.NodePools, other.NodePools, func(n predict.Change) (checks.Reference, [4]string) {
 		return verdict.NodePoolOf(n), [...]string{string(n.Rolls), n.How, n.Cause, n.Allowed}
 	}, s.of, other.of)
 	s.Clusters = withoutRepeats(s.Clusters, other.Clusters, func(c upgrade.Judged) (checks.Reference, bool) {

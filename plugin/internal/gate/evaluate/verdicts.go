@@ -7,10 +7,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -21,7 +21,7 @@ type Verdicts struct {
 	// Rollouts are sorted by namespace, cluster, kind and name.
 	Rollouts []rollout.Rollout
 	// NodePools are sorted by namespace and name.
-	NodePools []nodepools.Change
+	NodePools []predict.Change
 	// Classes names the ClusterClass of Clusters, by namespace and name.
 	Classes map[[2]string]string
 	checks.Result
@@ -50,7 +50,7 @@ func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(checks.Re
 		func(r rollout.Rollout) bool { return r.Rolls == rollout.No && r.ScaledDown == 0 })
 	slices.SortStableFunc(v.Rollouts, func(a, b rollout.Rollout) int { return a.Compare(&b) })
 	v.NodePools = join(v.NodePools, other.NodePools, compareNodePools,
-		func(n nodepools.Change) bool { return n.Rolls == nodepool.No && n.ScaledDown == 0 })
+		func(n predict.Change) bool { return n.Rolls == nodepool.No && n.ScaledDown == 0 })
 }
 
 func (v *Verdicts) label(folder string, ambiguous func(checks.Reference) bool) {
@@ -77,7 +77,7 @@ func compareIgnoringFolder(a, b rollout.Rollout) int {
 	return a.Compare(&b)
 }
 
-func compareNodePools(a, b nodepools.Change) int {
+func compareNodePools(a, b predict.Change) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 

@@ -8,10 +8,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 )
 
 func TestJoiningTheVerdictsOfTwoTargets(t *testing.T) {
@@ -22,7 +22,7 @@ func TestJoiningTheVerdictsOfTwoTargets(t *testing.T) {
 	verdicts := func(a answer) *Verdicts {
 		return &Verdicts{
 			Rollouts:  []rollout.Rollout{{Group: "cluster.x-k8s.io", Kind: "MachineDeployment", Cluster: a.name, Name: a.name, Rolls: rollout.Answer(a.rolls), ScaledDown: a.scaledDown}},
-			NodePools: []nodepools.Change{{Name: a.name, Rolls: nodepool.Answer(a.rolls), ScaledDown: a.scaledDown}},
+			NodePools: []predict.Change{{Name: a.name, Rolls: nodepool.Answer(a.rolls), ScaledDown: a.scaledDown}},
 		}
 	}
 	stays, rolls, shrinks, another := answer{"web", "no", 0}, answer{"web", "yes", 0}, answer{"web", "no", 2}, answer{"gpu", "no", 0}

@@ -6,8 +6,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 )
 
 // Routine are notes that do not affect the verdict. A report counts them in one line.
@@ -25,7 +25,7 @@ func (r Routine) NeedCluster() int {
 }
 
 // Fold separates the routine notes from those to show in full.
-func Fold(notes []checks.NotEvaluated, pools []nodepools.Change) (shown []checks.NotEvaluated, routine Routine) {
+func Fold(notes []checks.NotEvaluated, pools []predict.Change) (shown []checks.NotEvaluated, routine Routine) {
 	// The version of its release may be what the verdict of a NodePool lacks.
 	unknown := map[checks.ObjectRef]bool{}
 	for _, pool := range pools {

@@ -2,8 +2,8 @@ package verdict
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -30,7 +30,7 @@ func DefinitionOf(r *rollout.Rollout) checks.Reference {
 }
 
 // NodePoolOf names the NodePool that a verdict is about.
-func NodePoolOf(n nodepools.Change) checks.Reference {
+func NodePoolOf(n predict.Change) checks.Reference {
 	return checks.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}
 }
 

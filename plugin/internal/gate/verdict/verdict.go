@@ -10,8 +10,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -20,7 +20,7 @@ import (
 type Pool struct {
 	*rollout.Rollout
 	// nodePool has what only the report of a NodePool shows. It is nil for other pools.
-	nodePool *nodepools.Change
+	nodePool *predict.Change
 }
 
 // Of wraps the verdict about a pool of Cluster API, which Revise then changes in place.
@@ -28,7 +28,7 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 
 // OfNodePool converts the verdict about a NodePool. The first side that has the NodePool
 // supplies its HostedCluster and its autoscaling maximum; a side may be nil.
-func OfNodePool(n nodepools.Change, sides ...*checks.Snapshot) Pool {
+func OfNodePool(n predict.Change, sides ...*checks.Snapshot) Pool {
 	r := &rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Field: n.Field,
@@ -98,7 +98,7 @@ func (p Pool) recordReason(to Revision) {
 }
 
 // Join lists the verdicts of the rules in one form, NodePools last.
-func Join(rollouts []rollout.Rollout, nodePools []nodepools.Change, sides ...*checks.Snapshot) []Pool {
+func Join(rollouts []rollout.Rollout, nodePools []predict.Change, sides ...*checks.Snapshot) []Pool {
 	out := make([]Pool, 0, len(rollouts)+len(nodePools))
 	for i := range rollouts {
 		out = append(out, Of(&rollouts[i]))
@@ -110,7 +110,7 @@ func Join(rollouts []rollout.Rollout, nodePools []nodepools.Change, sides ...*ch
 }
 
 // Split returns the verdicts in the two forms that reports publish, in the same order.
-func Split(pools []Pool) (rollouts []rollout.Rollout, nodePools []nodepools.Change) {
+func Split(pools []Pool) (rollouts []rollout.Rollout, nodePools []predict.Change) {
 	rollouts = make([]rollout.Rollout, 0, len(pools))
 	for _, p := range pools {
 		if p.nodePool == nil {

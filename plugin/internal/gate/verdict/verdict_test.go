@@ -7,19 +7,19 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 )
 
 func TestNodePoolSurvivesConversion(t *testing.T) {
 	machines := 3
-	n := nodepools.Change{
+	n := predict.Change{
 		Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: "Replace", Machines: &machines, ScaledDown: 1,
 		Inputs: []checks.Reference{{Name: "config"}}, Reasons: []string{"a", "b"}, Cause: "b", Allowed: "planned", Upgrade: "u", Forecast: &nodepool.Forecast{},
 	}
-	rollouts, nodePools := Split(Join([]rollout.Rollout{{Name: "md-0"}}, []nodepools.Change{n}, nil))
+	rollouts, nodePools := Split(Join([]rollout.Rollout{{Name: "md-0"}}, []predict.Change{n}, nil))
 	assert.Equal(t, []rollout.Rollout{{Name: "md-0"}}, rollouts)
-	assert.Equal(t, []nodepools.Change{n}, nodePools)
+	assert.Equal(t, []predict.Change{n}, nodePools)
 }
 
 func TestOnlyUnknownBecomesNo(t *testing.T) {
@@ -42,7 +42,7 @@ func TestReasonsOfNodePool(t *testing.T) {
 		"an upgrade alone is cause":   {nodepool.No, Revision{Rolls: rollout.Yes, Reason: "new", Additional: true}, "new", []string{"own", "new"}},
 		"a lifted doubt adds nothing": {nodepool.Unknown, Revision{Rolls: rollout.No, Reason: "new"}, "own", []string{"own"}},
 	} {
-		p := OfNodePool(nodepools.Change{Rolls: test.from, Cause: "own", Reasons: []string{"own"}})
+		p := OfNodePool(predict.Change{Rolls: test.from, Cause: "own", Reasons: []string{"own"}})
 		p.Revise(test.revision)
 		_, got := Split([]Pool{p})
 		assert.Equal(t, nodepool.Answer(test.revision.Rolls), got[0].Rolls, name)

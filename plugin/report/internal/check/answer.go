@@ -6,16 +6,16 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
 // explained are the reasons for what happens to a NodePool, and for allowing it.
-func explained(n nodepools.Change) []string {
+func explained(n predict.Change) []string {
 	if n.Allowed == "" {
 		return n.Reasons
 	}
@@ -23,13 +23,13 @@ func explained(n nodepools.Change) []string {
 }
 
 // NodePoolFate says whether a NodePool rolls, and how.
-func NodePoolFate(n nodepools.Change, proviso string) string {
+func NodePoolFate(n predict.Change, proviso string) string {
 	switch {
 	case AnswerOf(*verdict.OfNodePool(n).Rollout) == Deleted:
 		return "is deleted with " + machines([]rollout.Rollout{*verdict.OfNodePool(n).Rollout})
 	case n.How == gate.NewNodesOnly:
 		return "does not roll" + proviso + ": only new nodes get the new template"
-	case n.Change == nodepools.Removed && n.Rolls != nodepool.No:
+	case n.Change == predict.Removed && n.Rolls != nodepool.No:
 		return "its machines may be deleted"
 	case n.Rolls == nodepool.Yes:
 		size := unknownSize
@@ -81,7 +81,7 @@ func (s Outlook) Remarks() []string {
 func (s Outlook) NextEdits() []string { return s.Change.nextEdits() }
 
 // OtherReasons are those of a NodePool that the section about its cause does not give.
-func OtherReasons(n nodepools.Change) []string {
+func OtherReasons(n predict.Change) []string {
 	switch {
 	case AnswerOf(*verdict.OfNodePool(n).Rollout) == rollout.No:
 		return explained(n)

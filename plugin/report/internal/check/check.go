@@ -8,10 +8,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/conceal"
@@ -31,7 +31,7 @@ type Check struct {
 	// Classes names the ClusterClass of Clusters, by namespace and name.
 	Classes map[[2]string]string
 	// NodePools are sorted by namespace and name.
-	NodePools []nodepools.Change
+	NodePools []predict.Change
 	// New is set where the user says that nothing exists yet, so that nothing can roll.
 	New bool
 	// Units are what delivers the manifests of a repository.
@@ -185,16 +185,16 @@ func JSONView(d *Check) any {
 	})
 	return struct {
 		document.Head
-		Profile    string             `json:"profile"`
-		ClusterAPI string             `json:"clusterAPI"`
-		Clusters   []clusterJSON      `json:"clusters"`
-		Rollouts   []rollout.Rollout  `json:"rollouts"`
-		NodePools  []nodepools.Change `json:"nodePools,omitempty"`
-		Units      []Unit             `json:"units,omitempty"`
-		Changes    []evaluate.Change  `json:"changes,omitempty"`
-		Files      *ChangedFiles      `json:"files,omitempty"`
-		Notes      []string           `json:"notes,omitempty"`
-		Approve    []string           `json:"approve,omitempty"`
+		Profile    string            `json:"profile"`
+		ClusterAPI string            `json:"clusterAPI"`
+		Clusters   []clusterJSON     `json:"clusters"`
+		Rollouts   []rollout.Rollout `json:"rollouts"`
+		NodePools  []predict.Change  `json:"nodePools,omitempty"`
+		Units      []Unit            `json:"units,omitempty"`
+		Changes    []evaluate.Change `json:"changes,omitempty"`
+		Files      *ChangedFiles     `json:"files,omitempty"`
+		Notes      []string          `json:"notes,omitempty"`
+		Approve    []string          `json:"approve,omitempty"`
 		document.Tail
 	}{document.HeadOf(&d.Base), d.Profile, rollout.ClusterAPI, document.NonNil(clusters), document.NonNil(d.Rollouts), d.NodePools, d.Units, d.Changes, d.Files, d.Notes, d.Approve, document.TailOf(&d.Base)}
 }

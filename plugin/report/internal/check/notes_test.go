@@ -8,8 +8,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
@@ -71,7 +71,7 @@ func TestNotesThatAreNeverFolded(t *testing.T) {
 		"an unknown NodePool":         deciding,
 	} {
 		d := withNotes(rollout.Yes, n)
-		d.NodePools = []nodepools.Change{{Namespace: "prod", Name: "gpu", Rolls: nodepool.Unknown}}
+		d.NodePools = []predict.Change{{Namespace: "prod", Name: "gpu", Rolls: nodepool.Unknown}}
 
 		assert.Contains(t, d.Text(display.Style{}), n.Because, name)
 		assert.Empty(t, check.BriefNotes(d, display.Style{}).Folded(), name)

@@ -8,9 +8,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -151,7 +151,7 @@ func PoolList(verdicts []rollout.Rollout, wide bool) string {
 }
 
 // writeNodePool says whether a HyperShift pool rolls.
-func writeNodePool(p *display.Page, n nodepools.Change, proviso string) {
+func writeNodePool(p *display.Page, n predict.Change, proviso string) {
 	p.Gap()
 	p.Line(p.Bold(display.Clean("NodePool "+n.Namespace+"/"+n.Name)) + "  " + n.Change)
 	p.Line("  " + NodePoolFate(n, proviso))

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
@@ -20,7 +20,7 @@ var keyFields = map[reflect.Type][]string{
 	reflect.TypeFor[checks.Finding]():      {"Field"},
 	reflect.TypeFor[checks.NotEvaluated](): {"ID"},
 	reflect.TypeFor[rollout.Rollout]():     {"Cluster", "Folder", "Group", "How", "Pool"},
-	reflect.TypeFor[nodepools.Change]():    {"Change", "How"},
+	reflect.TypeFor[predict.Change]():      {"Change", "How"},
 }
 
 // inputTypes are what a document points at, and does not print.

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -114,7 +114,7 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 		m.strategy = "Replace, " + m.strategy
 	}
 	var objects []checks.Reference
-	m.triggers, objects = nodepools.Triggers(p.Object, m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
+	m.triggers, objects = predict.Triggers(p.Object, m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
 	for _, ref := range objects {
 		m.refers(ref.GroupKind, ref.Namespace, ref.Name)
 	}

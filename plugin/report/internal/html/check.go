@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -107,12 +107,12 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 }
 
 // Fate says what happens to a NodePool.
-func (p *checkPage) Fate(n nodepools.Change) string {
+func (p *checkPage) Fate(n predict.Change) string {
 	return check.NodePoolFate(n, p.proviso)
 }
 
 // Reasons are those of a NodePool that the causes do not give.
-func (p *checkPage) Reasons(n nodepools.Change) []string { return check.OtherReasons(n) }
+func (p *checkPage) Reasons(n predict.Change) []string { return check.OtherReasons(n) }
 
 // tones are the colours of the answers, worst first.
 var tones = []struct {

@@ -9,9 +9,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 )
@@ -35,13 +35,13 @@ func Blocked() *check.Check {
 	}
 	gpu.New = true
 	const release = "spec.release.image 4.19.1 -> 4.19.2"
-	workers := nodepools.Change{
+	workers := predict.Change{
 		Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: rollout.Replace, Machines: new(2),
 		Cause: release, Reasons: []string{release, "spec.taints changes, which does not roll nodes"},
 	}
 
 	d := check.New("", nil, checks.Result{})
-	d.Rollouts, d.NodePools = []rollout.Rollout{Pool("db", rollout.No), gpu, jobs, web}, []nodepools.Change{workers}
+	d.Rollouts, d.NodePools = []rollout.Rollout{Pool("db", rollout.No), gpu, jobs, web}, []predict.Change{workers}
 	d.Approve = []string{"kubectl rollout-pin approve -f . --reason 'WHY'"}
 	d.Merge(gate.Evaluate(&gate.Input{
 		Limits: gate.Limits{NoRollout: true}, New: &checks.Snapshot{},

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -39,8 +39,8 @@ func unlistedPools(sides scope.Sides) []verdict.Pool {
 	return out
 }
 
-func removedNodePool(o *apply.Outcome) nodepools.Change {
-	removed := nodepools.Change{Namespace: o.Namespace, Name: o.Name, Change: nodepools.Removed}
+func removedNodePool(o *apply.Outcome) predict.Change {
+	removed := predict.Change{Namespace: o.Namespace, Name: o.Name, Change: predict.Removed}
 	if object := scope.LastManifest(o); !object.Rendered() || !o.IgnoresSize() {
 		removed.Machines = cmp.Or(poolspec.SizeOf(object).Replicas.Count(), object.Find("status", "replicas").Count())
 	}

@@ -9,10 +9,10 @@ import (
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/nodepools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -23,7 +23,7 @@ import (
 type groupAnswers struct {
 	clusters  []upgrade.Judged
 	rollouts  []rollout.Rollout
-	nodePools []nodepools.Change
+	nodePools []predict.Change
 	checks.Result
 }
 
@@ -123,12 +123,12 @@ func pinsHold(clusters []upgrade.Judged, settings topology.Settings) bool {
 	return slices.ContainsFunc(clusters, func(c upgrade.Judged) bool { return c.Profile != topology.Released })
 }
 
-func judgeNodePools(sides scope.Sides, rejected []checks.Finding, now time.Time) ([]nodepools.Change, checks.Result) {
-	all, found := nodepools.Evaluate(&nodepools.Input{
+func judgeNodePools(sides scope.Sides, rejected []checks.Finding, now time.Time) ([]predict.Change, checks.Result) {
+	all, found := predict.Evaluate(&predict.Input{
 		New: sides.Desired, Base: sides.Base, Whole: sides.Whole, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
 	})
 
-	var reported []nodepools.Change
+	var reported []predict.Change
 	for _, n := range all {
 		if o := sides.Latest(verdict.NodePoolOf(n)); o == nil || sides.Reports(o) {
 			reported = append(reported, n)

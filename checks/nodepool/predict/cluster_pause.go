@@ -1,0 +1,43 @@
+package predict
+
+import "github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+
+// clusterPauseEffects are those of the end of a HostedCluster's pause. The operator keeps
+// reconciling its NodePools, but pauses their Cluster API Cluster, so their machines wait.
+func (p *pool) clusterPauseEffects() []effect {
+	if !p.clusterResumes() {
+		return nil
+	}
+	ends := "the pause of HostedCluster " + p.cluster.object.Name + " ends"
+	if p.observed == nil || p.old.Rendered() {
+		return []effect{{rolls: nodepool.Unknown, reason: ends + ", and whether a change is pending is unknown: the base has no status"}}
+	}
+	for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig, nodepool.UpdatingTemplate} {
+		if c, _ := p.observed.Conditions.Get(name); c.True() {
+			return []effect{{rolls: nodepool.Unknown, reason: ends + ", and condition " + name + " says that a change is pending"}}
+		}
+	}
+	return []effect{{rolls: nodepool.No, reason: ends + ", and no change is pending"}}
+}
+
+func (p *pool) clusterResumes() bool {
+	if p.cluster.old == nil || p.cluster.object == nil {
+		return false
+	}
+	// The field means the same in both kinds.
+	was := &nodepool.Pool{Object: p.cluster.old, Params: p.parameters}
+	return pauseEndsSooner(was, &nodepool.Pool{Object: p.cluster.object, Params: p.parameters})
+}
+
+// pauseEndsSooner reports whether a change ends a pause, or gives it an earlier end than it had.
+func pauseEndsSooner(was, is *nodepool.Pool) bool {
+	switch {
+	case !was.Paused():
+		return false
+	case !is.Paused():
+		return true
+	case is.Resumes().IsZero():
+		return false
+	}
+	return was.Resumes().IsZero() || is.Resumes().Before(was.Resumes())
+}

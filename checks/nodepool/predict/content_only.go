@@ -1,0 +1,97 @@
+package predict
+
+import (
+	"encoding/base64"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+)
+
+var contentOnly = checks.Rule[*Input]{Meta: checks.Meta{
+	ID: "pin/nodepool-content-only", Severity: checks.Info,
+	Title:  "Editing a pull secret or trust bundle in place does not update existing nodes",
+	Why:    "The operator hashes only the names of the pull secret and the trust bundle. New content under the same name reaches only nodes that are created later.",
+	Fix:    "To update existing nodes, create the object under a new name and refer to that.",
+	Source: "NodePool Rollout State Machine, Dual-Hash System",
+	Fails:  example(samplePool+sampleCluster+sampleBundle, samplePool+sampleCluster+sampleBundle, "crt: first", "crt: second"),
+	Passes: example(samplePool, samplePool+sampleCluster),
+}, Check: eachPool(checkContentOnly)}
+
+// shared are what a HostedCluster refers to by name, and the key that counts.
+var shared = []struct {
+	field string
+	kind  checks.GroupKind
+	key   string
+}{
+	{"pullSecret", nodepool.SecretKind, ".dockerconfigjson"},
+	{"additionalTrustBundle", nodepool.ConfigMapKind, "ca-bundle.crt"},
+}
+
+// checkContentOnly compares contents and never shows them: one of the two is
+// secret.
+func checkContentOnly(p *pool, out *checks.Sink) {
+	hc := p.cluster.object
+	if p.old == nil || hc == nil {
+		return
+	}
+	var changed []string
+	for _, ref := range shared {
+		if ref.kind == nodepool.ConfigMapKind && nodepool.ContentCounts(p.old) {
+			continue // that is an effect
+		}
+		name := hc.Get("spec", ref.field, "name").Text()
+		if p.cluster.old != nil && p.cluster.old.Get("spec", ref.field, "name").Text() != name {
+			continue
+		}
+		now, before := p.sides.object(ref.kind, hc.Namespace, name)
+		if now != nil && before != nil && differ(now, before, ref.key) {
+			changed = append(changed, ref.kind.Kind+" "+name)
+		}
+	}
+	if len(changed) > 0 {
+		out.Report(p.finding(checks.Value{}, "the content of %s, used by HostedCluster %s, changes under the same name: existing nodes keep the old content",
+			strings.Join(changed, " and "), hc.Name))
+	}
+}
+
+// bundleEffects are new certificates under an old name, which roll nodes only where
+// the operator counts contents.
+func (p *pool) bundleEffects() []effect {
+	if !nodepool.ContentCounts(p.old) {
+		return nil
+	}
+	var out []effect
+	for _, name := range bundles(p.cluster.object) {
+		now, before := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
+		if now != nil && before != nil && differ(now, before, "ca-bundle.crt") {
+			out = append(out, effect{rolls: nodepool.Yes, reason: "the content of ConfigMap " + name + " changes, and the operator hashes it"})
+		}
+	}
+	return out
+}
+
+// bundles are the ConfigMaps with certificates that a HostedCluster refers to.
+func bundles(hc *checks.Object) []string {
+	var out []string
+	for _, path := range [][]string{{"additionalTrustBundle", "name"}, {"configuration", "proxy", "trustedCA", "name"}} {
+		if hc != nil {
+			out = append(out, hc.Get("spec").Get(path...).Text())
+		}
+	}
+	return out
+}
+
+// differ compares a key of two objects. Where one lacks it, as metadata of
+// secrets does, nothing is known to differ.
+func differ(a, b *checks.Object, key string) bool {
+	x, y := content(a, key), content(b, key)
+	return x != "" && y != "" && x != y
+}
+
+func content(o *checks.Object, key string) string {
+	if v := o.Get("stringData", key); v.Exists() {
+		return base64.StdEncoding.EncodeToString([]byte(v.Text()))
+	}
+	return strings.Join(strings.Fields(o.Get("data", key).Text()), "")
+}

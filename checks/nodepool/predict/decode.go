@@ -1,0 +1,97 @@
+package predict
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/cpuset"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// validate finds the manifests that the operator cannot decode. It quotes no values, as they may be secret.
+func (l configList) validate(docs []document) []reconcile.Stop {
+	var stops []reconcile.Stop
+	for _, d := range docs {
+		if problem := l.problemOf(d); problem != "" {
+			stops = append(stops, reconcile.Stop{Step: l.step, At: d.ref, Message: problem})
+		}
+	}
+	return stops
+}
+
+func (l configList) problemOf(d document) string {
+	kind := d.kind()
+	name := d.ref.Text()
+	opaque := poolspec.OpaqueText(d.raw)
+
+	switch {
+	case d.malformed:
+		return fmt.Sprintf("data.%s of ConfigMap %s is not valid YAML", l.key, name)
+	case kind == "" && opaque, poolspec.OpaqueText(kind):
+		return ""
+	case kind == "":
+		return fmt.Sprintf("data.%s of ConfigMap %s has a document without a kind, such as a lone comment beside ---", l.key, name)
+	case !slices.Contains(l.kinds, kind):
+		return fmt.Sprintf("ConfigMap %s holds a %s, but spec.%s accepts only %s", name, kind, l.field, strings.Join(l.kinds, ", "))
+	}
+
+	problem := manifestTypes[kind].problemOf(d, l.strict())
+	if problem == "" && !opaque {
+		problem = profileProblem(d)
+	}
+	if problem == "" {
+		return ""
+	}
+	return fmt.Sprintf("in the %s of ConfigMap %s, %s", kind, name, problem)
+}
+
+func (t manifestType) problemOf(d document, strict bool) string {
+	if v := d.text("apiVersion"); !slices.Contains(t.apiVersions, v) && !poolspec.OpaqueText(v) {
+		return "apiVersion must be " + t.apiVersions[0]
+	}
+	if problem := metadataShape.mismatch("metadata", d.data["metadata"], false); problem != "" {
+		return problem
+	}
+
+	root := mappingOf(shapes{"apiVersion": aString, "kind": aString, "metadata": aMapping, "spec": t.spec, "status": aMapping})
+	return root.mismatch("", d.data, strict)
+}
+
+// profileProblem validates the CPUs and the selector of a PerformanceProfile.
+func profileProblem(d document) string {
+	if d.kind() != "PerformanceProfile" {
+		return ""
+	}
+
+	taken := cpuset.New()
+	for _, field := range []string{"reserved", "isolated", "offlined", "shared"} {
+		text := d.text("spec", "cpu", field)
+		if hugeCPU.MatchString(text) {
+			continue
+		}
+
+		cpus, err := cpuset.Parse(text)
+		required := field == "reserved" || field == "isolated"
+		switch {
+		case err != nil:
+			return "spec.cpu." + field + " is not a list of CPUs"
+		case required && cpus.IsEmpty():
+			return "spec.cpu." + field + " is required"
+		case !taken.Intersection(cpus).IsEmpty():
+			return "spec.cpu." + field + " overlaps another set of CPUs"
+		}
+		taken = taken.Union(cpus)
+	}
+
+	if selector := d.section("spec", "nodeSelector"); selector == nil || len(selector) > 1 {
+		return "spec.nodeSelector must have one label"
+	}
+	return ""
+}
+
+// hugeCPU matches lists of CPUs that would take long to expand.
+var hugeCPU = regexp.MustCompile(`\d{5}|.{1000}`)

@@ -1,0 +1,40 @@
+package predict
+
+import (
+	"encoding/json"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+)
+
+// hasAgentTemplateOf reports whether the name of the deployed machine template proves that it is the
+// one that a NodePool asks for. The name ends in a hash of the spec, which on Agent is only a selector.
+func (p *pool) hasAgentTemplateOf(o *checks.Object) bool {
+	w := p.observed.Workload
+	if w == nil || p.platformType() != "Agent" {
+		return false
+	}
+
+	var spec struct {
+		Selector *metav1.LabelSelector `json:"agentLabelSelector,omitempty"`
+	}
+	if block := o.Find("spec", "platform", "agent"); block.Exists() {
+		plain, err := block.Plain()
+		if err != nil {
+			return false
+		}
+
+		decoder := json.NewDecoder(strings.NewReader(canonical(plain)))
+		decoder.DisallowUnknownFields()
+		if decoder.Decode(&spec) != nil {
+			return false
+		}
+	}
+
+	text, _ := json.Marshal(spec) // it came from JSON
+	hash := payload.SumList([]byte(`{"template":{"spec":` + string(text) + `}}`))
+	return strings.HasSuffix(w.Template, "-"+hash.String())
+}

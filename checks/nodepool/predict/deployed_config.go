@@ -1,0 +1,87 @@
+package predict
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+)
+
+// operatorManifests are the names of the MachineConfigs that the operator adds to a payload.
+var operatorManifests = []string{"20-apiserver-haproxy", "30-fips", "99-worker-ssh"}
+
+// configMayBePending reports whether the edit that stopped the pool may
+// also have changed its machine configuration.
+func (p *pool) configMayBePending() bool {
+	stream := p.old.Find("spec", "osImageStream", "name").Text()
+	if stream != "" && stream != p.old.Find("status", "osImageStream", "name").Text() {
+		return true
+	}
+
+	deployed, readable := p.deployedConfig()
+	if !readable {
+		// Only the token Secret shows a ConfigMap that was dropped from the list.
+		return p.readFromCluster() || p.writtenWhileHeld(p.old, "spec", machineConfigs.field) || p.namesNewerConfigMap()
+	}
+	if !p.old.Find("spec", tuningConfigs.field).Blank() {
+		return true // the payload has only what another operator generates from it
+	}
+
+	wanted, complete := p.previous().documents(machineConfigs)
+	return !complete || !slices.Equal(userManifests(wanted), userManifests(deployed))
+}
+
+// deployedConfig reads the manifests in the token Secret of the workload.
+func (p *pool) deployedConfig() (docs []document, readable bool) {
+	w := p.observed.Workload
+	if w == nil {
+		return nil, false
+	}
+
+	for _, s := range p.observed.Secrets {
+		if s.Role != nodepool.TokenSecret || s.Hash != w.Hash {
+			continue
+		}
+
+		packed, _ := payload.Field(s.Object, "config")
+		if text, err := payload.Decode(packed); err == nil && text != "" {
+			return split(text), true
+		}
+	}
+	return nil, false
+}
+
+// userManifests is equal for a payload and the ConfigMaps that it was made from.
+func userManifests(docs []document) []string {
+	var texts []string
+	for _, d := range docs {
+		if slices.Contains(operatorManifests, d.text("metadata", "name")) {
+			continue
+		}
+		delete(d.data, "status") // encoding adds an empty one
+		texts = append(texts, strings.TrimSpace(d.hashed()))
+	}
+
+	slices.Sort(texts)
+	return texts
+}
+
+// namesNewerConfigMap reports whether the base names a ConfigMap that was created after the
+// pool's last update of its configuration.
+func (p *pool) namesNewerConfigMap() bool {
+	updated, _ := p.observed.Conditions.Get(nodepool.UpdatingConfig)
+	if updated.Changed.IsZero() {
+		return false
+	}
+
+	for _, list := range references {
+		for _, name := range names(p.old.Get("spec", list.field)) {
+			o := get(p.sides.base, nodepool.ConfigMapKind, p.old.Namespace, name)
+			if o != nil && o.Find("metadata", "creationTimestamp").Time().After(updated.Changed) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,128 @@
+// Package predict judges changes of HyperShift NodePool and HostedCluster
+// manifests: whether nodes roll, how and why, what the API refuses, and how far a
+// pool is behind its HostedCluster.
+//
+// The operator validates in these steps, and stops at the first mistake:
+//
+//   - Management: check finds replace without a strategy or its rollingUpdate.
+//   - Release: check finds a refused version; no pull secret, or no .dockerconfigjson in it. It does
+//     not see: an image that cannot be pulled.
+//   - Cluster: check finds an architecture that its release lacks; an httpsProxy without a scheme. It
+//     does not see: no ignition endpoint, certificate, kubeconfig, infraID or core configuration yet.
+//   - config: check finds a missing ConfigMap; a wrong kind, apiVersion or field type; an OS stream
+//     that the release or runtime rules out. It does not see: types of deeply nested fields.
+//   - Trust bundle: check finds no ConfigMap, or no ca-bundle.crt in it. It does not see: an empty
+//     ConfigMap, which a controller may fill.
+//   - Platform: check finds an AWS or GCP pool in another platform's cluster; KubeVirt without a
+//     network or volume. It does not see: no boot image for the region; a missing platform block;
+//     KubeVirt's infrastructure cluster.
+//   - Tuning: check finds the same as for config, and unknown fields; a second KubeletConfig or
+//     PerformanceProfile; a profile's CPUs and selector. It does not see: the rest of a profile's
+//     validation.
+//   - Workload: check finds nodeLabels that no Machine can have; an in-place maxUnavailable such as
+//     "2". It does not see: no security group yet; a template or JSON patch that is refused.
+//
+// This package is kept for compatibility. New programs should use package plugin.
+package predict
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+)
+
+// Input is what the rules look at. It must not be copied after its first use.
+type Input struct {
+	// New holds the manifests to judge.
+	New *checks.Snapshot
+	// Base holds what is persisted; nil when nothing is.
+	Base *checks.Snapshot
+	// SameFiles is true when both sides are the same files, so that what only Base has
+	// is removed.
+	SameFiles bool
+	// Whole is true when what Base lacks does not exist.
+	Whole bool
+	// Rejected lists what the API server refuses by schema or in a dry run: object, field
+	// and reason.
+	Rejected []checks.Finding
+	// Parameters carry the clock and what the user assumed.
+	Parameters nodepool.Parameters
+
+	once  sync.Once
+	pools []*pool
+}
+
+// Change is what happens to one pool.
+type Change struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	// Change is "create", "update", "unchanged" or "removed" and is about the
+	// NodePool itself; an unchanged pool can roll because of its HostedCluster.
+	Change string          `json:"change"`
+	Rolls  nodepool.Answer `json:"rolls"`
+	// How is Replace, OnDelete, InPlace, TemplateNewNodesOnly, Deleted or none.
+	How string `json:"how"`
+	// Machines is how many the pool has or asks for; nil when that is not known.
+	Machines *int `json:"machines,omitempty"`
+	// ScaledDown is how many machines a lower size removes. That is no rollout.
+	ScaledDown int `json:"scaledDown,omitempty"`
+	// Inputs are the other objects that the verdict rests on, on either side.
+	Inputs []checks.Reference `json:"-"`
+	// Reasons says what makes nodes roll, and what does not although it changes.
+	Reasons []string `json:"reasons"`
+	// Cause is the first of the reasons that decides, empty when nothing rolls.
+	Cause string `json:"-"`
+	// Field is the edited field behind Cause, empty where no single field is.
+	Field string `json:"-"`
+	// Allowed is the reason that somebody gave for it where rollouts need one.
+	Allowed string `json:"allowed,omitempty"`
+	// Upgrade identifies the controller changes that may roll the pool: see rollout.Rollout.
+	Upgrade string `json:"-"`
+	// Forecast plays the change through the operator's passes; nil where the base
+	// does not show the pool as it runs.
+	Forecast *nodepool.Forecast `json:"forecast,omitempty"`
+}
+
+// Rules lists the rules in the order of the documentation.
+func Rules() []checks.Rule[*Input] {
+	return append(releaseRules(), immutable, rollingUpdate, invalidConfig, pausedEdit, contentOnly, hostedRefused, hostedMinorSkipped)
+}
+
+// Evaluate tells what happens to each pool that the change concerns, sorted by
+// namespace and name, and runs the rules.
+func Evaluate(in *Input) ([]Change, checks.Result) {
+	changes := []Change{}
+	result := checks.Run(Rules(), in)
+	for _, p := range in.read() {
+		changes = append(changes, p.change())
+		result.NotEvaluated = append(result.NotEvaluated, p.missing...)
+		if p.object != p.old { // a pool of the base alone is not for the user to correct here
+			result.Findings = append(result.Findings, ambiguous(p.object)...)
+		}
+	}
+	for _, o := range in.removed(nodepool.NodePoolKind) {
+		changes = append(changes, removedPool(o))
+	}
+	slices.SortFunc(changes, func(a, b Change) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	result.NotEvaluated = append(result.NotEvaluated, in.pruning()...)
+	result.Sort()
+	return changes, result
+}
+
+// Reads reports whether objects of the kind matter here, so that sources need
+// not keep others.
+func Reads(gk checks.GroupKind) bool { return nodepool.Relevant(gk) }
+
+// eachPool makes a rule body from one about a single pool.
+func eachPool(check func(p *pool, out *checks.Sink)) func(*Input, *checks.Sink) {
+	return func(in *Input, out *checks.Sink) {
+		for _, p := range in.read() {
+			check(p, out)
+		}
+	}
+}

@@ -1,0 +1,169 @@
+package predict
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"io"
+	"maps"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
+)
+
+// configList is a list of ConfigMaps in a NodePool's spec.
+type configList struct {
+	// key is the entry of each ConfigMap that the operator reads.
+	field, key string
+	// kinds are those that it accepts there.
+	kinds []string
+	step  reconcile.Step
+}
+
+// strict is true where the operator reads one manifest from each ConfigMap, and refuses unknown fields.
+func (l configList) strict() bool { return l.step == reconcile.Tuning }
+
+// manifests are those that the operator reads in the entry of one ConfigMap.
+func (l configList) manifests(text string) []document {
+	docs := split(text)
+	if !l.strict() {
+		return docs
+	}
+
+	for _, d := range docs {
+		if d.data != nil || d.malformed {
+			return []document{d}
+		}
+	}
+	return docs
+}
+
+var (
+	machineConfigs = configList{"config", "config", strings.Fields("MachineConfig KubeletConfig ContainerRuntimeConfig ImageContentSourcePolicy ImageDigestMirrorSet ClusterImagePolicy"), reconcile.Config}
+	tuningConfigs  = configList{"tuningConfig", "tuning", []string{"Tuned", "PerformanceProfile"}, reconcile.Tuning}
+	references     = []configList{machineConfigs, tuningConfigs}
+)
+
+// state is a pool before or after the change.
+type state struct {
+	*checks.Object
+	version string
+	// places are searched for ConfigMaps, in order.
+	places []*checks.Snapshot
+	// cluster is the HostedCluster or nil, and clusterArch the architecture of its release.
+	cluster     *checks.Object
+	clusterArch string
+}
+
+func (p *pool) desired() state {
+	return state{p.object, p.version.Value, []*checks.Snapshot{p.sides.fresh, p.sides.base}, p.cluster.object, p.cluster.architecture(p.cluster.object)}
+}
+
+func (p *pool) previous() state {
+	return state{p.old, p.before.Value, []*checks.Snapshot{p.sides.base}, p.cluster.old, p.cluster.architecture(p.cluster.old)}
+}
+
+// content returns the entry of a ConfigMap; ok is false when the ConfigMap is not at hand.
+func (s state) content(list configList, name string) (text string, ok bool) {
+	for _, place := range s.places {
+		if o := get(place, nodepool.ConfigMapKind, s.Namespace, name); o != nil {
+			return o.Find("data", list.key).Text(), o.Find("data").Exists()
+		}
+	}
+	return "", false
+}
+
+// documents returns the manifests in a list of ConfigMaps, and whether all could be read.
+func (s state) documents(list configList) (docs []document, complete bool) {
+	complete = true
+	for _, ref := range s.Find("spec", list.field).Items() {
+		text, ok := s.content(list, ref.Find("name").Text())
+		complete = complete && ok
+		for _, d := range list.manifests(text) {
+			d.ref, complete = ref.Find("name"), complete && d.kind() != ""
+			docs = append(docs, d)
+		}
+	}
+	return docs, complete
+}
+
+// document is one manifest in a ConfigMap.
+type document struct {
+	raw  string
+	data map[string]any
+	// malformed is true for text that is not YAML.
+	malformed bool
+	// ref is where the pool names the ConfigMap.
+	ref checks.Value
+}
+
+// split cuts a text into manifests with the reader that the operator uses.
+func split(text string) []document {
+	var out []document
+	reader := yaml.NewYAMLReader(bufio.NewReader(strings.NewReader(text)))
+	for {
+		raw, err := reader.Read()
+		switch {
+		case errors.Is(err, io.EOF):
+			return out
+		case err != nil, docsize.Check(raw) != nil:
+			return []document{{raw: text, malformed: true}}
+		case strings.TrimSpace(string(raw)) != "":
+			var data any
+			d := document{raw: string(raw), malformed: yaml.Unmarshal(raw, &data) != nil && !poolspec.OpaqueText(text)}
+			d.data, _ = data.(map[string]any)
+			out = append(out, d)
+		}
+	}
+}
+
+func (d document) kind() string { return d.text("kind") }
+
+func (d document) text(path ...string) string {
+	text, _, _ := unstructured.NestedString(d.data, path...)
+	return text
+}
+
+func (d document) section(path ...string) map[string]any {
+	field, _, _ := unstructured.NestedFieldNoCopy(d.data, path...)
+	section, _ := field.(map[string]any)
+	return section
+}
+
+// hashed is equal for two manifests when the operator's hash is. It re-encodes some kinds
+// and overwrites their selectors; the others are hashed as text, comments included.
+func (d document) hashed() string {
+	switch d.kind() {
+	case "MachineConfig":
+		delete(d.section("metadata", "labels"), "machineconfiguration.openshift.io/role")
+		maps.DeleteFunc(d.section("spec"), func(_ string, v any) bool { return v == nil || v == "" || v == false })
+	case "KubeletConfig", "ContainerRuntimeConfig":
+		delete(d.section("spec"), "machineConfigPoolSelector")
+	default:
+		return d.raw
+	}
+
+	// Decoding drops unknown fields.
+	maps.DeleteFunc(d.section("spec"), func(key string, _ any) bool {
+		_, known := manifestTypes[d.kind()].spec.field(key)
+		return !known
+	})
+	maps.DeleteFunc(d.section("metadata"), func(_ string, v any) bool {
+		fields, isMap := v.(map[string]any)
+		return v == nil || isMap && len(fields) == 0
+	})
+	return canonical(d.data)
+}
+
+// canonical encodes data that was decoded from JSON, which cannot fail, with sorted keys.
+func canonical(data any) string {
+	text, _ := json.Marshal(data)
+	return string(text)
+}

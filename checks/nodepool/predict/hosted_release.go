@@ -1,0 +1,110 @@
+package predict
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+)
+
+var hostedRefused = checks.Rule[*Input]{Meta: checks.Meta{
+	ID: "pin/hosted-release-refused", Severity: checks.Error,
+	Title: "The operator refuses the HostedCluster's release",
+	Why: "The API server accepts the change, but the operator sets ValidReleaseImage to False and keeps the control plane at its release. " +
+		"It refuses an older minor version, and a newer one with the network type OpenShiftSDN.",
+	Fix:    "Revert the release. Annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster switches the validation off.",
+	Source: "HyperShift operator, condition ValidReleaseImage of HostedClusters",
+	Fails:  hostedExample("4.17.9"), Passes: hostedExample("4.18.9"),
+}, Check: func(in *Input, out *checks.Sink) {
+	for _, s := range in.releaseSteps() {
+		if !s.known() {
+			out.Skip(checks.NotEvaluated{
+				ID: "release-version", Object: s.object.Ref(),
+				Because: "a release image of HostedCluster " + s.object.Name + " does not show its version, so a downgrade may be missed",
+				How:     "name the release by its tag",
+			})
+		} else if why := s.refusal(); why != "" {
+			out.Report(s.finding(why + ": the operator refuses it and keeps the control plane at " + s.from.String()))
+		}
+	}
+}}
+
+var hostedMinorSkipped = checks.Rule[*Input]{Meta: checks.Meta{
+	ID: "pin/hosted-minor-skipped", Severity: checks.Warning,
+	Title:  "A HostedCluster skips a minor version",
+	Why:    "The operator accepts the release, but Kubernetes supports upgrading the API server by one minor version at a time.",
+	Fix:    "Upgrade one minor version at a time, and let each step finish.",
+	Source: "Kubernetes version skew policy, upgrade order of kube-apiserver",
+	Fails:  hostedExample("4.20.3"), Passes: hostedExample("4.19.5"),
+}, Check: func(in *Input, out *checks.Sink) {
+	for _, s := range in.releaseSteps() {
+		if s.known() && s.refusal() == "" && s.minors() > 1 {
+			out.Report(s.finding(fmt.Sprintf("release %s is %d minors ahead of the HostedCluster's %s", s.to, s.minors(), s.from)))
+		}
+	}
+}}
+
+// releaseStep is a change of a HostedCluster's release. Unknown versions are zero.
+type releaseStep struct {
+	cluster
+	from, to version.Version
+}
+
+// releaseSteps lists the HostedClusters whose release changes, with or without pools.
+func (in *Input) releaseSteps() []releaseStep {
+	var out []releaseStep
+	for _, o := range list(in.New, nodepool.HostedClusterKind) {
+		s := releaseStep{cluster: cluster{object: o, old: get(in.Base, nodepool.HostedClusterKind, o.Namespace, o.Name)}}
+		if !s.upgrades() {
+			continue
+		}
+		// The operator compares with the release that it last accepted, finished or not.
+		desired := s.old.Get("status", "version", "desired")
+		if desired.Get("image").Text() == image(o) {
+			continue
+		}
+		s.from, s.to = nodepool.Version(desired.Get("version").Text()), nodepool.Version(nodepool.TagVersion(image(o)))
+		if history := s.old.Get("status", "version", "history").Items(); s.from.IsZero() && len(history) > 0 {
+			s.from = nodepool.Version(history[0].Get("version").Text())
+		}
+		if s.from.IsZero() {
+			s.from, s.assumed = nodepool.Version(nodepool.TagVersion(image(s.old))), true
+		}
+		out = append(out, s)
+	}
+	return out
+}
+
+func (s releaseStep) known() bool { return !s.from.IsZero() && !s.to.IsZero() }
+
+func (s releaseStep) minors() int { return nodepool.Minor(s.to) - nodepool.Minor(s.from) }
+
+// refusal says why the operator refuses the step, "" when it does not.
+func (s releaseStep) refusal() string {
+	_, skipped := s.validating().Annotation(nodepool.AnnotationSkipValidation)
+	switch {
+	case skipped:
+		return ""
+	case s.minors() < 0:
+		return fmt.Sprintf("release %s is an older minor than the HostedCluster's", s.to)
+	case s.minors() > 0 && s.object.Get("spec", "networking", "networkType").Text() == "OpenShiftSDN":
+		return fmt.Sprintf("release %s is a newer minor, which OpenShiftSDN does not allow", s.to)
+	}
+	return ""
+}
+
+func (s releaseStep) finding(message string) checks.Finding {
+	at := s.object.Get("spec", "release", "image")
+	if s.assumed {
+		message += " (the version that it runs is assumed from its release image in the base)"
+	}
+	return checks.Finding{Object: s.object.Ref(), Field: at.Path(), Position: s.object.At(at), Message: message, Assumed: s.assumed}
+}
+
+// hostedExample takes a HostedCluster from 4.18.10 to a release.
+func hostedExample(release string) checks.Example {
+	manifest, _, _ := strings.Cut(strings.TrimPrefix(sampleCluster, "---\n"), "status:")
+	return example(manifest, sampleCluster, "4.18.10", release)
+}

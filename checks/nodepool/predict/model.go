@@ -1,0 +1,292 @@
+package predict
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+)
+
+// pool is a NodePool with both sides of the change.
+type pool struct {
+	// object is the pool as it will be.
+	object *checks.Object
+	// old is the persisted pool, nil when there is none or it is not known.
+	old *checks.Object
+	// oldKnown is true when an absent old means that the pool is new.
+	oldKnown bool
+	cluster  *cluster
+	sides    sides
+	// parameters carry the clock, by which a pause with a date ends.
+	parameters nodepool.Parameters
+	// version and before are the release versions wanted and persisted.
+	version, before nodepool.Fact
+	// completed is the version that the pool runs, assumed when only the
+	// persisted manifest tells; oldest and newest bound what the operator takes.
+	completed        version.Version
+	completedAssumed bool
+	oldest, newest   version.Version
+	operator         func() nodepool.Operator
+	// observed is the pool as the base shows it, nil when the base lacks it.
+	observed *nodepool.Pool
+	missing  []checks.NotEvaluated
+	// rejection is why the API server rejects the manifest, "" when it accepts it. The pool
+	// then stays in storedCluster.
+	rejection     string
+	storedCluster *cluster
+	configErrors  []reconcile.Stop
+}
+
+// sides find what a pool refers to on either side.
+type sides struct{ fresh, base *checks.Snapshot }
+
+// object looks in the manifests first, they are what will be.
+func (s sides) object(gk checks.GroupKind, namespace, name string) (now, before *checks.Object) {
+	return get(s.fresh, gk, namespace, name), get(s.base, gk, namespace, name)
+}
+
+func get(s *checks.Snapshot, gk checks.GroupKind, namespace, name string) *checks.Object {
+	if s == nil {
+		return nil
+	}
+	o, ok := s.Get(gk, namespace, name)
+	if !ok || len(o.Duplicates) > 0 {
+		return nil
+	}
+	return o
+}
+
+func list(s *checks.Snapshot, gk checks.GroupKind) []*checks.Object {
+	if s == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(s.List(gk, "")), func(o *checks.Object) bool { return len(o.Duplicates) > 0 })
+}
+
+// read links the pools once; rules may run side by side.
+func (in *Input) read() []*pool {
+	in.once.Do(func() {
+		if len(list(in.New, nodepool.NodePoolKind))+len(list(in.Base, nodepool.NodePoolKind)) == 0 {
+			return
+		}
+		r := &reader{Input: in, sides: sides{in.New, in.Base}, clusters: map[[2]string]*cluster{}}
+		r.rejected = map[checks.Reference]string{}
+		for _, f := range slices.Backward(in.Rejected) {
+			r.rejected[f.Object.Reference()] = strings.TrimPrefix(f.Field+": "+f.Message, ": ")
+		}
+		r.observe()
+		for _, o := range list(in.New, nodepool.NodePoolKind) {
+			r.add(o)
+		}
+		for _, o := range list(in.Base, nodepool.NodePoolKind) {
+			if _, again := in.New.Get(nodepool.NodePoolKind, o.Namespace, o.Name); !again && !in.SameFiles && r.concerns(o) {
+				r.add(o)
+			}
+		}
+		slices.SortFunc(in.pools, func(a, b *pool) int {
+			return cmp.Or(cmp.Compare(a.object.Namespace, b.object.Namespace), cmp.Compare(a.object.Name, b.object.Name))
+		})
+	})
+	return in.pools
+}
+
+// reader links one input.
+type reader struct {
+	*Input
+	sides    sides
+	clusters map[[2]string]*cluster
+	// observed are the pools as the cluster shows them, wanted those of the
+	// manifests among what the cluster shows beside them.
+	observed, wanted map[[2]string]*nodepool.Pool
+	// rejected holds the first reason for each object that the API server rejects.
+	rejected map[checks.Reference]string
+	// populated are the clusters of which the base holds a pool.
+	populated map[[2]string]bool
+	// oldest and newest bound the releases that the operator supports.
+	oldest, newest version.Version
+}
+
+// observe links both sides, so that versions can be found in secrets, conditions
+// and histories that only the base holds.
+func (r *reader) observe() {
+	r.populated = map[[2]string]bool{}
+	for _, o := range list(r.Base, nodepool.NodePoolKind) {
+		r.populated[[2]string{o.Namespace, clusterName(o)}] = true
+	}
+	if r.Base != nil {
+		r.observed = fleet(r.Base, r.Parameters)
+	}
+	all := r.overlay()
+	r.wanted = fleet(all, r.Parameters)
+	r.oldest, r.newest = nodepool.Supported(all)
+}
+
+func fleet(s *checks.Snapshot, params nodepool.Parameters) map[[2]string]*nodepool.Pool {
+	out := map[[2]string]*nodepool.Pool{}
+	for _, p := range nodepool.NewFleet(s, params).Pools() {
+		out[[2]string{p.Namespace, p.Name}] = p
+	}
+	return out
+}
+
+// overlay is the base with the pools of the manifests in it. A HostedCluster
+// stays as observed: its manifest has no history of versions.
+func (r *reader) overlay() *checks.Snapshot {
+	b := checks.NewBuilder()
+	for _, o := range list(r.New, nodepool.NodePoolKind) {
+		b.Add(o)
+	}
+	for _, side := range []*checks.Snapshot{r.Base, r.New} {
+		if side == nil {
+			continue
+		}
+		for _, o := range side.All() {
+			if nodepool.Relevant(o.GroupKind()) && o.GroupKind() != nodepool.NodePoolKind {
+				b.Add(o)
+			}
+		}
+	}
+	return b.Snapshot()
+}
+
+func (r *reader) add(o *checks.Object) {
+	p := &pool{object: o, sides: r.sides, parameters: r.Parameters, cluster: r.cluster(o)}
+	p.old = get(r.Base, nodepool.NodePoolKind, o.Namespace, o.Name)
+	p.oldKnown = r.Base == nil || r.Whole || p.old != nil || r.populated[[2]string{o.Namespace, clusterName(o)}] || r.Base.Complete(nodepool.NodePoolKind, o.Namespace)
+	key := [2]string{o.Namespace, o.Name}
+	wanted, observed := r.wanted[key], r.observed[key]
+	p.observed = observed
+	if wanted == nil {
+		wanted = observed // a pool of the base alone
+	}
+	p.version = wanted.RequestedVersion()
+	if observed != nil {
+		p.before = observed.RequestedVersion()
+		if observed.ReleaseImage() == wanted.ReleaseImage() {
+			p.version = p.before
+		}
+	}
+	p.operator = func() nodepool.Operator {
+		if observed != nil {
+			return observed.JudgeOperator()
+		}
+		return wanted.JudgeOperator()
+	}
+	if p.old != nil {
+		p.storedCluster = r.cluster(p.old)
+	}
+	p.rejection, p.configErrors = r.rejected[o.Reference()], p.newConfigErrors()
+	p.readCompleted()
+	p.oldest, p.newest = r.oldest, r.newest
+	p.note()
+	r.pools = append(r.pools, p)
+}
+
+// readCompleted takes what status.version says, of a pool that has no status yet
+// its persisted release.
+func (p *pool) readCompleted() {
+	o := p.old
+	if o == nil {
+		o = p.object
+	}
+	if !o.Rendered() {
+		p.completed = nodepool.Version(o.Get("status", "version").Text())
+	} else if p.old != nil {
+		p.completed = nodepool.Version(p.before.Value)
+		p.completedAssumed = !p.completed.IsZero()
+	}
+}
+
+// concerns reports whether a manifest is about something that a pool of the base
+// depends on.
+func (r *reader) concerns(o *checks.Object) bool {
+	if get(r.New, nodepool.HostedClusterKind, o.Namespace, clusterName(o)) != nil {
+		return true
+	}
+	for _, field := range []string{"config", "tuningConfig"} {
+		for _, name := range names(o.Get("spec", field)) {
+			if get(r.New, nodepool.ConfigMapKind, o.Namespace, name) != nil {
+				return true
+			}
+		}
+	}
+	if hc := get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)); hc != nil && get(r.New, nodepool.SecretKind, o.Namespace, sshName(hc)) != nil {
+		return true
+	}
+	if r.changesStops(o) || suppliesPullSecret(r.New, r.observed[[2]string{o.Namespace, o.Name}]) {
+		return true
+	}
+	return nodepool.ContentCounts(o) && slices.ContainsFunc(bundles(get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o))), func(name string) bool {
+		return get(r.New, nodepool.ConfigMapKind, o.Namespace, name) != nil
+	})
+}
+
+// changesStops reports whether the manifests break or repair the pull secret or trust bundle of a pool of the base.
+func (r *reader) changesStops(o *checks.Object) bool {
+	before := reconcile.Input{Pool: o, Cluster: get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Places: []*checks.Snapshot{r.Base}}
+	after := before
+	after.Places = []*checks.Snapshot{r.New, r.Base}
+	return !slices.EqualFunc(reconcile.Stops(before), reconcile.Stops(after), func(a, b reconcile.Stop) bool { return a.Message == b.Message })
+}
+
+func clusterName(o *checks.Object) string { return o.Get("spec", "clusterName").Text() }
+
+// note lists what is missing to judge the pool's versions.
+func (p *pool) note() {
+	if !p.oldKnown {
+		p.missing = append(p.missing, checks.NotEvaluated{
+			ID: "persisted-is-live", Rules: []string{"pin/nodepool-immutable"}, Object: p.object.Ref(),
+			Because: "the base has no NodePool of HostedCluster " + clusterName(p.object) + ", so this pool may be new or missing from the base",
+			How:     "pass the existing NodePools with --base",
+		})
+	}
+	p.noteConfig()
+	p.notePullSecret()
+	rules := []string{releaseRefused, aboveCluster, tooFarBehind, littleHeadroom}
+	if !p.version.Known {
+		p.missing = append(p.missing, checks.NotEvaluated{
+			ID: "release-version", Rules: rules, Object: p.object.Ref(), Because: p.version.Basis,
+			How: "use a release image with a version tag, or add the HostedCluster with its version history, or the pool's token Secret, to --base",
+		})
+	}
+	if v := nodepool.Version(p.version.Value); p.newest.IsZero() && p.before.Value != p.version.Value && nodepool.Minor(v) < nodepool.Minor(p.cluster.version) && p.releases().Refusal() == "" {
+		p.missing = append(p.missing, checks.NotEvaluated{
+			ID: "release-version", Rules: []string{releaseRefused}, Object: p.object.Ref(),
+			Because: "the operator's list of supported releases is not in the input",
+			How:     "add its ConfigMap to --base: kubectl get configmap -n hypershift supported-versions -o yaml",
+		})
+	}
+	if p.cluster.version.IsZero() {
+		p.missing = append(p.missing, checks.NotEvaluated{
+			ID: "release-version", Rules: rules, Object: p.object.Ref(),
+			Because: fmt.Sprintf("the version of HostedCluster %s is not in the input", clusterName(p.object)),
+			How:     "add the HostedCluster with its status to --base",
+		})
+	}
+}
+
+// poolFinding speaks about a value of the pool.
+func (p *pool) finding(at checks.Value, format string, args ...any) checks.Finding {
+	return checks.Finding{
+		Message: fmt.Sprintf(format, args...),
+		Object:  p.object.Ref(), Field: at.Path(), Position: p.object.At(at),
+	}
+}
+
+// inputs lists the other objects that the verdict about the pool rests on.
+func (p *pool) inputs() []checks.Reference {
+	out := []checks.Reference{{GroupKind: nodepool.HostedClusterKind, Namespace: p.object.Namespace, Name: clusterName(p.object)}}
+	for _, o := range []*checks.Object{p.object, p.old, p.cluster.object, p.cluster.old} {
+		if o != nil {
+			out = append(out, kinds.NodeContent(o)...)
+		}
+	}
+	return lists.Distinct(out)
+}

@@ -1,0 +1,155 @@
+package predict
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+)
+
+// platform describes how the operator builds a machine template from spec.platform.NAME.
+type platform struct {
+	// fields are those whose effect is known.
+	fields []string
+	// ignored are those of them that are not hashed.
+	ignored []string
+	// image lists the fields that override the boot image of the release.
+	image []string
+	// normalize drops what the operator ignores, fills in what it assumes, and adds what it
+	// reads from the HostedCluster. CRD defaults are there already.
+	normalize func(s settings, block, hc checks.Value)
+}
+
+// platforms follow hypershift-operator/controllers/nodepool at revision 3ee9615567.
+var platforms = map[string]platform{
+	"agent": {fields: []string{"agentLabelSelector"}, normalize: agentTemplate},
+	"aws": {
+		fields: strings.Fields("ami imageType instanceProfile instanceType placement resourceTags rootVolume securityGroups subnet"),
+		image:  []string{"ami"}, normalize: awsTemplate,
+		ignored: []string{"resourceTags"},
+	},
+	"azure": {
+		fields: strings.Fields("availabilityZone diagnostics encryptionAtHost image osDisk subnetID vmSize"),
+		image:  []string{"image.imageID", "image.azureMarketplace.sku"}, normalize: azureTemplate,
+	},
+	"gcp": {
+		fields: strings.Fields("bootDisk image machineType networkTags onHostMaintenance provisioningModel resourceLabels serviceAccount subnet zone"),
+		image:  []string{"image"}, normalize: gcpTemplate,
+		ignored: []string{"resourceLabels"},
+	},
+	"kubevirt": {
+		fields: strings.Fields("additionalNetworks attachDefaultNetwork compute hostDevices networkInterfaceMultiqueue nodeSelector rootVolume"),
+		image:  []string{"rootVolume.diskImage.containerDiskImage"}, normalize: kubevirtTemplate,
+	},
+	"openstack": {
+		fields: strings.Fields("additionalPorts availabilityZone flavor imageName"),
+		image:  []string{"imageName"}, normalize: openStackTemplate,
+	},
+	"powervs": {
+		fields: strings.Fields("image imageDeletePolicy memoryGiB processorType processors storageType systemType"),
+		image:  []string{"image"}, normalize: powerVSTemplate,
+		ignored: []string{"storageType", "imageDeletePolicy"}, // they configure the image import
+	},
+}
+
+func agentTemplate(s settings, block, _ checks.Value) {
+	if block.Find("agentLabelSelector").Exists() {
+		s["agentLabelSelector"] = "" // an empty selector hashes differently from none
+	}
+}
+
+func awsTemplate(s settings, block, hc checks.Value) {
+	s.only("imageType", "Windows")
+	if s["ami"] != "" {
+		s.drop("imageType")
+	} else {
+		s.fromCluster(hc, "spec.platform.aws.region")
+	}
+	if s["instanceProfile"] == hc.Find("spec", "infraID").Text()+"-worker-profile" {
+		s.drop("instanceProfile")
+	}
+	s.fallback("rootVolume.size", "16")
+	if block.Find("rootVolume").Exists() {
+		s.fallback("rootVolume.type", "gp3")
+	}
+	market := cmp.Or(s["placement.marketType"], s["placement.capacityReservation.marketType"])
+	if market == "" && s["placement.tenancy"] != "host" && s["placement.capacityReservation.id"] != "" {
+		market = "CapacityBlocks"
+	}
+	// Both spellings get the result, so that the one that was edited is named as the cause.
+	s["placement.marketType"], s["placement.capacityReservation.marketType"] = market, market
+}
+
+func azureTemplate(s settings, _, hc checks.Value) {
+	const generation = "image.azureMarketplace.imageGeneration"
+	s.only(generation, "Gen1")
+	if s["image.azureMarketplace.sku"] != "" {
+		s.drop(generation) // it only selects among the images of the release
+	}
+	s.only("osDisk.persistence", "Ephemeral")
+	s.fromCluster(hc, "spec.platform.azure.containerRegistry.credentials.managedIdentity.resourceID")
+}
+
+func gcpTemplate(s settings, block, hc checks.Value) {
+	s.fallback("subnet", hc.Follow("spec.platform.gcp.networkConfig.privateServiceConnectSubnet.name").Text())
+	s.fallback("bootDisk.diskSizeGB", "64")
+	s.fallback("bootDisk.diskType", "pd-balanced")
+	if model := s["provisioningModel"]; model == "Spot" || model == "Preemptible" {
+		s.fallback("onHostMaintenance", "TERMINATE")
+	}
+	s.fallback("onHostMaintenance", "MIGRATE")
+	if account := block.Find("serviceAccount"); account.Exists() && account.Find("scopes").Blank() {
+		for i, scope := range strings.Fields("devstorage.read_only logging.write monitoring.write servicecontrol service.management.readonly trace.append") {
+			s[fmt.Sprintf("serviceAccount.scopes[%d]", i)] = "https://www.googleapis.com/auth/" + scope
+		}
+	}
+}
+
+func kubevirtTemplate(s settings, _, hc checks.Value) {
+	// The hash sees the canonical text: 8192Mi is 8Gi, but the same size in bytes is not.
+	for _, path := range []string{"compute.memory", "rootVolume.persistent.size"} {
+		if hugeExponent.MatchString(s[path]) {
+			continue
+		}
+		if q, err := resource.ParseQuantity(s[path]); err == nil {
+			s[path] = q.String()
+		}
+	}
+	s.drop("rootVolume.type")
+	s.only("rootVolume.cacheStrategy.type", "PVC")
+	if s["rootVolume.diskImage.containerDiskImage"] != "" {
+		s.drop("rootVolume.cacheStrategy")
+	}
+	s.fromCluster(hc, "spec.platform.kubevirt.credentials.infraNamespace")
+}
+
+// hugeExponent matches quantities that would take minutes to parse.
+var hugeExponent = regexp.MustCompile(`[eE][-+]?\d{3}`)
+
+func openStackTemplate(s settings, block, hc checks.Value) {
+	ports := block.Find("additionalPorts").Items()
+	if len(ports) == 0 || !hc.Follow("spec.platform.openstack.subnets").Blank() {
+		s.drop("additionalPorts")
+		return
+	}
+	s["spec.platform.openstack.subnets"] = "" // names the cause when the cluster gains subnets
+	for i, port := range ports {
+		// The operator writes its own description and keeps only the last address pair.
+		path := fmt.Sprintf("additionalPorts[%d].", i)
+		s.drop(path+"description", path+"allowedAddressPairs")
+		for _, pair := range port.Find("allowedAddressPairs").Items() {
+			s[path+"allowedAddressPairs"] = pair.Find("ipAddress").Text()
+		}
+	}
+}
+
+func powerVSTemplate(s settings, block, hc checks.Value) {
+	if _, integer := block.Find("processors").Int(); integer {
+		s["processors"] += " as a number" // 1 and "1" hash differently
+	}
+	s.fromCluster(hc, "spec.platform.powervs.serviceInstanceID", "spec.platform.powervs.subnet")
+}

@@ -1,0 +1,46 @@
+package predict
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+)
+
+func pullSecretName(hc *checks.Object) string { return hc.Find("spec", "pullSecret", "name").Text() }
+
+// suppliesPullSecret reports whether the manifests have the pull secret that a pool, which may
+// be nil, waits for. A live base has no Secrets, so only the operator's message shows that wait.
+func suppliesPullSecret(manifests *checks.Snapshot, observed *nodepool.Pool) bool {
+	if observed == nil || observed.HostedCluster == nil {
+		return false
+	}
+
+	name := pullSecretName(observed.HostedCluster)
+	if get(manifests, nodepool.SecretKind, observed.Namespace, name) == nil {
+		return false
+	}
+
+	block, _ := observed.Blocked()
+	return strings.Contains(block.Message, "pull secret")
+}
+
+// notePullSecret lists a newly named pull secret that only the cluster could show.
+func (p *pool) notePullSecret() {
+	if !p.readFromCluster() || p.cluster.old == nil {
+		return
+	}
+
+	hc := p.cluster.object
+	name := pullSecretName(hc)
+	if name == pullSecretName(p.cluster.old) || get(p.sides.fresh, nodepool.SecretKind, hc.Namespace, name) != nil {
+		return
+	}
+
+	p.missing = append(p.missing, checks.NotEvaluated{
+		ID:      "new-pull-secret",
+		Object:  p.object.Ref(),
+		Because: "Secrets are not read from a cluster; if Secret " + name + " does not exist or lacks .dockerconfigjson, the operator stops reconciling the pool",
+		How:     "look for that key with kubectl describe, or add the Secret with --filename",
+	})
+}

@@ -1,0 +1,80 @@
+package predict
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// same compares two values as an API server stores them: style and order of keys
+// do not count, and neither does the difference between nothing, null and an
+// empty collection.
+func same(a, b checks.Value) bool {
+	switch {
+	case a.Blank() || b.Blank():
+		return a.Blank() && b.Blank()
+	case a.IsMap() && b.IsMap():
+		return !slices.ContainsFunc(keys(a, b), func(key string) bool { return !same(a.Find(key), b.Find(key)) })
+	case a.IsList() && b.IsList():
+		return slices.EqualFunc(a.Items(), b.Items(), same)
+	}
+	return a.IsScalar() && b.IsScalar() && poolspec.Text(a) == poolspec.Text(b)
+}
+
+// keys of two mappings, sorted.
+func keys(a, b checks.Value) []string {
+	var out []string
+	for _, v := range []checks.Value{a, b} {
+		for key := range v.Fields() {
+			out = append(out, key)
+		}
+	}
+	return lists.Set(out)
+}
+
+// differs says how a field changes; only scalars are shown.
+func differs(path string, before, now checks.Value) string {
+	if show(before) == "" || show(now) == "" {
+		return path + " changes"
+	}
+	return fmt.Sprintf("%s: %s becomes %s", path, show(before), show(now))
+}
+
+// edit is a field that differs between two sides.
+type edit struct {
+	path        string
+	before, now checks.Value
+}
+
+// edits descends into two values for as long as both are mappings.
+func edits(path string, before, now checks.Value) []edit {
+	if !before.IsMap() || !now.IsMap() {
+		return []edit{{path, before, now}}
+	}
+	var out []edit
+	for _, key := range keys(before, now) {
+		if a, b := before.Get(key), now.Get(key); !same(a, b) {
+			out = append(out, edits(tree.Join(path, key), a, b)...)
+		}
+	}
+	return out
+}
+
+func show(v checks.Value) string {
+	switch {
+	case !v.Exists():
+		return "nothing"
+	case v.IsScalar():
+		return v.Text()
+	}
+	return ""
+}
+
+// names lists the names of references, in order.
+func names(list checks.Value) []string {
+	return lists.Map(list.Items(), func(item checks.Value) string { return item.Get("name").Text() })
+}

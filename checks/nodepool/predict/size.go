@@ -1,0 +1,53 @@
+package predict
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// losesSize reports whether the change drops the size of a pool that has machines. With
+// neither replicas nor autoScaling, the operator scales it to zero.
+func (p *pool) losesSize() bool {
+	if p.old == nil || p.rejection != "" || len(p.refused()) > 0 || p.unmanaged() {
+		return false
+	}
+	if hasSize(p.object) || !hasSize(p.old) || !p.removesSize() {
+		return false
+	}
+	had := p.oldSize()
+	return had == nil || *had != 0
+}
+
+func (p *pool) oldSize() *int {
+	return cmp.Or(poolspec.SizeOf(p.old).Replicas.Count(), p.old.Get("spec", "nodeCount").Count(), p.old.Get("status", "replicas").Count())
+}
+
+// deleteUnsized makes a deletion of a dropped size.
+func (p *pool) deleteUnsized(c *Change) {
+	c.Rolls = nodepool.Yes
+	c.How = "Deleted"
+	c.Machines = p.oldSize()
+	c.Forecast = nil
+	c.Field = "spec.replicas"
+	c.Cause = "neither spec.replicas nor spec.autoScaling is set any more, which scales the pool to zero"
+	c.Reasons = append([]string{c.Cause}, c.Reasons...)
+}
+
+var sizeFields = []string{"replicas", "nodeCount", "autoScaling"}
+
+func hasSize(o *checks.Object) bool {
+	if slices.ContainsFunc(o.Placeholders, func(v checks.Placeholder) bool { return v.Use == checks.Dropped }) {
+		return true // it may be a variable without a value
+	}
+	return slices.ContainsFunc(sizeFields, func(field string) bool { return o.Get("spec", field).Exists() })
+}
+
+// removesSize is false if the size in a cluster may never have been in the manifest.
+func (p *pool) removesSize() bool {
+	return slices.ContainsFunc(sizeFields, func(field string) bool { return ownership.Removes(p.old, p.object, "spec", field) })
+}

@@ -1,0 +1,67 @@
+package predict
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+)
+
+// The OS streams. The newer one is the default from release 5.0 on, and has no runc.
+const (
+	olderStream = "rhel-9"
+	newerStream = "rhel-10"
+)
+
+// streamEffects compares spec.osImageStream, which is hashed only where it differs from
+// the default.
+func (p *pool) streamEffects() []effect {
+	before, now := p.old.Get("spec", "osImageStream", "name"), p.object.Get("spec", "osImageStream", "name")
+	if before.Text() == now.Text() {
+		return nil
+	}
+	out := effect{rolls: nodepool.Yes, field: "spec.osImageStream.name", reason: differs("spec.osImageStream.name", before, now)}
+	running := p.old.Find("status", "osImageStream", "name").Text()
+	switch def := p.defaultStream(); {
+	case def == "" && (before.Text() == "" || now.Text() == ""):
+		out.rolls = nodepool.Unknown
+		out.reason += ", and whether that is the default of the release is unknown"
+	case cmp.Or(before.Text(), def) != cmp.Or(now.Text(), def):
+	case before.Text() == "" && running != "" && running != now.Text() && p.bootsReleaseImage():
+		out.template = true
+		out.reason += ", which changes the boot image: the nodes run " + running
+	default:
+		out.rolls = nodepool.No
+		out.reason += ", which is the default for this release and container runtime"
+	}
+	return []effect{out}
+}
+
+// defaultStream is "" when the version or the container runtime is unknown.
+func (p *pool) defaultStream() string {
+	v := nodepool.Version(p.version.Value)
+	docs, complete := p.desired().documents(machineConfigs)
+	switch {
+	case v.IsZero():
+		return ""
+	case v.Major() < 5 || usesRunc(docs):
+		return olderStream
+	case !complete:
+		return ""
+	}
+	return newerStream
+}
+
+func usesRunc(docs []document) bool {
+	return slices.ContainsFunc(docs, func(d document) bool {
+		return d.kind() == "ContainerRuntimeConfig" && d.text("spec", "containerRuntimeConfig", "defaultRuntime") == "runc"
+	})
+}
+
+// bootsReleaseImage reports whether the machine template names the boot image of the release.
+func (p *pool) bootsReleaseImage() bool {
+	name := strings.ToLower(p.platformType())
+	block, overrides := p.object.Find("spec", "platform", name), platforms[name].image
+	return len(overrides) > 0 && !slices.ContainsFunc(overrides, func(path string) bool { return block.Follow(path).Exists() })
+}

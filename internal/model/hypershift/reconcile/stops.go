@@ -1,0 +1,153 @@
+package reconcile
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// Stop is something that the API server accepts, and at which every reconcile ends.
+type Stop struct {
+	Step Step
+	// At is the field of the NodePool that leads to the mistake.
+	At      checks.Value
+	Message string
+}
+
+// Input is a NodePool with what the operator reads for it.
+type Input struct {
+	Pool *checks.Object
+	// Cluster is the HostedCluster, nil if it is not at hand.
+	Cluster *checks.Object
+	// Places are searched for Secrets and ConfigMaps, in order. An entry may be nil.
+	Places []*checks.Snapshot
+}
+
+// Stops lists those that the fields of the objects show, in the operator's order. It compares
+// no releases, and does not read the manifests inside ConfigMaps.
+func Stops(in Input) []Stop {
+	stops := slices.Concat(in.management(), in.references(), in.proxy(), in.platform(), in.kubeVirt(), in.nodeLabels())
+	if !ManagesMachines(in.Pool) {
+		stops = slices.DeleteFunc(stops, func(s Stop) bool { return s.Step == Workload })
+	}
+
+	slices.SortStableFunc(stops, func(a, b Stop) int { return cmp.Compare(a.Step, b.Step) })
+	return stops
+}
+
+// ManagesMachines is false where the user provisions them. Reconciles then end before step Workload.
+func ManagesMachines(pool *checks.Object) bool {
+	platform := pool.Find("spec", "platform")
+	return platform.Find("type").Text() != "None" && platform.Find("ibmcloud", "providerType").Text() != "UPI"
+}
+
+func (in Input) management() []Stop {
+	management := in.Pool.Get("spec", "management")
+	if poolspec.OwnStrategy(in.Pool).InPlace() {
+		return inPlaceLimit(management.Get("inPlace", "maxUnavailable"))
+	}
+
+	// The API server defaults spec.management.replace only as a whole.
+	replace := management.Get("replace")
+	strategy := replace.Get("strategy")
+	switch {
+	case replace.IsMap() && !strategy.Present():
+		return []Stop{{Management, replace, "spec.management.replace requires a strategy"}}
+	case strategy.Text() == "RollingUpdate" && !replace.Get("rollingUpdate").Exists():
+		return []Stop{{Management, strategy, "strategy RollingUpdate requires spec.management.replace.rollingUpdate"}}
+	}
+	return nil
+}
+
+func inPlaceLimit(limit checks.Value) []Stop {
+	if limit.Tag() != "!!str" || poolspec.OpaqueText(limit.Text()) {
+		return nil
+	}
+
+	text := intstr.FromString(limit.Text())
+	if _, err := intstr.GetScaledValueFromIntOrPercent(&text, 1, false); err != nil {
+		return []Stop{{Workload, limit, "spec.management.inPlace.maxUnavailable must be a percentage, or a number without quotes"}}
+	}
+	return nil
+}
+
+// proxy never quotes the address, which may hold a password.
+func (in Input) proxy() []Stop {
+	if in.Cluster == nil || !hosted.UsesProxy(in.Cluster.Value) {
+		return nil
+	}
+
+	address := in.Cluster.Follow("spec.configuration.proxy.httpsProxy").Text()
+	if poolspec.OpaqueText(address) {
+		return nil
+	}
+	if parsed, err := url.Parse(address); err == nil && parsed.Scheme != "" {
+		return nil
+	}
+
+	message := "spec.configuration.proxy.httpsProxy of HostedCluster " + in.Cluster.Name + " is not a URL with a scheme, such as http://"
+	return []Stop{{Proxy, in.Pool.Get("spec", "clusterName"), message}}
+}
+
+func (in Input) platform() []Stop {
+	own := in.Pool.Get("spec", "platform", "type")
+	needsCluster := own.Text() == "AWS" || own.Text() == "GCP"
+	if in.Cluster == nil || !needsCluster {
+		return nil
+	}
+
+	platform := in.Cluster.Find("spec", "platform")
+	other := cmp.Or(platform.Find("type").Text(), own.Text())
+	switch {
+	case other == own.Text(), poolspec.OpaqueText(other):
+		return nil
+	case platform.Find(strings.ToLower(own.Text())).Exists():
+		return nil
+	}
+	return []Stop{{Platform, own, "the pool's platform is " + own.Text() + ", but that of HostedCluster " + in.Cluster.Name + " is " + other}}
+}
+
+func (in Input) kubeVirt() []Stop {
+	vm := in.Pool.Get("spec", "platform", "kubevirt")
+
+	var stops []Stop
+	if network := vm.Get("attachDefaultNetwork"); poolspec.IsFalse(network) && vm.Get("additionalNetworks").Blank() {
+		stops = append(stops, Stop{Platform, network, "attachDefaultNetwork: false requires additionalNetworks"})
+	}
+	if volume := vm.Get("rootVolume"); volume.Get("type").Text() == "Persistent" && !volume.Get("persistent").Exists() {
+		stops = append(stops, Stop{Platform, volume, "a rootVolume of type Persistent requires the field persistent"})
+	}
+	return stops
+}
+
+// machineLabelPrefix is put before each of spec.nodeLabels, to make a label of the Machines.
+const machineLabelPrefix = "managed.hypershift.openshift.io."
+
+// nodeLabels finds labels that the API server refuses on a Machine. For an InPlace pool, the
+// operator writes them only to the template of the MachineSet.
+func (in Input) nodeLabels() []Stop {
+	if poolspec.OwnStrategy(in.Pool).InPlace() {
+		return nil
+	}
+
+	var stops []Stop
+	for key, value := range in.Pool.Get("spec", "nodeLabels").Fields() {
+		switch {
+		case poolspec.OpaqueText(key), poolspec.OpaqueText(value.Text()):
+			continue
+		case len(validation.IsQualifiedName(machineLabelPrefix+key)) > 0:
+			stops = append(stops, Stop{Workload, value, "spec.nodeLabels gives the Machines the label " + machineLabelPrefix + key + ", whose name is too long or not valid"})
+		case len(validation.IsValidLabelValue(value.Text())) > 0:
+			stops = append(stops, Stop{Workload, value, "the value of " + key + " in spec.nodeLabels is not a valid label value"})
+		}
+	}
+	return stops
+}
