@@ -1,26 +1,6 @@
 package checks
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
-
 // IgnoreAnnotation is the prefix of the annotations that suppress findings.
 //
 // Deprecated: Use suppress.IgnoreAnnotation.
 const IgnoreAnnotation = "rollout-pin.dev/ignore."
-
-// KeyLine is the line of the mapping key that leads to the value, 0 if there is none.
-//
-// Deprecated: Use [Value.Line].
-func (v Value) KeyLine() int {
-	if !v.Present() || v.at == 0 {
-		return 0
-	}
-	at := int(v.at)
-	parent := at - 1
-	for v.tree.Next(parent) <= at {
-		parent--
-	}
-	if v.tree.Kind(parent) != tree.Map {
-		return 0
-	}
-	return v.tree.Position(at - 1).Line
-}

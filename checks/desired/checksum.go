@@ -9,10 +9,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // mark begins the checksum of a text that is left out.
@@ -35,7 +35,7 @@ type part struct {
 }
 
 // private reports whether a scalar of an object is left out.
-func (p part) private(o *checks.Object) bool {
+func (p part) private(o *model.Object) bool {
 	switch tag := p.ShortTag(); {
 	case strings.HasPrefix(p.Value, mark):
 		return false
@@ -101,7 +101,7 @@ func (p part) namesOf(key string) []string {
 
 // LeaveOut puts checksums in the place of the texts for which secret is true. It is for
 // secrets that only other objects give away, and comes before Reduce.
-func LeaveOut(o *checks.Object, secret func(text string) bool) *checks.Object {
+func LeaveOut(o *model.Object, secret func(text string) bool) *model.Object {
 	root, edited := o.Node(), false
 	part{Node: root}.each(func(p part) {
 		if strings.HasPrefix(p.path, "spec.") && p.ShortTag() == "!!str" && !strings.HasPrefix(p.Value, mark) && secret(p.Value) {
@@ -112,7 +112,7 @@ func LeaveOut(o *checks.Object, secret func(text string) bool) *checks.Object {
 	if !edited {
 		return o
 	}
-	out := checks.NewObject(root, o.Origin)
+	out := model.NewObject(root, o.Origin)
 	out.Namespace = o.Namespace
 	return out
 }

@@ -11,27 +11,27 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // Reads reports whether a kind can be part of a desired state.
-func Reads(gk checks.GroupKind) bool {
+func Reads(gk model.GroupKind) bool {
 	return rollout.Reads(gk) || gk.Group == nodepool.NodePoolKind.Group || gk == nodepool.ConfigMapKind
 }
 
 // Objects are those that a check of the manifests needs: of ConfigMaps the ones that
 // NodePools name.
-func Objects(s *checks.Snapshot) []*checks.Object {
+func Objects(s *model.Snapshot) []*model.Object {
 	named := map[[2]string]bool{}
 	for _, pool := range s.List(nodepool.NodePoolKind, "") {
 		for _, ref := range slices.Concat(pool.Get("spec", "config").Items(), pool.Get("spec", "tuningConfig").Items()) {
 			named[[2]string{pool.Namespace, ref.Get("name").Text()}] = true
 		}
 	}
-	return slices.DeleteFunc(s.All(), func(o *checks.Object) bool {
+	return slices.DeleteFunc(s.All(), func(o *model.Object) bool {
 		return o.GroupKind() == nodepool.ConfigMapKind && !named[[2]string{o.Namespace, o.Name}]
 	})
 }
@@ -40,7 +40,7 @@ func Objects(s *checks.Snapshot) []*checks.Object {
 var annotationDomains = []string{"cluster.x-k8s.io", "hypershift.openshift.io", "rollout-pin.dev"}
 
 // Reduce returns a copy of an object as people write it, without what could be secret.
-func Reduce(o *checks.Object) *yaml.Node {
+func Reduce(o *model.Object) *yaml.Node {
 	out, meta := mapping(), mapping()
 	set(out, "apiVersion", text(o.APIVersion))
 	set(out, "kind", text(o.Kind))
@@ -75,7 +75,7 @@ func Reduce(o *checks.Object) *yaml.Node {
 	return out
 }
 
-func annotations(o *checks.Object) *yaml.Node {
+func annotations(o *model.Object) *yaml.Node {
 	out := mapping()
 	for key, v := range o.Get("metadata", "annotations").Fields() {
 		domain, _, _ := strings.Cut(key, "/")

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const template = `apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
@@ -23,16 +23,16 @@ spec:
       format: cloud-config
 `
 
-func snapshot(t *testing.T, text string) *checks.Snapshot {
+func snapshot(t *testing.T, text string) *model.Snapshot {
 	t.Helper()
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-	b := checks.NewBuilder()
-	b.Add(checks.NewObject(&node, checks.Origin{File: "f.yaml"}))
+	b := model.NewBuilder()
+	b.Add(model.NewObject(&node, model.Origin{File: "f.yaml"}))
 	return b.Snapshot()
 }
 
-func reduced(t *testing.T, s *checks.Snapshot) string {
+func reduced(t *testing.T, s *model.Snapshot) string {
 	t.Helper()
 	text, err := yaml.Marshal(Reduce(s.All()[0]))
 	require.NoError(t, err)

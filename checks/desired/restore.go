@@ -5,20 +5,20 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 )
 
 // Restore puts the texts that were left out back where the base still has them. What it
 // has no longer stays a checksum, which differs from everything.
-func Restore(wanted, base *checks.Snapshot) *checks.Snapshot {
+func Restore(wanted, base *model.Snapshot) *model.Snapshot {
 	restored, _ := RestoreMatching(wanted, base)
 	return restored
 }
 
 // RestoreMatching is Restore, and also lists the objects in which a checksum matched. A
 // checksum is too short to prove that their texts are unchanged.
-func RestoreMatching(wanted, base *checks.Snapshot) (*checks.Snapshot, []*checks.ObjectRef) {
+func RestoreMatching(wanted, base *model.Snapshot) (*model.Snapshot, []*model.ObjectRef) {
 	var copies []*editedCopy
 	elsewhere := map[kindIn]gaps{}
 	for _, o := range wanted.All() {
@@ -53,10 +53,10 @@ func RestoreMatching(wanted, base *checks.Snapshot) (*checks.Snapshot, []*checks
 		}
 	}
 
-	var whole []*checks.Object
-	var matched []*checks.ObjectRef
+	var whole []*model.Object
+	var matched []*model.ObjectRef
 	for _, c := range copies {
-		whole = append(whole, checks.NewObject(c.root, c.of.Origin))
+		whole = append(whole, model.NewObject(c.root, c.of.Origin))
 		if c.restored {
 			matched = append(matched, c.of.Ref())
 		}
@@ -65,13 +65,13 @@ func RestoreMatching(wanted, base *checks.Snapshot) (*checks.Snapshot, []*checks
 }
 
 type kindIn struct {
-	kind      checks.GroupKind
+	kind      model.GroupKind
 	namespace string
 }
 
 // editedCopy is an object whose checksums are being replaced.
 type editedCopy struct {
-	of       *checks.Object
+	of       *model.Object
 	root     *yaml.Node
 	restored bool
 }
@@ -113,7 +113,7 @@ func (g gaps) addAll(more gaps) {
 }
 
 // fillFrom closes the gaps whose texts an object has at the same paths.
-func (g gaps) fillFrom(o *checks.Object) {
+func (g gaps) fillFrom(o *model.Object) {
 	if len(g) == 0 {
 		return
 	}

@@ -9,20 +9,20 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // talosTemplates has a template for each list of patches, and a snapshot of these.
-func talosTemplates(t *testing.T, prefix string, patches ...string) (whole, stored *checks.Snapshot) {
+func talosTemplates(t *testing.T, prefix string, patches ...string) (whole, stored *model.Snapshot) {
 	t.Helper()
-	wholes, reduceds := checks.NewBuilder(), checks.NewBuilder()
+	wholes, reduceds := model.NewBuilder(), model.NewBuilder()
 	for i, list := range patches {
 		text := manifest("bootstrap.cluster.x-k8s.io/v1alpha3", "TalosConfigTemplate", "{template: {spec: {strategicPatches: ["+list+"]}}}")
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(strings.Replace(text, "shop", fmt.Sprintf("%s-%04d", prefix, i), 1)), &node))
-		o := checks.NewObject(&node, checks.Origin{})
+		o := model.NewObject(&node, model.Origin{})
 		wholes.Add(o)
-		reduceds.Add(checks.NewObject(Reduce(o), checks.Origin{}))
+		reduceds.Add(model.NewObject(Reduce(o), model.Origin{}))
 	}
 	return wholes.Snapshot(), reduceds.Snapshot()
 }

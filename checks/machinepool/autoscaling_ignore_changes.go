@@ -5,23 +5,23 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolAutoscalingIgnoreChanges() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/autoscaling-ignore-changes", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/autoscaling-ignore-changes", Severity: model.Warning,
 			Title: "An apply resets what the cloud's autoscaler decided",
 			Why: "With autoscaling on, the cloud owns the desired count. Unless the group ignores it, every scaling event is drift, and the next " +
 				"apply reverts it.",
 			Fix:    "Put the desired count under lifecycle.ignore_changes, and pin the minimum and maximum size to var.replicas while autoscaling is off.",
 			Source: "CAPTF MachinePool role, autoscaling (input) and Drift order; tfcapi-lint pool/autoscaling-ignore-changes",
-			Fails:  checks.Example{Args: lint, Files: awsPool("    ignore_changes = [desired_capacity]\n", "")},
+			Fails:  model.Example{Args: lint, Files: awsPool("    ignore_changes = [desired_capacity]\n", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			if in.scales(sink) {
 				in.checkIgnored(sink.Address(), out)
 			}
@@ -38,7 +38,7 @@ func (in *Input) scales(n *flow.Node) bool {
 // checkIgnored looks for a case in which a scaler exists and the desired count of
 // a group is set. Null leaves a computed count to the cloud, which has the same
 // effect as ignore_changes.
-func (in *Input) checkIgnored(address string, out *checks.Sink) {
+func (in *Input) checkIgnored(address string, out *model.Sink) {
 	for _, mode := range []string{scaledMode, idleMode, emptyMode} {
 		view := in.flows().In(mode)
 		group := view.Node(address)
@@ -68,7 +68,7 @@ func (in *Input) scalersOf(view *flow.View, group *flow.Node) []*flow.Node {
 	return out
 }
 
-func (in *Input) reportContested(group *flow.Node, scalers []*flow.Node, out *checks.Sink) bool {
+func (in *Input) reportContested(group *flow.Node, scalers []*flow.Node, out *model.Sink) bool {
 	size := group.Row().Size
 	contested := group.Contested(size.Argument, size.Computed, scalers)
 	for _, s := range contested {
@@ -80,7 +80,7 @@ func (in *Input) reportContested(group *flow.Node, scalers []*flow.Node, out *ch
 }
 
 // ignoreEdits adds an argument to ignore_changes.
-func (in *Input) ignoreEdits(group *flow.Node, argument string) []checks.Edit {
+func (in *Input) ignoreEdits(group *flow.Node, argument string) []model.Edit {
 	file := in.editable(group)
 	r := group.Resource()
 	if file == nil || strings.Contains(argument, ".") {
@@ -95,30 +95,30 @@ func (in *Input) ignoreEdits(group *flow.Node, argument string) []checks.Edit {
 		}
 		start := hcl.Pos{Line: at.Start.Line, Column: 1}
 		text := "\n  lifecycle {\n    ignore_changes = [" + argument + "]\n  }\n"
-		return []checks.Edit{fix.Replace(hcl.Range{Filename: file.Name, Start: start, End: start}, text)}
+		return []model.Edit{fix.Replace(hcl.Range{Filename: file.Name, Start: start, End: start}, text)}
 	case l.IgnoreAttribute == nil:
 		return fix.AddArgument(file, l.Block, "ignore_changes", "["+argument+"]")
 	case len(l.Ignore) > 0:
 		last := l.Ignore[len(l.Ignore)-1].Range
-		return []checks.Edit{fix.Replace(hcl.Range{Filename: last.Filename, Start: last.End, End: last.End}, ", "+argument)}
+		return []model.Edit{fix.Replace(hcl.Range{Filename: last.Filename, Start: last.End, End: last.End}, ", "+argument)}
 	}
-	return []checks.Edit{fix.Replace(l.IgnoreAttribute.Expr.Range(), "["+argument+"]")}
+	return []model.Edit{fix.Replace(l.IgnoreAttribute.Expr.Range(), "["+argument+"]")}
 }
 
 func poolIgnoreWithoutScaler() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/ignore-without-scaler", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/ignore-without-scaler", Severity: model.Warning,
 			Title: "replicas has no effect while autoscaling is off",
 			Why: "The group ignores its desired count, and nothing else sets its size while autoscaling is off. A change to spec.replicas then does " +
 				"nothing.",
 			Fix:    "Keep an autoscale setting with its limits at var.replicas while autoscaling is off, or use two groups of which only one ignores its count.",
 			Source: "CAPTF MachinePool role",
-			Fails: checks.Example{Args: lint, Files: azurePool(
+			Fails: model.Example{Args: lint, Files: azurePool(
 				"resource \"azurerm_monitor_autoscale_setting\" \"scale\" {\n", "resource \"azurerm_monitor_autoscale_setting\" \"scale\" {\n  count               = var.autoscaling.enabled ? 1 : 0\n")},
-			Passes: checks.Example{Args: lint, Files: azurePool()},
+			Passes: model.Example{Args: lint, Files: azurePool()},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			if in.boundsOf(sink).unsized() {
 				f := found(sink.RangeOf("lifecycle"), sink.Address(),
 					"%s ignores its desired count, and no other resource uses var.replicas while autoscaling is off: changing replicas has no effect", sink.Address())
@@ -130,18 +130,18 @@ func poolIgnoreWithoutScaler() Rule {
 
 func poolMinMaxPin() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/min-max-pin", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/min-max-pin", Severity: model.Warning,
 			Title: "A fixed pool does not follow replicas",
 			Why: "A group that ignores its desired count follows var.replicas only if both its minimum and maximum size are set to it while " +
 				"autoscaling is off. var.autoscaling.min and max are 0 in that mode, so using them directly scales the pool to zero.",
 			Fix:    "min_size = var.autoscaling.enabled ? var.autoscaling.min : var.replicas, and max_size alike.",
 			Source: "CAPTF MachinePool role, Module note",
-			Fails: checks.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lint, Files: awsPool(
 				"var.autoscaling.enabled ? var.autoscaling.min : var.replicas", "var.autoscaling.min",
 				"var.autoscaling.enabled ? var.autoscaling.max : var.replicas", "var.autoscaling.max")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			b := in.boundsOf(sink)
 			if b.unpinned() {
 				out.Report(in.boundsFinding(sink, b))

@@ -4,23 +4,23 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolAutoscalingBounds() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/autoscaling-bounds", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/autoscaling-bounds", Severity: model.Warning,
 			Title: "The size limits ignore var.autoscaling",
 			Why: "var.autoscaling holds the minimum and maximum from the MachinePool's annotations. A group with other limits scales outside " +
 				"that range, and editing the annotations does nothing.",
 			Fix: "While var.autoscaling.enabled is true, set the limits to var.autoscaling.min and var.autoscaling.max. A module without " +
 				"autoscaling can reject it with a precondition.",
 			Source: "CAPTF MachinePool role, autoscaling (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("? var.autoscaling.max :", "? 10 :")},
+			Fails:  model.Example{Args: lint, Files: awsPool("? var.autoscaling.max :", "? 10 :")},
 		},
 		Check: eachSink(checkAutoscalingBounds),
 	}
@@ -53,7 +53,7 @@ var sizeLimits = []limit{
 	{"max", func(b *provider.Bounds) string { return b.Max }, scaledMin},
 }
 
-func checkAutoscalingBounds(in *Input, sink *flow.Node, out *checks.Sink) {
+func checkAutoscalingBounds(in *Input, sink *flow.Node, out *model.Sink) {
 	group := in.scaledGroup(sink)
 	if group == nil {
 		return
@@ -62,7 +62,7 @@ func checkAutoscalingBounds(in *Input, sink *flow.Node, out *checks.Sink) {
 		return // pool/min-max-pin reports the same arguments
 	}
 	holders := append(in.scalersOf(in.flows().In(scaledMode), group), group)
-	var findings []checks.Finding
+	var findings []model.Finding
 	for _, l := range sizeLimits {
 		if f, wrong := in.wrongLimit(group, holders, l); wrong {
 			findings = append(findings, f)
@@ -73,14 +73,14 @@ func checkAutoscalingBounds(in *Input, sink *flow.Node, out *checks.Sink) {
 	}
 	f := findings[0]
 	for _, other := range findings[1:] {
-		f.Related = append(f.Related, checks.Related{Position: other.Position, Message: other.Message})
+		f.Related = append(f.Related, model.Related{Position: other.Position, Message: other.Message})
 	}
 	out.Report(cure(f, "use var.autoscaling.min and var.autoscaling.max while autoscaling is on", nil))
 }
 
 // wrongLimit reports a limit that is set, but nowhere from var.autoscaling. One such
 // setting is enough, because a scaler may have further profiles, for nights for example.
-func (in *Input) wrongLimit(group *flow.Node, holders []*flow.Node, l limit) (f checks.Finding, wrong bool) {
+func (in *Input) wrongLimit(group *flow.Node, holders []*flow.Node, l limit) (f model.Finding, wrong bool) {
 	view := in.flows().In(scaledMode)
 	for _, n := range holders {
 		arguments := boundArguments(n)
@@ -96,7 +96,7 @@ func (in *Input) wrongLimit(group *flow.Node, holders []*flow.Node, l limit) (f 
 				problem = "is under ignore_changes, so it does not follow"
 			case view.Of(s.Taint, contract.Autoscaling) == flow.No:
 			case value != strconv.Itoa(l.opposite):
-				return checks.Finding{}, false
+				return model.Finding{}, false
 			}
 			if !wrong {
 				f = found(s.Attribute.NameRange, group.Address(), "while autoscaling is on, %s of %s %s var.autoscaling.%s", argument, n.Address(), problem, l.field)
@@ -109,16 +109,16 @@ func (in *Input) wrongLimit(group *flow.Node, holders []*flow.Node, l limit) (f 
 
 func poolScalingPolicy() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/scaling-policy", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "pool/scaling-policy", Severity: model.Info,
 			Title: "Nothing scales the group while autoscaling is on",
 			Why: "With autoscaling on, the module owns the desired count and its scaling policy. The Kubernetes Cluster Autoscaler does not " +
 				"act on these pools through Cluster API, so a group without a policy keeps its size.",
 			Fix:    "Add a scaling policy, a schedule or an autoscaler while var.autoscaling.enabled is true, unless something outside the module scales the group.",
 			Source: "CAPTF MachinePool role, autoscaling (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("= var.autoscaling.enabled ? 1 : 0", "= 0")},
+			Fails:  model.Example{Args: lint, Files: awsPool("= var.autoscaling.enabled ? 1 : 0", "= 0")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			group := in.scaledGroup(sink)
 			if group == nil {
 				return

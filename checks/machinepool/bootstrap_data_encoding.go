@@ -3,26 +3,26 @@ package machinepool
 import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolBootstrapEncoding() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-encoding", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-encoding", Severity: model.Error,
 			Title: "The payload arrives in the wrong encoding",
 			Why: "bootstrap_data is base64 of the payload. An argument that takes base64 needs it as it is, an argument that takes text needs " +
 				"it decoded. Otherwise the machine gets something that it cannot read, and never joins.",
 			Fix:    "Pass var.bootstrap_data unchanged to arguments that take base64, and base64decode(var.bootstrap_data) to those that take text.",
 			Source: "CAPTF MachinePool role, bootstrap_data (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("= local.user_data", "= base64encode(var.bootstrap_data)")},
+			Fails:  model.Example{Args: lint, Files: awsPool("= local.user_data", "= base64encode(var.bootstrap_data)")},
 		},
-		Check: withSink(func(in *Input, out *checks.Sink) {
+		Check: withSink(func(in *Input, out *model.Sink) {
 			for _, n := range in.flows().Of(contract.BootstrapData).Nodes() {
 				if n.Trust() == flow.Yes {
 					in.checkEncodings(n, out)
@@ -41,7 +41,7 @@ var wrongForms = map[provider.Encoding]flow.Form{
 
 // checkEncodings reports the first payload of a resource that nobody can read.
 // Where the format of the payload says how it is encoded, each is looked at.
-func (in *Input) checkEncodings(n *flow.Node, out *checks.Sink) {
+func (in *Input) checkEncodings(n *flow.Node, out *model.Sink) {
 	for _, p := range n.Row().Payloads {
 		views := []*flow.View{in.flows().Of(contract.BootstrapData)}
 		if _, known := n.Encodes(p); !known {
@@ -66,12 +66,12 @@ func (in *Input) accepted(n *flow.Node) []*flow.View {
 	return out
 }
 
-func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload, out *checks.Sink) (found bool) {
+func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload, out *model.Sink) (found bool) {
 	want, known := n.Encodes(p)
 	t := n.Written(p.Argument)
 	follows := view.Of(t, contract.BootstrapData)
 	if !known && follows != flow.No {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "unknown-value", Because: p.SwitchedBy + " of " + n.Address() + " is unknown, and it determines how " + p.Argument + " is encoded",
 			How: "use a literal value, or give the variable a default",
 		})
@@ -118,7 +118,7 @@ func encodingAdvice(want provider.Encoding) string {
 }
 
 // encodingEdits handle the simple cases: one call too many or too few.
-func (in *Input) encodingEdits(n *flow.Node, argument string, want provider.Encoding, wrong flow.Form) []checks.Edit {
+func (in *Input) encodingEdits(n *flow.Node, argument string, want provider.Encoding, wrong flow.Form) []model.Edit {
 	settings := n.Settings(argument)
 	file := in.editable(n)
 	if len(settings) != 1 || file == nil {
@@ -148,7 +148,7 @@ func (in *Input) encodingEdits(n *flow.Node, argument string, want provider.Enco
 }
 
 // removeCall replaces a call of the named function by its only argument.
-func removeCall(file *module.File, expr hclsyntax.Expression, name string) []checks.Edit {
+func removeCall(file *module.File, expr hclsyntax.Expression, name string) []model.Edit {
 	call, isCall := expr.(*hclsyntax.FunctionCallExpr)
 	if !isCall {
 		return nil
@@ -156,5 +156,5 @@ func removeCall(file *module.File, expr hclsyntax.Expression, name string) []che
 	if call.Name != name || len(call.Args) != 1 {
 		return nil
 	}
-	return []checks.Edit{fix.Replace(expr.Range(), string(call.Args[0].Range().SliceBytes(file.Source)))}
+	return []model.Edit{fix.Replace(expr.Range(), string(call.Args[0].Range().SliceBytes(file.Source)))}
 }

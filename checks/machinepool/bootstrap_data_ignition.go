@@ -1,31 +1,31 @@
 package machinepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const ignitionFormat = "ignition"
 
 func poolBootstrapIgnition() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-ignition", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-ignition", Severity: model.Warning,
 			Title:  "An Ignition payload is wrapped for cloud-init",
 			Why:    "Ignition reads only its own JSON. If its payload is put into a multipart message, the apply succeeds and no node joins.",
 			Fix:    "Wrap the payload only if var.bootstrap_format is cloud-config, or reject other formats with a precondition.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails: checks.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lint, Files: awsPool(
 				`var.bootstrap_format == "cloud-config" ? base64encode(local.multipart) : var.bootstrap_data`, "base64encode(local.multipart)")},
 		},
 		Check: eachSink(checkIgnition),
 	}
 }
 
-func checkIgnition(in *Input, sink *flow.Node, out *checks.Sink) {
+func checkIgnition(in *Input, sink *flow.Node, out *model.Sink) {
 	if in.Module.Variable(contract.BootstrapFormat) == nil {
 		return // input/required reports it
 	}

@@ -5,9 +5,9 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const (
@@ -27,16 +27,16 @@ func (in *Input) userData() *cloudinit.Result {
 
 func poolBootstrapMIMEVersion() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-mime-version", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-mime-version", Severity: model.Warning,
 			Title: "A multipart message does not start with a MIME-Version header",
 			Why: "cloud-init reads user data as a multipart message only if its first 4096 bytes have a MIME-Version header, and no " +
 				"blank line or indentation comes before its headers. Otherwise it ignores all of it, and the node never joins.",
 			Fix:    "Start the message with `MIME-Version: 1.0`, or let the cloudinit_config data source build it.",
 			Source: "cloud-init, User-data formats",
-			Fails:  checks.Example{Args: lint, Files: awsPool(versionHeader, "")},
+			Fails:  model.Example{Args: lint, Files: awsPool(versionHeader, "")},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			result := in.userData()
 			for _, at := range result.WithoutVersion {
 				f := found(at, "MIME-Version", "this multipart message has no MIME-Version header, so cloud-init ignores all of it")
@@ -47,7 +47,7 @@ func poolBootstrapMIMEVersion() Rule {
 				out.Report(cure(f, "start the text with its headers, and write an indented heredoc with <<-", nil))
 			}
 			if result.VersionUnknown {
-				out.Skip(checks.NotEvaluated{
+				out.Skip(model.NotEvaluated{
 					ID: "unknown-value", Because: "the headers of the user data are unknown, so a multipart message may lack MIME-Version",
 					How: "start the message with " + strings.TrimSpace(versionHeader) + ", and pass it to the resource as it is",
 				})
@@ -58,23 +58,23 @@ func poolBootstrapMIMEVersion() Rule {
 
 func poolBootstrapContentType() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-content-type", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-content-type", Severity: model.Warning,
 			Title: "The payload is passed so that its template is not rendered",
 			Why: "The payload of kubeadm is a Jinja template, and cloud-init does not render a part that is declared as " +
 				"text/cloud-config, or that has anything before the payload. A node name such as " +
 				"`{{ ds.meta_data.local_hostname }}` stays as it is, and the node never joins.",
 			Fix:    "Declare the payload as text/plain. cloud-init then goes by its first line, whether it is a template or not.",
 			Source: "cloud-init, User-data formats",
-			Fails:  checks.Example{Args: lint, Files: awsPool(detectedType, cloudinit.CloudConfigType)},
+			Fails:  model.Example{Args: lint, Files: awsPool(detectedType, cloudinit.CloudConfigType)},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			result := in.userData()
 			for _, u := range result.Unrendered {
 				out.Report(in.unrendered(u))
 			}
 			if result.TypeUnknown {
-				out.Skip(checks.NotEvaluated{
+				out.Skip(model.NotEvaluated{
 					ID: "unknown-value", Because: "the content type of the part with the payload is unknown, so its template may not be rendered",
 					How: "pass var.bootstrap_data in a part of the type " + detectedType,
 				})
@@ -83,7 +83,7 @@ func poolBootstrapContentType() Rule {
 	}
 }
 
-func (in *Input) unrendered(u cloudinit.Unrendered) checks.Finding {
+func (in *Input) unrendered(u cloudinit.Unrendered) model.Finding {
 	const harm = "so cloud-init does not render its template, and a node whose name comes from it never joins"
 	switch u.Cause {
 	case cloudinit.CloudConfigBefore:
@@ -97,7 +97,7 @@ func (in *Input) unrendered(u cloudinit.Unrendered) checks.Finding {
 }
 
 // retype changes a content type only where it is written in the payload's own part.
-func (in *Input) retype(u cloudinit.Unrendered) []checks.Edit {
+func (in *Input) retype(u cloudinit.Unrendered) []model.Edit {
 	place := u.Part.Header()
 	if block := u.Part.Block(); block != nil {
 		place = block.Range()
@@ -110,18 +110,18 @@ func (in *Input) retype(u cloudinit.Unrendered) []checks.Edit {
 	before, _, _ := strings.Cut(line, u.Type)
 	start := hcl.Pos{Line: u.At.Start.Line, Column: len([]rune(before)) + 1}
 	end := hcl.Pos{Line: start.Line, Column: start.Column + len(u.Type)}
-	return []checks.Edit{fix.Replace(hcl.Range{Filename: u.At.Filename, Start: start, End: end}, detectedType)}
+	return []model.Edit{fix.Replace(hcl.Range{Filename: u.At.Filename, Start: start, End: end}, detectedType)}
 }
 
 // insertHeader writes a header above a Content-Type header that has a line of the file to itself.
-func (in *Input) insertHeader(contentType hcl.Range, header string) []checks.Edit {
+func (in *Input) insertHeader(contentType hcl.Range, header string) []model.Edit {
 	line := in.sourceLine(contentType)
 	indentation, _, isHeader := strings.Cut(strings.ToLower(line), "content-type:")
 	if !isHeader || strings.TrimSpace(indentation) != "" {
 		return nil
 	}
 	start := hcl.Pos{Line: contentType.Start.Line, Column: 1}
-	return []checks.Edit{fix.Replace(hcl.Range{Filename: contentType.Filename, Start: start, End: start}, indentation+header)}
+	return []model.Edit{fix.Replace(hcl.Range{Filename: contentType.Filename, Start: start, End: start}, indentation+header)}
 }
 
 // sourceLine is the line of a module file or template in which a range starts.

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func messageRules() []Rule {
@@ -28,7 +28,7 @@ func launchTemplate(userData string) string {
 
 // verdictOf is "warning", "not evaluated" or "".
 func verdictOf(rule Rule, in *Input) string {
-	result := checks.Run([]Rule{rule}, in)
+	result := model.Run([]Rule{rule}, in)
 	var out []string
 	for _, f := range result.Findings {
 		out = append(out, string(f.Severity))
@@ -84,21 +84,21 @@ func TestMessagesAreFixed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := userDataModule(t, main)
-			var edits []checks.Edit
-			for _, f := range checks.Run(messageRules(), in).Findings {
+			var edits []model.Edit
+			for _, f := range model.Run(messageRules(), in).Findings {
 				edits = append(edits, f.Fix.Edits...)
 			}
 			require.NotEmpty(t, edits)
 			fixed, err := fix.Apply(in.Module.Files[0].Source, edits)
 			require.NoError(t, err)
-			assert.Empty(t, checks.Run(messageRules(), input(t, "-- module/main.tf --\n"+string(fixed), module.Terraform)), "%s", fixed)
+			assert.Empty(t, model.Run(messageRules(), input(t, "-- module/main.tf --\n"+string(fixed), module.Terraform)), "%s", fixed)
 		})
 	}
 }
 
 func TestATypeThatOtherPartsShareIsNotFixed(t *testing.T) {
 	main := cloudInitConfig("dynamic \"part\" {\n for_each = [var.bootstrap_data, \"ntp: {}\"]\n content {\n content_type = \"text/cloud-config\"\n content = part.value\n}\n}\n")
-	findings := checks.Run(messageRules(), userDataModule(t, main)).Findings
+	findings := model.Run(messageRules(), userDataModule(t, main)).Findings
 	require.Len(t, findings, 1)
 	assert.Empty(t, findings[0].Fix.Edits)
 }

@@ -4,24 +4,24 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolBootstrapParsed() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-parsed", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-parsed", Severity: model.Warning,
 			Title: "The payload is read or edited",
 			Why: "The payload is opaque: its format depends on the bootstrap provider and its settings, and may be compressed. A module that " +
 				"parses or edits it breaks with another provider or release.",
 			Fix:    "Pass the payload unchanged, and add the module's own content separately, for example as a second MIME part.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails: checks.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lint, Files: awsPool(
 				"= local.user_data", `= base64encode(yamlencode(merge(yamldecode(base64decode(var.bootstrap_data)), { labels = local.labels })))`)},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			view := in.flows().Of(contract.BootstrapData)
 			for _, n := range view.Nodes() {
 				t, edited := editedPayload(n)
@@ -64,22 +64,22 @@ var markers = []string{"version", "hash", "etag", "md5", "sha256", "checksum", "
 
 func poolBootstrapGzip() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-gzip", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-gzip", Severity: model.Info,
 			Title: "A compressed payload cannot be decoded to text",
 			Why: "Some bootstrap providers compress the payload (gzipUserData in RKE2). base64decode supports only text, so the apply fails partway " +
 				"through with an unclear error.",
 			Fix:    "Use an argument that takes base64, or reject payloads that begin with H4sI by a precondition.",
 			Source: "CAPTF MachinePool role, bootstrap_data (input)",
-			Fails: checks.Example{Args: lint, Files: googlePool(
+			Fails: model.Example{Args: lint, Files: googlePool(
 				"      \"user-data\"          = local.user_data\n      \"user-data-encoding\" = \"base64\"\n", "      \"user-data\" = base64decode(var.bootstrap_data)\n")},
-			Passes: checks.Example{Args: lint, Files: googlePool()},
+			Passes: model.Example{Args: lint, Files: googlePool()},
 		},
 		Check: eachSink(checkGzip),
 	}
 }
 
-func checkGzip(in *Input, sink *flow.Node, out *checks.Sink) {
+func checkGzip(in *Input, sink *flow.Node, out *model.Sink) {
 	const advice = "use an argument that takes base64, or reject payloads that begin with H4sI"
 
 	// A trace also leads through the branches whose condition a trial does not know.

@@ -4,17 +4,17 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const mergeHeader = "Merge-Type: " + cloudinit.Append + "\n"
 
 func poolBootstrapReplaced() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-replaced", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-replaced", Severity: model.Warning,
 			Title: "A cloud-config part replaces the files or commands of the payload",
 			Why: "By default, cloud-init replaces a list of an earlier cloud-config part with that of a later one. The payload has its join " +
 				"configuration in write_files and its join command in runcmd, so the node never joins. If it is the module's own list that " +
@@ -22,15 +22,15 @@ func poolBootstrapReplaced() Rule {
 			Fix: "Give the later part the merge type `" + cloudinit.Append + "`: as merge_type in cloudinit_config, as a Merge-Type header, " +
 				"or as merge_how in its content.",
 			Source: "cloud-init, Merging user data sections",
-			Fails:  checks.Example{Args: lint, Files: awsPool(mergeHeader, "")},
+			Fails:  model.Example{Args: lint, Files: awsPool(mergeHeader, "")},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			result := in.userData()
 			for _, conflict := range result.Conflicts {
 				out.Report(in.mergeConflict(conflict))
 			}
 			if result.MergeUnknown {
-				out.Skip(checks.NotEvaluated{
+				out.Skip(model.NotEvaluated{
 					ID:      "unknown-value",
 					Because: "the content or merge type of a part of the user data is unknown, so the payload's write_files or runcmd may be replaced",
 					How:     "give each cloud-config part after the payload the merge type " + cloudinit.Append,
@@ -40,10 +40,10 @@ func poolBootstrapReplaced() Rule {
 	}
 }
 
-func (in *Input) mergeConflict(c cloudinit.Conflict) checks.Finding {
+func (in *Input) mergeConflict(c cloudinit.Conflict) model.Finding {
 	f := found(c.At, c.Key, "cloud-init keeps the %s of this part instead of the payload's, so the node never joins", c.Key)
 	if !c.PayloadLost {
-		f = rated(found(c.At, c.Key, "cloud-init keeps the payload's %s, so the %s of this part has no effect", c.Key, c.Key), checks.Info)
+		f = rated(found(c.At, c.Key, "cloud-init keeps the payload's %s, so the %s of this part has no effect", c.Key, c.Key), model.Info)
 	}
 	switch c.Remedy {
 	case cloudinit.ChangeMergeType:
@@ -59,7 +59,7 @@ func (in *Input) mergeConflict(c cloudinit.Conflict) checks.Finding {
 	if header := c.Later.Header(); header.Filename != "" {
 		return cure(f, "add this header to the later part: "+strings.TrimSpace(mergeHeader), in.insertHeader(header, mergeHeader))
 	}
-	var edits []checks.Edit
+	var edits []model.Edit
 	if block := c.Later.Block(); block != nil && block.Body.Attributes["merge_type"] == nil {
 		edits = fix.AddArgument(in.fileOf(block.DefRange()), block, "merge_type", strconv.Quote(cloudinit.Append))
 	}

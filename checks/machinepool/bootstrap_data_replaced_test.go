@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const (
@@ -32,10 +32,10 @@ func handBuilt(headers, body string) string {
 		"  ${join(\"\\n\", regexall(\".{1,76}\", var.bootstrap_data))}\n  --//\n" + headers + "\n" + body + "  --//--\n EOT\n}\n"
 }
 
-func mergeResult(t *testing.T, main string) (checks.Result, *Input) {
+func mergeResult(t *testing.T, main string) (model.Result, *Input) {
 	t.Helper()
 	in := userDataModule(t, main)
-	return checks.Run([]Rule{poolBootstrapReplaced()}, in), in
+	return model.Run([]Rule{poolBootstrapReplaced()}, in), in
 }
 
 func TestBootstrapReplaced(t *testing.T) {
@@ -165,7 +165,7 @@ func TestBootstrapReplacedIsFixed(t *testing.T) {
 			fixed, err := fix.Apply(source, result.Findings[0].Fix.Edits)
 			require.NoError(t, err)
 			after := input(t, "-- module/main.tf --\n"+string(fixed), module.Terraform)
-			assert.Empty(t, checks.Run([]Rule{poolBootstrapReplaced()}, after).Findings, "%s", fixed)
+			assert.Empty(t, model.Run([]Rule{poolBootstrapReplaced()}, after).Findings, "%s", fixed)
 		})
 	}
 }

@@ -3,9 +3,9 @@ package machinepool
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // ec2UserDataLimit is in bytes, before base64.
@@ -19,23 +19,23 @@ func poolUserDataSize() Rule {
 			"- {path: /etc/registries/${a}${b}${c}.conf, content: mirror.example.com}\n%{ endfor }%{ endfor }%{ endfor ~}\n--part--"
 	)
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/user-data-size", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/user-data-size", Severity: model.Warning,
 			Title: "The user data is larger than EC2 allows",
 			Why: "EC2 refuses user data above 16 KiB, counted before base64, so no instance gets it. The rule counts only the module's own " +
 				"text. The payload and other unknown values come on top.",
 			Fix:    "Compress the user data with base64gzip, or move large files into the image or a bucket.",
 			Source: "Amazon EC2 User Guide, Run commands when you launch an EC2 instance with user data input",
-			Fails:  checks.Example{Args: lint, Files: awsPool("--part--", manyLines)},
+			Fails:  model.Example{Args: lint, Files: awsPool("--part--", manyLines)},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			arguments := in.ec2UserData()
 			if len(arguments) == 0 {
 				return
 			}
 			sizes, complete := cloudinit.Sizes(in.Module, arguments)
 			if !complete {
-				out.Skip(checks.NotEvaluated{ID: "unknown-value", Because: "the user data is too complex to measure", How: "check its size in a plan"})
+				out.Skip(model.NotEvaluated{ID: "unknown-value", Because: "the user data is too complex to measure", How: "check its size in a plan"})
 				return
 			}
 			for _, size := range sizes {
@@ -47,7 +47,7 @@ func poolUserDataSize() Rule {
 				case size.Most > ec2UserDataLimit:
 					because := fmt.Sprintf("depending on a condition, %s of %s has %d bytes, and EC2 refuses more than %d",
 						size.Argument, size.Address, size.Most, ec2UserDataLimit)
-					out.Skip(checks.NotEvaluated{ID: "unknown-value", Because: because, How: advice})
+					out.Skip(model.NotEvaluated{ID: "unknown-value", Because: because, How: advice})
 				}
 			}
 		},

@@ -7,23 +7,23 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolBootstrapMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-mismatch", Severity: model.Warning,
 			Title: "Instances do not get the payload as it was given",
 			Why: "The apply succeeds with any user data. If the payload is left out or cut short, or its part of a multipart message declares the " +
 				"wrong encoding, no node joins.",
 			Fix: "Pass the whole payload. In a multipart message, put it after a boundary, with Content-Transfer-Encoding: base64 unless it is " +
 				"decoded.",
 			Source: "CAPTF MachinePool role, bootstrap_data (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("Content-Transfer-Encoding: base64\n", "")},
+			Fails:  model.Example{Args: lint, Files: awsPool("Content-Transfer-Encoding: base64\n", "")},
 		},
 		Check: firstBreach("pass the whole payload, and declare its encoding", eachUserData(payloadArrives)),
 	}

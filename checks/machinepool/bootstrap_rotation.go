@@ -5,17 +5,17 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const tokenHarm = "its token is renewed about every 7.5 minutes, so the instances are replaced endlessly, without a drain"
 
 func poolBootstrapRolls() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-rolls", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-rolls", Severity: model.Error,
 			Title: "A new bootstrap payload replaces the instances of the pool",
 			Why: "The bootstrap provider renews the join token about every 7.5 minutes. If new bootstrap data rolls the group, every instance is " +
 				"replaced that often, without a drain. New instances must get the new data, and running instances must not be affected.",
@@ -23,9 +23,9 @@ func poolBootstrapRolls() Rule {
 				"all-instances metadata with minimal_action REFRESH on Google, the features flags off on Azure, a pool that only swaps its " +
 				"instance configuration on OCI.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation",
-			Fails:  checks.Example{Args: lint, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
+			Fails:  model.Example{Args: lint, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			reportsRolls(contract.BootstrapData, tokenHarm, ownRule)(in, out)
 			in.skipCommands(contract.BootstrapData, out)
 		},
@@ -34,18 +34,18 @@ func poolBootstrapRolls() Rule {
 
 func poolBootstrapStale() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/bootstrap-stale", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/bootstrap-stale", Severity: model.Error,
 			Title: "New instances start with an old bootstrap payload",
 			Why: "A join token is valid for 15 minutes. A launch configuration with older bootstrap data starts machines that cannot join, so the " +
 				"first scale-out or repair after that fails.",
 			Fix: "Write the bootstrap data to the launch configuration on every apply, and make the group use it: do not put user data in " +
 				"ignore_changes, and use \"$Latest\" or update_default_version = true.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation",
-			Fails:  checks.Example{Args: lint, Files: awsPool("  update_default_version = true\n", "", "    version = \"$Latest\"\n", "")},
-			Passes: checks.Example{Args: lint, Files: awsPool("    version = \"$Latest\"\n", "")},
+			Fails:  model.Example{Args: lint, Files: awsPool("  update_default_version = true\n", "", "    version = \"$Latest\"\n", "")},
+			Passes: model.Example{Args: lint, Files: awsPool("    version = \"$Latest\"\n", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			if in.Module.Variable(contract.BootstrapData) == nil {
 				return
 			}
@@ -62,7 +62,7 @@ func poolBootstrapStale() Rule {
 	}
 }
 
-func staleFinding(sink *flow.Node, d *lacking) checks.Finding {
+func staleFinding(sink *flow.Node, d *lacking) model.Finding {
 	at, why := d.At.Range, d.Stuck
 	if why == "" {
 		at, why = sink.Resource().Block.DefRange(), "nothing that "+sink.Address()+" launches contains var."+contract.BootstrapData

@@ -7,17 +7,17 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func moduleMIGPolicy() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/mig-policy", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/mig-policy", Severity: model.Error,
 			Title: "The payload is part of an instance template under a PROACTIVE policy",
 			Why: "Any change to an instance template creates a new template, and a PROACTIVE policy applies it to all instances immediately. With " +
 				"minimal_action REPLACE or RESTART, every token rotation then replaces or restarts them. With REFRESH, changes to metadata, labels " +
@@ -25,9 +25,9 @@ func moduleMIGPolicy() Rule {
 			Fix: "Keep the payload in all_instances_config.metadata with minimal_action = \"REFRESH\", or make the policy OPPORTUNISTIC and " +
 				"let the version replace the group.",
 			Source: "schemas and documentation of the providers",
-			Fails: checks.Example{Args: lint, Files: googlePool(
+			Fails: model.Example{Args: lint, Files: googlePool(
 				"  metadata = {}\n", "  metadata = {\n    \"user-data\"          = local.user_data\n    \"user-data-encoding\" = \"base64\"\n  }\n", `"REFRESH"`, `"REPLACE"`)},
-			Passes: checks.Example{Args: lint, Files: googlePool()},
+			Passes: model.Example{Args: lint, Files: googlePool()},
 		},
 		Check: reportsPolicy("module/mig-policy", nil),
 	}
@@ -35,8 +35,8 @@ func moduleMIGPolicy() Rule {
 
 // reportsPolicy makes the body of a rule about a way of rolling that has a rule
 // of its own.
-func reportsPolicy(id string, amend func(*Input, *flow.Node, *checks.Finding)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func reportsPolicy(id string, amend func(*Input, *flow.Node, *model.Finding)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		for _, sink := range in.sinks() {
 			rolls := in.provedRolls(sink, contract.BootstrapData)
 			i := slices.IndexFunc(rolls, func(r flow.Roll) bool { return r.Effect.Rule == id })
@@ -44,7 +44,7 @@ func reportsPolicy(id string, amend func(*Input, *flow.Node, *checks.Finding)) f
 				continue
 			}
 			f := rollFinding(sink, rolls[i], contract.BootstrapData, tokenHarm)
-			f.Related = append(f.Related, checks.Related{
+			f.Related = append(f.Related, model.Related{
 				Subject: sink.Address(), Rule: "pool/bootstrap-rolls", Position: f.Position, Message: "this includes pool/bootstrap-rolls",
 			})
 			if amend != nil {
@@ -57,16 +57,16 @@ func reportsPolicy(id string, amend func(*Input, *flow.Node, *checks.Finding)) f
 
 func moduleAzureFeatures() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/azure-features", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/azure-features", Severity: model.Error,
 			Title: "The azurerm provider reimages instances for a new payload",
 			Why: "roll_instances_when_required and reimage_on_manual_upgrade are on by default. A changed custom_data then reimages every " +
 				"instance of the scale set during the apply, although upgrade_mode is Manual.",
 			Fix:    "Set both to false in the provider's features.virtual_machine_scale_set block, and roll on version changes by including the version in the scale set's name.",
 			Source: "schemas and documentation of the providers",
-			Fails: checks.Example{Args: lint, Files: azurePool(
+			Fails: model.Example{Args: lint, Files: azurePool(
 				"    virtual_machine_scale_set {\n      roll_instances_when_required = false\n      reimage_on_manual_upgrade    = false\n    }\n", "")},
-			Passes: checks.Example{Args: lint, Files: azurePool()},
+			Passes: model.Example{Args: lint, Files: azurePool()},
 		},
 		Check: reportsPolicy("module/azure-features", addFeaturesFix),
 	}
@@ -75,7 +75,7 @@ func moduleAzureFeatures() Rule {
 var featureFlags = []string{"roll_instances_when_required", "reimage_on_manual_upgrade"}
 
 // addFeaturesFix points at the provider block and writes the flags into it.
-func addFeaturesFix(in *Input, sink *flow.Node, f *checks.Finding) {
+func addFeaturesFix(in *Input, sink *flow.Node, f *model.Finding) {
 	const advice = "set roll_instances_when_required and reimage_on_manual_upgrade to false in the provider's features"
 	block := sink.ProviderBlock()
 	if block == nil {
@@ -86,7 +86,7 @@ func addFeaturesFix(in *Input, sink *flow.Node, f *checks.Finding) {
 	*f = cure(*f, advice, in.featureEdits(block))
 }
 
-func (in *Input) featureEdits(provider *hclsyntax.Block) []checks.Edit {
+func (in *Input) featureEdits(provider *hclsyntax.Block) []model.Edit {
 	file := in.fileOf(provider.DefRange())
 	features := nestedBlock(provider, "features")
 	if file == nil || file.JSON || features == nil {
@@ -96,7 +96,7 @@ func (in *Input) featureEdits(provider *hclsyntax.Block) []checks.Edit {
 	if set == nil {
 		return insertBlock(file, features, "virtual_machine_scale_set", featureFlags)
 	}
-	var edits []checks.Edit
+	var edits []model.Edit
 	for _, flag := range featureFlags {
 		if a := set.Body.Attributes[flag]; a != nil {
 			edits = append(edits, fix.Replace(a.Expr.Range(), "false"))
@@ -118,7 +118,7 @@ func nestedBlock(b *hclsyntax.Block, name string) *hclsyntax.Block {
 
 // insertBlock writes a nested block with flags that are false in front of the
 // closing brace.
-func insertBlock(file *module.File, outer *hclsyntax.Block, name string, flags []string) []checks.Edit {
+func insertBlock(file *module.File, outer *hclsyntax.Block, name string, flags []string) []model.Edit {
 	indent := strings.Repeat(" ", outer.TypeRange.Start.Column-1)
 	var text strings.Builder
 	if outer.OpenBraceRange.Start.Line == outer.CloseBraceRange.Start.Line {
@@ -133,5 +133,5 @@ func insertBlock(file *module.File, outer *hclsyntax.Block, name string, flags [
 	if at.Line != outer.OpenBraceRange.Start.Line {
 		at.Column = 1
 	}
-	return []checks.Edit{fix.Replace(hcl.Range{Filename: file.Name, Start: at, End: outer.CloseBraceRange.Start}, text.String())}
+	return []model.Edit{fix.Replace(hcl.Range{Filename: file.Name, Start: at, End: outer.CloseBraceRange.Start}, text.String())}
 }

@@ -6,11 +6,11 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // bounds says what sets the size of a group in fixed mode.
@@ -113,14 +113,14 @@ func (in *Input) pinned(n *flow.Node, s flow.Setting) flow.Certainty {
 	return flow.Maybe
 }
 
-func (in *Input) boundsFinding(sink *flow.Node, b bounds) checks.Finding {
+func (in *Input) boundsFinding(sink *flow.Node, b bounds) model.Finding {
 	at := sink.Resource().Block.DefRange()
 	if len(b.loose) > 0 {
 		at = b.loose[0].Attribute.NameRange
 	}
 	f := found(at, sink.Address(),
 		"while autoscaling is off, the minimum and maximum size of %s are not var.replicas, and its desired count is not set: the pool ignores spec.replicas", sink.Address())
-	var edits []checks.Edit
+	var edits []model.Edit
 	for _, s := range b.loose {
 		edits = append(edits, in.pinEdits(s)...)
 	}
@@ -128,7 +128,7 @@ func (in *Input) boundsFinding(sink *flow.Node, b bounds) checks.Finding {
 }
 
 // pinEdits makes a limit that is var.autoscaling.min or max conditional.
-func (in *Input) pinEdits(s flow.Setting) []checks.Edit {
+func (in *Input) pinEdits(s flow.Setting) []model.Edit {
 	if s.Expr == nil || !s.Root {
 		return nil
 	}
@@ -140,7 +140,7 @@ func (in *Input) pinEdits(s flow.Setting) []checks.Edit {
 	if text != "var.autoscaling.min" && text != "var.autoscaling.max" {
 		return nil
 	}
-	return []checks.Edit{fix.Replace(s.Expr.Range(), "var.autoscaling.enabled ? "+text+" : var.replicas")}
+	return []model.Edit{fix.Replace(s.Expr.Range(), "var.autoscaling.enabled ? "+text+" : var.replicas")}
 }
 
 // unsized reports a group that ignores its desired count and has no limits either.

@@ -4,26 +4,26 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolTagsCoverage() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/tags-coverage", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/tags-coverage", Severity: model.Warning,
 			Title: "Some resources are not tagged",
 			Why: "captf_tags identifies the owner of a cloud resource. Untagged resources, including the machines and disks that the group launches, " +
 				"cannot be attributed or cleaned up.",
 			Fix: "Apply var.captf_tags to every taggable resource, and to the resources that the group launches (tag_specifications, labels, or the " +
 				"tags of the launch details).",
 			Source: "CAPTF MachinePool role",
-			Fails: checks.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lint, Files: awsPool(
 				"  tag_specifications {\n    resource_type = \"volume\"\n    tags          = var.captf_tags\n  }\n", "")},
 		},
-		Check: withSink(func(in *Input, out *checks.Sink) {
+		Check: withSink(func(in *Input, out *model.Sink) {
 			if in.Module.Variable(contract.Tags) == nil || !in.used(contract.Tags) {
 				return // input/tags-declared and input/tags-unused tell that
 			}
@@ -52,7 +52,7 @@ func tagged(view *flow.View, n *flow.Node) bool {
 }
 
 // checkLaunchedTags looks at what comes up with the members of a group.
-func (in *Input) checkLaunchedTags(view *flow.View, sink *flow.Node, out *checks.Sink) {
+func (in *Input) checkLaunchedTags(view *flow.View, sink *flow.Node, out *model.Sink) {
 	launches, complete := sink.Launches()
 	if !complete {
 		return

@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const commented = `-- module/main.tf --
@@ -35,8 +35,8 @@ output "text" {
 
 func TestComments(t *testing.T) {
 	got := Comments(input(t, commented, module.Terraform).Module)
-	at := func(line, column int) checks.Position {
-		return checks.Position{File: "module/main.tf", Line: line, Column: column}
+	at := func(line, column int) model.Position {
+		return model.Position{File: "module/main.tf", Line: line, Column: column}
 	}
 	require.Equal(t, []suppress.Comment{
 		{Rule: "input/default", Reason: "it is tested that way", Position: at(1, 1), From: 3, To: 6},
@@ -45,11 +45,11 @@ func TestComments(t *testing.T) {
 		{Rule: "output/health", Reason: "two on one line", Position: at(13, 14), From: 13, To: 13},
 		{Position: at(19, 1), From: 20, To: 20},
 	}, got)
-	f := checks.Finding{Rule: "input/default", Position: at(5, 3)}
+	f := model.Finding{Rule: "input/default", Position: at(5, 3)}
 	assert.True(t, got[0].Accepts(&f), "inside the block below the comment")
 	f.Line = 8
 	assert.False(t, got[0].Accepts(&f), "another block")
-	f = checks.Finding{Rule: "input/user-variable-default", Position: at(8, 1)}
+	f = model.Finding{Rule: "input/user-variable-default", Position: at(8, 1)}
 	assert.False(t, got[1].Accepts(&f), "no reason")
 }
 

@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // of keeps the findings of one rule.
-func of(list []checks.Finding, rule string) []checks.Finding {
-	var out []checks.Finding
+func of(list []model.Finding, rule string) []model.Finding {
+	var out []model.Finding
 	for _, f := range list {
 		if f.Rule == rule {
 			out = append(out, f)

@@ -7,10 +7,10 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
@@ -20,20 +20,20 @@ const (
 
 func poolDomainsEmpty() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/domains-empty", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/domains-empty", Severity: model.Warning,
 			Title: "The module fails without failure domains",
 			Why: "failure_domains is empty unless the MachinePool lists some, and the module must then choose. If it needs an entry, " +
 				"such a pool never gets an instance.",
 			Fix:    "Use var.cluster_failure_domains when var.failure_domains is empty.",
 			Source: "CAPTF MachinePool role, failure_domains (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", "var.failure_domains")},
+			Fails:  model.Example{Args: lint, Files: awsPool("length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains", "var.failure_domains")},
 		},
 		Check: withOrWithoutSink(checkDomainsEmpty),
 	}
 }
 
-func checkDomainsEmpty(in *Input, out *checks.Sink) {
+func checkDomainsEmpty(in *Input, out *model.Sink) {
 	const advice = "use var.cluster_failure_domains when var.failure_domains is empty"
 
 	t := in.trials()
@@ -131,14 +131,14 @@ func (s *situation) placement(sink *flow.Node) *placement {
 
 func poolDomainsMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/domains-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/domains-mismatch", Severity: model.Warning,
 			Title: "Instances are placed in other failure domains than the pool lists",
 			Why: "A module may choose the zones only while failure_domains is empty. Otherwise workloads lose the spread that was asked for, or run " +
 				"away from their volumes.",
 			Fix:    "Use every entry of var.failure_domains and no other zone, and keep that argument out of ignore_changes.",
 			Source: "CAPTF MachinePool role, failure_domains (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("? var.failure_domains :", "? [var.failure_domains[0]] :")},
+			Fails:  model.Example{Args: lint, Files: awsPool("? var.failure_domains :", "? [var.failure_domains[0]] :")},
 		},
 		Check: firstBreach("use exactly the zones of var.failure_domains", placedAsListed),
 	}

@@ -7,32 +7,32 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // found makes a finding about a place in a module file.
-func found(at hcl.Range, subject, format string, args ...any) checks.Finding {
-	return checks.Finding{Subject: subject, Message: fmt.Sprintf(format, args...), Position: module.Position(at)}
+func found(at hcl.Range, subject, format string, args ...any) model.Finding {
+	return model.Finding{Subject: subject, Message: fmt.Sprintf(format, args...), Position: module.Position(at)}
 }
 
 // cure adds a fix; without edits it is advice.
-func cure(f checks.Finding, description string, edits []checks.Edit) checks.Finding {
-	f.Fix = &checks.Fix{Description: description, Edits: edits}
+func cure(f model.Finding, description string, edits []model.Edit) model.Finding {
+	f.Fix = &model.Fix{Description: description, Edits: edits}
 	return f
 }
 
 // rated gives a finding another severity than its rule has.
-func rated(f checks.Finding, s checks.Severity) checks.Finding {
+func rated(f model.Finding, s model.Severity) model.Finding {
 	f.Severity = s
 	return f
 }
 
 // related points at something that belongs to a finding.
-func related(at hcl.Range, subject, message string) checks.Related {
-	return checks.Related{Subject: subject, Position: module.Position(at), Message: message}
+func related(at hcl.Range, subject, message string) model.Related {
+	return model.Related{Subject: subject, Position: module.Position(at), Message: message}
 }
 
 // fileOf is the file that a range lies in, nil when it is none of the module's.
@@ -58,8 +58,8 @@ func (in *Input) start() hcl.Range {
 
 // eachModule makes a rule body from one about a single module directory, the
 // root or a local module that it calls.
-func eachModule(check func(in *Input, m *module.Module, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func eachModule(check func(in *Input, m *module.Module, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		in.Module.Walk(func(m *module.Module) { check(in, m, out) })
 	}
 }
@@ -68,11 +68,11 @@ const lint = "lint module"
 
 // replace puts other text in the place of an expression; JSON files are left to
 // people.
-func (in *Input) replace(r hcl.Range, text string) []checks.Edit {
+func (in *Input) replace(r hcl.Range, text string) []model.Edit {
 	if f := in.fileOf(r); f == nil || f.JSON {
 		return nil
 	}
-	return []checks.Edit{fix.Replace(r, text)}
+	return []model.Edit{fix.Replace(r, text)}
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
@@ -88,7 +88,7 @@ func pathTexts(steps []flow.Step) []string {
 
 // proved makes a finding with its proof. The related positions begin with those
 // of the path, in its order.
-func proved(at hcl.Range, subject string, path []flow.Step, format string, args ...any) checks.Finding {
+func proved(at hcl.Range, subject string, path []flow.Step, format string, args ...any) model.Finding {
 	f := found(at, subject, format, args...)
 	f.Path = pathTexts(path)
 	for _, s := range path {

@@ -6,12 +6,12 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // flows is the data-flow analysis of the module, made at first use.
@@ -37,7 +37,7 @@ func (in *Input) editable(n *flow.Node) *module.File {
 }
 
 // setArgument writes a value into an argument of a resource.
-func (in *Input) setArgument(n *flow.Node, argument, value string) []checks.Edit {
+func (in *Input) setArgument(n *flow.Node, argument, value string) []model.Edit {
 	file, settings := in.editable(n), n.Settings(argument)
 	switch {
 	case file == nil:
@@ -47,7 +47,7 @@ func (in *Input) setArgument(n *flow.Node, argument, value string) []checks.Edit
 	case settings[0].Expr == nil || settings[0].Attribute.NameRange.Filename != file.Name:
 		return nil
 	}
-	return []checks.Edit{fix.Replace(settings[0].Expr.Range(), value)}
+	return []model.Edit{fix.Replace(settings[0].Expr.Range(), value)}
 }
 
 // Modes in which counts are judged.

@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // judge loads and judges text in a file; it returns what no input may cause.
-func judge(name string, text []byte) (loaded bool, broken []checks.NotEvaluated) {
+func judge(name string, text []byte) (loaded bool, broken []model.NotEvaluated) {
 	tree := &module.Tree{Files: map[string][]byte{name: text}}
 	for _, f := range txtar.Parse([]byte(contractExample)).Files {
 		tree.Files[strings.TrimPrefix(f.Name, "module/")] = f.Data
@@ -24,7 +24,7 @@ func judge(name string, text []byte) (loaded bool, broken []checks.NotEvaluated)
 		return false, nil
 	}
 	for _, n := range Evaluate(&Input{Module: m, Contract: contract.V1Alpha1()}).NotEvaluated {
-		if n.ID == checks.InternalError {
+		if n.ID == model.InternalError {
 			broken = append(broken, n)
 		}
 	}

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // utilityPrefixes begin resource types that exist in the state only.
@@ -30,7 +30,7 @@ func utility(resourceType string) bool {
 
 // observedOutput returns the value of an output that must look at the pool. It
 // tells what is missing when there is no known group to look at.
-func (in *Input) observedOutput(name string, out *checks.Sink) (shape.Node, bool) {
+func (in *Input) observedOutput(name string, out *model.Sink) (shape.Node, bool) {
 	value, ok := in.output(name)
 	if !ok {
 		return value, false

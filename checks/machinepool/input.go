@@ -8,10 +8,10 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func inputRules() []Rule {
@@ -31,8 +31,8 @@ func inputRules() []Rule {
 }
 
 // eachInput makes a rule body from one about a contract input that is declared.
-func eachInput(check func(in *Input, want contract.Input, v *module.Variable, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func eachInput(check func(in *Input, want contract.Input, v *module.Variable, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		for _, want := range in.Contract.Inputs {
 			if v := in.Module.Variable(want.Name); v != nil {
 				check(in, want, v, out)
@@ -43,8 +43,8 @@ func eachInput(check func(in *Input, want contract.Input, v *module.Variable, ou
 
 // eachOwnVariable makes a rule body from one about a variable that is no
 // contract input.
-func eachOwnVariable(check func(in *Input, v *module.Variable, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func eachOwnVariable(check func(in *Input, v *module.Variable, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		for _, v := range in.Module.Variables {
 			if _, known := in.Contract.Input(v.Name); !known {
 				check(in, v, out)
@@ -55,7 +55,7 @@ func eachOwnVariable(check func(in *Input, v *module.Variable, out *checks.Sink)
 
 // missingInput tells that a contract input is not declared, at the place where
 // the others are.
-func missingInput(in *Input, want contract.Input, format string, args ...any) checks.Finding {
+func missingInput(in *Input, want contract.Input, format string, args ...any) model.Finding {
 	at := in.variablesEnd()
 	f := found(at, "var."+want.Name, format, args...)
 	return cure(f, "declare it with the type that the root module passes", fix.Append(in.fileOf(at), declaration(want)))

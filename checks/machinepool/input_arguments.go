@@ -3,24 +3,24 @@ package machinepool
 import (
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func inputSensitive() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/sensitive", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "input/sensitive", Severity: model.Warning,
 			Title:  "bootstrap_data is not marked sensitive",
 			Why:    "The bootstrap data contains a join token. Unless it is marked sensitive, plans print it in every job's log.",
 			Fix:    "Set sensitive = true on the variable.",
 			Source: "CAPTF MachinePool role, Minimal skeleton; tfcapi-lint input/sensitive",
-			Fails:  checks.Example{Args: lint, Files: inputSensitiveFails},
-			Passes: checks.Example{Args: lint, Files: inputSensitivePasses},
+			Fails:  model.Example{Args: lint, Files: inputSensitiveFails},
+			Passes: model.Example{Args: lint, Files: inputSensitivePasses},
 		},
-		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *checks.Sink) {
+		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
 			if !want.Sensitive || flag(v.Sensitive, false) {
 				return
 			}
@@ -47,21 +47,21 @@ variable "bootstrap_data" { sensitive = true }
 
 func inputDefault() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/default", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "input/default", Severity: model.Warning,
 			Title: "A contract input has a default",
 			Why: "The root module always sets every input, so a default never applies and only hides a mistake. Null is allowed where the contract " +
 				"passes null: kubernetes_version, and captf_cluster_outputs with null or {}.",
 			Fix:    "Remove the default.",
 			Source: "CAPTF MachinePool role, Minimal skeleton; tfcapi-lint input/default",
-			Fails:  checks.Example{Args: lint, Files: inputDefaultFails},
-			Passes: checks.Example{Args: lint, Files: inputDefaultPasses},
+			Fails:  model.Example{Args: lint, Files: inputDefaultFails},
+			Passes: model.Example{Args: lint, Files: inputDefaultPasses},
 		},
 		Check: eachInput(checkInputDefault),
 	}
 }
 
-func checkInputDefault(in *Input, want contract.Input, v *module.Variable, out *checks.Sink) {
+func checkInputDefault(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
 	if v.Default == nil || allowedDefault(want, v) {
 		return
 	}
@@ -105,17 +105,17 @@ variable "captf_cluster_outputs" {
 
 func inputNullable() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/nullable", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "input/nullable", Severity: model.Warning,
 			Title: "kubernetes_version rejects null",
 			Why: "A pool without a version passes null. With nullable = false that fails the plan, or silently becomes the default where " +
 				"there is one.",
 			Fix:    "Remove nullable = false.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: inputNullableFails},
-			Passes: checks.Example{Args: lint, Files: inputNullablePasses},
+			Fails:  model.Example{Args: lint, Files: inputNullableFails},
+			Passes: model.Example{Args: lint, Files: inputNullablePasses},
 		},
-		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *checks.Sink) {
+		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
 			if !want.Nullable || flag(v.Nullable, true) {
 				return
 			}

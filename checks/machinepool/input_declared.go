@@ -1,21 +1,21 @@
 package machinepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func inputRequired() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/required", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "input/required", Severity: model.Error,
 			Title:  "A contract input is not declared",
 			Why:    "The generated root module passes every input of the contract; an argument that the module does not declare fails the plan.",
 			Fix:    "Declare the variable, even if the module does not use it.",
 			Source: "CAPTF MachinePool role, Inputs; tfcapi-lint input/required",
-			Fails:  checks.Example{Args: lint, Files: inputRequiredFails},
+			Fails:  model.Example{Args: lint, Files: inputRequiredFails},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			for _, want := range in.Contract.Inputs {
 				if want.Name != contract.Tags && in.Module.Variable(want.Name) == nil {
 					out.Report(missingInput(in, want, "contract input %s is not declared: the root module passes it, and the plan fails", want.Name))
@@ -33,15 +33,15 @@ variable "replicas" {
 
 func inputTagsDeclared() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/tags-declared", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "input/tags-declared", Severity: model.Error,
 			Title:  "captf_tags is not declared",
 			Why:    "The root module passes tags that identify the owner of each cloud resource. The plan fails if the variable is not declared.",
 			Fix:    "Declare captf_tags as map(string) and apply it to every taggable resource.",
 			Source: "CAPTF MachinePool role, Minimal skeleton; tfcapi-lint input/tags-declared",
-			Fails:  checks.Example{Args: lint, Files: inputRequiredFails},
+			Fails:  model.Example{Args: lint, Files: inputRequiredFails},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			want, known := in.Contract.Input(contract.Tags)
 			if known && in.Module.Variable(want.Name) == nil {
 				out.Report(missingInput(in, want, "%s is not declared: every module must accept the contract's tags", want.Name))
@@ -52,17 +52,17 @@ func inputTagsDeclared() Rule {
 
 func inputTagsUnused() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/tags-unused", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "input/tags-unused", Severity: model.Warning,
 			Title: "captf_tags is not applied to any resource",
 			Why: "The tags identify the owner of a cloud resource, for cleanup and cost tracking. Using them only in an output, a validation or an " +
 				"unused local tags nothing.",
 			Fix:    "Apply var.captf_tags to every taggable resource, and to the instances that the group launches.",
 			Source: "tfcapi-lint input/tags-unused",
-			Fails:  checks.Example{Args: lint, Files: inputTagsUnusedFails},
-			Passes: checks.Example{Args: lint, Files: inputTagsUnusedPasses},
+			Fails:  model.Example{Args: lint, Files: inputTagsUnusedFails},
+			Passes: model.Example{Args: lint, Files: inputTagsUnusedPasses},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			v := in.Module.Variable(contract.Tags)
 			if v == nil || in.used(contract.Tags) {
 				return

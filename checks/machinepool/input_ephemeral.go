@@ -1,26 +1,26 @@
 package machinepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func inputEphemeral() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/ephemeral", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "input/ephemeral", Severity: model.Error,
 			Title: "An ephemeral input is used in a stored argument",
 			Why: "Ephemeral values are not stored in plans or state. Only write-only arguments, providers and other ephemeral values may use them; " +
 				"any other use fails the plan.",
 			Fix:    "Remove ephemeral = true, or use the input only in write-only arguments.",
 			Source: "Terraform and OpenTofu, ephemeral values",
-			Fails:  checks.Example{Args: lint, Files: inputEphemeralFails},
-			Passes: checks.Example{Args: lint, Files: inputEphemeralPasses},
+			Fails:  model.Example{Args: lint, Files: inputEphemeralFails},
+			Passes: model.Example{Args: lint, Files: inputEphemeralPasses},
 		},
-		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *checks.Sink) {
+		Check: eachInput(func(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
 			if !flag(v.Ephemeral, false) {
 				return
 			}

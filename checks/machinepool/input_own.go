@@ -3,22 +3,22 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func inputReserved() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/reserved", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "input/reserved", Severity: model.Error,
 			Title:  "A variable has a reserved name",
 			Why:    "The contract reserves names that begin with captf_, and Terraform reserves the meta-arguments of module blocks. No manifest can set such a variable.",
 			Fix:    "Rename the variable.",
 			Source: "tfcapi-lint input/reserved",
-			Fails:  checks.Example{Args: lint, Files: inputReservedFails},
-			Passes: checks.Example{Args: lint, Files: inputReservedPasses},
+			Fails:  model.Example{Args: lint, Files: inputReservedFails},
+			Passes: model.Example{Args: lint, Files: inputReservedPasses},
 		},
-		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *checks.Sink) {
+		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *model.Sink) {
 			f := found(v.Block.DefRange(), "var."+v.Name, "")
 			switch {
 			case in.Contract.Reserved(v.Name):
@@ -49,16 +49,16 @@ variable "region" {
 
 func inputWrongRole() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/wrong-role", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "input/wrong-role", Severity: model.Warning,
 			Title:  "A variable belongs to another role",
 			Why:    "The controller sets this input for modules of another role only. In a pool it stays at its default; without one, every plan fails.",
 			Fix:    "Remove the variable, or rename it if it is a custom input.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: inputWrongRoleFails},
-			Passes: checks.Example{Args: lint, Files: inputWrongRolePasses},
+			Fails:  model.Example{Args: lint, Files: inputWrongRoleFails},
+			Passes: model.Example{Args: lint, Files: inputWrongRolePasses},
 		},
-		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *checks.Sink) {
+		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *model.Sink) {
 			role, other := in.Contract.OtherRoles[v.Name]
 			if !other {
 				return
@@ -66,7 +66,7 @@ func inputWrongRole() Rule {
 			f := found(v.Block.DefRange(), "var."+v.Name, "%s is an input of the %s role: the controller never sets it for a pool", v.Name, role)
 			if v.Default == nil {
 				f.Message += ", and it has no default"
-				f.Related = append(f.Related, checks.Related{Rule: "input/user-variable-default", Subject: f.Subject, Position: f.Position})
+				f.Related = append(f.Related, model.Related{Rule: "input/user-variable-default", Subject: f.Subject, Position: f.Position})
 			}
 			out.Report(cure(f, "remove or rename the variable", nil))
 		}),
@@ -88,16 +88,16 @@ variable "machinepool_name" {
 
 func inputUserVariableDefault() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/user-variable-default", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "input/user-variable-default", Severity: model.Warning,
 			Title:  "A user variable has no default",
 			Why:    "The plan fails for every pool that does not set the variable. If that is intended, use --allow-warning.",
 			Fix:    "Give the variable a default.",
 			Source: "tfcapi-lint input/user-variable-default",
-			Fails:  checks.Example{Args: lint, Files: inputUserVariableDefaultFails},
-			Passes: checks.Example{Args: lint, Files: inputReservedPasses},
+			Fails:  model.Example{Args: lint, Files: inputUserVariableDefaultFails},
+			Passes: model.Example{Args: lint, Files: inputReservedPasses},
 		},
-		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *checks.Sink) {
+		Check: eachOwnVariable(func(in *Input, v *module.Variable, out *model.Sink) {
 			if _, other := in.Contract.OtherRoles[v.Name]; other || v.Default != nil || in.Contract.Reserved(v.Name) {
 				return
 			}

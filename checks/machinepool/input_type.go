@@ -1,35 +1,35 @@
 package machinepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/zclconf/go-cty/cty"
 )
 
 func inputType() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "input/type", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "input/type", Severity: model.Error,
 			Title: "A contract input has an incompatible type",
 			Why: "A type that is narrower than the contract's, for example an object that requires an attribute which is never passed, fails every " +
 				"plan. Wider types are fine: any, a set for a list, fewer or optional attributes.",
 			Fix:    "Use the contract's type.",
 			Source: "CAPTF MachinePool role, Inputs; tfcapi-lint input/type",
-			Fails:  checks.Example{Args: lint, Files: inputTypeFails},
-			Passes: checks.Example{Args: lint, Files: inputTypePasses},
+			Fails:  model.Example{Args: lint, Files: inputTypeFails},
+			Passes: model.Example{Args: lint, Files: inputTypePasses},
 		},
 		Check: eachInput(checkInputType),
 	}
 }
 
-func checkInputType(in *Input, want contract.Input, v *module.Variable, out *checks.Sink) {
+func checkInputType(in *Input, want contract.Input, v *module.Variable, out *model.Sink) {
 	subject := "var." + want.Name
 	if v.Type == nil {
 		f := found(v.Block.DefRange(), subject, "%s has no type, so its value is not validated; the contract specifies %s", want.Name, want.Written)
 		edits := fix.AddArgument(in.fileOf(v.Block.DefRange()), v.Block, "type", want.Written)
-		out.Report(rated(cure(f, "add the contract's type", edits), checks.Warning))
+		out.Report(rated(cure(f, "add the contract's type", edits), model.Warning))
 		return
 	}
 	at := v.Type.Expr.Range()
@@ -41,11 +41,11 @@ func checkInputType(in *Input, want contract.Input, v *module.Variable, out *che
 	f := found(at, subject, "")
 	switch {
 	case err != nil:
-		f.Severity, f.Message = checks.Warning, "the type of "+want.Name+" cannot be read; the contract says "+want.Written
+		f.Severity, f.Message = model.Warning, "the type of "+want.Name+" cannot be read; the contract says "+want.Written
 	case why != "":
 		f.Message = "the type of " + want.Name + " " + why
 	case declared == cty.DynamicPseudoType && want.Scalar():
-		f.Severity, f.Message = checks.Info, want.Name+" takes any value where the contract passes a "+want.Written+": mistakes are detected late"
+		f.Severity, f.Message = model.Info, want.Name+" takes any value where the contract passes a "+want.Written+": mistakes are detected late"
 	default:
 		return
 	}

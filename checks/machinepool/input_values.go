@@ -5,29 +5,29 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolApplyFails() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/apply-fails", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/apply-fails", Severity: model.Warning,
 			Title: "The module fails in a situation that the contract allows",
 			Why: "The controller may pass a null version, any labels and any valid autoscaling range, and it refreshes while instances start and " +
 				"stop. If an expression fails then, the pool gets no new token and its new Nodes stay unschedulable.",
 			Fix:    "Guard the expression. A module may reject autoscaling, labels or a payload format with a precondition, but not a valid version.",
 			Source: "CAPTF MachinePool role, Inputs",
-			Fails:  checks.Example{Args: lint, Files: awsPool(`try(split("+", var.kubernetes_version)[0], "latest")`, `split("+", var.kubernetes_version)[0]`)},
+			Fails:  model.Example{Args: lint, Files: awsPool(`try(split("+", var.kubernetes_version)[0], "latest")`, `split("+", var.kubernetes_version)[0]`)},
 		},
 		Check: checkApplyFails,
 	}
 }
 
-func checkApplyFails(in *Input, out *checks.Sink) {
+func checkApplyFails(in *Input, out *model.Sink) {
 	t := in.trials()
 	if t.evaluator.Exhausted() {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "unknown-value", Because: "the module is too large to be tried with the contract's inputs",
 			How: "try it with terraform test",
 		})

@@ -3,24 +3,24 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolVersionAutoUpgrade() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/version-auto-upgrade", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/version-auto-upgrade", Severity: model.Warning,
 			Title: "A GKE node pool has both a version and automatic upgrades",
 			Why: "GKE upgrades the pool, the next apply takes it back to its version, and so on. Each step replaces all nodes. " +
 				"auto_upgrade is on unless the module switches it off.",
 			Fix:    "Set auto_upgrade = false in the management block. A cluster in a release channel may not allow that.",
 			Source: "Google provider, google_container_node_pool (version)",
-			Fails:  checks.Example{Args: lint, Files: gkePool("auto_upgrade = false", "auto_upgrade = true")},
-			Passes: checks.Example{Args: lint, Files: gkePool()},
+			Fails:  model.Example{Args: lint, Files: gkePool("auto_upgrade = false", "auto_upgrade = true")},
+			Passes: model.Example{Args: lint, Files: gkePool()},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			for _, n := range in.sinks() {
 				if n.Resource().Type != "google_container_node_pool" || !setsVersion(n) {
 					continue
@@ -31,7 +31,7 @@ func poolVersionAutoUpgrade() Rule {
 						"%s has a version, and auto_upgrade is on: every apply undoes the upgrades of GKE, which replaces the nodes again", n.Address())
 					out.Report(cure(f, "set auto_upgrade = false in the management block", nil))
 				case flow.Maybe:
-					out.Skip(checks.NotEvaluated{
+					out.Skip(model.NotEvaluated{
 						ID: "unknown-value", Because: "auto_upgrade of " + n.Address() + " is unknown, so GKE may change the version that the module sets",
 						How: "set auto_upgrade = false in the management block",
 					})

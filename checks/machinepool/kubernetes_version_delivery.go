@@ -5,21 +5,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolVersionNotDelivered() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/version-not-delivered", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/version-not-delivered", Severity: model.Warning,
 			Title: "New instances do not get the Kubernetes version",
 			Why: "The kubelet comes from the image, or from user data that installs it. If the version reaches neither, an upgrade replaces " +
 				"every instance and still never completes. The rule is silent if another input chooses the image, since users can change both together.",
 			Fix:    "Look up the image by the version, or install that version from the user data.",
 			Source: "CAPTF MachinePool role, Lifecycle",
-			Fails:  checks.Example{Args: lint, Files: awsPool("data.aws_ami.node.id", `"ami-0123456789abcdef0"`)},
+			Fails:  model.Example{Args: lint, Files: awsPool("data.aws_ami.node.id", `"ami-0123456789abcdef0"`)},
 		},
 		Check: eachSink(checkVersionDelivered),
 	}
@@ -28,7 +28,7 @@ func poolVersionNotDelivered() Rule {
 // readsTags matches the ways in which an instance reads its own tags.
 var readsTags = regexp.MustCompile(`instance_metadata_tags\W+enabled|describe-tags|meta-data/tags|compute/tags`)
 
-func checkVersionDelivered(in *Input, sink *flow.Node, out *checks.Sink) {
+func checkVersionDelivered(in *Input, sink *flow.Node, out *model.Sink) {
 	if inService(sink) || in.rollsOn(in.upgrades(sink), sink) != flow.Yes {
 		return
 	}

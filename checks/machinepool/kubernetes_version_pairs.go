@@ -5,22 +5,22 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolUpgradeIncomplete() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/upgrade-incomplete", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/upgrade-incomplete", Severity: model.Warning,
 			Title: "Some upgrades leave instances on the old version",
 			Why: "Every change of the version must replace the instances with ones of that version, with or without autoscaling. Otherwise a " +
 				"ClusterClass upgrade waits forever for the kubelets.",
 			Fix:    "Use the whole version in the trigger and the whole release in the image, and let nothing suspend the replacement.",
 			Source: "CAPTF MachinePool role, Lifecycle",
-			Fails:  checks.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = substr(local.release, 0, 7)")},
+			Fails:  model.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = substr(local.release, 0, 7)")},
 		},
 		Check: firstBreach("replace the instances for every new version, with an image of that version", everyVersionRolls, rollsInEveryMode, refreshCanRun, imageFollowsPatch),
 	}

@@ -3,28 +3,28 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolVersionNoRoll() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/version-no-roll", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/version-no-roll", Severity: model.Error,
 			Title: "A new Kubernetes version does not replace the instances of the pool",
 			Why: "A ClusterClass upgrade is complete only when the kubelets of all Nodes have the new version. A group that does not roll on " +
 				"kubernetes_version leaves the upgrade unfinished forever.",
 			Fix: "Make a version change replace the launch configuration: use a trigger resource in replace_triggered_by, a hash of the version in a " +
 				"name that forces replacement, or the version in the image name.",
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("    replace_triggered_by  = [terraform_data.roll]\n", "")},
+			Fails:  model.Example{Args: lint, Files: awsPool("    replace_triggered_by  = [terraform_data.roll]\n", "")},
 		},
 		Check: eachSink(checkVersionRolls),
 	}
 }
 
-func checkVersionRolls(in *Input, sink *flow.Node, out *checks.Sink) {
+func checkVersionRolls(in *Input, sink *flow.Node, out *model.Sink) {
 	if in.Module.Variable(contract.Version) == nil {
 		return
 	}
@@ -50,7 +50,7 @@ func checkVersionRolls(in *Input, sink *flow.Node, out *checks.Sink) {
 
 // skipUpgraders tells which resources of unknown types give the version to a node pool
 // of a managed service, as an azapi_update_resource can. told is false without any.
-func (in *Input) skipUpgraders(sink *flow.Node, out *checks.Sink) (told bool) {
+func (in *Input) skipUpgraders(sink *flow.Node, out *model.Sink) (told bool) {
 	if !inService(sink) {
 		return false
 	}

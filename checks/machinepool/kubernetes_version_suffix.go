@@ -8,24 +8,24 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func poolVersionSuffix() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/version-suffix", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/version-suffix", Severity: model.Warning,
 			Title: "The version is looked up or parsed with its suffix",
 			Why: "The version is passed verbatim and may have a distribution suffix, such as v1.31.4+rke2r1. Image names do not contain it, so the " +
 				"lookup fails on such clusters. So does an expression that takes the patch release for a number, or a condition that rejects the suffix.",
 			Fix:    "Strip the suffix before the lookup: split(\"+\", var.kubernetes_version)[0].",
 			Source: "CAPTF MachinePool role, kubernetes_version (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*")},
+			Fails:  model.Example{Args: lint, Files: awsPool("node-${local.release}-*", "node-${var.kubernetes_version}-*")},
 		},
 		Check: withOrWithoutSink(checkVersionSuffix),
 	}
@@ -33,8 +33,8 @@ func poolVersionSuffix() Rule {
 
 const stripAdvice = `strip the suffix: split("+", var.kubernetes_version)[0]`
 
-func checkVersionSuffix(in *Input, out *checks.Sink) {
-	var findings []checks.Finding
+func checkVersionSuffix(in *Input, out *model.Sink) {
+	var findings []model.Finding
 	t := in.trials()
 	for _, s := range about(t.all, suffixedVersion) {
 		for _, fault := range t.faults(s) {
@@ -115,7 +115,7 @@ func suffixNotInstalled(_ *Input, s *situation, data *userData) string {
 	return ""
 }
 
-func (in *Input) fullVersionLookup(view *flow.View, n *flow.Node) []checks.Finding {
+func (in *Input) fullVersionLookup(view *flow.View, n *flow.Node) []model.Finding {
 	for _, path := range n.Row().Images {
 		t := n.Written(path)
 		if view.Of(t, contract.Version) != flow.Yes || throughLookup(t.Steps(), n.Address()) {
@@ -124,7 +124,7 @@ func (in *Input) fullVersionLookup(view *flow.View, n *flow.Node) []checks.Findi
 		steps := append(t.Steps(), flow.Step{Text: "image lookup", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
 		f := proved(lastPlace(steps), n.Address(), steps,
 			"%s looks up an image by the full version, which fails with a suffix such as +rke2r1", n.Address())
-		return []checks.Finding{cure(f, stripAdvice, in.stripEdits(n, path))}
+		return []model.Finding{cure(f, stripAdvice, in.stripEdits(n, path))}
 	}
 	return nil
 }
@@ -138,8 +138,8 @@ func throughLookup(steps []flow.Step, address string) bool {
 }
 
 // stripEdits wraps direct references to the version in the argument.
-func (in *Input) stripEdits(n *flow.Node, path string) []checks.Edit {
-	var edits []checks.Edit
+func (in *Input) stripEdits(n *flow.Node, path string) []model.Edit {
+	var edits []model.Edit
 	for _, s := range n.Settings(path) {
 		if s.Expr == nil || !s.Root || in.editable(n) == nil {
 			continue
@@ -164,16 +164,16 @@ func isVariable(x *hclsyntax.ScopeTraversalExpr, name string) bool {
 
 func poolVersionSuffixLost() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/version-suffix-lost", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "pool/version-suffix-lost", Severity: model.Info,
 			Title: "Only the version without its suffix rolls the pool",
 			Why: "A distribution's suffix is part of the version: v1.31.4+rke2r1 to v1.31.4+rke2r2 is an upgrade. A trigger that sees the " +
 				"stripped value does not roll on it.",
 			Fix:    "Use var.kubernetes_version as it is in the trigger, and strip the suffix only where an image is looked up.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = local.release")},
+			Fails:  model.Example{Args: lint, Files: awsPool("triggers_replace = var.kubernetes_version", "triggers_replace = local.release")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			if inService(sink) {
 				return // its versions have no distribution suffix
 			}

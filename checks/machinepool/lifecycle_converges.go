@@ -3,22 +3,22 @@ package machinepool
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolNeverConverges() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/never-converges", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/never-converges", Severity: model.Error,
 			Title: "Every plan has a change",
 			Why: "timestamp(), plantimestamp(), uuid() and bcrypt() return a different result each time. An argument that depends on one changes in " +
 				"every plan, so the pool is always reported as drifted.",
 			Fix:    "Remove the function, or store its first result in a time_static resource or a terraform_data with ignore_changes.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation (a module that never converges)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("  tags                   = var.captf_tags\n", "  tags                   = merge(var.captf_tags, { applied = timestamp() })\n")},
+			Fails:  model.Example{Args: lint, Files: awsPool("  tags                   = var.captf_tags\n", "  tags                   = merge(var.captf_tags, { applied = timestamp() })\n")},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			free := in.flows().Free()
 			for _, n := range in.resources() {
 				if free.Of(n.Argument("*"), flow.Impure) == flow.Yes {
@@ -29,7 +29,7 @@ func poolNeverConverges() Rule {
 	}
 }
 
-func (in *Input) reportImpure(address string, out *checks.Sink) {
+func (in *Input) reportImpure(address string, out *model.Sink) {
 	view := in.flows().Of(flow.Impure)
 	n := view.Node(address)
 	t := n.Argument("*")
@@ -43,16 +43,16 @@ func (in *Input) reportImpure(address string, out *checks.Sink) {
 
 func poolWaitForCapacity() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/wait-for-capacity", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "pool/wait-for-capacity", Severity: model.Info,
 			Title: "An apply waits for machines",
 			Why: "If a group waits for its machines, slow machines fail the apply. On creation that taints the group, and the next apply replaces " +
 				"it. The controller already monitors the instances.",
 			Fix:    "Switch waiting off: wait_for_capacity_timeout = \"0\" on AWS, wait_for_instances = false on Google.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: awsPool("  wait_for_capacity_timeout = \"0\"\n", "")},
+			Fails:  model.Example{Args: lint, Files: awsPool("  wait_for_capacity_timeout = \"0\"\n", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			w := sink.Row().Waits
 			if w == nil {
 				return

@@ -4,27 +4,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolCreateBeforeDestroy() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/create-before-destroy", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/create-before-destroy", Severity: model.Warning,
 			Title: "A launch configuration is replaced while the group uses it",
 			Why: "Instance templates and instance configurations are immutable, so a new payload or version replaces them. Without " +
 				"create_before_destroy the old one is deleted first, which the cloud rejects while a group uses it. With it, a fixed name collides " +
 				"with the old resource.",
 			Fix:    "Set create_before_destroy = true and use name_prefix, or no name at all.",
 			Source: "schemas and documentation of the providers",
-			Fails:  checks.Example{Args: lint, Files: ociPool("    create_before_destroy = true\n", "")},
-			Passes: checks.Example{Args: lint, Files: ociPool()},
+			Fails:  model.Example{Args: lint, Files: ociPool("    create_before_destroy = true\n", "")},
+			Passes: model.Example{Args: lint, Files: ociPool()},
 		},
-		Check: withSink(func(in *Input, out *checks.Sink) {
+		Check: withSink(func(in *Input, out *model.Sink) {
 			for _, n := range in.resources() {
 				if (n.Kind() == provider.Launch || isGroup(n)) && n.Trust() == flow.Yes {
 					in.checkReplacement(n.Address(), out)
@@ -47,7 +47,7 @@ func immutable(row *provider.Row) bool {
 
 // checkReplacement looks at what a rotation or an upgrade does to one group or
 // launch resource. A group uses only the latter.
-func (in *Input) checkReplacement(address string, out *checks.Sink) {
+func (in *Input) checkReplacement(address string, out *model.Sink) {
 	for _, input := range []string{contract.BootstrapData, contract.Version} {
 		view := in.flows().Of(input)
 		n := view.Node(address)
@@ -104,7 +104,7 @@ func fixedName(view *flow.View, n *flow.Node, input string) bool {
 	return slices.ContainsFunc(n.Settings(named.Argument), func(s flow.Setting) bool { return !s.Unset && view.Of(s.Taint, input) == flow.No })
 }
 
-func (in *Input) createFirstEdits(n *flow.Node) []checks.Edit {
+func (in *Input) createFirstEdits(n *flow.Node) []model.Edit {
 	file, block := in.editable(n), n.Resource().Lifecycle.Block
 	if file == nil || block == nil || block.Body.Attributes["create_before_destroy"] != nil {
 		return nil

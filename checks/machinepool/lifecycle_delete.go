@@ -1,20 +1,20 @@
 package machinepool
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 func poolPreventDestroy() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/prevent-destroy", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/prevent-destroy", Severity: model.Warning,
 			Title: "The pool cannot be deleted",
 			Why: "Deleting a MachinePool destroys everything in its module. One resource with prevent_destroy fails the whole plan, so the " +
 				"instances keep running and the finalizer is never removed. An upgrade that replaces the resource fails too.",
 			Fix:    "Remove prevent_destroy. Move resources that must outlive the pool out of its module.",
 			Source: "CAPTF MachinePool role, Lifecycle (Delete)",
-			Fails: checks.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lint, Files: awsPool(
 				"    ignore_changes = [desired_capacity]\n", "    ignore_changes  = [desired_capacity]\n    prevent_destroy = true\n")},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			for _, n := range in.resources() {
 				for _, s := range n.Settings("lifecycle.prevent_destroy") {
 					if text, _ := settingText(s); text != "true" {

@@ -5,22 +5,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolUnexpectedRoll() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/unexpected-roll", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/unexpected-roll", Severity: model.Warning,
 			Title: "An input other than the version replaces the pool's instances",
 			Why: "Only a new Kubernetes version should replace instances. Replicas, autoscaling limits and tags change routinely, and plans are " +
 				"applied without review. Failure domains, cluster outputs and custom variables are reported as info, because some modules roll on " +
 				"them by design.",
 			Fix:    "Keep the input out of arguments that replace the group or its launch configuration.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: googlePool("    source_image =", "    labels       = local.tags\n    source_image =")},
+			Fails:  model.Example{Args: lint, Files: googlePool("    source_image =", "    labels       = local.tags\n    source_image =")},
 		},
 		Check: eachSink(checkUnexpectedRoll),
 	}
@@ -33,11 +33,11 @@ var dailyInputs = []string{contract.Replicas, contract.Tags, contract.Autoscalin
 // surprise is one input that rolls a sink.
 type surprise struct {
 	input    string
-	severity checks.Severity
+	severity model.Severity
 	roll     flow.Roll
 }
 
-func checkUnexpectedRoll(in *Input, sink *flow.Node, out *checks.Sink) {
+func checkUnexpectedRoll(in *Input, sink *flow.Node, out *model.Sink) {
 	told := in.toldElsewhere(sink)
 	var list []surprise
 	for _, v := range in.Module.Variables {
@@ -109,14 +109,14 @@ func (in *Input) toldElsewhere(sink *flow.Node) []way {
 
 // surpriseSeverity: a mode switch that only counts the group in or out is
 // information, like everything that does not change in daily work.
-func surpriseSeverity(input string, r flow.Roll) checks.Severity {
+func surpriseSeverity(input string, r flow.Roll) model.Severity {
 	switch input {
 	case contract.Replicas, contract.Tags:
-		return checks.Warning
+		return model.Warning
 	case contract.Autoscaling:
 		if r.Cause != flow.Counted {
-			return checks.Warning
+			return model.Warning
 		}
 	}
-	return checks.Info
+	return model.Info
 }

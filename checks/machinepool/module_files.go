@@ -5,25 +5,25 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func moduleDuplicate() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/duplicate", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/duplicate", Severity: model.Error,
 			Title:  "Duplicate declaration",
 			Why:    "Terraform and OpenTofu reject a second declaration of one address at init. Override files are merged and do not count.",
 			Fix:    "Remove one of the two.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: moduleDuplicateFails},
-			Passes: checks.Example{Args: lint, Files: moduleDuplicatePasses},
+			Fails:  model.Example{Args: lint, Files: moduleDuplicateFails},
+			Passes: model.Example{Args: lint, Files: moduleDuplicatePasses},
 		},
-		Check: eachModule(func(_ *Input, m *module.Module, out *checks.Sink) {
+		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, d := range m.Duplicates {
 				f := found(d.Second, d.Address, "%s is declared twice: init fails", d.Address)
-				f.Related = []checks.Related{related(d.First, d.Address, "first declared here")}
+				f.Related = []model.Related{related(d.First, d.Address, "first declared here")}
 				out.Report(cure(f, "remove one of the declarations", nil))
 			}
 		}),
@@ -52,18 +52,18 @@ output "replicas" {
 
 func moduleOverride() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/override", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "module/override", Severity: model.Info,
 			Title:  "The module has override files",
 			Why:    "Override files change declarations of other files argument by argument. All findings are about the merged result.",
 			Fix:    "No action is needed, but the module is easier to read without override files.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: inputSensitivePasses},
+			Fails:  model.Example{Args: lint, Files: inputSensitivePasses},
 		},
-		Check: eachModule(func(_ *Input, m *module.Module, out *checks.Sink) {
+		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, file := range m.Files {
 				if file.Override {
-					f := checks.Finding{Subject: path.Base(file.Name), Message: "an override file changes declarations of other files: all findings are about the merged result"}
+					f := model.Finding{Subject: path.Base(file.Name), Message: "an override file changes declarations of other files: all findings are about the merged result"}
 					f.File, f.Line, f.Column = file.Name, 1, 1
 					out.Report(f)
 				}
@@ -74,21 +74,21 @@ func moduleOverride() Rule {
 
 func moduleTofuShadow() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/tofu-shadow", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "module/tofu-shadow", Severity: model.Warning,
 			Title: "OpenTofu and Terraform read different modules here",
 			Why: "A .tofu file hides the .tf file of the same name from OpenTofu, and Terraform reads no .tofu files. What is right for one " +
 				"runtime can be wrong for the other.",
 			Fix:    "Keep one set of files, or lint both with --runtime.",
 			Source: "tfcapi-lint module/tofu-shadow",
-			Fails:  checks.Example{Args: lint, Files: moduleTofuShadowFails},
-			Passes: checks.Example{Args: lint, Files: moduleTofuShadowPasses},
+			Fails:  model.Example{Args: lint, Files: moduleTofuShadowFails},
+			Passes: model.Example{Args: lint, Files: moduleTofuShadowPasses},
 		},
 		Check: checkTofuShadow,
 	}
 }
 
-func checkTofuShadow(in *Input, out *checks.Sink) {
+func checkTofuShadow(in *Input, out *model.Sink) {
 	terraform, tofu := in.Module, in.Other
 	if in.Module.Runtime == module.OpenTofu {
 		terraform, tofu = in.Other, in.Module
@@ -115,7 +115,7 @@ func checkTofuShadow(in *Input, out *checks.Sink) {
 			out.Report(found(r.at, a, "%s exists only for OpenTofu: Terraform does not read .tofu files", a))
 		case l.text != r.text:
 			f := found(r.at, a, "%s differs between the files of OpenTofu and those of Terraform", a)
-			f.Related = []checks.Related{related(l.at, a, "as Terraform reads it")}
+			f.Related = []model.Related{related(l.at, a, "as Terraform reads it")}
 			out.Report(f)
 		}
 	}

@@ -1,22 +1,22 @@
 package machinepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func moduleNoShell() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/no-shell", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "module/no-shell", Severity: model.Info,
 			Title:  "local-exec needs a shell",
 			Why:    "Without an interpreter, local-exec starts a shell, and the image that runs the module may not have one.",
 			Fix:    "Set an interpreter that exists in the image, or remove local-exec.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: moduleNoShellFails},
-			Passes: checks.Example{Args: lint, Files: moduleNoShellPasses},
+			Fails:  model.Example{Args: lint, Files: moduleNoShellFails},
+			Passes: model.Example{Args: lint, Files: moduleNoShellPasses},
 		},
-		Check: eachModule(func(_ *Input, m *module.Module, out *checks.Sink) {
+		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, r := range m.Resources {
 				for _, p := range r.Provisioners {
 					if len(p.Labels) == 1 && p.Labels[0] == "local-exec" && p.Body.Attributes["interpreter"] == nil {

@@ -7,23 +7,23 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func moduleProviderConfig() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/provider-config", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "module/provider-config", Severity: model.Warning,
 			Title:  "A provider block contains a credential",
 			Why:    "Credentials must come from the job's identity. A credential in the module is copied into every image and used for every cluster.",
 			Fix:    "Remove the argument. The provider finds the job's credentials automatically.",
 			Source: "tfcapi-lint module/provider-config",
-			Fails:  checks.Example{Args: lint, Files: moduleProviderConfigFails},
-			Passes: checks.Example{Args: lint, Files: moduleProviderConfigPasses},
+			Fails:  model.Example{Args: lint, Files: moduleProviderConfigFails},
+			Passes: model.Example{Args: lint, Files: moduleProviderConfigPasses},
 		},
-		Check: eachModule(func(_ *Input, m *module.Module, out *checks.Sink) {
+		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, p := range m.Providers {
 				arguments(p.Block.Body, func(name string, expr hclsyntax.Expression) {
 					if credential(name) {
@@ -47,14 +47,14 @@ func credential(name string) bool { return slices.Contains(credentialNames, stri
 
 // reportCredential tells about a literal, without ever showing it. One named
 // value or default in between does not hide it.
-func reportCredential(m *module.Module, p *module.Provider, name string, expr hclsyntax.Expression, out *checks.Sink) {
+func reportCredential(m *module.Module, p *module.Provider, name string, expr hclsyntax.Expression, out *model.Sink) {
 	source := literalSource(m, expr)
 	if source == nil {
 		return
 	}
 	f := found(expr.Range(), "provider."+p.Address(), "%s of provider %s is a literal: credentials come from the identity of the job, never from the module", name, p.Address())
 	if source != expr {
-		f.Related = []checks.Related{related(source.Range(), "", "the literal is here")}
+		f.Related = []model.Related{related(source.Range(), "", "the literal is here")}
 	}
 	out.Report(cure(f, "remove the argument", nil))
 }
@@ -131,16 +131,16 @@ provider "aws" {
 
 func moduleConfigurationAliases() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/configuration-aliases", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/configuration-aliases", Severity: model.Error,
 			Title:  "The module requires a provider configuration from its caller",
 			Why:    "The generated root module passes no providers, so init fails with a missing provider configuration.",
 			Fix:    "Configure the second provider inside the module with an alias.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: moduleConfigurationAliasesFails},
-			Passes: checks.Example{Args: lint, Files: moduleConfigurationAliasesPasses},
+			Fails:  model.Example{Args: lint, Files: moduleConfigurationAliasesFails},
+			Passes: model.Example{Args: lint, Files: moduleConfigurationAliasesPasses},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			for _, p := range in.Module.Settings.RequiredProviders {
 				if len(p.Aliases) > 0 {
 					f := found(p.AliasesRange, "required_providers."+p.Name, "%s has configuration_aliases, but the generated root module passes no providers: init fails", p.Name)

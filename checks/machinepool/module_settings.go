@@ -8,22 +8,22 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func moduleVersion() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/version", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "module/version", Severity: model.Info,
 			Title:  "The module has no required_version",
 			Why:    "Without required_version, the module runs with whichever Terraform or OpenTofu version the image has, and may fail partway through.",
 			Fix:    "Set required_version.",
 			Source: "tfcapi-lint module/version",
-			Fails:  checks.Example{Args: lint, Files: inputRequiredFails},
+			Fails:  model.Example{Args: lint, Files: inputRequiredFails},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			if len(in.Module.Settings.RequiredVersion) == 0 {
 				f := found(in.start(), "terraform", "required_version is not set, so any Terraform or OpenTofu version may run the module")
 				out.Report(cure(f, "set required_version", nil))
@@ -34,17 +34,17 @@ func moduleVersion() Rule {
 
 func moduleProviderVersion() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/provider-version", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "module/provider-version", Severity: model.Info,
 			Title: "A provider has no version constraint",
 			Why: "The arguments that replace or roll a resource differ between a provider's major versions. Without a constraint, the module gets " +
 				"whichever version the mirror has, and version-dependent rules cannot be evaluated.",
 			Fix:    "Constrain the version in required_providers.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: moduleProviderVersionFails},
-			Passes: checks.Example{Args: lint, Files: moduleConfigurationAliasesPasses},
+			Fails:  model.Example{Args: lint, Files: moduleProviderVersionFails},
+			Passes: model.Example{Args: lint, Files: moduleConfigurationAliasesPasses},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			for _, p := range unconstrained(in.Module) {
 				f := found(p.at, "required_providers."+p.name, "provider %s has no version constraint: what it does differs between major versions", p.name)
 				out.Report(cure(f, "constrain the version in required_providers", nil))
@@ -111,8 +111,8 @@ terraform {
 `
 
 // stateBlocks refuses blocks that say where the state is.
-func stateBlocks(subject string, of func(*module.Module) []*hclsyntax.Block, refusal string) func(*Input, *checks.Sink) {
-	return eachModule(func(in *Input, m *module.Module, out *checks.Sink) {
+func stateBlocks(subject string, of func(*module.Module) []*hclsyntax.Block, refusal string) func(*Input, *model.Sink) {
+	return eachModule(func(in *Input, m *module.Module, out *model.Sink) {
 		for _, b := range of(m) {
 			f := found(b.DefRange(), subject+b.Type, "%s: the generated root module owns the state", refusal)
 			out.Report(cure(f, "delete the "+b.Type+" block", fix.RemoveBlock(in.fileOf(b.DefRange()), b)))
@@ -122,14 +122,14 @@ func stateBlocks(subject string, of func(*module.Module) []*hclsyntax.Block, ref
 
 func moduleBackend() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/backend", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/backend", Severity: model.Error,
 			Title: "The module configures a backend",
 			Why: "The generated root module owns the state. A backend in a child module causes only a warning, so it is easy to miss, and it stores " +
 				"state elsewhere when the module is run directly.",
 			Fix:    "Delete the block.",
 			Source: "tfcapi-lint module/backend",
-			Fails:  checks.Example{Args: lint, Files: moduleBackendFails},
+			Fails:  model.Example{Args: lint, Files: moduleBackendFails},
 		},
 		Check: stateBlocks("terraform.", func(m *module.Module) []*hclsyntax.Block { return m.Settings.Backends }, "a module must not configure a backend"),
 	}
@@ -146,13 +146,13 @@ terraform {
 
 func moduleImport() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/import", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/import", Severity: model.Error,
 			Title:  "The module imports a resource",
 			Why:    "Import blocks are allowed only in a root module. In a child module, init fails.",
 			Fix:    "Delete the block, and import existing resources manually.",
 			Source: "measured with Terraform 1.11",
-			Fails:  checks.Example{Args: lint, Files: moduleImportFails},
+			Fails:  model.Example{Args: lint, Files: moduleImportFails},
 		},
 		Check: stateBlocks("", func(m *module.Module) []*hclsyntax.Block { return m.Imports }, "a module must not have an import block"),
 	}
@@ -168,13 +168,13 @@ import {
 
 func moduleCloud() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/cloud", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/cloud", Severity: model.Error,
 			Title:  "The module configures HCP Terraform",
 			Why:    "The generated root module owns the state. Terraform and OpenTofu silently ignore a cloud block in a child module.",
 			Fix:    "Delete the block.",
 			Source: "tfcapi-lint module/cloud",
-			Fails:  checks.Example{Args: lint, Files: moduleCloudFails},
+			Fails:  model.Example{Args: lint, Files: moduleCloudFails},
 		},
 		Check: stateBlocks("terraform.", func(m *module.Module) []*hclsyntax.Block { return m.Settings.Clouds }, "a module must not have a cloud block"),
 	}

@@ -5,22 +5,22 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func moduleRemoteSource() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/remote-source", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "module/remote-source", Severity: model.Info,
 			Title:  "A remote module is not analysed",
 			Why:    "lint does not download modules. It cannot check whether a remote module rolls instances or gives new ones current bootstrap data.",
 			Fix:    "Keep a copy of the module below the module directory, or check the remote module on its own.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: moduleRemoteSourceFails},
-			Passes: checks.Example{Args: lint, Files: moduleSourceEscapePasses},
+			Fails:  model.Example{Args: lint, Files: moduleRemoteSourceFails},
+			Passes: model.Example{Args: lint, Files: moduleSourceEscapePasses},
 		},
-		Check: eachModule(func(_ *Input, m *module.Module, out *checks.Sink) {
+		Check: eachModule(func(_ *Input, m *module.Module, out *model.Sink) {
 			for _, c := range m.Calls {
 				if c.Remote {
 					out.Report(found(c.SourceRange, "module."+c.Name, "module.%s is remote and not analysed: what it does with the inputs is unknown", c.Name))
@@ -39,17 +39,17 @@ module "names" {
 
 func moduleSourceEscape() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "module/source-escape", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "module/source-escape", Severity: model.Error,
 			Title: "A local module is outside the module directory, or does not resolve",
 			Why: "Only the module directory is copied into the image. A path or symlink that leads outside it does not exist at run time, and is not " +
 				"checked.",
 			Fix:    "Move the called module below the module directory.",
 			Source: "tfcapi-lint module/source-escape",
-			Fails:  checks.Example{Args: lint, Files: moduleSourceEscapeFails},
-			Passes: checks.Example{Args: lint, Files: moduleSourceEscapePasses},
+			Fails:  model.Example{Args: lint, Files: moduleSourceEscapeFails},
+			Passes: model.Example{Args: lint, Files: moduleSourceEscapePasses},
 		},
-		Check: eachModule(func(in *Input, m *module.Module, out *checks.Sink) {
+		Check: eachModule(func(in *Input, m *module.Module, out *model.Sink) {
 			for _, c := range m.Calls {
 				if c.Problem != "" {
 					f := found(c.SourceRange, "module."+c.Name, "module.%s cannot be used: %s", c.Name, c.Problem)
@@ -58,7 +58,7 @@ func moduleSourceEscape() Rule {
 			}
 			for _, p := range slices.Sorted(maps.Keys(m.Tree.Refused)) {
 				if path.Dir(p) == m.Dir && module.IsModuleFile(p) {
-					f := checks.Finding{Message: "the module file is not read: " + m.Tree.Refused[p]}
+					f := model.Finding{Message: "the module file is not read: " + m.Tree.Refused[p]}
 					f.Subject, f.File, f.Line, f.Column = path.Base(p), m.Tree.DisplayPath(p), 1, 1
 					out.Report(cure(f, "put the file itself into the module directory", nil))
 				}

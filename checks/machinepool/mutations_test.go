@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // mutation is one change of a clean module.
@@ -26,11 +26,11 @@ type mutation struct {
 }
 
 // judged lists errors, warnings and the wanted information, without repeats.
-func judged(findings []checks.Finding, want []string) []string {
+func judged(findings []model.Finding, want []string) []string {
 	out := []string{}
 	for _, f := range findings {
 		text := string(f.Severity) + " " + f.Rule
-		if f.Severity == checks.Info && !slices.Contains(want, text) {
+		if f.Severity == model.Info && !slices.Contains(want, text) {
 			continue
 		}
 		out = append(out, text)

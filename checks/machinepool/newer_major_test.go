@@ -7,17 +7,17 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // pinned is the faulty AWS pool with a version constraint of its provider.
-func pinned(t *testing.T, constraint string) checks.Result {
+func pinned(t *testing.T, constraint string) model.Result {
 	files := awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`, `"~> 5.60"`, `"`+constraint+`"`)
 	return Evaluate(input(t, files, module.Terraform))
 }
 
-func newerMajors(result checks.Result) []string {
+func newerMajors(result model.Result) []string {
 	var out []string
 	for _, n := range result.NotEvaluated {
 		if n.ID == "provider-newer-major" {

@@ -7,21 +7,21 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolLabelsRoll() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/labels-roll", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/labels-roll", Severity: model.Error,
 			Title: "A change to the node labels replaces the instances of the pool",
 			Why: "node_labels should work like the payload: new instances register with the new labels, and running instances keep theirs. A label " +
 				"change that rolls the group restarts every workload.",
 			Fix:    "Deliver the labels like the payload, in user data that is updated in place.",
 			Source: "CAPTF MachinePool role, Lifecycle (node_labels)",
-			Fails:  checks.Example{Args: lint, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
+			Fails:  model.Example{Args: lint, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
 		},
 		Check: reportsRolls(contract.NodeLabels, "a label edit must not replace instances", noRule),
 	}
@@ -29,17 +29,17 @@ func poolLabelsRoll() Rule {
 
 func poolLabelsNotRendered() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/labels-not-rendered", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/labels-not-rendered", Severity: model.Error,
 			Title: "Node labels are not applied",
 			Why: "Pool instances have no Machine objects, so Cluster API does not copy labels to their Nodes. Unless the module passes node_labels " +
 				"to the kubelet's registration, they are silently ignored.",
 			Fix: "Render the labels beside the payload (a second MIME part with a kubelet drop-in, for example), or reject labels with a " +
 				"precondition.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "")},
+			Fails:  model.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "")},
 		},
-		Check: eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+		Check: eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 			v := in.Module.Variable(contract.NodeLabels)
 			if v == nil {
 				return
@@ -60,14 +60,14 @@ func poolLabelsNotRendered() Rule {
 
 func poolLabelsRestricted() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/labels-restricted", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "pool/labels-restricted", Severity: model.Info,
 			Title: "Node labels are not filtered",
 			Why: "A kubelet may set only a few kubernetes.io and k8s.io labels on its Node, and fails to start if it is given others. The module " +
 				"must filter them out.",
 			Fix:    "Leave out keys that match (^|[.])(kubernetes|k8s)[.]io/ before they are rendered.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails: checks.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lint, Files: awsPool(
 				`{ for k, v in var.node_labels : k => v if !can(regex("(kubernetes|k8s)\\.io/", k)) }`, "var.node_labels")},
 		},
 		Check: eachSink(checkLabelsRestricted),
@@ -84,7 +84,7 @@ const restrictedValue = "restricted-value"
 // shellFilter matches a command or a case pattern that sorts out labels at boot.
 var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W+k8s)?\W+io|\*\.?kubernetes\.io/?\*`)
 
-func checkLabelsRestricted(in *Input, sink *flow.Node, out *checks.Sink) {
+func checkLabelsRestricted(in *Input, sink *flow.Node, out *model.Sink) {
 	t := in.trials()
 	for _, s := range about(t.all, restrictedLabel) {
 		if !in.passesLabel(s, sink) {

@@ -6,22 +6,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolLabelsMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/labels-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/labels-mismatch", Severity: model.Warning,
 			Title: "The kubelet gets other labels than node_labels",
 			Why: "The kubelet must register with every label that it may set, as key=value separated by commas. It fails to start with another " +
 				"syntax, or with a restricted label that the module adds.",
 			Fix:    "Render all labels unchanged into --node-labels, and apply the filter for restricted keys last.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "--node-labels=node-role.kubernetes.io/worker=,${labels}")},
+			Fails:  model.Example{Args: lint, Files: awsPool("--node-labels=${labels}", "--node-labels=node-role.kubernetes.io/worker=,${labels}")},
 		},
 		Check: firstBreach("register exactly the labels that a kubelet may set", eachUserData(noOwnRestrictedLabel), eachUserData(labelsArrive)),
 	}

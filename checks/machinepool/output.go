@@ -9,12 +9,12 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputRules() []Rule {
@@ -38,7 +38,7 @@ func outputRules() []Rule {
 // its form.
 func aboutOutput(name string, r Rule) Rule {
 	check := r.Check
-	r.Check = func(in *Input, out *checks.Sink) {
+	r.Check = func(in *Input, out *model.Sink) {
 		check(in, out)
 		value, ok := in.output(name)
 		if !ok {
@@ -105,7 +105,7 @@ func literalText(expr hclsyntax.Expression) (text string, ok bool) {
 
 // missingOutput tells that a contract output is not declared, at the place
 // where the others are.
-func missingOutput(in *Input, want contract.Output, format string, args ...any) checks.Finding {
+func missingOutput(in *Input, want contract.Output, format string, args ...any) model.Finding {
 	at := in.variablesEnd()
 	for _, o := range in.Module.Outputs {
 		at = o.Block.DefRange()
@@ -148,7 +148,7 @@ func closest(word string, list []string, synonyms map[string]string) string {
 
 // atNode makes a finding about an expression; synthetic ones without a place
 // point at the output.
-func atNode(n shape.Node, fallback hcl.Range, subject, format string, args ...any) checks.Finding {
+func atNode(n shape.Node, fallback hcl.Range, subject, format string, args ...any) model.Finding {
 	at := fallback
 	if n.Expr != nil && n.Expr.Range().Filename != "" {
 		at = n.Expr.Range()

@@ -3,24 +3,24 @@ package machinepool
 import (
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputHealthConstant() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/health-constant", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/health-constant", Severity: model.Warning,
 			Title:  "The health output does not depend on the pool",
 			Why:    "A health output that depends on no resource or data source never changes, so a failed pool looks healthy.",
 			Fix:    "Derive health from the group and its instances.",
 			Source: "CAPTF MachinePool role, Per-instance state",
-			Fails:  checks.Example{Args: lint, Files: outputHealthConstantFails},
-			Passes: checks.Example{Args: lint, Files: outputHealthConstantPasses},
+			Fails:  model.Example{Args: lint, Files: outputHealthConstantFails},
+			Passes: model.Example{Args: lint, Files: outputHealthConstantPasses},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			value, ok := in.observedOutput(contract.Health, out)
 			if !ok || len(healthProblems(in)) > 0 {
 				return
@@ -50,21 +50,21 @@ output "health" {
 
 func outputHealthPending() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/health-pending", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "output/health-pending", Severity: model.Info,
 			Title: "health is pending although the pool exists",
 			Why: "A pool scaled to zero is running and healthy; if it reports pending, it never counts as provisioned. While instances are starting, " +
 				"the controller already refreshes every 30 seconds, and reporting pending makes the health flap.",
 			Fix:    "Report pending only while the group does not exist or should have instances and has none.",
 			Source: "CAPTF MachinePool role, Per-instance state",
-			Fails:  checks.Example{Args: lint, Files: outputHealthPendingFails},
-			Passes: checks.Example{Args: lint, Files: outputHealthPendingPasses},
+			Fails:  model.Example{Args: lint, Files: outputHealthPendingFails},
+			Passes: model.Example{Args: lint, Files: outputHealthPendingPasses},
 		},
 		Check: checkHealthPending,
 	}
 }
 
-func checkHealthPending(in *Input, out *checks.Sink) {
+func checkHealthPending(in *Input, out *model.Sink) {
 	health, ok := in.observedOutput(contract.Health, out)
 	if !ok {
 		return

@@ -8,24 +8,24 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputHealthShape() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/health-shape", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "output/health-shape", Severity: model.Error,
 			Title: "The health output has an invalid structure",
 			Why: "health is an object with state (pending, running, degraded, stopped, terminated or unknown) and healthy (a boolean), and " +
 				"optionally message (a string or null) and reasons (a list of strings). Anything else makes the outputs invalid.",
 			Fix:    "Use the structure and values that the contract defines.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: outputHealthShapeFails},
+			Fails:  model.Example{Args: lint, Files: outputHealthShapeFails},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			for _, f := range healthProblems(in) {
 				out.Report(f)
 			}
@@ -34,7 +34,7 @@ func outputHealthShape() Rule {
 }
 
 // healthProblems lists what is wrong with the form of the health output.
-func healthProblems(in *Input) []checks.Finding {
+func healthProblems(in *Input) []model.Finding {
 	value, ok := in.output(contract.Health)
 	if !ok {
 		return nil

@@ -5,23 +5,23 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func outputHealthMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/health-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/health-mismatch", Severity: model.Warning,
 			Title: "health does not match the instances",
 			Why: "The controller copies health as it is. A pool is running and healthy once it has its desired capacity and every instance runs. " +
 				"Otherwise state should be that of the worst instance, and reasons should name it. A module that reads no states is exempt from " +
 				"that.",
 			Fix:    "Derive health from the group's desired count and the states of all its instances.",
 			Source: "CAPTF MachinePool role, Per-instance state",
-			Fails:  checks.Example{Args: lint, Files: awsPool("length(local.ids) == local.desired", "length(local.ids) == var.replicas")},
+			Fails:  model.Example{Args: lint, Files: awsPool("length(local.ids) == local.desired", "length(local.ids) == var.replicas")},
 		},
 		Check: firstBreach("derive health from the desired count and the states of all instances", healthyWhenSettled, unhealthyWhenShort, worstInstanceCounts, statesAsInCloud),
 	}

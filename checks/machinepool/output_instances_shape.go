@@ -4,21 +4,21 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputInstancesShape() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/instances-shape", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "output/instances-shape", Severity: model.Error,
 			Title: "The instances output has an invalid structure",
 			Why: "Each entry is an object with provider_id, and optionally instance_id, addresses (objects with type and address), " +
 				"failure_domain and state. A bad state or address type makes the outputs invalid.",
 			Fix:    "Use the structure and values that the contract defines.",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: outputInstancesShapeFails},
+			Fails:  model.Example{Args: lint, Files: outputInstancesShapeFails},
 		},
 		Check: checkInstancesShape,
 	}
@@ -36,7 +36,7 @@ var (
 	}
 )
 
-func checkInstancesShape(in *Input, out *checks.Sink) {
+func checkInstancesShape(in *Input, out *model.Sink) {
 	value, ok := in.output(contract.Instances)
 	if !ok {
 		return

@@ -5,23 +5,23 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputProviderIDFormat() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/provider-id-format", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "output/provider-id-format", Severity: model.Info,
 			Title: "Provider IDs do not match the cloud's format",
 			Why: "Each entry must equal spec.providerID of its Node byte for byte. Otherwise the Node never gets a nodeRef, keeps its " +
 				"uninitialized taint and is deleted in the end.",
 			Fix:    "Build the ids in the form that the cloud controller manager uses.",
 			Source: "CAPTF MachinePool role, provider_id_list (output) 2",
-			Fails:  checks.Example{Args: lint, Files: outputProviderIDFormatFails},
-			Passes: checks.Example{Args: lint, Files: outputProviderIDFormatPasses},
+			Fails:  model.Example{Args: lint, Files: outputProviderIDFormatFails},
+			Passes: model.Example{Args: lint, Files: outputProviderIDFormatPasses},
 		},
 		Check: checkProviderIDFormat,
 	}
@@ -41,7 +41,7 @@ var providerIDForms = []struct{ types, begin, not, form string }{
 	{"vsphere_", "vsphere://", "/", "vsphere://UUID"},
 }
 
-func checkProviderIDFormat(in *Input, out *checks.Sink) {
+func checkProviderIDFormat(in *Input, out *model.Sink) {
 	list, ok := in.observedOutput(contract.ProviderIDList, out)
 	if !ok {
 		return
@@ -55,7 +55,7 @@ func checkProviderIDFormat(in *Input, out *checks.Sink) {
 		if form.types != "oci_" && bareIDs(list, form.types) {
 			f := found(list.Expr.Range(), "output."+contract.ProviderIDList,
 				"provider IDs lack %q: Nodes of this cloud have the form %s, so none of them is ever recognised", form.begin, form.form)
-			out.Report(rated(cure(f, "use the form "+form.form, nil), checks.Warning))
+			out.Report(rated(cure(f, "use the form "+form.form, nil), model.Warning))
 		}
 		for _, a := range shape.Elements(list) {
 			begin := shape.TextPrefix(a.Node)
@@ -91,14 +91,14 @@ output "provider_id_list" {
 
 func outputProviderIDMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/provider-id-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/provider-id-mismatch", Severity: model.Warning,
 			Title: "A provider ID is not that of the instance's Node",
 			Why: "Each entry must equal spec.providerID of its Node. With another zone, name or letter case, the Node never gets a nodeRef and is " +
 				"deleted in the end.",
 			Fix:    "Build each ID from that instance's own zone and name, and use the same IDs in the instances output.",
 			Source: "CAPTF MachinePool role, provider_id_list rule 2",
-			Fails:  checks.Example{Args: lint, Files: awsPool("${var.captf_cluster_outputs.zone}", "${local.domains[0]}")},
+			Fails:  model.Example{Args: lint, Files: awsPool("${var.captf_cluster_outputs.zone}", "${local.domains[0]}")},
 		},
 		Check: firstBreach("build each ID as the cloud controller manager does", idsOfNodes, instancesAreListed),
 	}

@@ -6,26 +6,26 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func poolMembersFiltered() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/members-filtered", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "pool/members-filtered", Severity: model.Error,
 			Title: "Live instances are missing from provider_id_list",
 			Why: "Cluster API deletes the Node of every provider ID that leaves the list. A list of only running or healthy instances drops those " +
 				"that are starting, stopped or briefly unhealthy, and their Nodes are deleted.",
 			Fix:    "List every instance that is not terminated; aws_instances needs instance_state_names with all live states.",
 			Source: "CAPTF MachinePool role, provider_id_list rule 1",
-			Fails: checks.Example{Args: lint, Files: awsPool(
+			Fails: model.Example{Args: lint, Files: awsPool(
 				"  instance_state_names = [\"pending\", \"running\", \"stopping\", \"stopped\"]\n", "")},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			// A filter drops members wherever the group is defined, but what cannot be read may hide more.
 			if len(in.sinks()) == 0 {
 				in.skipUnknown(out)
@@ -38,12 +38,12 @@ func poolMembersFiltered() Rule {
 	}
 }
 
-func (in *Input) filteredFinding(r flow.Restriction) checks.Finding {
+func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 	missing := strings.Join(r.Missing, ", ")
 	if r.Source == nil {
 		f := found(r.At, "output."+contract.ProviderIDList,
 			"a filter in provider_id_list excludes instances (%s): Cluster API deletes the Nodes of instances that leave the list", missing)
-		return cure(rated(f, checks.Warning), "list every instance that is not terminated", nil)
+		return cure(rated(f, model.Warning), "list every instance that is not terminated", nil)
 	}
 	what := "lists only some states"
 	if r.Default {
@@ -54,7 +54,7 @@ func (in *Input) filteredFinding(r flow.Restriction) checks.Finding {
 }
 
 // statesEdits writes all live states into the argument of the data source.
-func (in *Input) statesEdits(r flow.Restriction) []checks.Edit {
+func (in *Input) statesEdits(r flow.Restriction) []model.Edit {
 	m := r.Source.Row().Members
 	if m.States == "" {
 		return nil
@@ -64,14 +64,14 @@ func (in *Input) statesEdits(r flow.Restriction) []checks.Edit {
 
 func outputMembersMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/members-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/members-mismatch", Severity: model.Warning,
 			Title: "provider_id_list is not the list of live instances",
 			Why: "Cluster API deletes the Node of a live instance that is left out, even if the group has more than it should. A terminated or " +
 				"foreign instance in the list keeps the pool from converging.",
 			Fix:    "List every instance of the group that is not terminated, whatever the desired count, its zone or its age.",
 			Source: "CAPTF MachinePool role, provider_id_list rule 1",
-			Fails:  checks.Example{Args: lint, Files: awsPool("sort(local.ids)", "sort(slice(local.ids, 0, min(length(local.ids), var.replicas)))")},
+			Fails:  model.Example{Args: lint, Files: awsPool("sort(local.ids)", "sort(slice(local.ids, 0, min(length(local.ids), var.replicas)))")},
 		},
 		Check: firstBreach("list every instance of the group that is not terminated", listsLiveMembers, listsLargePool, listsOwnMembers),
 	}

@@ -1,33 +1,33 @@
 package machinepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputProviderIDListShape() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/provider-id-list-shape", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/provider-id-list-shape", Severity: model.Warning,
 			Title: "provider_id_list is missing or unsorted",
 			Why: "If the order changes between refreshes, every plan shows a difference. sort(), distinct(), keys() and other ordered expressions " +
 				"satisfy the rule. tfcapi-lint checks only the output's own expression and warns when the list is sorted in a local; here that is " +
 				"an info. A missing output is an error.",
 			Fix:    "Wrap the expression of the output in sort().",
 			Source: "CAPTF MachinePool role, provider_id_list (output); tfcapi-lint output/provider-id-list-shape",
-			Fails:  checks.Example{Args: lint, Files: outputProviderIDListFails},
-			Passes: checks.Example{Args: lint, Files: outputProviderIDListPasses},
+			Fails:  model.Example{Args: lint, Files: outputProviderIDListFails},
+			Passes: model.Example{Args: lint, Files: outputProviderIDListPasses},
 		},
 		Check: checkProviderIDList,
 	}
 }
 
-func checkProviderIDList(in *Input, out *checks.Sink) {
+func checkProviderIDList(in *Input, out *model.Sink) {
 	want, _ := in.Contract.Output(contract.ProviderIDList)
 	if in.Module.Output(want.Name) == nil {
-		out.Report(rated(missingOutput(in, want, "output %s is not declared: a pool must report every instance that is not terminated", want.Name), checks.Error))
+		out.Report(rated(missingOutput(in, want, "output %s is not declared: a pool must report every instance that is not terminated", want.Name), model.Error))
 		return
 	}
 	list, ok := in.output(want.Name)
@@ -40,7 +40,7 @@ func checkProviderIDList(in *Input, out *checks.Sink) {
 	case o.Order == shape.Unstable && !o.Distinct:
 		f.Message = "provider_id_list keeps the order of the cloud API's response, which can differ between refreshes"
 	case o.Named && (o.Order == shape.Stable || o.Distinct):
-		f.Severity = checks.Info
+		f.Severity = model.Info
 		f.Message = "provider_id_list is sorted in the value that it references: that is correct, but tfcapi-lint checks only this expression and warns"
 	default:
 		return
@@ -50,17 +50,17 @@ func checkProviderIDList(in *Input, out *checks.Sink) {
 
 func outputProviderIDOrder() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/provider-id-order", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "output/provider-id-order", Severity: model.Info,
 			Title: "distinct() does not sort provider_id_list",
 			Why: "distinct() removes duplicates and leaves the order as it was. The controller sorts what it writes, so only the plan is noisy: an " +
 				"apply -refresh-only can show a difference with the same instances.",
 			Fix:    "Wrap the expression in sort().",
 			Source: "CAPTF MachinePool role",
-			Fails:  checks.Example{Args: lint, Files: outputProviderIDOrderFails},
-			Passes: checks.Example{Args: lint, Files: outputProviderIDListPasses},
+			Fails:  model.Example{Args: lint, Files: outputProviderIDOrderFails},
+			Passes: model.Example{Args: lint, Files: outputProviderIDListPasses},
 		},
-		Check: func(in *Input, out *checks.Sink) {
+		Check: func(in *Input, out *model.Sink) {
 			list, ok := in.output(contract.ProviderIDList)
 			if !ok {
 				return
@@ -74,7 +74,7 @@ func outputProviderIDOrder() Rule {
 }
 
 // wrap puts text around an expression; JSON files are left to people.
-func (in *Input) wrap(n shape.Node, before, after string) []checks.Edit {
+func (in *Input) wrap(n shape.Node, before, after string) []model.Edit {
 	if f := in.fileOf(n.Expr.Range()); f == nil || f.JSON {
 		return nil
 	}

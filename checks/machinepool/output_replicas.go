@@ -5,29 +5,29 @@ import (
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputReplicasSource() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/replicas-source", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/replicas-source", Severity: model.Warning,
 			Title: "The replicas output is not the group's desired capacity",
 			Why: "replicas must be the desired capacity in the cloud. An input or a literal never reflects the autoscaler's decisions, and an " +
 				"instance count is not the target size, so writing it back works against the autoscaler.",
 			Fix:    "Report the desired count of the group resource. A pool without a scaling group may report var.replicas.",
 			Source: "CAPTF MachinePool role, replicas (output)",
-			Fails:  checks.Example{Args: lint, Files: outputReplicasSourceFails},
-			Passes: checks.Example{Args: lint, Files: outputReplicasSourcePasses},
+			Fails:  model.Example{Args: lint, Files: outputReplicasSourceFails},
+			Passes: model.Example{Args: lint, Files: outputReplicasSourcePasses},
 		},
 		Check: checkReplicasSource,
 	}
 }
 
-func checkReplicasSource(in *Input, out *checks.Sink) {
+func checkReplicasSource(in *Input, out *model.Sink) {
 	value, ok := in.observedOutput(contract.Replicas, out)
 	if !ok {
 		return
@@ -90,14 +90,14 @@ output "replicas" {
 
 func outputReplicasMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/replicas-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/replicas-mismatch", Severity: model.Warning,
 			Title: "The replicas output differs from the desired capacity",
 			Why: "The controller writes this output back to the MachinePool, and refreshes every 30 seconds until it equals the number of provider " +
 				"IDs. It must be the value in the cloud: not clamped, not a count of instances, and 0 for an empty pool.",
 			Fix:    "Report the desired count of the group resource as it is.",
 			Source: "CAPTF MachinePool role, replicas (output)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = min(local.desired, length(local.ids)) }")},
+			Fails:  model.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = min(local.desired, length(local.ids)) }")},
 		},
 		Check: firstBreach("report the desired count of the group resource as it is", replicasAsDesired),
 	}

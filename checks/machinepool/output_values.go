@@ -7,21 +7,21 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func outputInvalidValue() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "output/invalid-value", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "output/invalid-value", Severity: model.Warning,
 			Title: "An output has a value that the controller rejects",
 			Why: "Outputs must have the contract's types and words in every state of the pool. A cloud's own word for a state, an empty ID, or null " +
 				"in the place of 0 or an empty list makes all outputs invalid.",
 			Fix:    "Map every state of the cloud to one of the contract, and report 0 and [] for an empty pool.",
 			Source: "CAPTF MachinePool role, Outputs",
-			Fails:  checks.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = local.desired > 0 ? local.desired : null }")},
+			Fails:  model.Example{Args: lint, Files: awsPool("{ value = local.desired }", "{ value = local.desired > 0 ? local.desired : null }")},
 		},
 		Check: firstBreach("use the types and values that the contract defines", validOutputs),
 	}

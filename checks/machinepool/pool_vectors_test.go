@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const (
@@ -95,7 +95,7 @@ func TestPoolVectors(t *testing.T) {
 			var got []string
 			for _, f := range Evaluate(input(t, v.files, module.Terraform)).Findings {
 				text := fmt.Sprintf("%s %s %s", f.Severity, f.Rule, f.Subject)
-				if f.Severity != checks.Info || slices.Contains(v.want, text) {
+				if f.Severity != model.Info || slices.Contains(v.want, text) {
 					got = append(got, text)
 				}
 			}
@@ -122,7 +122,7 @@ func TestV44(t *testing.T) {
 // TestProofOfV2 shows the whole finding: path, positions and order.
 func TestProofOfV2(t *testing.T) {
 	result := Evaluate(input(t, awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`), module.Terraform))
-	i := slices.IndexFunc(result.Findings, func(f checks.Finding) bool { return f.Rule == "pool/bootstrap-rolls" })
+	i := slices.IndexFunc(result.Findings, func(f model.Finding) bool { return f.Rule == "pool/bootstrap-rolls" })
 	require.GreaterOrEqual(t, i, 0)
 	f := result.Findings[i]
 	assert.Equal(t, []string{
@@ -146,7 +146,7 @@ func TestFixesCure(t *testing.T) {
 	for _, rule := range slices.Concat(poolRules(), policyRules()) {
 		archive := txtar.Parse([]byte(rule.Fails.Files))
 		before := Evaluate(input(t, rule.Fails.Files, module.Terraform))
-		edits := map[string][]checks.Edit{}
+		edits := map[string][]model.Edit{}
 		for _, f := range before.Findings {
 			if f.Rule == rule.ID && f.Fix != nil {
 				for _, e := range f.Fix.Edits {

@@ -3,15 +3,15 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // skipCommands tells which commands run whenever an input changes: nobody knows what
 // they do to the members. ran is false without any.
-func (in *Input) skipCommands(input string, out *checks.Sink) (ran bool) {
+func (in *Input) skipCommands(input string, out *model.Sink) (ran bool) {
 	view := in.flows().Free()
 	for _, n := range view.Nodes() {
 		if len(n.Resource().Provisioners) == 0 || n.Kind() != provider.Other {
@@ -21,7 +21,7 @@ func (in *Input) skipCommands(input string, out *checks.Sink) (ran bool) {
 			continue
 		}
 		ran = true
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "command", Because: n.Address() + " runs a command whenever var." + input + " changes, and what that does to the instances is unknown",
 			How: "leave the refresh of instances to the provider's own arguments",
 		})

@@ -3,25 +3,25 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolReplicasFeedback() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/replicas-feedback", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/replicas-feedback", Severity: model.Warning,
 			Title: "The observed count flows back into the configuration",
 			Why: "With autoscaling on, var.replicas is the count that the controller last observed. An argument that depends on it turns every " +
 				"autoscaling event into drift and another apply.",
 			Fix:    "Use var.autoscaling.min as the scaler's default while autoscaling is on, and keep the count out of names and tags.",
 			Source: "CAPTF MachinePool role, replicas (input)",
-			Fails: checks.Example{Args: lint, Files: azurePool(
+			Fails: model.Example{Args: lint, Files: azurePool(
 				"default = var.autoscaling.enabled ? var.autoscaling.min : var.replicas", "default = var.replicas")},
-			Passes: checks.Example{Args: lint, Files: azurePool()},
+			Passes: model.Example{Args: lint, Files: azurePool()},
 		},
-		Check: withSink(func(in *Input, out *checks.Sink) {
+		Check: withSink(func(in *Input, out *model.Sink) {
 			if slices.ContainsFunc(in.sinks(), in.scales) {
 				in.checkFeedback(out)
 			}
@@ -59,7 +59,7 @@ func (in *Input) fedBack(view *flow.View, n *flow.Node) (t flow.Taint, fed bool)
 
 // checkFeedback looks for arguments that follow the count while autoscaling is
 // on. The desired count of a group has a rule of its own.
-func (in *Input) checkFeedback(out *checks.Sink) {
+func (in *Input) checkFeedback(out *model.Sink) {
 	view := in.flows().OfIn(contract.Replicas, scaledMode)
 	for _, n := range view.Nodes() {
 		t, fed := in.fedBack(view, n)

@@ -6,24 +6,24 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func poolSizeMismatch() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/size-mismatch", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/size-mismatch", Severity: model.Warning,
 			Title: "The group gets another size than the inputs ask for",
 			Why: "Without autoscaling, replicas is the size of the pool. With it, the limits are those of var.autoscaling. A module that rounds, " +
 				"caps or pads these runs another number of nodes than the MachinePool says.",
 			Fix:    "Pass var.replicas, var.autoscaling.min and var.autoscaling.max unchanged, and reject with a precondition what the cloud cannot do.",
 			Source: "CAPTF MachinePool role, replicas (input) and autoscaling (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("? var.autoscaling.min :", "? max(1, var.autoscaling.min) :")},
+			Fails:  model.Example{Args: lint, Files: awsPool("? var.autoscaling.min :", "? max(1, var.autoscaling.min) :")},
 		},
 		Check: firstBreach("pass the size and its limits unchanged", fixedSize, fixedLimits, autoscaledLimits, scheduledSize),
 	}

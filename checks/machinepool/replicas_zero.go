@@ -3,29 +3,29 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func poolZeroReplicas() Rule {
 	return Rule{
-		Meta: checks.Meta{
-			ID: "pool/zero-replicas", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "pool/zero-replicas", Severity: model.Warning,
 			Title: "The pool does not work with 0 replicas",
 			Why: "A MachinePool may be scaled to zero, and is healthy then. If the module rejects 0 or keeps a larger minimum, " +
 				"the instances go on running.",
 			Fix:    "Accept 0, pass it to the size and the minimum of the group, and report an empty pool of that size as healthy.",
 			Source: "CAPTF MachinePool role, replicas (input)",
-			Fails:  checks.Example{Args: lint, Files: awsPool("var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)")},
+			Fails:  model.Example{Args: lint, Files: awsPool("var.autoscaling.min : var.replicas", "var.autoscaling.min : max(1, var.replicas)")},
 		},
 		Check: withOrWithoutSink(checkZeroReplicas),
 	}
 }
 
-func checkZeroReplicas(in *Input, out *checks.Sink) {
+func checkZeroReplicas(in *Input, out *model.Sink) {
 	t := in.trials()
 	s := about(t.all, zeroReplicas)[0]
 	if faults := t.faults(s); len(faults) > 0 {
@@ -117,7 +117,7 @@ func allPositive(settings []flow.Setting) *flow.Setting {
 	return &settings[0]
 }
 
-func (in *Input) checkHealthAtZero(out *checks.Sink) {
+func (in *Input) checkHealthAtZero(out *model.Sink) {
 	health, hasHealth := in.output(contract.Health)
 	list, hasList := in.output(contract.ProviderIDList)
 	if !hasHealth || !hasList {

@@ -3,10 +3,10 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // rolls are the ways in which an input rolls a sink. All inputs are looked at
@@ -37,8 +37,8 @@ func counted(sink *flow.Node, r flow.Roll, input string) bool {
 
 // reportsRolls makes the body of a rule that an input must not roll a sink.
 // Ways that another rule speaks of are left to that one.
-func reportsRolls(input, what string, special func(r flow.Roll) bool) func(*Input, *checks.Sink) {
-	return eachSink(func(in *Input, sink *flow.Node, out *checks.Sink) {
+func reportsRolls(input, what string, special func(r flow.Roll) bool) func(*Input, *model.Sink) {
+	return eachSink(func(in *Input, sink *flow.Node, out *model.Sink) {
 		rolls := in.provedRolls(sink, input)
 		if len(rolls) == 0 {
 			if len(in.rolls(sink, input)) > 0 {
@@ -64,7 +64,7 @@ func inPlaceAdvice(sink *flow.Node, input string) string {
 	return "leave the payload out, because the service joins the nodes itself, or let constant user data fetch it from a bucket"
 }
 
-func rollFinding(sink *flow.Node, r flow.Roll, input, what string) checks.Finding {
+func rollFinding(sink *flow.Node, r flow.Roll, input, what string) model.Finding {
 	effect := r.Path[len(r.Path)-1].Text
 	if r.Kept != flow.No && r.Effect.Spares != nil {
 		what += " (" + r.Effect.Spares.Note + ")"

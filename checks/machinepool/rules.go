@@ -28,11 +28,11 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/cloudinit"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 )
 
@@ -56,7 +56,7 @@ type Input struct {
 }
 
 // Rule is one rule about a module.
-type Rule = checks.Rule[*Input]
+type Rule = model.Rule[*Input]
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []Rule { return slices.Clone(rules()) }
@@ -69,15 +69,15 @@ var rules = sync.OnceValue(func() []Rule {
 func passing(files string, rules []Rule) []Rule {
 	for i := range rules {
 		if rules[i].Passes.Files == "" {
-			rules[i].Passes = checks.Example{Args: lint, Files: files}
+			rules[i].Passes = model.Example{Args: lint, Files: files}
 		}
 	}
 	return rules
 }
 
 // Evaluate runs all rules and sorts what they found. It leaves out a wrong result whose cause it reports.
-func Evaluate(in *Input) checks.Result {
-	result := checks.Run(rules(), in)
+func Evaluate(in *Input) model.Result {
+	result := model.Run(rules(), in)
 	result.Findings, _ = symptom.Split(result.Findings)
 	in.assumeNewerMajors(&result)
 	result.Sort()

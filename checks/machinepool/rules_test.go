@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // input loads the directory "module" of a txtar archive for a runtime.
@@ -39,7 +39,7 @@ func input(t testing.TB, archive string, runtime module.Runtime) *Input {
 }
 
 // describe shows findings as "severity rule subject file:line".
-func describe(list []checks.Finding) []string {
+func describe(list []model.Finding) []string {
 	var out []string
 	for _, f := range list {
 		out = append(out, fmt.Sprintf("%s %s %s %s:%d", f.Severity, f.Rule, f.Subject, f.File, f.Line))
@@ -48,7 +48,7 @@ func describe(list []checks.Finding) []string {
 }
 
 // ids of the findings that count.
-func ids(list []checks.Finding) []string {
+func ids(list []model.Finding) []string {
 	var out []string
 	for _, f := range list {
 		out = append(out, string(f.Severity)+" "+f.Rule)

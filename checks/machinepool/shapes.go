@@ -8,8 +8,8 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // shapeChecker collects what is wrong with the form of an output. It speaks
@@ -18,20 +18,20 @@ type shapeChecker struct {
 	in       *Input
 	subject  string
 	fallback hcl.Range
-	found    []checks.Finding
+	found    []model.Finding
 }
 
 // report adds a finding at a form; with replacement it carries the edit.
 func (c *shapeChecker) report(a shape.Alternative, message, advice, replacement string) {
 	f := atNode(a.Node, c.fallback, c.subject, "%s", message)
 	if advice != "" {
-		var edits []checks.Edit
+		var edits []model.Edit
 		if replacement != "" {
 			edits = c.in.replace(a.Expr.Range(), replacement)
 		}
 		f = cure(f, advice, edits)
 	}
-	if !slices.ContainsFunc(c.found, func(o checks.Finding) bool { return o.Position == f.Position && o.Message == f.Message }) {
+	if !slices.ContainsFunc(c.found, func(o model.Finding) bool { return o.Position == f.Position && o.Message == f.Message }) {
 		c.found = append(c.found, f)
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // sinks are what holds the members of the pool: groups of a known type, and
@@ -61,8 +61,8 @@ func (in *Input) onlyServicePools() bool {
 
 // eachSink makes a rule body from one about a group or counted machine. Without
 // one the rule cannot be judged, unless the module manages nothing native.
-func eachSink(check func(in *Input, sink *flow.Node, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func eachSink(check func(in *Input, sink *flow.Node, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		sinks := in.sinks()
 		if len(sinks) == 0 {
 			in.skipUnknown(out)
@@ -75,8 +75,8 @@ func eachSink(check func(in *Input, sink *flow.Node, out *checks.Sink)) func(*In
 
 // withSink makes a rule body from one about the module as a whole that needs a
 // known group or counted machine somewhere.
-func withSink(check func(in *Input, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func withSink(check func(in *Input, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		if len(in.sinks()) == 0 {
 			in.skipUnknown(out)
 			return
@@ -86,8 +86,8 @@ func withSink(check func(in *Input, out *checks.Sink)) func(*Input, *checks.Sink
 }
 
 // withOrWithoutSink is withSink for a rule that can tell something without one.
-func withOrWithoutSink(check func(in *Input, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func withOrWithoutSink(check func(in *Input, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		if len(in.sinks()) == 0 {
 			in.skipUnknown(out)
 		}
@@ -97,10 +97,10 @@ func withOrWithoutSink(check func(in *Input, out *checks.Sink)) func(*Input, *ch
 
 // skipUnknown tells what may hide a group: resource types that the table does
 // not know, commands, and modules that are not read.
-func (in *Input) skipUnknown(out *checks.Sink) {
+func (in *Input) skipUnknown(out *model.Sink) {
 	for _, n := range in.resources() {
 		if len(n.Resource().Provisioners) > 0 {
-			out.Skip(checks.NotEvaluated{
+			out.Skip(model.NotEvaluated{
 				ID: "command", Because: n.Address() + " runs a command, which may create or replace instances",
 				How: "manage the instances as resources of a provider, or check manually what the command does",
 			})
@@ -113,10 +113,10 @@ func (in *Input) skipUnknown(out *checks.Sink) {
 }
 
 // skipRemote tells which modules are not read; told is false without any.
-func skipRemote(view *flow.View, out *checks.Sink) (told bool) {
+func skipRemote(view *flow.View, out *model.Sink) (told bool) {
 	_, names := view.Remote()
 	for _, name := range names {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "remote-source", Because: name + " is not read",
 			How: "vendor the module below the module directory and call it by a local path",
 		})
@@ -124,20 +124,20 @@ func skipRemote(view *flow.View, out *checks.Sink) (told bool) {
 	return len(names) > 0
 }
 
-func unknownType(n *flow.Node) checks.NotEvaluated {
+func unknownType(n *flow.Node) model.NotEvaluated {
 	name, source, constraint := n.Requirement()
 	typ := n.Resource().Type
 	if !n.Managed() {
 		typ = "data source " + typ
 	}
-	return checks.NotEvaluated{
+	return model.NotEvaluated{
 		ID: "unknown-resource", Because: strings.TrimSpace("nothing is known about " + typ + " of provider " + cmp.Or(source, name) + " " + constraint),
 		How: "check manually what a change to its arguments does",
 	}
 }
 
 // uncertainType tells why the row of a type proves nothing here.
-func uncertainType(n *flow.Node) checks.NotEvaluated {
+func uncertainType(n *flow.Node) model.NotEvaluated {
 	u := unknownType(n)
 	typ, file, release := n.Resource().Type, n.File(), n.Release()
 	if len(release.Majors) == 0 {
@@ -150,7 +150,7 @@ func uncertainType(n *flow.Node) checks.NotEvaluated {
 }
 
 // skipSink tells that nobody knows what an input does to a group.
-func (in *Input) skipSink(n *flow.Node, input string, out *checks.Sink) {
+func (in *Input) skipSink(n *flow.Node, input string, out *model.Sink) {
 	if n.Trust() != flow.Yes {
 		out.Skip(uncertainType(n))
 		return

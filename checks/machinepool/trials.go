@@ -9,12 +9,12 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // trials are the situations of one module with their results.
@@ -152,11 +152,11 @@ func (t *trials) faults(s *situation) []trial.Failure {
 var mandatory = []topic{zeroReplicas, noDomains, nullVersion, suffixedVersion, refreshed}
 
 // finding shows the input and the result.
-func (s *situation) finding(at hcl.Range, subject, format string, args ...any) checks.Finding {
+func (s *situation) finding(at hcl.Range, subject, format string, args ...any) model.Finding {
 	return found(at, subject, "with %s, %s", s.with, fmt.Sprintf(format, args...))
 }
 
-func (s *situation) failed(f trial.Failure) checks.Finding {
+func (s *situation) failed(f trial.Failure) model.Finding {
 	place := fmt.Sprintf("%s:%d", path.Base(f.At.Filename), f.At.Start.Line)
 	if f.Cause == trial.Rejected {
 		return s.finding(f.At, f.Subject, "%s fails: the condition is false", place)
@@ -192,8 +192,8 @@ func (in *Input) outputBreach(name, format string, args ...any) *breach {
 type resultCheck func(in *Input, s *situation) *breach
 
 // firstBreach makes a rule body that reports one situation, since one mistake shows in many.
-func firstBreach(advice string, list ...resultCheck) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func firstBreach(advice string, list ...resultCheck) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		for _, s := range in.trials().accepted {
 			for _, check := range list {
 				if b := check(in, s); b != nil {

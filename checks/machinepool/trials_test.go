@@ -9,12 +9,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // observant is the AWS example with a zone and a state for each instance.
@@ -206,7 +206,7 @@ func TestResults(t *testing.T) {
 					assert.Empty(t, describe(findings))
 					return
 				}
-				assert.Contains(t, lists.Map(findings, func(f checks.Finding) string { return f.Rule }), rule)
+				assert.Contains(t, lists.Map(findings, func(f model.Finding) string { return f.Rule }), rule)
 			})
 		}
 	}
@@ -252,7 +252,7 @@ func TestTrialsEnd(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			files := skeleton + "locals { large = " + expr + " }\n-- module/self.tftpl --\n${templatefile(\"self.tftpl\", {})}\n"
-			result := checks.Run([]Rule{poolApplyFails()}, input(t, files, module.Terraform))
+			result := model.Run([]Rule{poolApplyFails()}, input(t, files, module.Terraform))
 			assert.Empty(t, result.Findings)
 			require.Len(t, result.NotEvaluated, 1)
 			assert.Equal(t, "unknown-value", result.NotEvaluated[0].ID)
@@ -269,9 +269,9 @@ func TestCausesAreRules(t *testing.T) {
 }
 
 func TestAnInfoHidesNoOtherMistake(t *testing.T) {
-	findings := []checks.Finding{
-		{Rule: "output/null-literal", Severity: checks.Info},
-		{Rule: "output/replicas-mismatch", Severity: checks.Warning},
+	findings := []model.Finding{
+		{Rule: "output/null-literal", Severity: model.Info},
+		{Rule: "output/replicas-mismatch", Severity: model.Warning},
 	}
 	shown, _ := symptom.Split(findings)
 	assert.Equal(t, findings, shown)

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // skipOpen tells what keeps a question about an input and a known group open: what
 // the group leaves open, and what the input goes through on the way. There is always
 // an answer, so that nothing undecided passes for decided.
-func (in *Input) skipOpen(n *flow.Node, input string, out *checks.Sink) {
+func (in *Input) skipOpen(n *flow.Node, input string, out *model.Sink) {
 	open := n.Open()
 	for _, o := range open {
 		out.Skip(notKnown(o))
@@ -35,28 +35,28 @@ func (in *Input) skipOpen(n *flow.Node, input string, out *checks.Sink) {
 		}
 	}
 	if !told {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "unknown-value", Because: "the effect of a change on " + n.Address() + " depends on values that are known only after apply",
 			How: "compare two plans that differ in this input",
 		})
 	}
 }
 
-func notKnown(o flow.Open) checks.NotEvaluated {
+func notKnown(o flow.Open) model.NotEvaluated {
 	if o.Function == "templatefile()" {
-		return checks.NotEvaluated{
+		return model.NotEvaluated{
 			ID: "unknown-function", Because: "a template passed to templatefile() cannot be read",
 			How: "put the file in the module directory, and reference it through path.module",
 		}
 	}
 	if o.Function != "" {
-		return checks.NotEvaluated{
+		return model.NotEvaluated{
 			ID: "unknown-function", Because: "what " + o.Function + " returns is unknown",
 			How: "compare two plans that differ in this input, or remove the function",
 		}
 	}
 	inputs := "var." + strings.Join(o.Inputs, ", var.")
-	return checks.NotEvaluated{
+	return model.NotEvaluated{
 		ID: "unknown-value", Because: o.Argument + " depends on " + inputs + ", which has no default",
 		How: "use a literal value, or a variable with a default",
 	}
@@ -64,7 +64,7 @@ func notKnown(o flow.Open) checks.NotEvaluated {
 
 // assumeNewerMajors says what was assumed of providers that are newer than the
 // table: their resources are judged by the last known rows.
-func (in *Input) assumeNewerMajors(result *checks.Result) {
+func (in *Input) assumeNewerMajors(result *model.Result) {
 	told := map[string]bool{}
 	for _, n := range in.flows().Free().Nodes() {
 		file, release := n.File(), n.Release()
@@ -85,21 +85,21 @@ func (in *Input) assumeNewerMajors(result *checks.Result) {
 }
 
 // restsOn reports whether a finding speaks of a resource.
-func restsOn(f *checks.Finding, n *flow.Node) bool {
+func restsOn(f *model.Finding, n *flow.Node) bool {
 	speaks := func(text string) bool {
 		rest, ok := strings.CutPrefix(text, n.Address())
 		return ok && (rest == "" || strings.ContainsAny(rest[:1], ".[ "))
 	}
 	return speaks(f.Subject) || slices.ContainsFunc(f.Path, speaks) ||
-		slices.ContainsFunc(f.Related, func(r checks.Related) bool { return speaks(r.Subject) })
+		slices.ContainsFunc(f.Related, func(r model.Related) bool { return speaks(r.Subject) })
 }
 
-func newerMajor(file *provider.File, release provider.Release) checks.NotEvaluated {
+func newerMajor(file *provider.File, release provider.Release) model.NotEvaluated {
 	var rules []string
 	for _, r := range slices.Concat(poolRules(), policyRules()) {
 		rules = append(rules, r.Meta.ID)
 	}
-	return checks.NotEvaluated{
+	return model.NotEvaluated{
 		ID: "provider-newer-major", Rules: rules,
 		Because: fmt.Sprintf("provider %s %s is newer than its built-in description (%s): its resources are evaluated as in %s %d",
 			file.Provider, release.Constraint, file.Read, file.Provider, file.Last()),

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // variants are edits of the AWS example by name, as pairs of old and new text.
@@ -26,15 +26,15 @@ func requiring(condition string, pairs ...string) []string {
 	return adding("resource \"terraform_data\" \"check\" {\nlifecycle {\nprecondition {\ncondition = "+condition+"\nerror_message = \"No.\"\n}\n}\n}", pairs...)
 }
 
-func runVariant(t *testing.T, rule Rule, pairs []string) checks.Result {
+func runVariant(t *testing.T, rule Rule, pairs []string) model.Result {
 	t.Helper()
 	for n := 0; n < len(pairs); n += 2 {
 		require.Contains(t, awsPool(), pairs[n])
 	}
-	return checks.Run([]Rule{rule}, input(t, awsPool(pairs...), module.Terraform))
+	return model.Run([]Rule{rule}, input(t, awsPool(pairs...), module.Terraform))
 }
 
-func testVariants(t *testing.T, rule Rule, severity checks.Severity, reported, silent variants) {
+func testVariants(t *testing.T, rule Rule, severity model.Severity, reported, silent variants) {
 	t.Helper()
 	for name, pairs := range reported {
 		t.Run("reports "+name, func(t *testing.T) {
@@ -96,7 +96,7 @@ func TestRestrictedLabels(t *testing.T) {
 	const filter = ` if !can(regex("(kubernetes|k8s)\\.io/", k))`
 	const list = `variable "list" { type = list(string) }`
 	const joined = `[for k, v in local.labels : "${k}=${v}"]`
-	testVariants(t, poolLabelsRestricted(), checks.Info, variants{
+	testVariants(t, poolLabelsRestricted(), model.Info, variants{
 		"a tag that names Kubernetes":    adding(`locals { tag = "kubernetes.io/cluster/a" }`, filter, ""),
 		"a script that names a registry": {filter, "", "--part--", "runcmd: [sed -i s/registry.k8s.io/mirror/ config.toml]\n--part--"},
 		"an unused filter":               {"in local.labels", "in var.node_labels"},
@@ -117,7 +117,7 @@ func TestRestrictedLabels(t *testing.T) {
 func TestBareProviderIDs(t *testing.T) {
 	const id = `"aws:///${var.captf_cluster_outputs.zone}/${id}"`
 	const instances = `data "aws_instance" "m" { for_each = toset(data.aws_instances.members.ids) }`
-	testVariants(t, outputProviderIDFormat(), checks.Warning, variants{
+	testVariants(t, outputProviderIDFormat(), model.Warning, variants{
 		"the whole list": {"sort(local.ids)", "sort(data.aws_instances.members.ids)"},
 		"a loop":         {id, "lower(id)"},
 		"a splat":        adding(instances, "sort(local.ids)", "sort(values(data.aws_instance.m)[*].id)"),
@@ -130,12 +130,12 @@ func TestBareProviderIDs(t *testing.T) {
 		"a tag":             adding(instances, "sort(local.ids)", "sort([for m in data.aws_instance.m : m.tags.id])"),
 	})
 	bareOCID := strings.ReplaceAll(ociPool(), "oci://", "")
-	assert.Empty(t, checks.Run([]Rule{outputProviderIDFormat()}, input(t, bareOCID, module.Terraform)).Findings)
+	assert.Empty(t, model.Run([]Rule{outputProviderIDFormat()}, input(t, bareOCID, module.Terraform)).Findings)
 }
 
 func TestVersionNotDelivered(t *testing.T) {
 	const image, fixed = "data.aws_ami.node.id", `"ami-1"`
-	testVariants(t, poolVersionNotDelivered(), checks.Warning, variants{
+	testVariants(t, poolVersionNotDelivered(), model.Warning, variants{
 		"a fixed image":                {image, fixed},
 		"a lookup without the version": {"node-${local.release}-*", "node-*"},
 		"the version in a name":        {image, fixed, `"${var.machinepool_name}-"`, "local.release"},
@@ -150,7 +150,7 @@ func TestVersionNotDelivered(t *testing.T) {
 
 func TestVersionParsedWithSuffix(t *testing.T) {
 	const patch = `locals { patch = tonumber(split(".", var.kubernetes_version)[2]) }`
-	testVariants(t, poolVersionSuffix(), checks.Warning, variants{
+	testVariants(t, poolVersionSuffix(), model.Warning, variants{
 		"a rejected suffix": requiring(`!strcontains(var.kubernetes_version, "+")`, adding(patch)...),
 		"a number":          adding(patch),
 		"a comparison":      adding(`locals { new = split(".", var.kubernetes_version)[2] > 3 }`),
@@ -164,7 +164,7 @@ func TestVersionParsedWithSuffix(t *testing.T) {
 func TestZeroReplicas(t *testing.T) {
 	const healthy = "length(local.ids) == local.desired"
 	const ignored = "ignore_changes = [desired_capacity]"
-	testVariants(t, poolZeroReplicas(), checks.Warning, variants{
+	testVariants(t, poolZeroReplicas(), model.Warning, variants{
 		"a precondition":    requiring("var.replicas > 0"),
 		"a validation":      {`"replicas" { type = number }`, "\"replicas\" {\nvalidation {\ncondition = var.replicas >= 1\n}\n}"},
 		"a called module":   adding("module \"m\" {\nsource = \"./m\"\nn = var.replicas\n}\n-- module/m/main.tf --\nvariable \"n\" {\nvalidation {\ncondition = var.n > 0\n}\n}\n-- module/more.tf --"),
@@ -184,7 +184,7 @@ func TestZeroReplicas(t *testing.T) {
 
 func TestEmptyDomains(t *testing.T) {
 	const choice = "length(var.failure_domains) > 0 ? var.failure_domains : var.cluster_failure_domains"
-	testVariants(t, poolDomainsEmpty(), checks.Warning, variants{
+	testVariants(t, poolDomainsEmpty(), model.Warning, variants{
 		"the first":      {choice, "[var.failure_domains[0]]"},
 		"a round robin":  adding("resource \"aws_instance\" \"i\" {\ncount = var.replicas\navailability_zone = element(var.failure_domains, count.index)\n}"),
 		"a modulo":       adding("resource \"aws_instance\" \"i\" {\ncount = var.replicas\navailability_zone = var.failure_domains[count.index % length(var.failure_domains)]\n}"),
@@ -202,7 +202,7 @@ func TestIgnition(t *testing.T) {
 	const choice = `var.bootstrap_format == "cloud-config" ?`
 	const guard = `var.bootstrap_format == "cloud-config" || length(local.labels) == 0`
 	const config = "data \"cloudinit_config\" \"c\" {\npart {\ncontent = base64decode(var.bootstrap_data)\n}\n}"
-	testVariants(t, poolBootstrapIgnition(), checks.Warning, variants{
+	testVariants(t, poolBootstrapIgnition(), model.Warning, variants{
 		"cloudinit_config":      adding(config, "= local.user_data", "= data.cloudinit_config.c.rendered"),
 		"a wrapper with labels": {choice, "length(local.labels) > 0 ?", guard, "true"},
 	}, variants{

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // change is one replacement in the text of the base module; an empty old text
@@ -43,8 +43,8 @@ func replaceHealth(value string) change { return change{healthValue, "value = " 
 func replaceList(value string) change { return change{listValue, "value = " + value} }
 
 // own keeps the findings of the rules about declarations, outputs and structure.
-func own(list []checks.Finding) []checks.Finding {
-	var out []checks.Finding
+func own(list []model.Finding) []model.Finding {
+	var out []model.Finding
 	for _, f := range list {
 		if !strings.HasPrefix(f.Rule, "pool/") {
 			out = append(out, f)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestBlocked(t *testing.T) {
@@ -26,7 +26,7 @@ func TestBlocked(t *testing.T) {
 		assert.Equal(t, c.holds, len(p.Rollout.BlockedBy) > 0, name)
 	}
 	p := explainedWith(t, restingPool, condition, refused)
-	p.Object.Duplicates = []checks.DuplicateKey{{Path: "spec"}}
+	p.Object.Duplicates = []model.DuplicateKey{{Path: "spec"}}
 	_, blocked := p.Blocked()
 	assert.False(t, blocked, "it can be read in two ways")
 }

@@ -3,9 +3,9 @@ package nodepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -17,7 +17,7 @@ func bootFaults(p *Pool) []health.Fault {
 	return slices.Concat(payloadFaults(p), userDataFaults(p), tokenFaults(p), bearerFaults(p))
 }
 
-func (p *Pool) bootFault(rule, reason, remedy string, f checks.Finding) health.Fault {
+func (p *Pool) bootFault(rule, reason, remedy string, f model.Finding) health.Fault {
 	return health.Fault{
 		Step:      health.ServePayload,
 		Object:    p.Object,
@@ -34,8 +34,8 @@ func (p *Pool) unprovenFault(rule string) health.Fault {
 }
 
 // findingAt is a finding about the pool that points at a place in one of its objects.
-func (p *Pool) findingAt(o *checks.Object, at checks.Value, subject, message string) checks.Finding {
-	f := checks.Finding{Object: p.Object.Ref(), Subject: subject, Message: message, Position: o.At(at)}
+func (p *Pool) findingAt(o *model.Object, at model.Value, subject, message string) model.Finding {
+	f := model.Finding{Object: p.Object.Ref(), Subject: subject, Message: message, Position: o.At(at)}
 	if o == p.Object {
 		f.Field = at.Path()
 	}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
@@ -40,8 +40,8 @@ func payloadFaults(p *Pool) []health.Fault {
 
 // payloadFault says why the ignition server has not generated a payload.
 type payloadFault struct {
-	object *checks.Object
-	at     checks.Value
+	object *model.Object
+	at     model.Value
 	// secret names the token secret, "" when the hash is not certain.
 	hash, secret  string
 	reason, words string

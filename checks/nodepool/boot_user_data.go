@@ -4,11 +4,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // userDataFaults are the bootstrap secrets that are needed, and do not exist.
@@ -35,7 +35,7 @@ func userDataFaults(p *Pool) []health.Fault {
 		f := p.findingAt(r.users[0].object, r.users[0].at, r.name, r.message(p))
 		for _, u := range r.users {
 			subject := u.object.Kind + "/" + u.object.Name
-			f.Related = append(f.Related, checks.Related{Subject: subject, Position: u.object.At(u.at), Message: "references the secret"})
+			f.Related = append(f.Related, model.Related{Subject: subject, Position: u.object.At(u.at), Message: "references the secret"})
 		}
 		faults = append(faults, p.bootFault(rule, "SecretMissing", remedy, f))
 	}
@@ -52,8 +52,8 @@ type bootReference struct {
 // the secret no more: a machine whose node exists, or a revision that wants no
 // more machines than it has, as old ones do that are being scaled down.
 type bootUser struct {
-	object *checks.Object
-	at     checks.Value
+	object *model.Object
+	at     model.Value
 	joined bool
 }
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // linkWorkload finds the workload, its revisions and the machines.
@@ -37,7 +37,7 @@ func (l *linker) poolMachines(p *Pool) []*Machine {
 			}
 		}
 	}
-	out := lists.Map(lists.Filter(list, func(m *checks.Object) bool { return m.Namespace == p.ControlPlaneNamespace }), newMachine)
+	out := lists.Map(lists.Filter(list, func(m *model.Object) bool { return m.Namespace == p.ControlPlaneNamespace }), newMachine)
 	slices.SortFunc(out, func(a, b *Machine) int { return cmp.Compare(a.Object.Name, b.Object.Name) })
 	return out
 }

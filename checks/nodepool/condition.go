@@ -1,10 +1,10 @@
 package nodepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Types of NodePool conditions that the explanation reads.
@@ -42,7 +42,7 @@ func (c Condition) Summary() string { return health.Condition(c).Summary() }
 type Conditions []Condition
 
 // ReadConditions reads a list of conditions, as found below status.
-func ReadConditions(list checks.Value) Conditions {
+func ReadConditions(list model.Value) Conditions {
 	return lists.Map(conditions.Read(list), func(c health.Condition) Condition { return Condition(c) })
 }
 

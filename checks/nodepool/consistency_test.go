@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // contradiction says how an answer contradicts itself, "" when it does not. It
@@ -116,7 +116,7 @@ func verdictsAgainstState(p *Pool) string {
 }
 
 // requireCoherent explains the pools of a snapshot as each generation.
-func requireCoherent(t *testing.T, s *checks.Snapshot, params Parameters, what string) {
+func requireCoherent(t *testing.T, s *model.Snapshot, params Parameters, what string) {
 	t.Helper()
 	for _, g := range []Generation{"", GenerationA, GenerationB, GenerationC} {
 		params.Generation = g

@@ -3,7 +3,7 @@ package nodepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -23,11 +23,11 @@ const (
 
 // Kinds that belong to a NodePool.
 //
-// Deprecated: Write a [checks.GroupKind].
+// Deprecated: Write a [model.GroupKind].
 var (
 	HostedControlKind = hostedControlKind
 	MachineKind       = machineKind
-	DeploymentKind    = checks.GroupKind{Group: "apps", Kind: "Deployment"}
+	DeploymentKind    = model.GroupKind{Group: "apps", Kind: "Deployment"}
 )
 
 // ReferenceHash extracts the deployed hash from the name of a bootstrap Secret.

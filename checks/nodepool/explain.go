@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Explain reads the evidence of a linked pool and decides. Package hazards adds

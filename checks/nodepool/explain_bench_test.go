@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // BenchmarkExplain measures one pool with all evidence, with little, and as a
@@ -28,13 +28,13 @@ func BenchmarkExplain(b *testing.B) {
 		{"rendered", rendered, Parameters{Now: time.Now()}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			builder := checks.NewBuilder()
+			builder := model.NewBuilder()
 			for _, doc := range strings.Split(c.text, "\n---\n") {
 				var node yaml.Node
 				if err := yaml.Unmarshal([]byte(doc), &node); err != nil {
 					b.Fatal(err)
 				}
-				builder.Add(checks.NewObject(&node, checks.Origin{File: "dump.yaml"}))
+				builder.Add(model.NewObject(&node, model.Origin{File: "dump.yaml"}))
 			}
 			s := builder.Snapshot()
 			b.ReportAllocs()

@@ -1,8 +1,8 @@
 package nodepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Explanation is what follows from the evidence.
@@ -35,7 +35,7 @@ type Explanation struct {
 	Decider *Decider
 	// rests tells that the answer rests on what the operator's last pass wrote.
 	rests bool
-	checks.Result
+	model.Result
 }
 
 // Step is one question of the decision.

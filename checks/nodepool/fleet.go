@@ -3,18 +3,18 @@ package nodepool
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Fleet finds what belongs to the NodePools of a snapshot. Pools are linked one by one,
 // also at the same time, so that nobody has to keep those that are done.
 type Fleet struct {
 	linker
-	workloads map[*checks.Object]bool
+	workloads map[*model.Object]bool
 }
 
 // NewFleet looks through the objects of a snapshot.
-func NewFleet(s *checks.Snapshot, params Parameters) *Fleet {
+func NewFleet(s *model.Snapshot, params Parameters) *Fleet {
 	return &Fleet{linker: newLinker(s, params)}
 }
 
@@ -28,9 +28,9 @@ func (f *Fleet) Pools() []*Pool {
 }
 
 // Claims reports whether an object is the workload of a NodePool.
-func (f *Fleet) Claims(o *checks.Object) bool {
+func (f *Fleet) Claims(o *model.Object) bool {
 	if f.workloads == nil {
-		f.workloads = map[*checks.Object]bool{}
+		f.workloads = map[*model.Object]bool{}
 		for _, p := range f.Pools() {
 			if p.Workload != nil {
 				f.workloads[p.Workload.Object] = true

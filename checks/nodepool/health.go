@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-var clusterKind = checks.GroupKind{Group: capiGroup, Kind: "Cluster"}
+var clusterKind = model.GroupKind{Group: capiGroup, Kind: "Cluster"}
 
 // Health is the assessment that NodePools share with Cluster API pools. It is Unknown before
 // Explain, and for a pool that cannot be read.
@@ -68,7 +68,7 @@ func (p *Pool) addMachines(in *health.Input) {
 	if w != nil && p.UpgradeType == "InPlace" {
 		sets = []*Workload{w}
 	}
-	in.Current = map[*checks.Object]bool{}
+	in.Current = map[*model.Object]bool{}
 	index := map[string]int{}
 	for i, set := range sets {
 		index[set.Object.Name] = i
@@ -285,7 +285,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 	return out
 }
 
-func (b Block) fault(pool *checks.Object) health.Fault {
+func (b Block) fault(pool *model.Object) health.Fault {
 	c := health.Condition(b.Condition)
 	f := health.Fault{
 		Step: health.OperatorPass, Object: pool, Condition: c, Advisory: b.Over,

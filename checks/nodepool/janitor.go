@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // JanitorWorks tells whether the operator's secret janitor cleans up for this
@@ -43,7 +43,7 @@ func awsJanitor(p *Pool) Answer {
 // of the version history, else of the release image. "" when not known.
 func ClusterRelease(p *Pool) string {
 	for _, c := range []struct {
-		object  *checks.Object
+		object  *model.Object
 		history string
 		image   []string
 	}{

@@ -1,21 +1,21 @@
 package nodepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 // Kinds that take part in an explanation.
 var (
-	NodePoolKind          = checks.GroupKind{Group: hyperShiftGroup, Kind: "NodePool"}
-	HostedClusterKind     = checks.GroupKind{Group: hyperShiftGroup, Kind: "HostedCluster"}
-	hostedControlKind     = checks.GroupKind{Group: hyperShiftGroup, Kind: "HostedControlPlane"}
-	MachineDeploymentKind = checks.GroupKind{Group: capiGroup, Kind: "MachineDeployment"}
-	MachineSetKind        = checks.GroupKind{Group: capiGroup, Kind: "MachineSet"}
-	machineKind           = checks.GroupKind{Group: capiGroup, Kind: "Machine"}
-	SecretKind            = checks.GroupKind{Kind: "Secret"}
-	ConfigMapKind         = checks.GroupKind{Kind: "ConfigMap"}
+	NodePoolKind          = model.GroupKind{Group: hyperShiftGroup, Kind: "NodePool"}
+	HostedClusterKind     = model.GroupKind{Group: hyperShiftGroup, Kind: "HostedCluster"}
+	hostedControlKind     = model.GroupKind{Group: hyperShiftGroup, Kind: "HostedControlPlane"}
+	MachineDeploymentKind = model.GroupKind{Group: capiGroup, Kind: "MachineDeployment"}
+	MachineSetKind        = model.GroupKind{Group: capiGroup, Kind: "MachineSet"}
+	machineKind           = model.GroupKind{Group: capiGroup, Kind: "Machine"}
+	SecretKind            = model.GroupKind{Kind: "Secret"}
+	ConfigMapKind         = model.GroupKind{Kind: "ConfigMap"}
 )
 
 const (
@@ -72,14 +72,14 @@ func (p *Pool) rolloutKeys() hosted.RolloutKeys {
 // ContentCounts reports whether the hashes of a NodePool are of a scheme in which
 // the contents of trust bundles count, not only their names. Its formulas are not
 // known. Source: HyperShift pull request 9007.
-func ContentCounts(pool *checks.Object) bool {
+func ContentCounts(pool *model.Object) bool {
 	scheme, _ := pool.Annotation(annotationHashVersion)
 	return scheme != "" && scheme != "v1"
 }
 
 // Relevant reports whether objects of the kind can matter to an explanation;
 // readers drop the others early.
-func Relevant(gk checks.GroupKind) bool {
+func Relevant(gk model.GroupKind) bool {
 	switch gk.Group {
 	case hyperShiftGroup, capiGroup, infraGroup, kinds.AgentProvider:
 		return true

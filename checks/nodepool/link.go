@@ -5,44 +5,44 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // linker finds what belongs to a pool. Children are found by the back link
 // annotation, never by labels or by splitting names.
 type linker struct {
-	snapshot *checks.Snapshot
+	snapshot *model.Snapshot
 	params   Parameters
 	// owned are children by kind, then by pool id.
-	owned map[checks.GroupKind]map[string][]*checks.Object
+	owned map[model.GroupKind]map[string][]*model.Object
 	// revisions are MachineSets, machines are Machines, each by namespace and
 	// the name of their owner.
-	revisions, machines map[[2]string][]*checks.Object
+	revisions, machines map[[2]string][]*model.Object
 	// payloads are the kinds of the architecture without token secrets.
-	payloads []checks.GroupKind
+	payloads []model.GroupKind
 	formulas *sync.Map
 	// clusters are the HostedClusters by control-plane namespace.
 	clusters  map[string][]string
-	releases  map[*checks.Object]*Releases
+	releases  map[*model.Object]*Releases
 	relations *health.Relations
 }
 
 // unread reports whether an object has keys that stand twice: it is then left
 // alone, because readers differ in what it says.
-func unread(o *checks.Object) bool { return len(o.Duplicates) > 0 }
+func unread(o *model.Object) bool { return len(o.Duplicates) > 0 }
 
-func newLinker(s *checks.Snapshot, params Parameters) linker {
+func newLinker(s *model.Snapshot, params Parameters) linker {
 	l := linker{
 		snapshot: s, params: params,
-		owned:     map[checks.GroupKind]map[string][]*checks.Object{},
-		revisions: map[[2]string][]*checks.Object{}, machines: map[[2]string][]*checks.Object{},
+		owned:     map[model.GroupKind]map[string][]*model.Object{},
+		revisions: map[[2]string][]*model.Object{}, machines: map[[2]string][]*model.Object{},
 		clusters: map[string][]string{}, formulas: new(sync.Map), releases: releasesOf(s), relations: new(health.Relations),
-		payloads: lists.Filter(s.Kinds(), func(gk checks.GroupKind) bool { return gk.Kind == payloadKind }),
+		payloads: lists.Filter(s.Kinds(), func(gk model.GroupKind) bool { return gk.Kind == payloadKind }),
 	}
-	for _, kind := range []checks.GroupKind{MachineDeploymentKind, MachineSetKind, machineKind, SecretKind} {
+	for _, kind := range []model.GroupKind{MachineDeploymentKind, MachineSetKind, machineKind, SecretKind} {
 		l.owned[kind] = byPool(s.List(kind, ""))
 	}
 	index(l.revisions, s.List(MachineSetKind, ""), "MachineDeployment")
@@ -54,8 +54,8 @@ func newLinker(s *checks.Snapshot, params Parameters) linker {
 	return l
 }
 
-func byPool(list []*checks.Object) map[string][]*checks.Object {
-	out := map[string][]*checks.Object{}
+func byPool(list []*model.Object) map[string][]*model.Object {
+	out := map[string][]*model.Object{}
 	for _, o := range list {
 		if id, ok := o.Annotation(AnnotationNodePool); ok {
 			out[id] = append(out[id], o)
@@ -64,7 +64,7 @@ func byPool(list []*checks.Object) map[string][]*checks.Object {
 	return out
 }
 
-func index(into map[[2]string][]*checks.Object, list []*checks.Object, ownerKind string) {
+func index(into map[[2]string][]*model.Object, list []*model.Object, ownerKind string) {
 	for _, o := range list {
 		if name, ok := owner(o, ownerKind); ok {
 			key := [2]string{o.Namespace, name}
@@ -74,7 +74,7 @@ func index(into map[[2]string][]*checks.Object, list []*checks.Object, ownerKind
 }
 
 // Pool links a NodePool. It does not explain it.
-func (l *linker) Pool(o *checks.Object) *Pool {
+func (l *linker) Pool(o *model.Object) *Pool {
 	p := &Pool{
 		Namespace: o.Namespace, Name: o.Name, Object: o,
 		ClusterName: o.Find("spec", "clusterName").Text(),
@@ -109,7 +109,7 @@ func (l *linker) userProvisioned(p *Pool) bool {
 	if p.Platform != "IBMCloud" {
 		return false
 	}
-	return slices.ContainsFunc([]*checks.Object{p.Object, p.HostedCluster}, func(o *checks.Object) bool {
+	return slices.ContainsFunc([]*model.Object{p.Object, p.HostedCluster}, func(o *model.Object) bool {
 		return o != nil && o.Find("spec", "platform", "ibmcloud", "providerType").Text() == "UPI"
 	})
 }
@@ -119,7 +119,7 @@ func (l *linker) userProvisioned(p *Pool) bool {
 // override the name and some dumps obfuscate it.
 func (l *linker) linkNamespace(p *Pool) {
 	p.ControlPlaneNamespace = ControlPlaneNamespace(p.Namespace, p.ClusterName)
-	inNamespace := func(kind checks.GroupKind) bool {
+	inNamespace := func(kind model.GroupKind) bool {
 		o, ok := l.snapshot.Get(kind, p.ControlPlaneNamespace, p.Name)
 		return ok && ours(o, p)
 	}
@@ -141,12 +141,12 @@ func (l *linker) linkNamespace(p *Pool) {
 
 func (l *linker) childNamespaces(p *Pool) []string {
 	children := slices.Concat(l.owned[MachineDeploymentKind][p.ID()], l.owned[MachineSetKind][p.ID()])
-	return lists.Set(lists.Map(children, func(o *checks.Object) string { return o.Namespace }))
+	return lists.Set(lists.Map(children, func(o *model.Object) string { return o.Namespace }))
 }
 
 // ours reports whether an object may belong to the pool: its annotation names
 // the pool or is missing.
-func ours(o *checks.Object, p *Pool) bool {
+func ours(o *model.Object, p *Pool) bool {
 	id, ok := o.Annotation(AnnotationNodePool)
 	return !ok || id == p.ID()
 }

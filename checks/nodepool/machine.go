@@ -3,13 +3,13 @@ package nodepool
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // Machine is a Machine of a pool.
 type Machine struct {
-	Object *checks.Object
+	Object *model.Object
 	// Reference is bootstrap.dataSecretName, "" when absent.
 	Reference string
 	// Node is the node that joined, "" when none has.
@@ -18,7 +18,7 @@ type Machine struct {
 	Deleting bool
 }
 
-func newMachine(o *checks.Object) *Machine {
+func newMachine(o *model.Object) *Machine {
 	return &Machine{
 		Object:    o,
 		Reference: o.Find("spec", "bootstrap", "dataSecretName").Text(),
@@ -28,7 +28,7 @@ func newMachine(o *checks.Object) *Machine {
 }
 
 // owner finds the name of an owner of the kind.
-func owner(o *checks.Object, kind string) (name string, ok bool) {
+func owner(o *model.Object, kind string) (name string, ok bool) {
 	for _, ref := range o.Get("metadata", "ownerReferences").Items() {
 		if ref.Find("kind").Text() == kind {
 			return ref.Find("name").Text(), true
@@ -51,4 +51,4 @@ const Startup = 10 * time.Minute
 
 // Owner is the NodePool, as "namespace/name", that the operator made the object
 // for.
-func Owner(o *checks.Object) (pool string, ok bool) { return o.Annotation(AnnotationNodePool) }
+func Owner(o *model.Object) (pool string, ok bool) { return o.Annotation(AnnotationNodePool) }

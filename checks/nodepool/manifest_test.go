@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func manifestSnapshot(t testing.TB, text string) *checks.Snapshot {
+func manifestSnapshot(t testing.TB, text string) *model.Snapshot {
 	t.Helper()
 	s, err := manifests.Read(text)
 	require.NoError(t, err)

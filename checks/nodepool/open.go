@@ -3,25 +3,25 @@ package nodepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // openEvidence lists the facts that are not known and could change the answer:
 // the state, what the gates say or the fate of a secret. Facts that change
 // nothing are not mentioned.
-func openEvidence(p *Pool, facts func() []open, possible []*possibility) []checks.NotEvaluated {
+func openEvidence(p *Pool, facts func() []open, possible []*possibility) []model.NotEvaluated {
 	if p.certain() {
 		return nil
 	}
-	var out []checks.NotEvaluated
+	var out []model.NotEvaluated
 	for _, f := range facts() {
 		if !splits(f, possible) {
 			continue
 		}
 		how := f.how()
-		i := slices.IndexFunc(out, func(n checks.NotEvaluated) bool { return n.ID == f.id && n.How == how })
+		i := slices.IndexFunc(out, func(n model.NotEvaluated) bool { return n.ID == f.id && n.How == how })
 		if i < 0 {
-			out = append(out, checks.NotEvaluated{ID: f.id, How: how, Object: p.Object.Ref(), Because: f.name})
+			out = append(out, model.NotEvaluated{ID: f.id, How: how, Object: p.Object.Ref(), Because: f.name})
 			continue
 		}
 		out[i].Because += ", " + f.name

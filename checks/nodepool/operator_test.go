@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // operator imitates the passes of one operator over one pool, as far as
@@ -340,13 +340,13 @@ func (o *operator) dump(hide map[string]bool) string {
 }
 
 // snapshot parses a dump; kinds that are not hidden are complete.
-func snapshot(t *testing.T, text string, complete ...checks.GroupKind) *checks.Snapshot {
+func snapshot(t *testing.T, text string, complete ...model.GroupKind) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for i, doc := range strings.Split(text, "\n---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node), doc)
-		b.Add(checks.NewObject(&node, checks.Origin{File: "dump.yaml", Document: i}))
+		b.Add(model.NewObject(&node, model.Origin{File: "dump.yaml", Document: i}))
 	}
 	for _, gk := range complete {
 		b.MarkComplete(gk, "clusters-demo")
@@ -354,7 +354,7 @@ func snapshot(t *testing.T, text string, complete ...checks.GroupKind) *checks.S
 	return b.Snapshot()
 }
 
-func explained(t *testing.T, s *checks.Snapshot, params Parameters) *Pool {
+func explained(t *testing.T, s *model.Snapshot, params Parameters) *Pool {
 	t.Helper()
 	fleet := NewFleet(s, params).Pools()
 	require.Len(t, fleet, 1)
@@ -420,7 +420,7 @@ func checkSnapshot(t *testing.T, seed uint64, o *operator, compare Comparison) S
 				part.Assume = append(part.Assume, a)
 			}
 		}
-		var complete []checks.GroupKind
+		var complete []model.GroupKind
 		if !hide["workload"] {
 			complete = append(complete, MachineDeploymentKind)
 		}

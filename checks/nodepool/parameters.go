@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Parameters are what an explanation needs beside the objects.
@@ -95,9 +95,9 @@ func (a Assumption) about(namespace, name string) bool {
 }
 
 // Strangers lists the names in assumptions that none of the NodePools has.
-func (p Parameters) Strangers(pools []*checks.Object) []string {
+func (p Parameters) Strangers(pools []*model.Object) []string {
 	return lists.Distinct(lists.Pick(p.Assume, func(a Assumption) (string, bool) {
-		return a.Pool, !slices.ContainsFunc(pools, func(o *checks.Object) bool { return a.about(o.Namespace, o.Name) }) && a.Pool != ""
+		return a.Pool, !slices.ContainsFunc(pools, func(o *model.Object) bool { return a.about(o.Namespace, o.Name) }) && a.Pool != ""
 	}))
 }
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Pass is what the input shows of the operator's last pass over a pool. All
@@ -48,7 +48,7 @@ func (p *Pool) readPass() {
 }
 
 // unseen says that an object is at a later generation than any of its conditions, or is "".
-func unseen(o *checks.Object) string {
+func unseen(o *model.Object) string {
 	if generation, seen := conditions.Generations(o, conditions.Of(o)); seen > 0 && generation > seen {
 		return fmt.Sprintf("it is at generation %d, but its conditions are for generation %d", generation, seen)
 	}

@@ -3,9 +3,9 @@ package nodepool
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Examined is one payload of the pool compared with the name of its secret. It
@@ -156,16 +156,16 @@ const maxNames = 16
 // otherPullSecrets are names that the cluster may have used for its pull
 // secret before, otherTrustBundles for its trust bundle.
 func (p *Pool) otherPullSecrets() []string {
-	return p.others(SecretKind, payload.Cluster.PullSecret, func(o *checks.Object) bool { return o.Get("type").Text() == "kubernetes.io/dockerconfigjson" })
+	return p.others(SecretKind, payload.Cluster.PullSecret, func(o *model.Object) bool { return o.Get("type").Text() == "kubernetes.io/dockerconfigjson" })
 }
 
 func (p *Pool) otherTrustBundles() []string {
-	return p.others(ConfigMapKind, payload.Cluster.TrustBundle, func(o *checks.Object) bool { return o.Get("data", "ca-bundle.crt").Present() })
+	return p.others(ConfigMapKind, payload.Cluster.TrustBundle, func(o *model.Object) bool { return o.Get("data", "ca-bundle.crt").Present() })
 }
 
-func (p *Pool) others(gk checks.GroupKind, present func(payload.Cluster) string, fits func(*checks.Object) bool) []string {
+func (p *Pool) others(gk model.GroupKind, present func(payload.Cluster) string, fits func(*model.Object) bool) []string {
 	now := present(payload.NewCluster(p.HostedCluster))
-	out := lists.Pick(p.Snapshot.List(gk, p.Namespace), func(o *checks.Object) (string, bool) { return o.Name, o.Name != now && fits(o) })
+	out := lists.Pick(p.Snapshot.List(gk, p.Namespace), func(o *model.Object) (string, bool) { return o.Name, o.Name != now && fits(o) })
 	return out[:min(len(out), maxNames)]
 }
 

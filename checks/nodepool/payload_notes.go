@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // hashNotes are the conclusions that need no secret: hashes can be walked back
@@ -59,7 +59,7 @@ func (p *Pool) Formulas(version string) []payload.Variant {
 		return nil
 	}
 	type question struct {
-		cluster         *checks.Object
+		cluster         *model.Object
 		version, stream string
 	}
 	q := question{p.HostedCluster, version, p.Object.Find("spec", "osImageStream", "name").Text()}
@@ -166,7 +166,7 @@ func (p *Pool) UserData() []Inspected {
 		if h == "" || !ok || slices.ContainsFunc(out, func(i Inspected) bool { return i.Secret == s }) {
 			continue
 		}
-		var token *checks.Object
+		var token *model.Object
 		if t, ok := p.Secret(TokenSecret, h); ok {
 			token = t.Object
 		}

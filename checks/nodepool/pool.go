@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
@@ -17,12 +17,12 @@ import (
 type Pool struct {
 	Namespace, Name string
 	// Object is the NodePool.
-	Object *checks.Object
+	Object *model.Object
 	// ClusterName is spec.clusterName; the HostedCluster of that name lives in
 	// the pool's namespace. HostedCluster is nil when the input lacks it, and
 	// ControlPlane is the HostedControlPlane, nil likewise.
 	ClusterName                 string
-	HostedCluster, ControlPlane *checks.Object
+	HostedCluster, ControlPlane *model.Object
 	// ControlPlaneNamespace holds workload, machines and secrets.
 	ControlPlaneNamespace string
 	// Platform is spec.platform.type of the pool, ClusterPlatform that of the
@@ -49,16 +49,16 @@ type Pool struct {
 	Pass Pass
 	// Unread are objects of the pool that were left alone because keys stand
 	// twice in them.
-	Unread []*checks.Object
+	Unread []*model.Object
 	// Has says which kinds the input proves complete for this pool.
 	Has Completeness
 
 	// Params are those of the fleet; Snapshot is the whole input, for rules
 	// that look further (ConfigMaps, pull secrets).
 	Params   Parameters
-	Snapshot *checks.Snapshot
+	Snapshot *model.Snapshot
 	// payloadKinds are those of IgnitionPayloads in the snapshot, in any group.
-	payloadKinds []checks.GroupKind
+	payloadKinds []model.GroupKind
 	// formulas are those of hashes, which the pools of a cluster share.
 	formulas *sync.Map
 	// releases are what the operator compares the pool's release with.
@@ -181,7 +181,7 @@ func (p *Pool) ReleaseImage() string { return p.Object.Find("spec", "release", "
 // the workload is not in the input.
 func (p *Pool) WorkloadName() string { return p.workloadKind().Kind + "/" + p.Name }
 
-func (p *Pool) workloadKind() checks.GroupKind {
+func (p *Pool) workloadKind() model.GroupKind {
 	if p.UpgradeType == "InPlace" {
 		return MachineSetKind
 	}

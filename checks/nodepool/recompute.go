@@ -3,8 +3,8 @@ package nodepool
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
@@ -89,7 +89,7 @@ func (p *Pool) AppendedEndpoint() (string, bool) {
 		return "", false
 	}
 
-	var cluster checks.Value // without a HostedCluster, the defaults
+	var cluster model.Value // without a HostedCluster, the defaults
 	if p.HostedCluster != nil {
 		cluster = p.HostedCluster.Value
 	}

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // Releases are what the operator compares when it validates the release of a
@@ -19,7 +19,7 @@ type Releases struct {
 	Oldest, Newest version.Version
 	// HostedCluster says with its annotation that nothing is validated, and with
 	// its network type that no minor can be raised; nil when not known.
-	HostedCluster *checks.Object
+	HostedCluster *model.Object
 }
 
 // AnnotationSkipValidation on a HostedCluster lets its pools have any release.
@@ -71,7 +71,7 @@ func Minor(v version.Version) int {
 
 // ClusterVersion is the version that a HostedCluster has reached by its status:
 // the newest completed one, else the newest one, else the desired one.
-func ClusterVersion(hc *checks.Object) version.Version {
+func ClusterVersion(hc *model.Object) version.Version {
 	status := hc.Get("status", "version")
 	history := status.Get("history").Items()
 	for _, e := range history {
@@ -87,7 +87,7 @@ func ClusterVersion(hc *checks.Object) version.Version {
 
 // Supported finds the range of releases that the operator publishes; both are
 // zero when a snapshot does not hold it.
-func Supported(s *checks.Snapshot) (oldest, newest version.Version) {
+func Supported(s *model.Snapshot) (oldest, newest version.Version) {
 	if s == nil {
 		return oldest, newest
 	}
@@ -126,8 +126,8 @@ func (p *Pool) refusal() string {
 }
 
 // releasesOf are those that the pools of each HostedCluster are validated against.
-func releasesOf(s *checks.Snapshot) map[*checks.Object]*Releases {
-	out := map[*checks.Object]*Releases{}
+func releasesOf(s *model.Snapshot) map[*model.Object]*Releases {
+	out := map[*model.Object]*Releases{}
 	oldest, newest := Supported(s)
 	for _, hc := range s.List(HostedClusterKind, "") {
 		r := &Releases{Cluster: ClusterVersion(hc), Oldest: oldest, Newest: newest, HostedCluster: hc}

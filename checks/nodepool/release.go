@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // requestedVersion finds V, the release version of spec.release.image, in the
@@ -46,11 +46,11 @@ func versionFromToken(p *Pool) (Fact, bool) {
 }
 
 func versionFromHistory(p *Pool) (Fact, bool) {
-	for _, o := range []*checks.Object{p.HostedCluster, p.ControlPlane} {
+	for _, o := range []*model.Object{p.HostedCluster, p.ControlPlane} {
 		if o == nil {
 			continue
 		}
-		for _, status := range []checks.Value{o.Get("status", "version"), o.Get("status", "versionStatus")} {
+		for _, status := range []model.Value{o.Get("status", "version"), o.Get("status", "versionStatus")} {
 			entries := append(status.Get("history").Items(), status.Get("desired"))
 			for _, e := range entries {
 				if e.Find("image").Text() == p.ReleaseImage() && versionPattern.MatchString(e.Find("version").Text()) {

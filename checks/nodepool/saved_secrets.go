@@ -3,7 +3,7 @@ package nodepool
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // `kubectl get -o yaml` saves a List, which does not say whether it has the whole namespace or
@@ -23,7 +23,7 @@ func (p *Pool) savedWithNamespace() bool {
 		return false
 	}
 
-	return slices.ContainsFunc(p.Snapshot.List(SecretKind, p.ControlPlaneNamespace), func(o *checks.Object) bool {
+	return slices.ContainsFunc(p.Snapshot.List(SecretKind, p.ControlPlaneNamespace), func(o *model.Object) bool {
 		return o.Origin == list && unrelatedToPools(o)
 	})
 }
@@ -39,7 +39,7 @@ func (p *Pool) hasDeployedSecrets() bool {
 }
 
 // unrelatedToPools reports whether a Secret from a cluster is neither a payload nor its pull secret.
-func unrelatedToPools(secret *checks.Object) bool {
+func unrelatedToPools(secret *model.Object) bool {
 	if secret.Rendered() || secret.Name == "pull-secret" {
 		return false
 	}

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // SecretRole tells the two secrets of a payload apart.
@@ -41,7 +41,7 @@ func referenceHash(name string) string {
 
 // Secret is a token or user-data secret that carries the pool's annotation.
 type Secret struct {
-	Object *checks.Object
+	Object *model.Object
 	Name   string
 	Role   SecretRole
 	// Hash is the one in the name, "" when the name is not exactly the
@@ -59,7 +59,7 @@ type Secret struct {
 
 // newSecret reads a secret of a pool; ok is false for names that are none of
 // the pool's business, such as copies that infrastructure providers make.
-func newSecret(o *checks.Object, pool string) (*Secret, bool) {
+func newSecret(o *model.Object, pool string) (*Secret, bool) {
 	s := &Secret{Object: o, Name: o.Name, Created: o.Find("metadata", "creationTimestamp").Time()}
 	switch {
 	case strings.HasPrefix(o.Name, "token"):

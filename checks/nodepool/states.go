@@ -3,7 +3,7 @@ package nodepool
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // State says which payload's Secrets the operator maintains, and why. Every reconcile

@@ -1,7 +1,7 @@
 package nodepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
@@ -12,7 +12,7 @@ func (p *Pool) findSilentStop() reconcile.Stop {
 		return reconcile.Stop{}
 	}
 
-	for _, stop := range reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*checks.Snapshot{p.Snapshot}}) {
+	for _, stop := range reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*model.Snapshot{p.Snapshot}}) {
 		if stop.Step > reconcile.Pause && p.Paused() {
 			break // no reconcile gets that far
 		}

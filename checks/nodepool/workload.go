@@ -1,7 +1,7 @@
 package nodepool
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -10,7 +10,7 @@ import (
 // pool, or a MachineSet revision below the MachineDeployment. Both API
 // versions of Cluster API are read; one dump can hold both.
 type Workload struct {
-	Object *checks.Object
+	Object *model.Object
 	// Reference is the bootstrap.dataSecretName as written, "" when absent.
 	Reference string
 	// Hash is D as the operator reads it from Reference.
@@ -38,7 +38,7 @@ type Counters struct {
 	Generation, Observed int
 }
 
-func newWorkload(o, pool *checks.Object) *Workload {
+func newWorkload(o, pool *model.Object) *Workload {
 	spec := o.Get("spec", "template", "spec")
 	w := &Workload{
 		Object:    o,
@@ -56,7 +56,7 @@ func newWorkload(o, pool *checks.Object) *Workload {
 
 // readCounters reads either API shape. In v1beta1 an absent count is zero as
 // soon as there is a status; in v1beta2 it is not reported.
-func readCounters(o *checks.Object) Counters {
+func readCounters(o *model.Object) Counters {
 	status := o.Get("status")
 	c := Counters{Desired: poolspec.SizeOf(o).Replicas.Count()}
 	c.Generation, _ = o.Find("metadata", "generation").Int()
@@ -79,13 +79,13 @@ func readCounters(o *checks.Object) Counters {
 	return c
 }
 
-func legacyCount(v checks.Value) *int {
+func legacyCount(v model.Value) *int {
 	n, _ := v.Int()
 	return &n
 }
 
 // isRevision reports whether a MachineSet belongs to a MachineDeployment.
-func isRevision(o *checks.Object) bool {
+func isRevision(o *model.Object) bool {
 	_, ok := owner(o, "MachineDeployment")
 	return ok
 }

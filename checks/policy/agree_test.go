@@ -14,8 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var (
@@ -129,13 +129,13 @@ func (d draw) next(old map[string]any) map[string]any {
 	return edited
 }
 
-func snapshot(t testing.TB, object map[string]any) *checks.Snapshot {
+func snapshot(t testing.TB, object map[string]any) *model.Snapshot {
 	text, err := yaml.Marshal(object)
 	require.NoError(t, err)
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal(text, &node))
-	b := checks.NewBuilder()
-	b.Add(checks.NewObject(&node, checks.Origin{File: "cluster.yaml"}))
+	b := model.NewBuilder()
+	b.Add(model.NewObject(&node, model.Origin{File: "cluster.yaml"}))
 	return b.Snapshot()
 }
 
@@ -164,8 +164,8 @@ func TestAgreesWithCheck(t *testing.T) {
 
 func agree(t *testing.T, profile topology.Profile) {
 	o := Options{Profile: profile}
-	programs := map[checks.Severity]*Program{}
-	severities := map[string]checks.Severity{}
+	programs := map[model.Severity]*Program{}
+	severities := map[string]model.Severity{}
 	for _, p := range Catalog(o)[:2] { // those about pins
 		policy, _ := p.Objects(o)
 		program, err := Compile(policy, Oldest)
@@ -188,7 +188,7 @@ func agree(t *testing.T, profile topology.Profile) {
 		if old != nil {
 			in.Base, write.Old = snapshot(t, old), &unstructured.Unstructured{Object: old}
 		}
-		want := map[checks.Severity][]string{checks.Error: {}, checks.Warning: {}}
+		want := map[model.Severity][]string{model.Error: {}, model.Warning: {}}
 		for _, f := range evaluator.Evaluate(topology.Changes(in)[0]).Findings {
 			if strings.Contains(f.Message, "deferred at") {
 				continue // the policies are about pins

@@ -7,11 +7,11 @@ import (
 	admission "k8s.io/api/admissionregistration/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var (
@@ -28,7 +28,7 @@ func Catalog(o Options) []Policy {
 	pins := pins(o)
 	advice := pins
 	advice.Name, advice.Title, advice.Warns = "headroom", "warns about pins that block the next minor upgrade", true
-	advice.Limits, advice.Rules = nil, enforced(o.Profile, checks.Warning)
+	advice.Limits, advice.Rules = nil, enforced(o.Profile, model.Warning)
 	return []Policy{pins, advice, pools(), rollouts(o), memory(o), payloads(o)}
 }
 
@@ -43,7 +43,7 @@ func pins(o Options) Policy {
 		},
 		Variables: topology.CELVariables(o.Profile),
 		Limits:    []admission.Validation{tooMany(topology.MostPinned, "pools are pinned")},
-		Rules:     enforced(o.Profile, checks.Error), Beyond: "running versions are not checked: kubectl rollout-pin check", Sample: pinnedPools,
+		Rules:     enforced(o.Profile, model.Error), Beyond: "running versions are not checked: kubectl rollout-pin check", Sample: pinnedPools,
 	}
 }
 
@@ -55,8 +55,8 @@ func tooMany(most int, are string) admission.Validation {
 }
 
 // enforced are the rules about pins of a severity that have an expression.
-func enforced(profile topology.Profile, severity checks.Severity) []checks.Meta {
-	return slices.DeleteFunc(topology.Enforced(profile), func(m checks.Meta) bool { return m.Severity != severity })
+func enforced(profile topology.Profile, severity model.Severity) []model.Meta {
+	return slices.DeleteFunc(topology.Enforced(profile), func(m model.Meta) bool { return m.Severity != severity })
 }
 
 func pools() Policy {
@@ -64,7 +64,7 @@ func pools() Policy {
 		Name: "machinepools", Title: "refuses machine pools and topology entries with invalid autoscaling or with taints",
 		Resources: []metav1.GroupVersionResource{clusters, machinePools}, Operations: []admission.OperationType{admission.Create, admission.Update},
 		When:      []admission.MatchCondition{notTopologyController, {Name: "changes-pools", Expression: manifest.CELChanges()}},
-		Variables: manifest.CELVariables(), Limits: []admission.Validation{tooMany(manifest.MostPools, "machine pools are in one topology")}, Rules: expressed(checks.Metas(manifest.Rules())),
+		Variables: manifest.CELVariables(), Limits: []admission.Validation{tooMany(manifest.MostPools, "machine pools are in one topology")}, Rules: expressed(model.Metas(manifest.Rules())),
 		Beyond: "the ClusterClass is not checked: kubectl rollout-pin check", Sample: scaledPools,
 	}
 }
@@ -74,7 +74,7 @@ func rollouts(o Options) Policy {
 		Name: "rollouts", Title: "refuses edits of plain MachineDeployments and KubeadmControlPlanes that replace machines, unless annotated with " + gate.AllowAnnotation + " and a reason",
 		Resources: []metav1.GroupVersionResource{deployments, controlPlanes}, Operations: []admission.OperationType{admission.Update},
 		When:      []admission.MatchCondition{notOfTopology, o.notOperator(), notOperatorElsewhere, notProduct, notOwningController},
-		Variables: gate.CELVariables(), Rules: expressed(checks.Metas(gate.Rules())),
+		Variables: gate.CELVariables(), Rules: expressed(model.Metas(gate.Rules())),
 		Beyond: "machines are not counted: kubectl rollout-pin check", Sample: configuredPlane,
 	}
 }
@@ -84,7 +84,7 @@ func memory(o Options) Policy {
 		Name: "nodepool-memory", Title: "lets only the HyperShift operator edit the annotations that hold its rollout state",
 		Resources: []metav1.GroupVersionResource{nodePools}, Operations: []admission.OperationType{admission.Update},
 		When:      []admission.MatchCondition{o.notOperator()},
-		Variables: []checks.Variable{hazards.CELEdited()}, Rules: expressed(checks.Metas(hazards.Rules()), "nodepool/controller-annotation-in-git"), Sample: editedPool,
+		Variables: []model.Variable{hazards.CELEdited()}, Rules: expressed(model.Metas(hazards.Rules()), "nodepool/controller-annotation-in-git"), Sample: editedPool,
 	}
 }
 
@@ -93,12 +93,12 @@ func payloads(o Options) Policy {
 		Name: "nodepool-secrets", Title: "refuses manual deletion of a NodePool's token and user-data Secrets",
 		Resources: []metav1.GroupVersionResource{secrets}, Operations: []admission.OperationType{admission.Delete},
 		When:      []admission.MatchCondition{o.notOperator(), notControlPlane, notKarpenterOperator},
-		Variables: []checks.Variable{hazards.CELPool()}, Rules: expressed(checks.Metas(hazards.Rules()), "nodepool/token-missing", "nodepool/user-data-missing"),
+		Variables: []model.Variable{hazards.CELPool()}, Rules: expressed(model.Metas(hazards.Rules()), "nodepool/token-missing", "nodepool/user-data-missing"),
 		Beyond: "current use is not checked: kubectl rollout-pin explain", Sample: payloadSecret,
 	}
 }
 
 // expressed are the rules that have an expression, all or those with these ids.
-func expressed(rules []checks.Meta, ids ...string) []checks.Meta {
-	return slices.DeleteFunc(rules, func(m checks.Meta) bool { return m.CEL == "" || (len(ids) > 0 && !slices.Contains(ids, m.ID)) })
+func expressed(rules []model.Meta, ids ...string) []model.Meta {
+	return slices.DeleteFunc(rules, func(m model.Meta) bool { return m.CEL == "" || (len(ids) > 0 && !slices.Contains(ids, m.ID)) })
 }

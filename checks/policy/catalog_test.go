@@ -11,10 +11,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func parse(t *testing.T, text string) *unstructured.Unstructured {
@@ -87,7 +87,7 @@ func TestRollouts(t *testing.T) {
 				base = base.With(snapshot(t, owner.Object).All()...)
 			}
 			verdicts, _ := rollout.Evaluate(rollout.Input{
-				New: snapshot(t, write.New.Object), Base: base, Now: time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC), Selects: func(*checks.Object) bool { return true },
+				New: snapshot(t, write.New.Object), Base: base, Now: time.Date(2026, 9, 1, 0, 0, 0, 0, time.UTC), Selects: func(*model.Object) bool { return true },
 			})
 			if test.rolls == "" {
 				require.Empty(t, got)

@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Policy is a set of rules over the same writes.
@@ -25,10 +25,10 @@ type Policy struct {
 	Resources  []metav1.GroupVersionResource
 	Operations []admission.OperationType
 	When       []admission.MatchCondition
-	Variables  []checks.Variable
+	Variables  []model.Variable
 	// Limits are validations that are no rules: what the policy cannot judge is refused.
 	Limits []admission.Validation
-	Rules  []checks.Meta
+	Rules  []model.Meta
 	// Warns is true for a policy that lets everything through and warns.
 	Warns bool
 	// Sample is a write of an object with that many parts, each of which changes.
@@ -95,7 +95,7 @@ func (p Policy) Objects(o Options) (*admission.ValidatingAdmissionPolicy, *admis
 
 // Resource is where objects of the kind are written, in the version that the policy
 // reads; ok is false when it does not look at them.
-func (p Policy) Resource(gk checks.GroupKind) (_ schema.GroupVersionResource, ok bool) {
+func (p Policy) Resource(gk model.GroupKind) (_ schema.GroupVersionResource, ok bool) {
 	for _, r := range p.Resources {
 		if r.Group == gk.Group && r.Resource == strings.ToLower(gk.Kind)+"s" {
 			return schema.GroupVersionResource(r), true
@@ -120,7 +120,7 @@ func (p Policy) resourceRules() []admission.NamedRuleWithOperations {
 // than 5 kB.
 const told = 3
 
-func (p Policy) validation(m checks.Meta) admission.Validation {
+func (p Policy) validation(m model.Meta) admission.Validation {
 	list := "variables." + variable(m.ID)
 	message := fmt.Sprintf("'%s: ' + %s.transformList(i, m, i < %d, string(m)).join('; ') + (size(%[2]s) > %[3]d ? '; and ' + string(size(%[2]s) - %[3]d) + ' more' : '')", m.ID, list, told)
 	if p.Beyond != "" {

@@ -23,7 +23,7 @@ import (
 	"k8s.io/apiserver/pkg/authentication/user"
 	"k8s.io/apiserver/pkg/cel/environment"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Oldest is the oldest API server that takes the policies: the functions for versions
@@ -198,7 +198,7 @@ func (w Write) attributes() *admission.VersionedAttributes {
 
 // Found lists what the rules of the policy find, all of it, where Judge has the words
 // of the API server.
-func (p *Program) Found(ctx context.Context, w Write, rules []checks.Meta) ([]checks.Finding, error) {
+func (p *Program) Found(ctx context.Context, w Write, rules []model.Meta) ([]model.Finding, error) {
 	lists := make([]cel.ExpressionAccessor, len(rules))
 	for i, m := range rules {
 		lists[i] = expression{"", "variables." + variable(m.ID), celgo.AnyType}
@@ -207,7 +207,7 @@ func (p *Program) Found(ctx context.Context, w Write, rules []checks.Meta) ([]ch
 	if err != nil {
 		return nil, err
 	}
-	var out []checks.Finding
+	var out []model.Finding
 	for i, r := range results {
 		if r.Error != nil {
 			return nil, fmt.Errorf("rule %s: %w", rules[i].ID, r.Error)
@@ -218,7 +218,7 @@ func (p *Program) Found(ctx context.Context, w Write, rules []checks.Meta) ([]ch
 		}
 		for _, line := range lines.([]string) {
 			subject, message, _ := strings.Cut(line, ": ")
-			out = append(out, checks.Finding{Rule: rules[i].ID, Severity: rules[i].Severity, Subject: subject, Message: message})
+			out = append(out, model.Finding{Rule: rules[i].ID, Severity: rules[i].Severity, Subject: subject, Message: message})
 		}
 	}
 	return out, nil

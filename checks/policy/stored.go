@@ -5,13 +5,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Stored is an object in the shape that the API server gives to policies: without
 // nulls, in a namespace.
-func Stored(o *checks.Object) (*unstructured.Unstructured, error) {
+func Stored(o *model.Object) (*unstructured.Unstructured, error) {
 	plain, err := poolspec.Plain(o.Value)
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", o.Kind, o.Name, err)

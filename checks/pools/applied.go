@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Applied says from where a pool, or else its Cluster, was applied.
@@ -40,7 +40,7 @@ var fluxLabels = []struct{ prefix, kind string }{
 
 // appliedFrom is where the pool comes from, nil when nothing tells.
 func (p *Pool) appliedFrom() *Applied {
-	for _, o := range []*checks.Object{p.Object, p.owner} {
+	for _, o := range []*model.Object{p.Object, p.owner} {
 		if o == nil {
 			continue
 		}
@@ -54,7 +54,7 @@ func (p *Pool) appliedFrom() *Applied {
 
 // argo reads the tracking id, which names the object itself: controllers copy
 // annotations to what they make.
-func argo(o *checks.Object) string {
+func argo(o *model.Object) string {
 	id, _ := o.Annotation(argoTracking)
 	application, object, _ := strings.Cut(id, ":")
 	if application == "" || object != o.Group()+"/"+o.Kind+":"+o.Namespace+"/"+o.Name {
@@ -63,7 +63,7 @@ func argo(o *checks.Object) string {
 	return "Argo CD application " + strings.Replace(application, "_", "/", 1)
 }
 
-func flux(o *checks.Object) string {
+func flux(o *model.Object) string {
 	for _, l := range fluxLabels {
 		name, ok := o.Label(l.prefix + "name")
 		if namespace, _ := o.Label(l.prefix + "namespace"); ok {

@@ -4,10 +4,10 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // Controllers are those of Cluster API that run, as far as that is known.
@@ -31,9 +31,9 @@ const (
 )
 
 var (
-	managerKind   = checks.GroupKind{Group: "apps", Kind: "Deployment"}
-	inventoryKind = checks.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
-	crdKind       = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	managerKind   = model.GroupKind{Group: "apps", Kind: "Deployment"}
+	inventoryKind = model.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
+	crdKind       = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 )
 
 const (
@@ -45,22 +45,22 @@ const (
 
 // Managers are the Deployments of the controllers, as a release names them, by the
 // kind of pool that they work on.
-func Managers() map[checks.GroupKind]checks.Reference {
-	return map[checks.GroupKind]checks.Reference{
+func Managers() map[model.GroupKind]model.Reference {
+	return map[model.GroupKind]model.Reference{
 		KubeadmPlaneKind:      {GroupKind: managerKind, Namespace: "capi-kubeadm-control-plane-system", Name: "capi-kubeadm-control-plane-controller-manager"},
 		MachineDeploymentKind: {GroupKind: managerKind, Namespace: "capi-system", Name: "capi-controller-manager"},
 	}
 }
 
 // providers are the labels of the same controllers, with the CRD that comes with them.
-var providers = map[checks.GroupKind]struct{ label, crd string }{
+var providers = map[model.GroupKind]struct{ label, crd string }{
 	KubeadmPlaneKind:      {"control-plane-kubeadm", "kubeadmcontrolplanes." + controlPlaneGroup},
 	MachineDeploymentKind: {"cluster-api", "machinedeployments." + clusterGroup},
 }
 
 // controllers finds the release that works on a kind of pool; nil when nothing
 // tells.
-func (f *fleet) controllers(gk checks.GroupKind) *Controllers {
+func (f *fleet) controllers(gk model.GroupKind) *Controllers {
 	p, ours := providers[gk]
 	if !ours {
 		return nil
@@ -100,7 +100,7 @@ var imageTag = regexp.MustCompile(`:(v?\d+\.\d+\.\d+)`)
 
 // managerRelease is the tag of the manager's image, or else the label of the
 // Deployment.
-func managerRelease(o *checks.Object) string {
+func managerRelease(o *model.Object) string {
 	for _, c := range o.Get("spec", "template", "spec", "containers").Items() {
 		if tag := imageTag.FindStringSubmatch(c.Get("image").Text()); tag != nil && c.Get("name").Text() == "manager" {
 			return tag[1]
@@ -135,7 +135,7 @@ func (p *Pool) upgrade() {
 		c.UpgradeRolls = nodepool.Unknown
 	case len(p.unasked) > 0:
 		c.UpgradeRolls = nodepool.Yes
-	case p.counted && !slices.ContainsFunc(p.machines, func(m *checks.Object) bool { return plane && p.configOf(m) == nil }):
+	case p.counted && !slices.ContainsFunc(p.machines, func(m *model.Object) bool { return plane && p.configOf(m) == nil }):
 		c.UpgradeRolls = nodepool.No
 	default:
 		c.UpgradeRolls = nodepool.Unknown

@@ -6,16 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // member is a Machine of a control plane with the verdict about it.
 type member struct {
-	object *checks.Object
+	object *model.Object
 	fresh  nodepool.Answer
 	differ []engine.Difference
 	// told is the verdict of the controllers that run.
@@ -123,7 +123,7 @@ func reported(upToDate conditions.Condition) []engine.Difference {
 
 // configOf is the KubeadmConfig that a Machine was made from, nil when the input
 // lacks it.
-func (p *Pool) configOf(machine *checks.Object) *checks.Object {
+func (p *Pool) configOf(machine *model.Object) *model.Object {
 	config, _ := p.fleet.Get(configKind, p.Namespace, machine.Get("spec", "bootstrap", "configRef", "name").Text())
 	return config
 }
@@ -131,7 +131,7 @@ func (p *Pool) configOf(machine *checks.Object) *checks.Object {
 // compare reports the differences of a Machine, whether all that counts is known, and
 // whether it is there. What does not exist counts as equal for the controllers: that is
 // so in the last moments of a Machine that is deleted.
-func (p *Pool) compare(o *checks.Object) (differ []engine.Difference, whole, there bool) {
+func (p *Pool) compare(o *model.Object) (differ []engine.Difference, whole, there bool) {
 	config := p.configOf(o)
 	ref := o.Get("spec", "infrastructureRef")
 	infra := p.referenced(ref)
@@ -140,13 +140,13 @@ func (p *Pool) compare(o *checks.Object) (differ []engine.Difference, whole, the
 		return nil, false, false
 	}
 	differ, err = engine.MatchMember(plane, engine.Member{Machine: all(o), Config: all(config), Infra: all(infra)}, p.comparisonTime(o))
-	known := func(o *checks.Object, gk checks.GroupKind) bool { return o != nil || p.fleet.Complete(gk, p.Namespace) }
-	whole = err == nil && known(config, configKind) && known(infra, checks.RefKind(ref))
+	known := func(o *model.Object, gk model.GroupKind) bool { return o != nil || p.fleet.Complete(gk, p.Namespace) }
+	whole = err == nil && known(config, configKind) && known(infra, model.RefKind(ref))
 	return differ, whole, config != nil && infra != nil
 }
 
 // all is a whole object as data, nil when there is none or it cannot be read.
-func all(o *checks.Object) engine.Object {
+func all(o *model.Object) engine.Object {
 	if o == nil {
 		return nil
 	}

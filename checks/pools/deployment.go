@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // readDeployment compares a MachineDeployment with its MachineSets.
@@ -46,7 +46,7 @@ func (p *Pool) readDeployment() {
 }
 
 // sizeOf is how many machines a MachineSet has. Its counter can lag behind its Machines.
-func (p *Pool) sizeOf(set *checks.Object) int {
+func (p *Pool) sizeOf(set *model.Object) int {
 	return max(size(set), len(p.fleet.children(machineKind, set)))
 }
 
@@ -54,7 +54,7 @@ func (p *Pool) lackSets(because string) {
 	p.lack("pool-machinesets", because, "add the MachineSets of namespace "+p.Namespace+" to the input: kubectl get machinesets -n "+p.Namespace+" -o yaml")
 }
 
-func match(md *checks.Object, sets []*checks.Object, now time.Time) (engine.Sets, error) {
+func match(md *model.Object, sets []*model.Object, now time.Time) (engine.Sets, error) {
 	wanted, err := data(md)
 	if err != nil {
 		return engine.Sets{}, err
@@ -70,7 +70,7 @@ func match(md *checks.Object, sets []*checks.Object, now time.Time) (engine.Sets
 
 // data is an object without what the engine does not look at: reading that costs
 // more than the comparison.
-func data(o *checks.Object) (engine.Object, error) {
+func data(o *model.Object) (engine.Object, error) {
 	spec, err := poolspec.Plain(o.Get("spec"))
 	if err != nil {
 		return nil, err
@@ -95,7 +95,7 @@ func data(o *checks.Object) (engine.Object, error) {
 
 // size is how many machines a MachineSet has: none while its controller has not
 // counted them, and as many as it asks for in a manifest.
-func size(set *checks.Object) int {
+func size(set *model.Object) int {
 	if n := counter(set, "replicas"); n != nil || !set.Rendered() {
 		return deref(n)
 	}
@@ -129,8 +129,8 @@ func (p *Pool) count(sets engine.Sets) {
 }
 
 // newestOld is the newest MachineSet that has machines and not what is wanted.
-func (p *Pool) newestOld(sets engine.Sets) *checks.Object {
-	return latest(lists.Filter(p.sets, func(set *checks.Object) bool {
+func (p *Pool) newestOld(sets engine.Sets) *model.Object {
+	return latest(lists.Filter(p.sets, func(set *model.Object) bool {
 		_, old := sets.Old[set.Name]
 		return old && p.sizeOf(set) > 0
 	}))
@@ -148,7 +148,7 @@ func (p *Pool) history() {
 }
 
 // revisionOf is 0 when a MachineSet does not record it.
-func revisionOf(set *checks.Object) int {
+func revisionOf(set *model.Object) int {
 	text, _ := set.Annotation(revisionAnnotation)
 	revision, _ := strconv.Atoi(text)
 	return revision

@@ -9,9 +9,9 @@
 package pools
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -141,8 +141,8 @@ type Block struct {
 
 // place is a value of an object, for positions.
 type place struct {
-	object *checks.Object
-	value  checks.Value
+	object *model.Object
+	value  model.Value
 }
 
 // Revision is one set of machines that were made alike.

@@ -3,22 +3,22 @@ package pools
 import (
 	"regexp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Machines are the names of the pool's Machines, and whether these are all.
 func (p *Pool) Machines() (names []string, all bool) {
-	names = lists.Map(p.machines, func(m *checks.Object) string { return m.Name })
+	names = lists.Map(p.machines, func(m *model.Object) string { return m.Name })
 	return names, p.fleet.Complete(machineKind, p.Namespace) || p.seen && len(p.machines) >= p.total
 }
 
 // Edits lists what a pool asks for otherwise than it did, by field, and the
 // templates behind unchanged names whose content changed.
-func Edits(old, now *checks.Object, before, after *checks.Snapshot) []Cause {
+func Edits(old, now *model.Object, before, after *model.Snapshot) []Cause {
 	from, to := inOneVersion(old, now)
 	out := []Cause{}
 	for _, d := range engine.Differences("spec", from["spec"], to["spec"]) {
@@ -29,7 +29,7 @@ func Edits(old, now *checks.Object, before, after *checks.Snapshot) []Cause {
 	}
 	for _, path := range templatePaths {
 		ref := now.Get("spec").Get(path...)
-		gk, name := checks.RefKind(ref), ref.Get("name").Text()
+		gk, name := model.RefKind(ref), ref.Get("name").Text()
 		x, had := before.Get(gk, old.Namespace, name)
 		y, has := after.Get(gk, now.Namespace, name)
 		if !had || !has || name == "" {
@@ -51,7 +51,7 @@ var templatePaths = [][]string{
 }
 
 // inOneVersion reads both objects, in the newer API version where they differ.
-func inOneVersion(old, now *checks.Object) (from, to engine.Object) {
+func inOneVersion(old, now *model.Object) (from, to engine.Object) {
 	from, to = all(old), all(now)
 	if old.APIVersion == now.APIVersion {
 		return from, to
@@ -68,7 +68,7 @@ func inOneVersion(old, now *checks.Object) (from, to engine.Object) {
 // bootstrap providers write beside them can hold secrets.
 var harmless = regexp.MustCompile(`^spec\.(version|replicas|.*Ref\.(name|kind))$`)
 
-func plainly(o *checks.Object, path string) bool {
+func plainly(o *model.Object, path string) bool {
 	switch o.GroupKind() {
 	case MachineDeploymentKind, MachinePoolKind, KubeadmPlaneKind, nodepool.NodePoolKind:
 		return true
@@ -85,11 +85,11 @@ func hidden(text string) string {
 
 // Origins are the objects that would tell more about the pool: what the Machines of
 // a control plane were made from, and the templates that differ.
-func (p *Pool) Origins() []checks.Reference {
-	var out []checks.Reference
-	add := func(ref checks.Value, name string) {
-		if gk := checks.RefKind(ref); gk.Kind != "" && name != "" {
-			out = append(out, checks.Reference{GroupKind: gk, Namespace: p.Namespace, Name: name})
+func (p *Pool) Origins() []model.Reference {
+	var out []model.Reference
+	add := func(ref model.Value, name string) {
+		if gk := model.RefKind(ref); gk.Kind != "" && name != "" {
+			out = append(out, model.Reference{GroupKind: gk, Namespace: p.Namespace, Name: name})
 		}
 	}
 	if p.Object.GroupKind() == MachinePoolKind {
@@ -97,7 +97,7 @@ func (p *Pool) Origins() []checks.Reference {
 	}
 	if p.list() == "" || p.infrastructureRef().Get("kind").Text() == "AzureMachinePool" {
 		for _, m := range p.machines {
-			for _, ref := range []checks.Value{m.Get("spec", "bootstrap", "configRef"), m.Get("spec", "infrastructureRef")} {
+			for _, ref := range []model.Value{m.Get("spec", "bootstrap", "configRef"), m.Get("spec", "infrastructureRef")} {
 				add(ref, ref.Get("name").Text())
 			}
 		}
@@ -112,6 +112,6 @@ func (p *Pool) Origins() []checks.Reference {
 }
 
 // Hosted reports whether HyperShift made a Cluster.
-func Hosted(cluster *checks.Object) bool {
-	return checks.RefKind(cluster.Get("spec", "controlPlaneRef")).Group == hyperShiftGroup
+func Hosted(cluster *model.Object) bool {
+	return model.RefKind(cluster.Get("spec", "controlPlaneRef")).Group == hyperShiftGroup
 }

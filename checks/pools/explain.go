@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -19,7 +19,7 @@ import (
 func (p *Pool) Explain() {
 	p.describe()
 	if len(p.Object.Duplicates) > 0 {
-		p.Findings = checks.DuplicateKeys([]*checks.Object{p.Object})
+		p.Findings = model.DuplicateKeys([]*model.Object{p.Object})
 		p.health = health.Unassessed() // nothing that the object says can be trusted
 	} else {
 		p.compareMachines()
@@ -33,7 +33,7 @@ func (p *Pool) Explain() {
 	p.Rollout.Active, p.Rollout.Complete = p.active(), p.complete()
 	p.upgrade()
 	p.Next = p.next()
-	p.Merge(checks.Run(rules, p))
+	p.Merge(model.Run(rules, p))
 	p.Sort()
 }
 

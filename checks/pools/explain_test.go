@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var now = time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC)
@@ -23,13 +23,13 @@ func explained(t *testing.T, sample string, changes ...string) *Pool {
 		require.Contains(t, sample, changes[i])
 		sample = strings.ReplaceAll(sample, changes[i], changes[i+1])
 	}
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for i, doc := range strings.Split(sample, "---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node), doc)
-		b.Add(checks.NewObject(&node, checks.Origin{File: "f.yaml", Document: i}))
+		b.Add(model.NewObject(&node, model.Origin{File: "f.yaml", Document: i}))
 	}
-	pools := Find(Input{Snapshot: b.Snapshot(), Now: now, Claimed: func(*checks.Object) bool { return false }})
+	pools := Find(Input{Snapshot: b.Snapshot(), Now: now, Claimed: func(*model.Object) bool { return false }})
 	i := slices.IndexFunc(pools, func(p *Pool) bool { return p.Name == "md-0" || p.Name == "cp" })
 	require.GreaterOrEqual(t, i, 0)
 	pools[i].Explain()

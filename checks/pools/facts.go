@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // facts are what a state is decided from.
@@ -29,7 +29,7 @@ type facts struct {
 	behind  bool
 	// needed are the Machines and the MachineSet that have what is wanted now: the rollout waits for
 	// them, but not for old ones.
-	needed map[*checks.Object]bool
+	needed map[*model.Object]bool
 	// pending is the cause for which the topology will change the pool, nil when it
 	// has what the Cluster asks for.
 	pending *Cause
@@ -39,7 +39,7 @@ type facts struct {
 	spared  int
 	// outdatedNewest is the controller's latest MachineSet or Machine if even that does
 	// not match the spec, else nil.
-	outdatedNewest *checks.Object
+	outdatedNewest *model.Object
 }
 
 // counterNames are those of a counter in both API versions, the newer first.
@@ -50,7 +50,7 @@ var counterNames = map[string][]string{
 }
 
 // counter reads a counter of the status, nil when it is not there.
-func counter(o *checks.Object, name string) *int {
+func counter(o *model.Object, name string) *int {
 	n := reportedCounter(o, name)
 	if n == nil || name != "availableReplicas" {
 		return n
@@ -62,7 +62,7 @@ func counter(o *checks.Object, name string) *int {
 }
 
 // reportedCounter is a counter as it is written. The newer ones stand in another place in the older API version.
-func reportedCounter(o *checks.Object, name string) *int {
+func reportedCounter(o *model.Object, name string) *int {
 	unreadable := false
 	for _, path := range conditions.StatusPaths {
 		for _, field := range counterNames[name] {
@@ -84,7 +84,7 @@ var countsUpdated = []string{"MachineDeployment", "KubeadmControlPlane", "RKE2Co
 
 // omitsZero reports whether an absent counter means 0. Before v1beta2 the counters are
 // plain integers written by merge patch, so one that never left 0 is not stored.
-func omitsZero(o *checks.Object, name string) bool {
+func omitsZero(o *model.Object, name string) bool {
 	if o.Version() != "v1beta1" && !strings.HasPrefix(o.Version(), "v1alpha") {
 		return false
 	}
@@ -97,7 +97,7 @@ func omitsZero(o *checks.Object, name string) bool {
 
 // availableOf counts the available ones among an owner's n machines, from its status
 // or else from the Machines. It is nil when neither says.
-func availableOf(owner *checks.Object, machines []*checks.Object, n int) *int {
+func availableOf(owner *model.Object, machines []*model.Object, n int) *int {
 	if count := counter(owner, "availableReplicas"); count != nil || len(machines) < n {
 		return count
 	}
@@ -114,7 +114,7 @@ func availableOf(owner *checks.Object, machines []*checks.Object, n int) *int {
 	return &count
 }
 
-func hasNode(m *checks.Object) bool { return m.Get("status", "nodeRef", "name").Exists() }
+func hasNode(m *model.Object) bool { return m.Get("status", "nodeRef", "name").Exists() }
 
 // lasting reports whether a condition has had its status for longer than a normal
 // step of a rollout takes.
@@ -123,23 +123,23 @@ func (p *Pool) lasting(c health.Condition) bool {
 }
 
 // referenced is the object that a reference names, nil when the input lacks it.
-func (p *Pool) referenced(ref checks.Value) *checks.Object {
-	o, _ := p.fleet.Get(checks.RefKind(ref), p.Namespace, ref.Get("name").Text())
+func (p *Pool) referenced(ref model.Value) *model.Object {
+	o, _ := p.fleet.Get(model.RefKind(ref), p.Namespace, ref.Get("name").Text())
 	return o
 }
 
 // current reports whether the controller has seen the object as it is.
-func current(o *checks.Object) bool {
+func current(o *model.Object) bool {
 	seen, ok := o.Get("status", "observedGeneration").Int()
 	generation, _ := o.Get("metadata", "generation").Int()
 	return ok && seen >= generation
 }
 
-func dying(o *checks.Object) bool { return conditions.Deleting(o) }
+func dying(o *model.Object) bool { return conditions.Deleting(o) }
 
 // updating reports whether a Machine is being updated in place, by an extension of
 // Cluster API.
-func updating(m *checks.Object) bool {
+func updating(m *model.Object) bool {
 	c := conditions.Of(m).Get("UpToDate")
 	return c.False() && c.Reason == "Updating" && !dying(m)
 }
@@ -153,9 +153,9 @@ func deref(n *int) int {
 	return *n
 }
 
-func (p *Pool) need(machines ...*checks.Object) {
+func (p *Pool) need(machines ...*model.Object) {
 	if p.needed == nil {
-		p.needed = map[*checks.Object]bool{}
+		p.needed = map[*model.Object]bool{}
 	}
 	for _, m := range machines {
 		p.needed[m] = true
@@ -164,7 +164,7 @@ func (p *Pool) need(machines ...*checks.Object) {
 
 // lack notes missing evidence.
 func (p *Pool) lack(id, because, how string) {
-	p.NotEvaluated = append(p.NotEvaluated, checks.NotEvaluated{ID: id, Because: because, How: how, Object: p.Object.Ref()})
+	p.NotEvaluated = append(p.NotEvaluated, model.NotEvaluated{ID: id, Because: because, How: how, Object: p.Object.Ref()})
 }
 
 func (p *Pool) lackMachines(because string) {

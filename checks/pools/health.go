@@ -6,10 +6,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Health is the assessment that Cluster API pools share with NodePools. Explain fills it.
@@ -71,7 +71,7 @@ func (p *Pool) healthInput() health.Input {
 
 // reportOf assesses a pool once for all that wait for it, without looking at further pools.
 // It reads the pool anew, because its own Explain may run at the same time, or never.
-func (f *fleet) reportOf(o *checks.Object) *health.Report {
+func (f *fleet) reportOf(o *model.Object) *health.Report {
 	report, _ := f.awaited.LoadOrStore(o, sync.OnceValue(func() *health.Report {
 		p := f.pool(o)
 		p.describe()
@@ -88,7 +88,7 @@ func (f *fleet) reportOf(o *checks.Object) *health.Report {
 func (p *Pool) onlyInCluster() bool { return p.pending != nil && p.old() == 0 && !p.behind }
 
 // current are the Machines and MachineSets that match the spec.
-func (p *Pool) current() map[*checks.Object]bool {
+func (p *Pool) current() map[*model.Object]bool {
 	for _, m := range p.machines {
 		// Without a full comparison, the version is the best sign of a new machine.
 		if !p.counted && sameCore(versionOf(m), p.wantedVersion()) {
@@ -144,16 +144,16 @@ func (p *Pool) isEdit(c Cause) bool {
 	if c.By == nil {
 		return !strings.Contains(c.Path, "ConfigSpec")
 	}
-	return len(p.machines) == 0 || slices.ContainsFunc(p.machines, func(m *checks.Object) bool {
+	return len(p.machines) == 0 || slices.ContainsFunc(p.machines, func(m *model.Object) bool {
 		return !p.needed[m] && made(m).Before(parseTime(c.By.At))
 	})
 }
 
 // healthRules are the rules that pools share with NodePools.
-func healthRules() []checks.Rule[*Pool] {
-	var out []checks.Rule[*Pool]
+func healthRules() []model.Rule[*Pool] {
+	var out []model.Rule[*Pool]
 	for _, rule := range health.Rules() {
-		out = append(out, checks.Rule[*Pool]{Meta: rule.Meta, Check: func(p *Pool, sink *checks.Sink) { rule.Check(p.health, sink) }})
+		out = append(out, model.Rule[*Pool]{Meta: rule.Meta, Check: func(p *Pool, sink *model.Sink) { rule.Check(p.health, sink) }})
 	}
 	return out
 }

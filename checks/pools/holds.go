@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // holds are the reasons for which the pool waits by design.
@@ -61,10 +61,10 @@ func (p *Pool) hold(reason string) health.Hold {
 		return p.deferredUpgrade(deferAnnotation, "the pool upgrades when the defer-upgrade annotation is removed from the topology")
 	case ForConcurrency:
 		others := p.upgrading()
-		names := lists.Few(lists.Map(others, func(o *checks.Object) string { return o.Name }), 3)
+		names := lists.Few(lists.Map(others, func(o *model.Object) string { return o.Name }), 3)
 		return p.pendingUpgrade(others, "the upgrade of "+names, "the pool upgrades when another pool of the Cluster has finished upgrading")
 	case ForControlPlane:
-		return p.pendingUpgrade([]*checks.Object{p.plane()}, "the upgrade of the control plane", "the pool upgrades when the control plane has finished upgrading")
+		return p.pendingUpgrade([]*model.Object{p.plane()}, "the upgrade of the control plane", "the pool upgrades when the control plane has finished upgrading")
 	case ForChain:
 		return p.pendingUpgrade(p.upgrading(), "the other pools to finish this step of the upgrade", "the upgrade takes several steps of one minor version each")
 	case ForHook:
@@ -76,7 +76,7 @@ func (p *Pool) hold(reason string) health.Hold {
 }
 
 // pendingUpgrade is the wait for other pools, which the Cluster's spec shows.
-func (p *Pool) pendingUpgrade(others []*checks.Object, until, advice string) health.Hold {
+func (p *Pool) pendingUpgrade(others []*model.Object, until, advice string) health.Hold {
 	c := health.Condition{Reason: "UpgradePending", Message: "its upgrade to " + p.pending.To + " waits for " + until}
 	if p.pending.By != nil {
 		c.Changed = parseTime(p.pending.By.At)
@@ -105,7 +105,7 @@ func (p *Pool) heldByTopology(advice string) health.Hold {
 }
 
 // namedIn finds the other workers that a message names.
-func (p *Pool) namedIn(message string) []*checks.Object {
+func (p *Pool) namedIn(message string) []*model.Object {
 	words := strings.FieldsFunc(message, func(r rune) bool { return strings.ContainsRune(" ,\n", r) })
-	return lists.Filter(p.workers(), func(o *checks.Object) bool { return o != p.Object && slices.Contains(words, o.Name) })
+	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && slices.Contains(words, o.Name) })
 }

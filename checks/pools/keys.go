@@ -1,8 +1,8 @@
 package pools
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const (
@@ -13,15 +13,15 @@ const (
 
 // Kinds that explanations speak about or rest on.
 var (
-	ClusterKind           = checks.GroupKind{Group: clusterGroup, Kind: "Cluster"}
-	MachineDeploymentKind = checks.GroupKind{Group: clusterGroup, Kind: "MachineDeployment"}
-	MachinePoolKind       = checks.GroupKind{Group: clusterGroup, Kind: "MachinePool"}
-	KubeadmPlaneKind      = checks.GroupKind{Group: controlPlaneGroup, Kind: "KubeadmControlPlane"}
+	ClusterKind           = model.GroupKind{Group: clusterGroup, Kind: "Cluster"}
+	MachineDeploymentKind = model.GroupKind{Group: clusterGroup, Kind: "MachineDeployment"}
+	MachinePoolKind       = model.GroupKind{Group: clusterGroup, Kind: "MachinePool"}
+	KubeadmPlaneKind      = model.GroupKind{Group: controlPlaneGroup, Kind: "KubeadmControlPlane"}
 
-	machineSetKind = checks.GroupKind{Group: clusterGroup, Kind: "MachineSet"}
-	machineKind    = checks.GroupKind{Group: clusterGroup, Kind: "Machine"}
-	configKind     = checks.GroupKind{Group: "bootstrap." + clusterGroup, Kind: "KubeadmConfig"}
-	nodeKind       = checks.GroupKind{Kind: "Node"}
+	machineSetKind = model.GroupKind{Group: clusterGroup, Kind: "MachineSet"}
+	machineKind    = model.GroupKind{Group: clusterGroup, Kind: "Machine"}
+	configKind     = model.GroupKind{Group: "bootstrap." + clusterGroup, Kind: "KubeadmConfig"}
+	nodeKind       = model.GroupKind{Kind: "Node"}
 )
 
 const (
@@ -34,13 +34,13 @@ const (
 )
 
 // entryLabels hold the name of a pool in the topology that made it.
-var entryLabels = map[checks.GroupKind]string{
+var entryLabels = map[model.GroupKind]string{
 	MachineDeploymentKind: "topology.cluster.x-k8s.io/deployment-name",
 	MachinePoolKind:       "topology.cluster.x-k8s.io/pool-name",
 }
 
 // Relevant reports whether objects of the kind can matter to an explanation;
 // readers drop the others early.
-func Relevant(gk checks.GroupKind) bool {
+func Relevant(gk model.GroupKind) bool {
 	return gk == nodeKind || gk == managerKind || gk == crdKind || rollout.Reads(gk)
 }

@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -18,15 +18,15 @@ import (
 // it.
 type Pool struct {
 	Explanation
-	checks.Result
-	Object *checks.Object
+	model.Result
+	Object *model.Object
 
 	now   clock.Timer
 	fleet *fleet
 	// owner is the Cluster, nil when the input does not hold it.
-	owner *checks.Object
+	owner *model.Object
 	// sets are the MachineSets, machines the Machines that belong to the pool.
-	sets, machines []*checks.Object
+	sets, machines []*model.Object
 	facts
 	health *health.Report
 }
@@ -39,7 +39,7 @@ func (p *Pool) Timer() clock.Timer { return p.now }
 
 // Input is what pools are looked for in.
 type Input struct {
-	*checks.Snapshot
+	*model.Snapshot
 	// Now is the time that ages and dates are judged at.
 	Now time.Time
 	// Clock adjusts the time limits of the pools' health.
@@ -47,7 +47,7 @@ type Input struct {
 	// Controllers is the release of the controllers that run, "" to look for it.
 	Controllers string
 	// Claimed tells objects that are explained as part of something else.
-	Claimed func(*checks.Object) bool
+	Claimed func(*model.Object) bool
 }
 
 // Find links the pools of a snapshot, sorted by namespace, cluster, kind and name.
@@ -55,7 +55,7 @@ type Input struct {
 func Find(in Input) []*Pool {
 	f := newFleet(in)
 	// Whoever may not read NodePools still sees their workloads.
-	ownersHidden := slices.ContainsFunc(in.Problems(), func(p checks.Problem) bool { return p.Kind == nodepool.NodePoolKind })
+	ownersHidden := slices.ContainsFunc(in.Problems(), func(p model.Problem) bool { return p.Kind == nodepool.NodePoolKind })
 	var out []*Pool
 	for _, gk := range in.Kinds() {
 		if gk != MachineDeploymentKind && gk != MachinePoolKind && !f.isPlane(gk) {
@@ -82,10 +82,10 @@ func (p *Pool) Compare(other *Pool) int {
 type fleet struct {
 	Input
 	// owned are MachineSets and Machines by their owner.
-	owned    map[owned][]*checks.Object
-	clusters checks.Clusters
+	owned    map[owned][]*model.Object
+	clusters model.Clusters
 	// members are the pools' objects by Cluster.
-	members   map[checks.Reference][]*checks.Object
+	members   map[model.Reference][]*model.Object
 	relations health.Relations
 	// awaited holds the results of reportOf, as functions by object.
 	awaited sync.Map
@@ -95,8 +95,8 @@ type fleet struct {
 type owned struct{ child, namespace, kind, name string }
 
 func newFleet(in Input) *fleet {
-	f := &fleet{Input: in, owned: map[owned][]*checks.Object{}, clusters: checks.FindClusters(in.Snapshot), members: map[checks.Reference][]*checks.Object{}}
-	for _, gk := range []checks.GroupKind{machineSetKind, machineKind} {
+	f := &fleet{Input: in, owned: map[owned][]*model.Object{}, clusters: model.FindClusters(in.Snapshot), members: map[model.Reference][]*model.Object{}}
+	for _, gk := range []model.GroupKind{machineSetKind, machineKind} {
 		for _, o := range in.List(gk, "") {
 			kind, name := ownerOf(o)
 			if deployment, ok := o.Label(deploymentLabel); ok && kind == machineSetKind.Kind {
@@ -110,7 +110,7 @@ func newFleet(in Input) *fleet {
 		}
 	}
 	for _, o := range in.List(MachineDeploymentKind, "") {
-		key := checks.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: f.clusters.Of(o)}
+		key := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: f.clusters.Of(o)}
 		f.members[key] = append(f.members[key], o)
 	}
 	return f
@@ -124,7 +124,7 @@ var ownerLabels = []struct{ label, kind string }{
 	{"cluster.x-k8s.io/control-plane-name", KubeadmPlaneKind.Kind},
 }
 
-func ownerOf(o *checks.Object) (kind, name string) {
+func ownerOf(o *model.Object) (kind, name string) {
 	refs := o.Get("metadata", "ownerReferences").Items()
 	for _, ref := range refs {
 		if poolspec.IsTrue(ref.Get("controller")) || len(refs) == 1 {
@@ -141,18 +141,18 @@ func ownerOf(o *checks.Object) (kind, name string) {
 
 // isPlane reports whether objects of the kind are control planes. Those of
 // HyperShift are told with their NodePools.
-func (f *fleet) isPlane(gk checks.GroupKind) bool {
+func (f *fleet) isPlane(gk model.GroupKind) bool {
 	if gk.Group == hyperShiftGroup || gk.Kind == "" {
 		return false
 	}
 	return gk.Group == controlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane") || f.clusters.Controls(gk)
 }
 
-func (f *fleet) children(child checks.GroupKind, o *checks.Object) []*checks.Object {
+func (f *fleet) children(child model.GroupKind, o *model.Object) []*model.Object {
 	return f.owned[owned{child.Kind, o.Namespace, o.Kind, o.Name}]
 }
 
-func (f *fleet) pool(o *checks.Object) *Pool {
+func (f *fleet) pool(o *model.Object) *Pool {
 	p := &Pool{Object: o, now: clock.New(f.Now), fleet: f}
 	p.Kind, p.Namespace, p.Name, p.Context = o.Kind, o.Namespace, o.Name, o.Origin.Context
 	p.Cluster = f.clusters.Of(o)

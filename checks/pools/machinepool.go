@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // readMachinePool compares a MachinePool with the versions that its machines run:
@@ -53,7 +53,7 @@ func (p *Pool) readMachinePool() {
 
 // limitedToNodes lowers the available replicas of a MachinePool to the Nodes that it shows.
 // Without Machines, v1beta2 copies the number of instances into that counter.
-func limitedToNodes(pool *checks.Object, available int) int {
+func limitedToNodes(pool *model.Object, available int) int {
 	status := pool.Find("status")
 	older := status.Find("deprecated", "v1beta1")
 	if pool.Version() != "v1beta2" {
@@ -115,7 +115,7 @@ func sameCore(a, b string) bool {
 
 // versionOf is what a Machine of a pool runs: its spec may lack the version, or
 // follow the pool before the machine does.
-func versionOf(m *checks.Object) string {
+func versionOf(m *model.Object) string {
 	return cmp.Or(m.Get("status", "nodeInfo", "kubeletVersion").Text(), m.Get("spec", "version").Text())
 }
 

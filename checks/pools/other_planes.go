@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -24,7 +24,7 @@ func (p *Pool) isManaged() bool {
 
 // comparisonTime is the time for the comparison of a control plane's Machine. The provider's
 // logic uses it only for scheduled rollouts and the expiry of certificates.
-func (p *Pool) comparisonTime(m *checks.Object) time.Time {
+func (p *Pool) comparisonTime(m *model.Object) time.Time {
 	for _, field := range p.description().Fields(provider.Scheduled, "") {
 		p.now.Expect(follow(p.Object, "spec."+field).Time())
 	}
@@ -36,7 +36,7 @@ func (p *Pool) comparisonTime(m *checks.Object) time.Time {
 // compareOther compares a Machine with a control plane other than kubeadm's, by its
 // provider's description. complete is false when the input lacks something that the
 // provider compares.
-func (p *Pool) compareOther(m *checks.Object) (differ []engine.Difference, complete bool) {
+func (p *Pool) compareOther(m *model.Object) (differ []engine.Difference, complete bool) {
 	changes, complete := p.description().Outdated(all(p.Object), provider.Machine{
 		Machine: all(m),
 		Config:  all(p.referenced(m.Get("spec", "bootstrap", "configRef"))),
@@ -66,7 +66,7 @@ func (p *Pool) compareOther(m *checks.Object) (differ []engine.Difference, compl
 
 // reportedUpToDate reports whether the controller has seen the current spec and found a
 // Machine up to date.
-func (p *Pool) reportedUpToDate(m *checks.Object) bool {
+func (p *Pool) reportedUpToDate(m *model.Object) bool {
 	if c := conditions.Of(m).Get("UpToDate"); c.Type != "" {
 		return current(p.Object) && c.True()
 	}

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -44,9 +44,9 @@ type Event struct {
 
 // generation are machines that were made alike.
 type generation struct {
-	object   *checks.Object
+	object   *model.Object
 	revision int
-	machines []*checks.Object
+	machines []*model.Object
 	count    int
 	// differ compares with the generation before.
 	differ func(before generation) ([]engine.Difference, error)
@@ -74,11 +74,11 @@ func (p *Pool) leadsTo(e Event) bool {
 	if p.Object.GroupKind() == MachineDeploymentKind {
 		return p.started
 	}
-	return slices.ContainsFunc(p.machines, func(m *checks.Object) bool { return p.needed[m] && e.Object == m.Kind+"/"+m.Name })
+	return slices.ContainsFunc(p.machines, func(m *model.Object) bool { return p.needed[m] && e.Object == m.Kind+"/"+m.Name })
 }
 
 // PastOf reads the rollouts of a MachineDeployment from what it made.
-func PastOf(owner *checks.Object, sets, machines []*checks.Object) Past {
+func PastOf(owner *model.Object, sets, machines []*model.Object) Past {
 	if len(sets) == 0 {
 		return Past{Rollouts: []Event{}, Gaps: []string{"the pool's rollouts, because the input has no MachineSets"}}
 	}
@@ -110,7 +110,7 @@ func PastOf(owner *checks.Object, sets, machines []*checks.Object) Past {
 }
 
 // pastOf makes an event of each generation.
-func pastOf(owner *checks.Object, list []generation) Past {
+func pastOf(owner *model.Object, list []generation) Past {
 	out := Past{Rollouts: []Event{}, Gaps: []string{}}
 	for i, g := range list {
 		e := Event{Object: g.object.Kind + "/" + g.object.Name, Machines: g.count, Why: []Cause{}, LastMachine: stamp(newest(g.machines))}
@@ -162,7 +162,7 @@ func earlier(first generation) []string {
 
 // causes compares two generations. Who edited the field counts where the edit lies
 // between them.
-func causes(owner *checks.Object, last, g generation) []Cause {
+func causes(owner *model.Object, last, g generation) []Cause {
 	differences, err := g.differ(last)
 	if err != nil {
 		return []Cause{}
@@ -182,7 +182,7 @@ func causes(owner *checks.Object, last, g generation) []Cause {
 }
 
 // end tells whether the newest rollout goes on, as the controller's condition has it.
-func (e *Event) end(owner *checks.Object) {
+func (e *Event) end(owner *model.Object) {
 	c := conditions.Of(owner).Get("RollingOut")
 	switch {
 	case c.True():
@@ -199,14 +199,14 @@ const sameRollout = 24 * time.Hour
 // batches groups the Machines of a control plane by what they were made from.
 func (p *Pool) batches() []generation {
 	machines := slices.Clone(p.machines)
-	slices.SortStableFunc(machines, func(a, b *checks.Object) int { return made(a).Compare(made(b)) })
+	slices.SortStableFunc(machines, func(a, b *model.Object) int { return made(a).Compare(made(b)) })
 	var out []generation
 	for _, m := range machines {
 		if n := len(out) - 1; n >= 0 && len(p.originDifferences(out[n].machines[0], m)) == 0 && made(m).Sub(newest(out[n].machines)) < sameRollout {
 			out[n].machines, out[n].count = append(out[n].machines, m), out[n].count+1
 			continue
 		}
-		out = append(out, generation{object: m, machines: []*checks.Object{m}, count: 1, differ: func(before generation) ([]engine.Difference, error) {
+		out = append(out, generation{object: m, machines: []*model.Object{m}, count: 1, differ: func(before generation) ([]engine.Difference, error) {
 			return p.originDifferences(before.object, m), nil
 		}})
 	}
@@ -214,7 +214,7 @@ func (p *Pool) batches() []generation {
 }
 
 // originDifferences compares what two Machines of a control plane were made from.
-func (p *Pool) originDifferences(from, to *checks.Object) []engine.Difference {
+func (p *Pool) originDifferences(from, to *model.Object) []engine.Difference {
 	out := engine.Differences("spec.version", from.Get("spec", "version").Text(), to.Get("spec", "version").Text())
 	old, wanted := p.clonedFrom(from), p.clonedFrom(to)
 	if old != "" && wanted != "" {
@@ -224,7 +224,7 @@ func (p *Pool) originDifferences(from, to *checks.Object) []engine.Difference {
 }
 
 // clonedFrom is the template of a Machine's infrastructure, "" when not known.
-func (p *Pool) clonedFrom(m *checks.Object) string {
+func (p *Pool) clonedFrom(m *model.Object) string {
 	infra := p.referenced(m.Get("spec", "infrastructureRef"))
 	if infra == nil {
 		return ""
@@ -233,7 +233,7 @@ func (p *Pool) clonedFrom(m *checks.Object) string {
 	return name
 }
 
-func newest(machines []*checks.Object) time.Time {
+func newest(machines []*model.Object) time.Time {
 	if m := latest(machines); m != nil {
 		return made(m)
 	}
@@ -261,8 +261,8 @@ func PastOfNodePool(p *nodepool.Pool) Past {
 	if gap != "" {
 		return Past{Rollouts: []Event{}, Gaps: []string{gap}}
 	}
-	sets := lists.Map(p.Revisions, func(r *nodepool.Workload) *checks.Object { return r.Object })
-	machines := lists.Map(p.Machines, func(m *nodepool.Machine) *checks.Object { return m.Object })
+	sets := lists.Map(p.Revisions, func(r *nodepool.Workload) *model.Object { return r.Object })
+	machines := lists.Map(p.Machines, func(m *nodepool.Machine) *model.Object { return m.Object })
 	out := PastOf(p.Workload.Object, sets, machines)
 	if n := len(out.Rollouts); n > 0 && p.Rollout.Active == nodepool.Yes {
 		last := &out.Rollouts[n-1]

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var blocked = checks.Rule[*Pool]{Meta: checks.Meta{
-	ID: "rollout/blocked", Severity: checks.Warning,
+var blocked = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/blocked", Severity: model.Warning,
 	Title:  "A rollout or scaling operation is blocked",
 	Why:    "Controllers replace machines a few at a time. A drain that a PodDisruptionBudget prevents, a machine that cannot be provisioned, a failed preflight check, a paused Machine or a blocking hook stops the rest indefinitely. A refused eviction, a hook, a preflight check or a remediation is reported at once. Normal rollouts have these too, so the pool is Stuck only after their limit.",
 	Fix:    "Fix the cause named in the message. The controllers then continue automatically.",
@@ -19,7 +19,7 @@ var blocked = checks.Rule[*Pool]{Meta: checks.Meta{
 	Fails: example(samplePool, "name: md-0-a-0\n", "name: md-0-a-0\n  deletionTimestamp: \"2026-09-20T09:05:00Z\"\n",
 		"version: v1.32.1}\nstatus: {conditions: []}", "version: v1.32.1}\nstatus: {conditions: [{type: Deleting, status: \"True\", reason: DrainingNode, message: \"cannot evict pod prod/db-0: it would violate the disruption budget\"}]}"),
 	Passes: example(samplePool),
-}, Check: func(p *Pool, out *checks.Sink) {
+}, Check: func(p *Pool, out *model.Sink) {
 	stuckInPause := p.is(Paused) && p.health.Assessment.Health == health.Stuck
 	if !p.is(Blocked) && !stuckInPause {
 		return

@@ -6,20 +6,20 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-var endless = checks.Rule[*Pool]{Meta: checks.Meta{
-	ID: "rollout/endless", Severity: checks.Warning,
+var endless = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/endless", Severity: model.Warning,
 	Title:  "The rollout will not end: new machines are already out of date",
 	Why:    "The controller created a Machine or MachineSet from the current spec, and it does not match that spec. Usually a mutating webhook, a default or the machine image changes a compared field, so every replacement is out of date too.",
 	Fix:    endlessFix,
 	Source: "Cluster API's own comparison, with creation times and managedFields",
 	Fails:  example(samplePlane, "generation: 2}", "generation: 1}", "2026-03-01T08", "2026-09-20T10", "upToDateReplicas: 1", "upToDateReplicas: 0", "{certificatesDir: /etc/pki}}", "{certificatesDir: /pki}}"),
 	Passes: example(samplePlane),
-}, Check: func(p *Pool, out *checks.Sink) {
+}, Check: func(p *Pool, out *model.Sink) {
 	for _, problem := range p.health.Ruled(health.UpdateMachines) {
 		out.Report(p.health.Finding(problem, problem.Message))
 	}
@@ -53,7 +53,7 @@ func (p *Pool) endlessFaults() []health.Fault {
 
 // createdByThisRollout excludes an old machine that became outdated without an edit, as
 // after an upgrade of the controllers: its replacement will match.
-func (p *Pool) createdByThisRollout(o *checks.Object) bool {
+func (p *Pool) createdByThisRollout(o *model.Object) bool {
 	if began := p.rolloutBegan(); !began.IsZero() {
 		return began.Sub(made(o)) < newFor
 	}
@@ -69,7 +69,7 @@ func scheduled(path string) bool {
 // machines, none of which is up to date.
 func (p *Pool) replacedTwice() bool {
 	began := p.rolloutBegan()
-	created := howMany(p.machines, func(m *checks.Object) bool { return made(m).After(began) })
+	created := howMany(p.machines, func(m *model.Object) bool { return made(m).After(began) })
 	return !began.IsZero() && p.old() == p.total && created >= max(1, deref(p.Rollout.Desired))
 }
 
@@ -84,11 +84,11 @@ func (p *Pool) rolloutBegan() time.Time {
 }
 
 // latest is the object that was created last, nil when there is none.
-func latest(objects []*checks.Object) *checks.Object {
+func latest(objects []*model.Object) *model.Object {
 	if len(objects) == 0 {
 		return nil
 	}
-	return slices.MaxFunc(objects, func(a, b *checks.Object) int { return made(a).Compare(made(b)) })
+	return slices.MaxFunc(objects, func(a, b *model.Object) int { return made(a).Compare(made(b)) })
 }
 
 // newFor is how long after its creation an object may still get its first conditions.

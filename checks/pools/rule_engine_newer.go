@@ -5,21 +5,21 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-var engineNewer = checks.Rule[*Pool]{Meta: checks.Meta{
-	ID: "rollout/engine-newer", Severity: checks.Info,
+var engineNewer = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/engine-newer", Severity: model.Info,
 	Title:  "An upgrade of Cluster API would replace machines",
 	Why:    "Cluster API releases differ in how they compare a KubeadmConfig with its control plane. The running controllers consider the machines up to date, but a newer release finds a difference and rolls the control plane without any change from you.",
 	Fix:    "Schedule the upgrade for a time when a rollout is acceptable, or align the listed fields first.",
 	Source: "Cluster API's own comparison; upstream reports 8124, 13017, 14167",
 	Fails:  example(samplePlane, ", featureGates: {ControlPlaneKubeletLocalMode: true}", ""),
 	Passes: example(samplePlane),
-}, Check: func(p *Pool, out *checks.Sink) {
+}, Check: func(p *Pool, out *model.Sink) {
 	if len(p.unasked) == 0 || p.is(Deleting) || p.Controllers.is(Newer) {
 		return
 	}

@@ -4,21 +4,21 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var mixedContent = checks.Rule[*Pool]{Meta: checks.Meta{
-	ID: "rollout/mixed-content", Severity: checks.Warning,
+var mixedContent = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/mixed-content", Severity: model.Warning,
 	Title:  "Machines of one MachineSet were created from different template content",
 	Why:    "Editing a template without renaming it replaces no machines. Existing machines keep the old content, while machines created later by scaling or remediation get the new content.",
 	Fix:    "Give the template a new name, so that all machines are replaced, and do not edit templates in place.",
 	Source: "Cluster API compares the names of templates, not their contents",
 	Fails:  example(samplePool+sampleTemplate, "name: md-0-b\n", "name: md-0-c\n", "kind: MachineSet, name: md-0-b", "kind: MachineSet, name: md-0-a"),
 	Passes: example(samplePool + sampleTemplate),
-}, Check: func(p *Pool, out *checks.Sink) {
+}, Check: func(p *Pool, out *model.Sink) {
 	for _, set := range p.sets {
 		spec := set.Get("spec", "template", "spec")
-		for _, ref := range []checks.Value{spec.Get("bootstrap", "configRef"), spec.Get("infrastructureRef")} {
+		for _, ref := range []model.Value{spec.Get("bootstrap", "configRef"), spec.Get("infrastructureRef")} {
 			template := p.referenced(ref)
 			if template == nil {
 				continue
@@ -28,7 +28,7 @@ var mixedContent = checks.Rule[*Pool]{Meta: checks.Meta{
 				continue // edits of labels leave the first generation
 			}
 			machines := p.fleet.children(machineKind, set)
-			before := howMany(machines, func(m *checks.Object) bool { return made(m).Before(parseTime(e.At)) })
+			before := howMany(machines, func(m *model.Object) bool { return made(m).Before(parseTime(e.At)) })
 			if after := len(machines) - before; before > 0 && after > 0 {
 				f := p.finding(place{template, template.Get("spec")}, fmt.Sprintf(
 					"%s %s was last edited in place at %s by %s: MachineSet %s has %d machines with the old content and %d with the new",

@@ -3,21 +3,21 @@ package pools
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 // Rules lists the rules over explained pools.
-func Rules() []checks.Rule[*Pool] { return slices.Clone(rules) }
+func Rules() []model.Rule[*Pool] { return slices.Clone(rules) }
 
-var rules = append([]checks.Rule[*Pool]{
+var rules = append([]model.Rule[*Pool]{
 	blocked, deletionBlocked, topologyNotReconciled, endless, onDeleteOld, pausedChange, engineNewer, mixedContent,
 }, healthRules()...)
 
 // finding makes a finding about the pool that points at a value.
-func (p *Pool) finding(at place, message string) checks.Finding {
-	f := checks.Finding{Object: p.Object.Ref(), Message: message, Position: at.object.At(at.value)}
+func (p *Pool) finding(at place, message string) model.Finding {
+	f := model.Finding{Object: p.Object.Ref(), Message: message, Position: at.object.At(at.value)}
 	if at.object == p.Object {
 		f.Field = at.value.Path()
 	}
@@ -35,15 +35,15 @@ func (p *Pool) changes() bool {
 
 func (p *Pool) is(states ...State) bool { return slices.Contains(states, p.State) }
 
-var onDeleteOld = checks.Rule[*Pool]{Meta: checks.Meta{
-	ID: "rollout/on-delete-old", Severity: checks.Warning,
+var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/on-delete-old", Severity: model.Warning,
 	Title:  "Outdated machines must be deleted manually",
 	Why:    "With the OnDelete strategy, a machine is replaced only when you delete it. Forgotten machines keep their old version and configuration, and a cluster upgrade waits for them.",
 	Fix:    "Delete the old Machines one by one, or use the strategy RollingUpdate.",
 	Source: "Cluster API rollout strategy of MachineDeployments",
 	Fails:  example(samplePool, "RollingUpdate", "OnDelete"),
 	Passes: example(samplePool),
-}, Check: func(p *Pool, out *checks.Sink) {
+}, Check: func(p *Pool, out *model.Sink) {
 	if p.Rollout.How != rollout.OnDelete || p.old() == 0 || p.is(Deleting) {
 		return
 	}
@@ -51,15 +51,15 @@ var onDeleteOld = checks.Rule[*Pool]{Meta: checks.Meta{
 	out.Report(p.finding(place{p.Object, at}, plural.Are(p.old(), "machine")+" out of date and will not be replaced until deleted manually (strategy OnDelete)"))
 }}
 
-var pausedChange = checks.Rule[*Pool]{Meta: checks.Meta{
-	ID: "rollout/paused-change", Severity: checks.Warning,
+var pausedChange = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/paused-change", Severity: model.Warning,
 	Title:  "A paused pool has a pending change",
 	Why:    "A paused pool is not reconciled. The rollout starts as soon as someone unpauses it, possibly much later and for an unrelated reason.",
 	Fix:    "Unpause the pool when a rollout is acceptable, or revert the change.",
 	Source: "Cluster API annotation cluster.x-k8s.io/paused and spec.paused of Clusters",
 	Fails:  example(samplePool, "{paused: false}", "{paused: true}"),
 	Passes: example(samplePool),
-}, Check: func(p *Pool, out *checks.Sink) {
+}, Check: func(p *Pool, out *model.Sink) {
 	by, _ := p.paused()
 	if !p.is(Paused) || !p.changes() {
 		return

@@ -3,7 +3,7 @@ package pools
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // samplePool is a MachineDeployment of examples whose rollout is half way: one
@@ -32,7 +32,7 @@ const sampleRefs = `bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io
 
 // sampleSet is a MachineSet of samplePool with one machine.
 func sampleSet(name, created, version string) string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineSet", name, `  creationTimestamp: "`+created+`"
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineSet", name, `  creationTimestamp: "`+created+`"
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, name: md-0, controller: true}]
 spec:
   clusterName: shop
@@ -45,7 +45,7 @@ status: {replicas: 1, availableReplicas: 1}
 }
 
 func sampleMachine(set, created, version string) string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", set+"-0", `  creationTimestamp: "`+created+`"
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", set+"-0", `  creationTimestamp: "`+created+`"
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: `+set+`, controller: true}]
 spec: {clusterName: shop, version: `+version+`}
 status: {conditions: []}
@@ -88,8 +88,8 @@ spec: {clusterConfiguration: {certificatesDir: /etc/pki, featureGates: {ControlP
 `
 
 // example explains a sample after replacements, given as pairs.
-func example(sample string, changes ...string) checks.Example {
-	return checks.Example{
+func example(sample string, changes ...string) model.Example {
+	return model.Example{
 		Args:  "explain -f pool.yaml --now 2026-09-20T10:30:00Z",
 		Files: "-- pool.yaml --\n" + strings.NewReplacer(changes...).Replace(sample),
 	}

@@ -1,22 +1,22 @@
 package pools
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // infrastructurePool is the provider's object behind a MachinePool, nil for other pools
 // and when the input lacks it.
-func (p *Pool) infrastructurePool() *checks.Object {
+func (p *Pool) infrastructurePool() *model.Object {
 	if p.Object.GroupKind() != MachinePoolKind {
 		return nil
 	}
 	return p.referenced(p.infrastructureRef())
 }
 
-func (p *Pool) infrastructureRef() checks.Value {
+func (p *Pool) infrastructureRef() model.Value {
 	return p.Object.Get("spec", "template", "spec", "infrastructureRef")
 }
 
@@ -49,7 +49,7 @@ func (p *Pool) readModel() {
 
 // oldModel reports whether a Machine's instance lacks the latest model. Azure omits the
 // field when it is false.
-func (p *Pool) oldModel(m *checks.Object) bool {
+func (p *Pool) oldModel(m *model.Object) bool {
 	instance := p.referenced(m.Get("spec", "infrastructureRef"))
 	if instance == nil {
 		return false
@@ -58,6 +58,6 @@ func (p *Pool) oldModel(m *checks.Object) bool {
 	return !applied && (reported || instance.Kind == "AzureMachinePoolMachine" && poolspec.IsTrue(instance.Get("status", "ready")))
 }
 
-func oldInstances(infra *checks.Object) int {
-	return howMany(infra.Get("status", "instances").Items(), func(v checks.Value) bool { return poolspec.IsFalse(v.Get("latestModelApplied")) })
+func oldInstances(infra *model.Object) int {
+	return howMany(infra.Get("status", "instances").Items(), func(v model.Value) bool { return poolspec.IsFalse(v.Get("latestModelApplied")) })
 }

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // incident describes a pool of two machines in a Cluster with a topology. The zero value
@@ -64,7 +64,7 @@ func (in incident) String() string {
 }
 
 func rulesOf(p *Pool) []string {
-	return lists.Map(p.Findings, func(f checks.Finding) string { return f.Rule })
+	return lists.Map(p.Findings, func(f model.Finding) string { return f.Rule })
 }
 
 const (

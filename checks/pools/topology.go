@@ -5,12 +5,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // readTopology finds a version that the Cluster asks for and the pool does not have
@@ -36,7 +36,7 @@ func (p *Pool) readTopology() {
 }
 
 // pin is the worker version pin of the pool. It is absent if the controllers are known to ignore it.
-func (p *Pool) pin() checks.Value {
+func (p *Pool) pin() model.Value {
 	pin := p.entry().Get("version")
 	if !pin.Exists() {
 		return pin
@@ -46,7 +46,7 @@ func (p *Pool) pin() checks.Value {
 		release, _ = install.CoreReleases(p.fleet.Snapshot)
 	}
 	if release.HoldsNoPin() {
-		return checks.Value{}
+		return model.Value{}
 	}
 	return pin
 }
@@ -72,13 +72,13 @@ func (p *Pool) list() string {
 }
 
 // entry of the pool in the topology of its Cluster.
-func (p *Pool) entry() checks.Value {
+func (p *Pool) entry() model.Value {
 	for _, e := range p.owner.Get("spec", "topology", "workers", p.list()).Items() {
 		if p.Entry != "" && e.Get("name").Text() == p.Entry {
 			return e
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // waits lists on what the controllers wait on purpose.
@@ -149,18 +149,18 @@ func (p *Pool) behindPlane() []string {
 	return nil
 }
 
-func (p *Pool) plane() *checks.Object { return p.referenced(p.owner.Get("spec", "controlPlaneRef")) }
+func (p *Pool) plane() *model.Object { return p.referenced(p.owner.Get("spec", "controlPlaneRef")) }
 
 // workers are the MachineDeployments of the Cluster.
-func (p *Pool) workers() []*checks.Object {
-	return p.fleet.members[checks.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
+func (p *Pool) workers() []*model.Object {
+	return p.fleet.members[model.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
 }
 
 // workersBehind reports whether workers have to follow before the control plane
 // takes its next step.
 func (p *Pool) workersBehind() bool {
 	at := version.Read(p.Object.Get("spec", "version").Text())
-	return slices.ContainsFunc(p.workers(), func(o *checks.Object) bool {
+	return slices.ContainsFunc(p.workers(), func(o *model.Object) bool {
 		return version.Older(version.Read(o.Get("spec", "template", "spec", "version").Text()), at, version.Plain) || p.fleet.upgrades(o)
 	})
 }
@@ -176,15 +176,15 @@ func (p *Pool) crowded() bool {
 }
 
 // upgrading are the other MachineDeployments of the Cluster that are being upgraded.
-func (p *Pool) upgrading() []*checks.Object {
-	return lists.Filter(p.workers(), func(o *checks.Object) bool { return o != p.Object && p.fleet.upgrades(o) })
+func (p *Pool) upgrading() []*model.Object {
+	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && p.fleet.upgrades(o) })
 }
 
 // upgrades reports whether machines of a MachineDeployment have another version
 // than it asks for.
-func (f *fleet) upgrades(md *checks.Object) bool {
+func (f *fleet) upgrades(md *model.Object) bool {
 	wanted := md.Get("spec", "template", "spec", "version").Text()
-	return slices.ContainsFunc(f.children(machineSetKind, md), func(set *checks.Object) bool {
+	return slices.ContainsFunc(f.children(machineSetKind, md), func(set *model.Object) bool {
 		return size(set) > 0 && set.Get("spec", "template", "spec", "version").Text() != wanted
 	})
 }

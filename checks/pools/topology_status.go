@@ -3,7 +3,7 @@ package pools
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
@@ -61,8 +61,8 @@ func (p *Pool) topologyFaults() []health.Fault {
 	return []health.Fault{fault}
 }
 
-var topologyNotReconciled = checks.Rule[*Pool]{Meta: checks.Meta{
-	ID: "rollout/topology-not-reconciled", Severity: checks.Warning,
+var topologyNotReconciled = model.Rule[*Pool]{Meta: model.Meta{
+	ID: "rollout/topology-not-reconciled", Severity: model.Warning,
 	Title:  "The Cluster's topology is not reconciled",
 	Why:    "While the topology controller fails, or a lifecycle hook blocks it, changes to the Cluster and its ClusterClass may not reach the pool. The pool looks up to date, and can roll as soon as the cause is fixed.",
 	Fix:    "Fix the cause named in the Cluster's TopologyReconciled condition.",
@@ -70,7 +70,7 @@ var topologyNotReconciled = checks.Rule[*Pool]{Meta: checks.Meta{
 	Fails: example(samplePlane, "name: cp}}\n---", "name: cp}, topology: {version: v1.33.1}}\n"+
 		"status: {conditions: [{type: TopologyReconciled, status: \"False\", reason: ReconcileFailed, message: failed to apply patches}]}\n---"),
 	Passes: example(samplePlane),
-}, Check: func(p *Pool, out *checks.Sink) {
+}, Check: func(p *Pool, out *model.Sink) {
 	hasOwnFinding := slices.ContainsFunc(p.health.Blockers, func(b health.Blocker) bool { return b.Object == p.owner })
 	if p.is(Deleting) || p.is(Blocked) && hasOwnFinding {
 		return

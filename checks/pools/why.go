@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // explain lists the fields for which machines are replaced.
@@ -55,7 +55,7 @@ var olderNames = strings.NewReplacer(
 )
 
 // follow finds a field in an object of either API version.
-func follow(o *checks.Object, path string) checks.Value {
+func follow(o *model.Object, path string) model.Value {
 	if v := o.Follow(path); v.Present() {
 		return v
 	}
@@ -65,7 +65,7 @@ func follow(o *checks.Object, path string) checks.Value {
 // contents are the fields in which the templates of both names differ, where the
 // input holds both.
 func (p *Pool) contents(path string, d engine.Difference) []string {
-	gk := checks.RefKind(follow(p.Object, path))
+	gk := model.RefKind(follow(p.Object, path))
 	old, found := p.fleet.Get(gk, p.Namespace, d.From)
 	wanted, both := p.fleet.Get(gk, p.Namespace, d.To)
 	if !found || !both {
@@ -76,14 +76,14 @@ func (p *Pool) contents(path string, d engine.Difference) []string {
 
 // contentDifferences are the fields in which two templates differ. Their values can
 // hold secrets.
-func contentDifferences(old, wanted *checks.Object) []string {
+func contentDifferences(old, wanted *model.Object) []string {
 	list := engine.Differences("spec", all(old)["spec"], all(wanted)["spec"])
 	return lists.Map(list, func(d engine.Difference) string { return d.Path })
 }
 
 // editor is who manages a field, and wrote the object last; nil when that is not
 // recorded.
-func editor(o *checks.Object, path string) *Editor {
+func editor(o *model.Object, path string) *Editor {
 	var out *Editor
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
 		fields := entry.Get("fieldsV1")
@@ -100,7 +100,7 @@ func editor(o *checks.Object, path string) *Editor {
 
 // manages follows a path as far as a field manager knows it: what is below a
 // field without further ones belongs to that field.
-func manages(fields checks.Value, path string) bool {
+func manages(fields model.Value, path string) bool {
 	for key := range strings.SplitSeq(path, ".") {
 		key, _, item := strings.Cut(key, "[")
 		next := fields.Get("f:" + key)
@@ -136,4 +136,4 @@ func versions(count map[string]int) []Running {
 	return out
 }
 
-func made(o *checks.Object) time.Time { return o.Get("metadata", "creationTimestamp").Time() }
+func made(o *model.Object) time.Time { return o.Get("metadata", "creationTimestamp").Time() }

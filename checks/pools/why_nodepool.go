@@ -5,12 +5,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // WhyOfNodePool lists the edits for which an explained NodePool rolls or is about to, with
@@ -58,7 +58,7 @@ func withoutRepeats(causes []Cause) []Cause {
 	return out
 }
 
-func causeAt(o *checks.Object, path string) Cause {
+func causeAt(o *model.Object, path string) Cause {
 	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(follow(o, path))}, By: editor(o, path)}
 }
 
@@ -94,7 +94,7 @@ func templateDifferences(p *nodepool.Pool, completed, wanted string) []string {
 		return nil
 	}
 
-	gk := checks.RefKind(p.Workload.Object.Get("spec", "template", "spec", "infrastructureRef"))
+	gk := model.RefKind(p.Workload.Object.Get("spec", "template", "spec", "infrastructureRef"))
 	old, found := p.Snapshot.Get(gk, p.ControlPlaneNamespace, completed)
 	now, both := p.Snapshot.Get(gk, p.ControlPlaneNamespace, wanted)
 	if !found || !both {

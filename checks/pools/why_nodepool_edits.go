@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // operatorReaction is how soon after an edit HyperShift's operator normally begins a rollout.
@@ -44,7 +44,7 @@ func configEdits(p *nodepool.Pool, updating bool, clusterFields []Cause) []Cause
 }
 
 // objectEdit names an object once for each manager of some fields, the latest write first.
-func objectEdit(o *checks.Object, paths ...string) []Cause {
+func objectEdit(o *model.Object, paths ...string) []Cause {
 	var out []Cause
 	for _, path := range paths {
 		by := editor(o, path)
@@ -135,7 +135,7 @@ func completedInputs(p *nodepool.Pool) (payload.Suffix, bool) {
 }
 
 // namesWithKey lists a few objects beside the pool that have a key, or are saved without data.
-func namesWithKey(p *nodepool.Pool, kind checks.GroupKind, key string) []string {
+func namesWithKey(p *nodepool.Pool, kind model.GroupKind, key string) []string {
 	const most = 16
 
 	var names []string

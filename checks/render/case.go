@@ -6,14 +6,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Document is one rendered document, and where it stands.
 type Document struct {
-	Root checks.Value
-	checks.Position
+	Root model.Value
+	model.Position
 	// FirstLine is what stands above the content and is no mere comment, such as #cloud-config.
 	FirstLine string
 }
@@ -59,11 +59,11 @@ type Content struct {
 	// Entries are sorted by path.
 	Entries []Entry
 	// Object and Position are those of the first render.
-	Object *checks.ObjectRef
-	checks.Position
+	Object *model.ObjectRef
+	model.Position
 
 	identity string
-	root     checks.Value
+	root     model.Value
 	// file is set for a file that is no manifest.
 	file bool
 }
@@ -124,15 +124,15 @@ func (r Render) opened() Render {
 		if !isList || v.Get("metadata", "name").Exists() {
 			return []Document{doc}
 		}
-		return lists.Map(v.Get("items").Items(), func(item checks.Value) Document {
-			return Document{Root: item.Alone(), Position: checks.Position{File: doc.File, Line: item.Line(), Column: item.Column()}}
+		return lists.Map(v.Get("items").Items(), func(item model.Value) Document {
+			return Document{Root: item.Alone(), Position: model.Position{File: doc.File, Line: item.Line(), Column: item.Column()}}
 		})
 	})
 }
 
 // identify sets identity, label and object of the document at a position.
 func (c *Content) identify(index int, seen map[string]int) {
-	o := checks.ObjectOf(c.root, checks.Origin{})
+	o := model.ObjectOf(c.root, model.Origin{})
 	if o.APIVersion == "" || o.Kind == "" || o.Name == "" {
 		c.Label, c.identity = positionLabel(index), positionIdentity(index)
 		return

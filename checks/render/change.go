@@ -3,7 +3,7 @@ package render
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Change is one path that differs between two outputs.

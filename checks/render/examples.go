@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const (
@@ -15,15 +15,15 @@ const (
 
 // diffExample compares two small renders with the given versions; the base has the
 // hostname pool-a.
-func diffExample(baseVersion, headVersion, head string) checks.Example {
-	return checks.Example{
+func diffExample(baseVersion, headVersion, head string) model.Example {
+	return model.Example{
 		Args:  fmt.Sprintf("render-version diff --base base.yaml --head head.yaml --base-version %s --head-version %s", baseVersion, headVersion),
 		Files: "-- base.yaml --\n" + exampleHead + "spec:\n  hostname: pool-a\n-- head.yaml --\n" + exampleHead + "spec:\n  " + head + "\n",
 	}
 }
 
 // gitopsExample compares two manifests that carry their version themselves.
-func gitopsExample(baseVersion, headVersion string) checks.Example {
+func gitopsExample(baseVersion, headVersion string) model.Example {
 	doc := func(version, hostname string) string {
 		annotation := ""
 		if version != "" {
@@ -31,28 +31,28 @@ func gitopsExample(baseVersion, headVersion string) checks.Example {
 		}
 		return exampleHead + annotation + "spec:\n  hostname: " + hostname + "\n"
 	}
-	return checks.Example{
+	return model.Example{
 		Args:  "render-version diff --base base.yaml --head head.yaml",
 		Files: "-- base.yaml --\n" + doc(baseVersion, "pool-a") + "-- head.yaml --\n" + doc(headVersion, "pool-b"),
 	}
 }
 
 // pinExample checks two bundles against a pin; version 0 stands for no pin.
-func pinExample(version, pinned int, fingerprint string) checks.Example {
+func pinExample(version, pinned int, fingerprint string) model.Example {
 	state := ""
 	if pinned != 0 {
 		state = fmt.Sprintf("pinned:\n  version: %d\n  fingerprint: %s\n", pinned, fingerprint)
 	}
-	return checks.Example{Args: "render-version check -c renderpin.yaml", Files: pinFile(version, state) + bundle("a", "kind: NodeConfig") + bundle("b", "kind: NodeConfig")}
+	return model.Example{Args: "render-version check -c renderpin.yaml", Files: pinFile(version, state) + bundle("a", "kind: NodeConfig") + bundle("b", "kind: NodeConfig")}
 }
 
 // bundlesExample checks two bundles of which the second has the given kind.
-func bundlesExample(second string) checks.Example {
-	return checks.Example{Args: "render-version check -c renderpin.yaml", Files: pinFile(7, "") + bundle("a", "kind: NodeConfig") + bundle("b", second)}
+func bundlesExample(second string) model.Example {
+	return model.Example{Args: "render-version check -c renderpin.yaml", Files: pinFile(7, "") + bundle("a", "kind: NodeConfig") + bundle("b", second)}
 }
 
 // folderExample checks two folders, with further files, against a pin of their manifests.
-func folderExample(files string) checks.Example {
+func folderExample(files string) model.Example {
 	example := pinExample(7, 7, exampleFingerprint)
 	inFolders := strings.NewReplacer("[a.yaml, b.yaml]", "[a, b]", "-- a.yaml", "-- a/node.yaml", "-- b.yaml", "-- b/node.yaml")
 	example.Files = inFolders.Replace(example.Files) + files

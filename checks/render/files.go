@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // File is a file of a render that is no manifest, such as a script or an Ignition config.
@@ -139,7 +139,7 @@ func mergeParts(a, b []string, merge func(a, b string) string) []string {
 	return slices.Concat(a[:head], []string{differs}, a[len(a)-tail:])
 }
 
-func checkFilesUnpinned(c *Comparison, out *checks.Sink) {
+func checkFilesUnpinned(c *Comparison, out *model.Sink) {
 	if c.Pinned == nil || c.Pinned.allFiles {
 		return
 	}
@@ -157,7 +157,7 @@ func checkFilesUnpinned(c *Comparison, out *checks.Sink) {
 }
 
 // skipUnread names the files in which a change may go unnoticed.
-func skipUnread(c *Comparison, out *checks.Sink) {
+func skipUnread(c *Comparison, out *model.Sink) {
 	var names []string
 	for _, o := range c.Head.Outputs {
 		for _, name := range o.unread {
@@ -165,7 +165,7 @@ func skipUnread(c *Comparison, out *checks.Sink) {
 		}
 	}
 	if len(names) > 0 {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "unreadable-file", Rules: []string{"render/missing-bump"},
 			Because: "changes in these files may go unnoticed: " + strings.Join(names, ", "),
 			How:     "render them as plain files that differ only in their secrets, or leave them out with the ignored path " + filesPointer + "NAME",

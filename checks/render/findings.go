@@ -5,18 +5,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // finding fills in what all findings of a comparison share.
-func (c *Comparison) finding(message string) checks.Finding {
-	return checks.Finding{Message: message, Object: c.Object, Position: c.Where}
+func (c *Comparison) finding(message string) model.Finding {
+	return model.Finding{Message: message, Object: c.Object, Position: c.Where}
 }
 
 // withFix is for a finding whose message does not say what to do.
-func withFix(f checks.Finding, action string) checks.Finding {
-	f.Fix = &checks.Fix{Description: action}
+func withFix(f model.Finding, action string) model.Finding {
+	f.Fix = &model.Fix{Description: action}
 	return f
 }
 
@@ -74,8 +74,8 @@ func changedFields(changes []Change) []string {
 }
 
 // onVerdict makes the function of a rule that speaks exactly when the verdict is its own.
-func onVerdict(v Verdict, message func(c *Comparison) string) func(*Comparison, *checks.Sink) {
-	return func(c *Comparison, out *checks.Sink) {
+func onVerdict(v Verdict, message func(c *Comparison) string) func(*Comparison, *model.Sink) {
+	return func(c *Comparison, out *model.Sink) {
 		if c.Verdict() == v {
 			out.Report(c.finding(message(c)))
 		}
@@ -84,7 +84,7 @@ func onVerdict(v Verdict, message func(c *Comparison) string) func(*Comparison, 
 
 // skipDropped tells which documents inside strings drop out as a whole for a secret in
 // them, so that an output which changed there does not pass for the same.
-func skipDropped(c *Comparison, out *checks.Sink) {
+func skipDropped(c *Comparison, out *model.Sink) {
 	var dropped []string
 	for _, o := range c.Head.Outputs {
 		for _, d := range o.Documents {
@@ -96,14 +96,14 @@ func skipDropped(c *Comparison, out *checks.Sink) {
 		}
 	}
 	if len(dropped) > 0 {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "embedded", Because: "these values are embedded documents that contain a secret, so other changes in them are not detected: " + lists.Few(dropped, fewMoved),
 			How: "set spec.openEmbedded: true in the pin, or use --open-embedded",
 		})
 	}
 }
 
-func checkMissingBump(c *Comparison, out *checks.Sink) {
+func checkMissingBump(c *Comparison, out *model.Sink) {
 	skipDropped(c, out)
 	skipNewCases(c, out)
 	if c.Verdict() != MissingBump {
@@ -116,12 +116,12 @@ func checkMissingBump(c *Comparison, out *checks.Sink) {
 }
 
 // skipNewCases names the cases for which nothing shows whether they need a bump.
-func skipNewCases(c *Comparison, out *checks.Sink) {
+func skipNewCases(c *Comparison, out *model.Sink) {
 	if c.Base == nil || c.Head.Version.since(c.Base.Version) != unbumped {
 		return
 	}
 	if added := c.Head.casesAddedSince(c.Base); len(added) > 0 && c.Verdict() != MissingBump {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "base", Because: "the base has no output for these new cases: " + lists.Few(added, fewMoved),
 			How: "raise the version if the change alters what their inputs render",
 		})
@@ -137,7 +137,7 @@ func stalePinMessage(c *Comparison) string {
 		pin.Version.Text(), c.Head.Version.Text(), c.moved(pin), c.PinCommand)
 }
 
-func checkNeedlessBump(c *Comparison, out *checks.Sink) {
+func checkNeedlessBump(c *Comparison, out *model.Sink) {
 	if c.Verdict() != NeedlessBump {
 		return
 	}
@@ -147,7 +147,7 @@ func checkNeedlessBump(c *Comparison, out *checks.Sink) {
 	out.Report(withFix(f, "revert the bump, unless it is for a change that this output does not show"))
 }
 
-func checkSingleBundle(c *Comparison, out *checks.Sink) {
+func checkSingleBundle(c *Comparison, out *model.Sink) {
 	reported := map[string]bool{}
 	for _, side := range []*Side{c.Head, c.Base} {
 		if side == nil {

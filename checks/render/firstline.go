@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/firstline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // firstLinePointer ends the path of a document's first line. No key gives it, since keys have their ~ escaped.
@@ -60,7 +60,7 @@ func (c *Comparison) onlyFirstLinesDiffer() bool {
 	return c.Base.withoutFirstLines().sameFingerprint(c.HeadAgainst(c.Base).withoutFirstLines())
 }
 
-func checkFirstLinesUnpinned(c *Comparison, out *checks.Sink) {
+func checkFirstLinesUnpinned(c *Comparison, out *model.Sink) {
 	if c.Pinned == nil || c.Pinned.firstLines {
 		return
 	}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Entry is one path of a document.
@@ -35,7 +35,7 @@ type Options struct {
 
 // Flatten lists every path of a document, sorted by path. Key order, comments, quoting
 // and layout leave no trace in the result.
-func Flatten(root checks.Value, o Options) []Entry { return flatten(Document{Root: root}, o) }
+func Flatten(root model.Value, o Options) []Entry { return flatten(Document{Root: root}, o) }
 
 func flatten(doc Document, o Options) []Entry {
 	f := flattener{options: o}
@@ -59,7 +59,7 @@ func (f *flattener) document(path string, doc Document, opened int) {
 	}
 }
 
-func (f *flattener) walk(path string, v checks.Value, opened int) {
+func (f *flattener) walk(path string, v model.Value, opened int) {
 	switch {
 	case v.IsMap():
 		f.add(path, Map, "")
@@ -76,7 +76,7 @@ func (f *flattener) walk(path string, v checks.Value, opened int) {
 	}
 }
 
-func (f *flattener) scalar(path string, v checks.Value, opened int) {
+func (f *flattener) scalar(path string, v model.Value, opened int) {
 	kind, value := scalar(v)
 	if kind == String && f.options.OpenEmbedded && opened < maxOpened {
 		if inner := open(value); inner != nil {

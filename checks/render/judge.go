@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Verdict is the answer for one comparison.
@@ -48,9 +48,9 @@ type Comparison struct {
 	Pinned *Pinned
 	HasPin bool
 	// Object is set when one object is judged by itself (GitOps form).
-	Object *checks.ObjectRef
+	Object *model.ObjectRef
 	// Where findings point.
-	Where checks.Position
+	Where model.Position
 	// PinCommand is how to accept the head state.
 	PinCommand string
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func side(version int64, output string) *Side {
@@ -45,7 +45,7 @@ func TestVerdicts(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			require.Equal(t, c.want, c.in.Verdict())
-			result := checks.Run(Rules(), &c.in)
+			result := model.Run(Rules(), &c.in)
 			require.Empty(t, result.NotEvaluated)
 			require.Equal(t, c.want == OK, len(result.Findings) == 0, "%v", result.Findings)
 		})
@@ -158,7 +158,7 @@ func TestDroppedDocuments(t *testing.T) {
 				renders = append(renders, r)
 			}
 			head := NewSide(Version{Number: 7}, nil, []Output{Case{Renders: renders}.Merge(Options{OpenEmbedded: c.open})})
-			require.Len(t, checks.Run(Rules(), &Comparison{Head: head, Base: head}).NotEvaluated, c.told)
+			require.Len(t, model.Run(Rules(), &Comparison{Head: head, Base: head}).NotEvaluated, c.told)
 		})
 	}
 }

@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	masking "github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // mask marks entries whose values must not be shown: those of Secret objects, at the
 // configured paths, and those that internal/model/mask hides.
-func mask(entries []Entry, root checks.Value, paths Globs) {
+func mask(entries []Entry, root model.Value, paths Globs) {
 	names, objects := pairNames(entries), objectsIn(entries, root)
 	for i := range entries {
 		e := &entries[i]
@@ -29,18 +29,18 @@ type enclosing struct{ path, group, kind string }
 // objectIndex has the document itself and the objects inside it, by their paths.
 type objectIndex map[string]enclosing
 
-func objectsIn(entries []Entry, root checks.Value) objectIndex {
+func objectsIn(entries []Entry, root model.Value) objectIndex {
 	kinds := map[string]string{}
 	for _, e := range entries {
 		if parent, ok := strings.CutSuffix(e.Path, "/kind"); ok {
 			kinds[parent] = e.Value
 		}
 	}
-	out := objectIndex{"": {group: checks.GroupOf(root.Find("apiVersion").Text()), kind: root.Find("kind").Text()}}
+	out := objectIndex{"": {group: model.GroupOf(root.Find("apiVersion").Text()), kind: root.Find("kind").Text()}}
 	for _, e := range entries {
 		parent, ok := strings.CutSuffix(e.Path, "/apiVersion")
 		if ok && parent != "" && kinds[parent] != "" {
-			out[parent] = enclosing{parent, checks.GroupOf(e.Value), kinds[parent]}
+			out[parent] = enclosing{parent, model.GroupOf(e.Value), kinds[parent]}
 		}
 	}
 	return out
@@ -119,7 +119,7 @@ func maskCopies(changes []Change, documents []Content) {
 		return
 	}
 	var secrets masking.Secrets
-	var roots []checks.Value
+	var roots []model.Value
 	for _, doc := range documents {
 		roots = append(roots, doc.root)
 		for _, e := range doc.Entries {

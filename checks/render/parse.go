@@ -9,8 +9,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
@@ -67,11 +67,11 @@ func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, er
 			continue
 		}
 		prepare(&doc)
-		t, err := (&tree.Preparer{Bounds: tree.Usual}).Tree(doc.Content[0])
+		t, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(doc.Content[0])
 		if err != nil {
 			return nil, fmt.Errorf("%s:%w", file, err)
 		}
-		one, err := NewDocument(file, checks.ValueOf(t))
+		one, err := NewDocument(file, model.ValueOf(t))
 		if err != nil {
 			return nil, err
 		}
@@ -81,12 +81,12 @@ func parseRender(file string, data []byte, prepare func(*yaml.Node)) (Render, er
 }
 
 // NewDocument refuses a document in which a key stands twice.
-func NewDocument(file string, root checks.Value) (Document, error) {
-	for _, twice := range checks.RepeatedKeys(root, checks.Origin{File: file}) {
+func NewDocument(file string, root model.Value) (Document, error) {
+	for _, twice := range model.RepeatedKeys(root, model.Origin{File: file}) {
 		return Document{}, fmt.Errorf("%s:%d:%d: duplicate key %s, first on line %d: keep one of them",
 			file, twice.Second.Line, twice.Second.Column, twice.Path, twice.First.Line)
 	}
-	return Document{Root: root, Position: checks.Position{File: file, Line: root.Line(), Column: root.Column()}}, nil
+	return Document{Root: root, Position: model.Position{File: file, Line: root.Line(), Column: root.Column()}}, nil
 }
 
 func parseError(file string, err error) error {

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // FieldPath is a place in an object: keys from the root.
@@ -71,7 +71,7 @@ func cutKey(text string) (key, rest string) {
 }
 
 // In finds the place in an object; list items are named by their index.
-func (p FieldPath) In(v checks.Value) checks.Value {
+func (p FieldPath) In(v model.Value) model.Value {
 	for _, key := range p {
 		if i, err := strconv.Atoi(key); err == nil && i >= 0 && i < len(v.Items()) && strconv.Itoa(i) == key {
 			v = v.Items()[i]

@@ -11,7 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Names of the pin file's kind.
@@ -90,15 +90,15 @@ type PinChart struct {
 
 type pinPlace struct {
 	file    string
-	version checks.Position
+	version model.Position
 }
 
 // Place is where the pinned version stands, or the pin itself.
-func (p *Pin) Place() checks.Position {
+func (p *Pin) Place() model.Position {
 	if p.place.version.Line > 0 {
 		return p.place.version
 	}
-	return checks.Position{File: p.place.file, Line: 1, Column: 1}
+	return model.Position{File: p.place.file, Line: 1, Column: 1}
 }
 
 // Options are the pin's options.
@@ -107,7 +107,7 @@ func (p *Pin) Options() Options {
 }
 
 // IsPin reports whether a document is a RenderPin.
-func IsPin(v checks.Value) bool {
+func IsPin(v model.Value) bool {
 	return v.Get("kind").Text() == PinKind && strings.HasPrefix(v.Get("apiVersion").Text(), "rollout-pin.dev/")
 }
 
@@ -131,14 +131,14 @@ func parsePin(file string, data []byte, files bool) (*Pin, error) {
 	pin.place.file = file
 	var root yaml.Node
 	if err := yaml.Unmarshal(data, &root); err == nil {
-		pin.locate(file, checks.NewValue(&root))
+		pin.locate(file, model.NewValue(&root))
 	}
 	return &pin, pin.validate(file, files)
 }
 
-func (p *Pin) locate(file string, root checks.Value) {
+func (p *Pin) locate(file string, root model.Value) {
 	if v := root.Get("pinned", "version"); v.Exists() {
-		p.place.version = checks.Position{File: file, Line: v.Line(), Column: v.Column()}
+		p.place.version = model.Position{File: file, Line: v.Line(), Column: v.Column()}
 	}
 }
 

@@ -4,22 +4,22 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Rules lists the rules of the render/ group.
-func Rules() []checks.Rule[*Comparison] { return rules }
+func Rules() []model.Rule[*Comparison] { return rules }
 
 // SideRules are the rules about how a side was rendered; in the GitOps form,
 // where the others run object by object, they run once.
-func SideRules() []checks.Rule[*Comparison] { return rules[len(rules)-1:] }
+func SideRules() []model.Rule[*Comparison] { return rules[len(rules)-1:] }
 
 const source = "renderer versions: a changed renderer is a changed desired state"
 
-var rules = []checks.Rule[*Comparison]{
+var rules = []model.Rule[*Comparison]{
 	{
-		Meta: checks.Meta{
-			ID: "render/version-unreadable", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "render/version-unreadable", Severity: model.Error,
 			Title:  "The render version cannot be read",
 			Why:    "The change cannot be evaluated without the version, so the check fails.",
 			Fix:    "Point the version source at one integer or semantic version.",
@@ -27,7 +27,7 @@ var rules = []checks.Rule[*Comparison]{
 			Fails:  gitopsExample("", ""),
 			Passes: gitopsExample("3", "4"),
 		},
-		Check: func(c *Comparison, out *checks.Sink) {
+		Check: func(c *Comparison, out *model.Sink) {
 			if err := c.versionErr(); err != nil {
 				f := c.finding("the render version cannot be read: " + err.Error())
 				out.Report(withFix(f, "write one integer or semantic version there, or name the place that has it"))
@@ -35,8 +35,8 @@ var rules = []checks.Rule[*Comparison]{
 		},
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/unequal-bundles", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "render/unequal-bundles", Severity: model.Error,
 			Title:  "The renders of a case contain different documents",
 			Why:    "Secrets are found by comparing renders of the same inputs. A document that only one render has means that the inputs differ.",
 			Fix:    "Produce all renders of the case from the same inputs with the same renderer.",
@@ -44,7 +44,7 @@ var rules = []checks.Rule[*Comparison]{
 			Fails:  bundlesExample("kind: Other"),
 			Passes: bundlesExample("kind: NodeConfig"),
 		},
-		Check: func(c *Comparison, out *checks.Sink) {
+		Check: func(c *Comparison, out *model.Sink) {
 			if names := c.Unequal(); len(names) > 0 {
 				f := c.finding("only some renders have " + strings.Join(names, ", "))
 				out.Report(withFix(f, "render them again from the same inputs, so that only the secrets differ"))
@@ -52,8 +52,8 @@ var rules = []checks.Rule[*Comparison]{
 		},
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/version-lowered", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "render/version-lowered", Severity: model.Error,
 			Title:  "The render version is lower than before",
 			Why:    "The version may have been used before, so a machine may treat new output as already applied.",
 			Fix:    "Raise the version above the highest one ever released, even when you revert the output.",
@@ -67,8 +67,8 @@ var rules = []checks.Rule[*Comparison]{
 		}),
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/missing-bump", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "render/missing-bump", Severity: model.Error,
 			Title:  "The rendered output changed and the render version did not",
 			Why:    "Machines that are updated only when the render version changes keep the old output.",
 			Fix:    "Raise the render version in the same change and pin the new state.",
@@ -79,8 +79,8 @@ var rules = []checks.Rule[*Comparison]{
 		Check: checkMissingBump,
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/stale-pin", Severity: checks.Error,
+		Meta: model.Meta{
+			ID: "render/stale-pin", Severity: model.Error,
 			Title:  "The pin was not updated for a new version or a new case",
 			Why:    "With an outdated pin, the next change would be compared with the wrong output.",
 			Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file.",
@@ -91,8 +91,8 @@ var rules = []checks.Rule[*Comparison]{
 		Check: onVerdict(StalePin, stalePinMessage),
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/needless-bump", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "render/needless-bump", Severity: model.Warning,
 			Title:  "The render version was raised although the output is the same",
 			Why:    "A new version may update, restart or replace every machine, here for nothing.",
 			Fix:    "Revert the bump. If it is needed for a change that no case covers, pin the new version.",
@@ -103,8 +103,8 @@ var rules = []checks.Rule[*Comparison]{
 		Check: checkNeedlessBump,
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/version-skipped", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "render/version-skipped", Severity: model.Info,
 			Title:  "The render version was raised by more than one",
 			Why:    "This is normal after merging two changes, but it may be a typo.",
 			Fix:    "None is needed if this is intended.",
@@ -112,15 +112,15 @@ var rules = []checks.Rule[*Comparison]{
 			Fails:  diffExample("3", "6", "hostname: pool-b"),
 			Passes: diffExample("3", "4", "hostname: pool-b"),
 		},
-		Check: func(c *Comparison, out *checks.Sink) {
+		Check: func(c *Comparison, out *model.Sink) {
 			if n := c.Skipped(); n > 0 {
 				out.Report(c.finding(fmt.Sprintf("the version was raised by %d at once, to %d", n+1, c.Head.Version.Number)))
 			}
 		},
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/unpinned", Severity: checks.Info,
+		Meta: model.Meta{
+			ID: "render/unpinned", Severity: model.Info,
 			Title:  "Nothing is pinned yet",
 			Why:    "Changes to the output cannot be detected until it is pinned.",
 			Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file.",
@@ -133,8 +133,8 @@ var rules = []checks.Rule[*Comparison]{
 		}),
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/files-unpinned", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "render/files-unpinned", Severity: model.Warning,
 			Title:  "The pin does not cover all of the renders",
 			Why:    "A pin of an earlier release may cover only YAML and JSON files, without first lines such as #cloud-config. A change of such a line, a script or an Ignition file goes unnoticed.",
 			Fix:    "Run `kubectl rollout-pin render-version pin` and commit the file. The version can stay.",
@@ -142,14 +142,14 @@ var rules = []checks.Rule[*Comparison]{
 			Fails:  folderExample("-- a/user-data.sh --\necho\n-- b/user-data.sh --\necho\n"),
 			Passes: folderExample(""),
 		},
-		Check: func(c *Comparison, out *checks.Sink) {
+		Check: func(c *Comparison, out *model.Sink) {
 			checkFilesUnpinned(c, out)
 			checkFirstLinesUnpinned(c, out)
 		},
 	},
 	{
-		Meta: checks.Meta{
-			ID: "render/single-bundle", Severity: checks.Warning,
+		Meta: model.Meta{
+			ID: "render/single-bundle", Severity: model.Warning,
 			Title:  "There is only one render, so secrets are part of the fingerprint",
 			Why:    "Secrets are found by rendering the same inputs twice with different secrets. With one render a new secret looks like a changed output, and the fingerprint depends on secret values.",
 			Fix:    "Render the case a second time with other secrets, or exclude their paths with ignorePaths.",
@@ -157,7 +157,7 @@ var rules = []checks.Rule[*Comparison]{
 			Fails:  diffExample("3", "3", "hostname: pool-a"),
 			Passes: bundlesExample("kind: NodeConfig"),
 		},
-		Check: func(c *Comparison, out *checks.Sink) {
+		Check: func(c *Comparison, out *model.Sink) {
 			checkSingleBundle(c, out)
 			skipUnread(c, out)
 		},

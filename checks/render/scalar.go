@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Kind is the kind of a value at a path.
@@ -30,7 +30,7 @@ var decimal = regexp.MustCompile(`^[-+]?[0-9][0-9_]*$`)
 
 // scalar resolves a scalar as kyaml resolves an untyped node (`yes` is a
 // string) and brings numbers into their shortest exact JSON form.
-func scalar(v checks.Value) (Kind, string) {
+func scalar(v model.Value) (Kind, string) {
 	switch v.Tag() {
 	case "!!null":
 		return Null, ""

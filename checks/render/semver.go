@@ -8,7 +8,7 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // ParseVersion reads an integer, or a semantic version as Helm reads that of a chart: it may
@@ -25,12 +25,12 @@ func ParseVersion(text string) (Version, error) {
 }
 
 // VersionOf reads the version in a field of a file.
-func VersionOf(file string, field checks.Value) (Version, error) {
+func VersionOf(file string, field model.Value) (Version, error) {
 	if !field.Exists() {
 		return Version{}, errMissing
 	}
 	v, err := ParseVersion(field.Text())
-	v.Position = checks.Position{File: file, Line: field.Line(), Column: field.Column()}
+	v.Position = model.Position{File: file, Line: field.Line(), Column: field.Column()}
 	return v, err
 }
 

@@ -10,13 +10,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Version is a render version and where it was read.
 type Version struct {
 	Number int64
-	checks.Position
+	model.Position
 	// Semantic, if set, is a version such as 1.2.3 that takes the place of Number.
 	Semantic string
 }
@@ -55,7 +55,7 @@ func GoConst(file string, src []byte, name string) (Version, error) {
 		return Version{}, fmt.Errorf("%s: %s: %w", place, name, err)
 	}
 	p := fset.Position(d.name.Pos())
-	version.Position = checks.Position{File: file, Line: p.Line, Column: p.Column}
+	version.Position = model.Position{File: file, Line: p.Line, Column: p.Column}
 	return version, nil
 }
 
@@ -183,7 +183,7 @@ func foldBinary(e *ast.BinaryExpr) (constant.Value, error) {
 
 // Integer reads a version from a scalar: an integer, or a string of digits as
 // annotations and ConfigMaps hold them.
-func Integer(v checks.Value) (int64, error) {
+func Integer(v model.Value) (int64, error) {
 	if !v.Exists() {
 		return 0, errMissing
 	}

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func messages(t *testing.T, changed, base []string) ([]Rollout, string) {
@@ -53,7 +53,7 @@ func TestObjectsWithoutMachinesOfTheirOwnAreAdmittedToo(t *testing.T) {
 		_, said = messages(t, []string{object(kind, "a", more+", x: y")}, []string{object(kind, "a", more)})
 		assert.NotContains(t, said, rules.RefusedID)
 		_, result := Evaluate(Input{
-			New: snapshot(t, object(kind, "b", more)), Base: snapshot(t, object(kind, "a", more)), Now: now, Selects: func(*checks.Object) bool { return false },
+			New: snapshot(t, object(kind, "b", more)), Base: snapshot(t, object(kind, "a", more)), Now: now, Selects: func(*model.Object) bool { return false },
 		})
 		assert.Empty(t, result.Findings, "nobody asked about it")
 	}
@@ -119,12 +119,12 @@ func TestWhatNoServerTakes(t *testing.T) {
 }
 
 func TestRefusalsOfOneCause(t *testing.T) {
-	o := &checks.ObjectRef{Kind: "Cluster", Name: "prod"}
-	ours := checks.Finding{Severity: checks.Error, Object: o, Field: "spec.topology.version"}
-	assert.True(t, sameCause(ours, checks.Finding{Object: o, Field: "spec.topology.version"}))
-	assert.False(t, sameCause(ours, checks.Finding{Object: o, Field: "spec.paused"}), "neither has a position")
-	ours.Position = checks.Position{File: "f.yaml", Line: 3}
-	assert.True(t, sameCause(ours, checks.Finding{Object: o, Position: ours.Position}))
+	o := &model.ObjectRef{Kind: "Cluster", Name: "prod"}
+	ours := model.Finding{Severity: model.Error, Object: o, Field: "spec.topology.version"}
+	assert.True(t, sameCause(ours, model.Finding{Object: o, Field: "spec.topology.version"}))
+	assert.False(t, sameCause(ours, model.Finding{Object: o, Field: "spec.paused"}), "neither has a position")
+	ours.Position = model.Position{File: "f.yaml", Line: 3}
+	assert.True(t, sameCause(ours, model.Finding{Object: o, Position: ours.Position}))
 }
 
 func TestWorkersWaitOnlyForAVersionOfTheirOwn(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // workersOf is a MachineDeployment with a bootstrap template of another kind.
@@ -38,7 +38,7 @@ func TestArgumentsOfOtherProviders(t *testing.T) {
 	}
 	kamaji := func(release string) []string {
 		spec := "spec:\n  version: " + release + "\n  apiServer: {extraArgs: [--cloud-provider=external]}\n"
-		return []string{checks.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha1", "KamajiControlPlane", "prod", spec)}
+		return []string{model.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha1", "KamajiControlPlane", "prod", spec)}
 	}
 	hidden := workersOf("TalosConfigTemplate", "v1.34.1", `{strategicPatches: ["a: ["]}`)
 
@@ -79,12 +79,12 @@ func TestRefusedValues(t *testing.T) {
 }
 
 func TestAnUnknownArgumentIsAWarningAtItsLine(t *testing.T) {
-	misspelled := func(release string) *checks.Snapshot {
+	misspelled := func(release string) *model.Snapshot {
 		return snapshot(t, sample.Plane{Version: release, Config: kubeletFlag("joinConfiguration", "max-pod")}.YAML())
 	}
 	found := ofRule("rollout/unknown-argument", Input{New: misspelled("v1.33.4"), Base: snapshot(t), Whole: true})
 	require.Len(t, found, 1)
-	assert.Equal(t, checks.Warning, found[0].Severity)
+	assert.Equal(t, model.Warning, found[0].Severity)
 	assert.Equal(t, "spec.kubeadmConfigSpec.joinConfiguration.nodeRegistration.kubeletExtraArgs[0].name", found[0].Field)
 	assert.Contains(t, found[0].Message, "write max-pods")
 

@@ -6,15 +6,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // workersOn is a MachineDeployment with both of its templates.
 func workersOn(machineKind, machine, configKind, config string) []string {
 	objects := workersOf(configKind, "v1.32.1", config)
 	objects[0] = strings.Replace(objects[0], "DockerMachineTemplate", machineKind, 1)
-	return append(objects, checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", machineKind, "prod-md-0", "spec:\n  template:\n    spec: "+machine+"\n"))
+	return append(objects, model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", machineKind, "prod-md-0", "spec:\n  template:\n    spec: "+machine+"\n"))
 }
 
 func TestCannotJoin(t *testing.T) {
@@ -92,7 +92,7 @@ func obstacleTrials() []obstacleTrial {
 	planeOn := func(kind, machine string) []string {
 		return []string{
 			strings.Replace(sample.Plane{}.YAML(), "DockerMachineTemplate", kind, 1),
-			checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", kind, "prod-1", "spec:\n  template:\n    spec: "+machine+"\n"),
+			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", kind, "prod-1", "spec:\n  template:\n    spec: "+machine+"\n"),
 		}
 	}
 	workers := func(release, config string) []string {
@@ -103,9 +103,9 @@ func obstacleTrials() []obstacleTrial {
 	}
 	onAWS := func(machine, configKind, config, cluster string) []string {
 		return append(workersOn("AWSMachineTemplate", machine, configKind, config),
-			checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod",
+			model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod",
 				"spec:\n  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: prod}\n"),
-			checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster", "prod", "spec: {region: a, "+cluster+"}\n"))
+			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster", "prod", "spec: {region: a, "+cluster+"}\n"))
 	}
 	on := func(kind, machine, config string) []string {
 		return workersOn(kind, machine, "KubeadmConfigTemplate", config)
@@ -124,7 +124,7 @@ func obstacleTrials() []obstacleTrial {
 	}
 	talosPlane := func(flag string) []string {
 		spec := `spec: {version: v1.32.1, controlPlaneConfig: {controlplane: {strategicPatches: ["cluster: {apiServer: {extraArgs: {` + flag + `: a}}}"]}}}`
-		return []string{checks.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha3", "TalosControlPlane", "prod", spec+"\n")}
+		return []string{model.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha3", "TalosControlPlane", "prod", spec+"\n")}
 	}
 
 	const (

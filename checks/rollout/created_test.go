@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Each Cluster gets the same answer beside others that are almost the same.
@@ -48,7 +48,7 @@ func TestCreatedTogether(t *testing.T) {
 		}
 		together, all := evaluate(t, append(slices.Clone(clusters), class...), nil)
 		var alone []Rollout
-		var findings []checks.Finding
+		var findings []model.Finding
 		for _, c := range clusters {
 			list, result := evaluate(t, append([]string{c}, class...), nil)
 			alone, findings = append(alone, list...), append(findings, result.Findings...)

@@ -1,24 +1,24 @@
 package rollout
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/rules"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Evaluate gives a verdict about everything in the new state that owns machines,
 // sorted by namespace, cluster, kind and name, and what else there is to say.
-func Evaluate(in Input) (out []Rollout, result checks.Result) {
-	return compare.Evaluate(in, func(change *compare.Change) checks.Result {
-		return checks.Run(Rules(), &model{Input: change.Input, change: change})
+func Evaluate(in Input) (out []Rollout, result model.Result) {
+	return compare.Evaluate(in, func(change *compare.Change) model.Result {
+		return model.Run(Rules(), &ruleInput{Input: change.Input, change: change})
 	})
 }
 
 // Rule is one rule about a change.
-type Rule = checks.Rule[*model]
+type Rule = model.Rule[*ruleInput]
 
-// model keeps the methods of a compared change out of the public API.
-type model struct {
+// ruleInput keeps the methods of a compared change out of the public API.
+type ruleInput struct {
 	Input
 	change *compare.Change
 }
@@ -27,7 +27,7 @@ type model struct {
 func Rules() []Rule {
 	var out []Rule
 	for _, rule := range rules.All() {
-		check := func(m *model, sink *checks.Sink) { rule.Check(m.change, sink) }
+		check := func(m *ruleInput, sink *model.Sink) { rule.Check(m.change, sink) }
 		out = append(out, Rule{Meta: rule.Meta, Check: check})
 	}
 	return out

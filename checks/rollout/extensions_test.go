@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func TestVariablesOfExtensions(t *testing.T) {
@@ -50,7 +50,7 @@ func TestVariablesOfExtensions(t *testing.T) {
 			got, result := evaluate(t, documents(c.cluster, c.class), documents(base, c.class))
 			assert.Equal(t, c.want, verdicts(got))
 
-			assumptions := lists.Filter(result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "tool-assumed" })
+			assumptions := lists.Filter(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "tool-assumed" })
 			assert.Equal(t, c.assumed, len(assumptions) > 0)
 		})
 	}

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A class that is used cannot be deleted; without its template nobody knows what an
@@ -29,7 +29,7 @@ func TestRemovedWhileUsed(t *testing.T) {
 		"a template, unused": {sample.Workers{}.YAML(), sample.MachineTemplate("other", "a"), 0, No},
 	} {
 		changed, base := snapshot(t, v.stays), snapshot(t, v.stays, v.goes)
-		list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: Gone(changed, base), Now: now, Selects: func(*checks.Object) bool { return true }})
+		list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: Gone(changed, base), Now: now, Selects: func(*model.Object) bool { return true }})
 		require.NotEmpty(t, list, name)
 		assert.Len(t, result.Findings, v.refused, name)
 		assert.Equal(t, v.rolls, list[0].Rolls, name)
@@ -40,7 +40,7 @@ func TestTemplateOfAClassTakenAway(t *testing.T) {
 	all := append(documents(sample.Classes), sample.Cluster{}.YAML())
 	kept := lists.Filter(all, func(text string) bool { return !strings.Contains(text, "\nkind: DockerMachineTemplate\n") })
 	changed, base := snapshot(t, kept...), snapshot(t, all...)
-	list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: Gone(changed, base), Now: now, Selects: func(*checks.Object) bool { return true }})
+	list, result := Evaluate(Input{New: changed, Base: base, Whole: true, Gone: Gone(changed, base), Now: now, Selects: func(*model.Object) bool { return true }})
 	assert.Equal(t, Unknown, list[0].Rolls)
 	require.NotEmpty(t, result.NotEvaluated)
 	assert.Contains(t, result.NotEvaluated[0].Because, "the input no longer has DockerMachineTemplate general")

@@ -7,20 +7,20 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func operatorProvider(kind, name, release string) string {
-	return checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", kind, name, "spec: {version: "+release+"}\n")
+	return model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", kind, name, "spec: {version: "+release+"}\n")
 }
 
 // newFindings is findingsOf for objects that a whole base lacks.
 func newFindings(t *testing.T, rule string, changed []string) string {
 	t.Helper()
 	found := ofRule(rule, Input{New: snapshot(t, changed...), Base: snapshot(t), Whole: true})
-	return strings.Join(lists.Map(found, func(f checks.Finding) string { return string(f.Severity) + " " + f.Message }), "\n")
+	return strings.Join(lists.Map(found, func(f model.Finding) string { return string(f.Severity) + " " + f.Message }), "\n")
 }
 
 func TestUpgradeNeedsAccessToNodes(t *testing.T) {
@@ -80,7 +80,7 @@ type onEKS struct{ version, kind, spec, plane string }
 
 func (e onEKS) documents() []string {
 	object := func(group, kind, name, spec string) string {
-		return checks.ExampleObject(group+"cluster.x-k8s.io/v1beta2", kind, name, "spec: "+spec+"\n")
+		return model.ExampleObject(group+"cluster.x-k8s.io/v1beta2", kind, name, "spec: "+spec+"\n")
 	}
 	pool := "{clusterName: prod, template: {spec: {clusterName: prod, version: " + e.version +
 		", bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: EKSConfig, name: a}}" +

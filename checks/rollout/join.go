@@ -3,18 +3,18 @@ package rollout
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/rules"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Join leaves one finding for one cause: where a rule of another group speaks
 // about the field that admission refuses, its explanation stays, with admission's
 // words beside it. What else admission says about an object is one finding.
-func Join(findings []checks.Finding) []checks.Finding {
-	if !slices.ContainsFunc(findings, func(f checks.Finding) bool { return f.Rule == rules.RefusedID }) {
+func Join(findings []model.Finding) []model.Finding {
+	if !slices.ContainsFunc(findings, func(f model.Finding) bool { return f.Rule == rules.RefusedID }) {
 		return findings
 	}
-	var out, said []checks.Finding
+	var out, said []model.Finding
 	for _, f := range findings {
 		if f.Rule == rules.RefusedID {
 			said = append(said, f)
@@ -23,8 +23,8 @@ func Join(findings []checks.Finding) []checks.Finding {
 		}
 	}
 	for _, f := range said {
-		if i := slices.IndexFunc(out, func(o checks.Finding) bool { return sameCause(o, f) }); i >= 0 {
-			out[i].Related = append(out[i].Related, checks.Related{Rule: rules.RefusedID, Position: f.Position, Message: f.Message})
+		if i := slices.IndexFunc(out, func(o model.Finding) bool { return sameCause(o, f) }); i >= 0 {
+			out[i].Related = append(out[i].Related, model.Related{Rule: rules.RefusedID, Position: f.Position, Message: f.Message})
 			continue
 		}
 		out = append(out, f)
@@ -34,8 +34,8 @@ func Join(findings []checks.Finding) []checks.Finding {
 
 // sameCause reports whether a finding explains what admission says: an error about
 // the same field, or another refusal of the same object.
-func sameCause(o, refused checks.Finding) bool {
-	if o.Severity != checks.Error || o.Object == nil || *o.Object != *refused.Object {
+func sameCause(o, refused model.Finding) bool {
+	if o.Severity != model.Error || o.Object == nil || *o.Object != *refused.Object {
 		return false
 	}
 	return o.Rule == rules.RefusedID || o.Field == refused.Field || o.File != "" && o.Position == refused.Position

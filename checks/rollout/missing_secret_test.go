@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -19,11 +19,11 @@ const (
 )
 
 func secretWith(name, key string) string {
-	return checks.ExampleObject("v1", "Secret", name, "stringData: {"+key+": hunter2}\n")
+	return model.ExampleObject("v1", "Secret", name, "stringData: {"+key+": hunter2}\n")
 }
 
 func externalSecret(spec string) string {
-	return checks.ExampleObject("external-secrets.io/v1", "ExternalSecret", "mirror", "spec: "+spec+"\n")
+	return model.ExampleObject("external-secrets.io/v1", "ExternalSecret", "mirror", "spec: "+spec+"\n")
 }
 
 func TestKeysOfASecret(t *testing.T) {
@@ -33,7 +33,7 @@ func TestKeysOfASecret(t *testing.T) {
 	)
 	reads, plain := sample.Plane{Config: readsHosts}.YAML(), sample.Plane{}.YAML()
 	has, lacks := secretWith("mirror", "hosts"), secretWith("mirror", "other")
-	sealed := checks.ExampleObject("bitnami.com/v1alpha1", "SealedSecret", "mirror", "spec: {encryptedData: {other: AgB}}\n")
+	sealed := model.ExampleObject("bitnami.com/v1alpha1", "SealedSecret", "mirror", "spec: {encryptedData: {other: AgB}}\n")
 	stored := strings.Replace(has, "metadata:\n", "metadata:\n  resourceVersion: '1'\n", 1)
 
 	for name, test := range map[string]struct {
@@ -51,7 +51,7 @@ func TestKeysOfASecret(t *testing.T) {
 		"only the base has it":       {[]string{reads}, []string{reads, has}, "^$"},
 		"another namespace":          {[]string{reads, strings.Replace(lacks, "default", "other", 1)}, []string{plain}, "^$"},
 		"others may own the key":     {[]string{reads, lacks}, []string{reads, stored}, "^warning the change removes"},
-		"something else fills it":    {[]string{reads, checks.ExampleObject("v1", "Secret", "mirror", "data: {}\n")}, []string{plain}, "^$"},
+		"something else fills it":    {[]string{reads, model.ExampleObject("v1", "Secret", "mirror", "data: {}\n")}, []string{plain}, "^$"},
 		"the key is a variable":      {[]string{reads, secretWith("mirror", "'${KEY}'")}, []string{plain}, "^$"},
 		"a SealedSecret":             {[]string{reads, sealed}, []string{plain}, "^error" + notThere},
 		"an ExternalSecret":          {[]string{reads, externalSecret("{data: [{secretKey: other}]}")}, []string{plain}, "^error" + notThere},
@@ -67,15 +67,15 @@ func TestKeysOfASecret(t *testing.T) {
 
 func TestADeletedSecret(t *testing.T) {
 	reads := sample.Plane{Config: readsHosts}.YAML()
-	deleting := func(holder string, changed ...string) []checks.Finding {
+	deleting := func(holder string, changed ...string) []model.Finding {
 		base := snapshot(t, reads, holder)
-		gone := slices.DeleteFunc(base.All(), func(o *checks.Object) bool { return o.Name != "mirror" })
+		gone := slices.DeleteFunc(base.All(), func(o *model.Object) bool { return o.Name != "mirror" })
 		return ofRule(missingSecret, Input{New: snapshot(t, changed...), Base: base, Gone: gone})
 	}
 
 	found := deleting(secretWith("mirror", "hosts"), reads)
 	require.Len(t, found, 1)
-	assert.Equal(t, checks.Error, found[0].Severity)
+	assert.Equal(t, model.Error, found[0].Severity)
 	assert.Equal(t, "Secret", found[0].Object.Kind)
 
 	assert.Empty(t, deleting(secretWith("mirror", "hosts"), reads, externalSecret("{dataFrom: [{}]}")), "something else makes it")
@@ -88,11 +88,11 @@ func TestReferencesOfEachProvider(t *testing.T) {
 	workers := func(kind, spec string) []string {
 		return []string{
 			strings.Replace(sample.Workers{}.YAML(), "KubeadmConfigTemplate", kind, 1),
-			checks.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", kind, "prod-md-0", "spec: {template: {spec: "+spec+"}}\n"),
+			model.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", kind, "prod-md-0", "spec: {template: {spec: "+spec+"}}\n"),
 		}
 	}
 	plane := func(kind, spec string) []string {
-		return []string{checks.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", kind, "prod", "spec: "+spec+"\n")}
+		return []string{model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", kind, "prod", "spec: "+spec+"\n")}
 	}
 
 	for _, test := range []struct {
@@ -110,7 +110,7 @@ func TestReferencesOfEachProvider(t *testing.T) {
 		{plane("RKE2ControlPlane", "{serverConfig: {auditPolicySecret: {name: mirror, namespace: default}}}"), "Secret", "audit-policy.yaml"},
 	} {
 		with := func(key string) []string {
-			return append(slices.Clone(test.pool), checks.ExampleObject("v1", test.kind, "mirror", "data: {"+key+": YQ==}\n"))
+			return append(slices.Clone(test.pool), model.ExampleObject("v1", test.kind, "mirror", "data: {"+key+": YQ==}\n"))
 		}
 		assert.Contains(t, findingsOf(t, missingSecret, with("other"), with(test.key)), "error the change removes key "+test.key+" of "+test.kind+" mirror", test.pool)
 		assert.Empty(t, findingsOf(t, missingSecret, with(test.key), with(test.key)), test.pool)

@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func kubeletFlag(section, name string) string {
@@ -18,7 +18,7 @@ func kubeletFlag(section, name string) string {
 }
 
 func bootstrapTemplate(spec string) string {
-	return checks.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfigTemplate", "prod-md-0", "spec:\n  template:\n    spec: "+spec+"\n")
+	return model.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfigTemplate", "prod-md-0", "spec:\n  template:\n    spec: "+spec+"\n")
 }
 
 func TestRemovedFlagsOfPlainPools(t *testing.T) {
@@ -54,15 +54,15 @@ func TestRemovedFlagsOfPlainPools(t *testing.T) {
 	}
 }
 
-func ofRule(rule string, in Input) []checks.Finding {
-	in.Now, in.Selects = now, func(*checks.Object) bool { return true }
+func ofRule(rule string, in Input) []model.Finding {
+	in.Now, in.Selects = now, func(*model.Object) bool { return true }
 	_, result := Evaluate(in)
-	return lists.Filter(result.Findings, func(f checks.Finding) bool { return f.Rule == rule })
+	return lists.Filter(result.Findings, func(f model.Finding) bool { return f.Rule == rule })
 }
 
 func TestANewPoolIsAnErrorOnlyWithABase(t *testing.T) {
 	changed := snapshot(t, sample.Plane{Version: "v1.33.4", Config: "{clusterConfiguration: {featureGates: {EtcdLearnerMode: true}}}"}.YAML())
-	for severity, base := range map[checks.Severity]*checks.Snapshot{checks.Error: snapshot(t), checks.Warning: nil} {
+	for severity, base := range map[model.Severity]*model.Snapshot{model.Error: snapshot(t), model.Warning: nil} {
 		found := ofRule("rollout/removed-flag", Input{New: changed, Base: base, Whole: true})
 		require.Len(t, found, 1)
 		assert.Equal(t, severity, found[0].Severity)
@@ -73,7 +73,7 @@ func TestANewPoolIsAnErrorOnlyWithABase(t *testing.T) {
 func TestAVersionBeyondTheTablesIsNotEvaluated(t *testing.T) {
 	for base, want := range map[string]int{"v1.98.1": 1, "v1.99.1": 0} {
 		_, result := evaluate(t, []string{sample.Plane{Version: "v1.99.1", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.Plane{Version: base, Config: sample.CloudProviderFlag}.YAML()})
-		assert.Len(t, lists.Filter(result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "kubernetes-version" }), want, base)
+		assert.Len(t, lists.Filter(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "kubernetes-version" }), want, base)
 	}
 }
 
@@ -93,7 +93,7 @@ func classWithFlag(condition string) string {
 }
 
 func TestRemovedFlagsInPatchesAndSteps(t *testing.T) {
-	steps := func(*checks.Object) []plan.Step {
+	steps := func(*model.Object) []plan.Step {
 		return []plan.Step{{Target: plan.ControlPlane, To: "v1.33.4"}, {Target: plan.ControlPlane, To: "v1.34.1"}}
 	}
 	for condition, want := range map[string]string{
@@ -106,7 +106,7 @@ func TestRemovedFlagsInPatchesAndSteps(t *testing.T) {
 		found := ofRule("rollout/removed-flag", Input{
 			New: snapshot(t, documents(sample.Cluster{Version: "v1.34.1"}.YAML(), class)...), Base: snapshot(t, documents(sample.Cluster{}.YAML(), class)...), Steps: steps,
 		})
-		assert.Regexp(t, want, strings.Join(lists.Map(found, func(f checks.Finding) string { return string(f.Severity) + " " + f.Message }), "\n"), condition)
+		assert.Regexp(t, want, strings.Join(lists.Map(found, func(f model.Finding) string { return string(f.Severity) + " " + f.Message }), "\n"), condition)
 	}
 }
 
@@ -125,16 +125,16 @@ func TestATopologyIntroducesAConflict(t *testing.T) {
 	following := sample.Cluster{Version: "v1.35.0"}.YAML()
 	deferred := sample.Cluster{Version: "v1.35.0", Pool: "metadata: {annotations: {" + deferAnnotation + ": ''}}"}.YAML()
 	for name, test := range map[string]struct {
-		base *checks.Snapshot
-		want checks.Severity
+		base *model.Snapshot
+		want model.Severity
 	}{
-		"a new Cluster":               {snapshot(t, documents(class)...), checks.Error},
-		"a deferred pool is released": {snapshot(t, documents(deferred, class)...), checks.Error},
-		"nothing changes":             {snapshot(t, documents(following, class)...), checks.Warning},
-		"no base":                     {nil, checks.Warning},
+		"a new Cluster":               {snapshot(t, documents(class)...), model.Error},
+		"a deferred pool is released": {snapshot(t, documents(deferred, class)...), model.Error},
+		"nothing changes":             {snapshot(t, documents(following, class)...), model.Warning},
+		"no base":                     {nil, model.Warning},
 	} {
 		found := ofRule("rollout/removed-flag", Input{New: snapshot(t, documents(following, class)...), Base: test.base})
-		found = lists.Filter(found, func(f checks.Finding) bool { return strings.Contains(f.Subject, "md-0") })
+		found = lists.Filter(found, func(f model.Finding) bool { return strings.Contains(f.Subject, "md-0") })
 		require.Len(t, found, 1, name)
 		assert.Equal(t, test.want, found[0].Severity, name)
 	}
@@ -147,7 +147,7 @@ func TestClustersThatShareAVerdictShareItsFindings(t *testing.T) {
 		"new Clusters":    {New: snapshot(t, documents(one, other, classWithFlag("true"))...)},
 		"an edited class": {New: snapshot(t, documents(classWithFlag("true"))...), Base: snapshot(t, documents(one, other, classWithFlag("false"))...)},
 	} {
-		assert.ElementsMatch(t, []string{"prod", "test"}, lists.Map(ofRule("rollout/removed-flag", in), func(f checks.Finding) string { return f.Object.Name }), name)
+		assert.ElementsMatch(t, []string{"prod", "test"}, lists.Map(ofRule("rollout/removed-flag", in), func(f model.Finding) string { return f.Object.Name }), name)
 	}
 }
 
@@ -175,7 +175,7 @@ func TestImageVersion(t *testing.T) {
 func TestKubernetesTooOld(t *testing.T) {
 	old, newer := sample.KubeadmProvider("v1.14.2"), sample.KubeadmProvider("v1.15.0-rc.0")
 	core := func(release string) string {
-		return checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "CoreProvider", "cluster-api", "spec: {version: "+release+"}\n")
+		return model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "CoreProvider", "cluster-api", "spec: {version: "+release+"}\n")
 	}
 	behind := sample.Workers{Version: "v1.30.9"}.YAML()
 	talos := strings.Replace(behind, "KubeadmConfigTemplate", "TalosConfigTemplate", 1)

@@ -8,22 +8,22 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 const noRoom = "rollout/no-room"
 
 func infraTemplate(kind, name, spec string) string {
-	return checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", kind, name, "spec:\n  template:\n    spec: "+spec+"\n")
+	return model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", kind, name, "spec:\n  template:\n    spec: "+spec+"\n")
 }
 
 // hostsOf writes BareMetalHosts with a label. More has further lines of each.
 func hostsOf(rack string, n int, more string) []string {
 	var out []string
 	for i := range n {
-		out = append(out, checks.ExampleObject("metal3.io/v1alpha1", "BareMetalHost", fmt.Sprintf("%s-%d-%d", rack, len(more), i), "  labels: {rack: "+rack+"}\n"+more))
+		out = append(out, model.ExampleObject("metal3.io/v1alpha1", "BareMetalHost", fmt.Sprintf("%s-%d-%d", rack, len(more), i), "  labels: {rack: "+rack+"}\n"+more))
 	}
 	return out
 }
@@ -53,7 +53,7 @@ func TestRoomOnHosts(t *testing.T) {
 	workers := sample.Workers{}.YAML()
 	plane := sample.Plane{Infra: "prod-md-0"}.YAML()
 	other := func(kind, spec string) string {
-		return checks.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", kind, "prod",
+		return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", kind, "prod",
 			"spec: {replicas: 3, version: v1.32.1, "+spec+"machineTemplate: {spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: prod-md-0}}}}\n")
 	}
 
@@ -106,7 +106,7 @@ func TestAMoveToOtherHostsNeedsNoSpare(t *testing.T) {
 
 func ipPool(kind, name string, addresses int, status string) string {
 	spec := fmt.Sprintf("spec: {addresses: [10.0.0.11-10.0.0.%d], prefix: 24}\n", 10+addresses)
-	return checks.ExampleObject("ipam.cluster.x-k8s.io/v1alpha2", kind, name, spec+status)
+	return model.ExampleObject("ipam.cluster.x-k8s.io/v1alpha2", kind, name, spec+status)
 }
 
 func TestRoomInIPPools(t *testing.T) {
@@ -123,16 +123,16 @@ func TestRoomInIPPools(t *testing.T) {
 	metal3 := func(last string) []string {
 		return []string{
 			infraTemplate("Metal3MachineTemplate", "prod-md-0", "{dataTemplate: {name: data}}"),
-			checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "Metal3DataTemplate", "data",
+			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "Metal3DataTemplate", "data",
 				"spec: {metaData: {ipAddressesFromIPPool: [{key: ip, name: nodes}]}, networkData: {networks: {ipv4: [{ipAddressFromIPPool: nodes}]}}}\n"),
-			checks.ExampleObject("ipam.metal3.io/v1alpha1", "IPPool", "nodes", "spec: {pools: [{start: 10.0.0.1, end: 10.0.0."+last+"}]}\n"),
+			model.ExampleObject("ipam.metal3.io/v1alpha1", "IPPool", "nodes", "spec: {pools: [{start: 10.0.0.1, end: 10.0.0."+last+"}]}\n"),
 		}
 	}
 	proxmox := func(last string) []string {
 		return []string{
 			infraTemplate("ProxmoxMachineTemplate", "prod-md-0", "{}"),
-			checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", "spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: ProxmoxCluster, name: prod}}\n"),
-			checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1alpha2", "ProxmoxCluster", "prod", "spec: {ipv4Config: {addresses: [10.0.0.1-10.0.0."+last+"], prefix: 24}}\n"),
+			model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", "spec: {infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: ProxmoxCluster, name: prod}}\n"),
+			model.ExampleObject("infrastructure.cluster.x-k8s.io/v1alpha2", "ProxmoxCluster", "prod", "spec: {ipv4Config: {addresses: [10.0.0.1-10.0.0."+last+"], prefix: 24}}\n"),
 		}
 	}
 

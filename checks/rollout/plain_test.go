@@ -10,39 +10,39 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 var now = time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC)
 
-func snapshot(t *testing.T, docs ...string) *checks.Snapshot {
+func snapshot(t *testing.T, docs ...string) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for i, doc := range docs {
-		at := checks.Origin{File: "f.yaml", Document: i}
+		at := model.Origin{File: "f.yaml", Document: i}
 		if plain, ok := new(tree.Scanner).Scan([]byte(doc), tree.Options{Line: 1, Depth: 100}); ok { // as sources do
-			b.Add(checks.ObjectOf(checks.ValueOf(plain), at))
+			b.Add(model.ObjectOf(model.ValueOf(plain), at))
 			continue
 		}
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node), doc)
-		b.Add(checks.NewObject(&node, at))
+		b.Add(model.NewObject(&node, at))
 	}
 	return b.Snapshot()
 }
 
-func evaluate(t *testing.T, changed, base []string) ([]Rollout, checks.Result) {
+func evaluate(t *testing.T, changed, base []string) ([]Rollout, model.Result) {
 	t.Helper()
-	return Evaluate(Input{New: snapshot(t, changed...), Base: snapshot(t, base...), Now: now, Selects: func(*checks.Object) bool { return true }})
+	return Evaluate(Input{New: snapshot(t, changed...), Base: snapshot(t, base...), Now: now, Selects: func(*model.Object) bool { return true }})
 }
 
 // lacks reports whether evidence is missing, other than templates that the test leaves out, with their arguments.
-func lacks(result checks.Result) bool {
-	return slices.ContainsFunc(result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID != "reference" && n.ID != "arguments" })
+func lacks(result model.Result) bool {
+	return slices.ContainsFunc(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID != "reference" && n.ID != "arguments" })
 }
 
 // one is the verdict about a single object, with the paths of its causes.
@@ -220,9 +220,9 @@ func TestReplicasTakenAway(t *testing.T) {
 
 func TestSizesThatAreLeftOpen(t *testing.T) {
 	unsized := strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1)
-	for use, want := range map[checks.Use]bool{checks.Given: true, checks.Dropped: false} {
+	for use, want := range map[model.Use]bool{model.Given: true, model.Dropped: false} {
 		s := snapshot(t, unsized)
-		s.All()[0].Placeholders = []checks.Placeholder{{Name: "SIZE", Use: use}}
+		s.All()[0].Placeholders = []model.Placeholder{{Name: "SIZE", Use: use}}
 		assert.Equal(t, want, compare.WantedMachines(s.All()[0], nil) != nil, "a pool without replicas has one machine, unless a variable says how many")
 	}
 }

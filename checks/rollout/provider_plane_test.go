@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestControlPlanesOfAClass(t *testing.T) {
@@ -46,7 +46,7 @@ func TestManagedPoolsOfAClass(t *testing.T) {
 }
 
 func talos(spec string) string {
-	return checks.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha3", "TalosControlPlane", "prod", "spec: {version: v1.32.1, "+spec+"}\n")
+	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha3", "TalosControlPlane", "prod", "spec: {version: v1.32.1, "+spec+"}\n")
 }
 
 func TestLeavingOnDelete(t *testing.T) {
@@ -54,7 +54,7 @@ func TestLeavingOnDelete(t *testing.T) {
 	got, _ := one(t, talos(""), old)
 	assert.Equal(t, Unknown, got.Rolls)
 	for version, want := range map[string]Answer{"v1.32.0": Yes, "v1.32.1": Unknown} {
-		machine := checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", "a",
+		machine := model.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", "a",
 			"  ownerReferences: [{apiVersion: controlplane.cluster.x-k8s.io/v1alpha3, kind: TalosControlPlane, name: prod}]\nspec: {version: "+version+"}\n")
 		list, _ := evaluate(t, []string{talos("")}, []string{old, machine})
 		assert.Equal(t, want, list[0].Rolls, version)

@@ -11,8 +11,8 @@
 package rollout
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // ClusterAPI is the version of Cluster API that gives the verdicts.
@@ -54,11 +54,11 @@ type TemplateChange = compare.TemplateChange
 type Member = compare.Member
 
 // Inventory lists the pools of Cluster API in a snapshot, without hosted control planes.
-func Inventory(s *checks.Snapshot, gates map[string]bool) []Member {
+func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 	return compare.Inventory(s, gates)
 }
 
 // Extend tells of the update extensions that are registered on either side.
-func Extend(list []Rollout, gates map[string]bool, sides ...*checks.Snapshot) {
+func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
 	compare.Extend(list, gates, sides...)
 }

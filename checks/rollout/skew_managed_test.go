@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/rules"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // managedService is a Cluster with a managed control plane and one MachinePool.
@@ -14,11 +14,11 @@ func managedService(group, planeKind, plane, poolKind, machineVersion, pool stri
 	const core, infrastructure = "cluster.x-k8s.io/v1beta2", "infrastructure.cluster.x-k8s.io"
 	group += ".cluster.x-k8s.io"
 	return []string{
-		checks.ExampleObject(core, "Cluster", "prod", "spec: {controlPlaneRef: {apiGroup: "+group+", kind: "+planeKind+", name: prod}}\n"),
-		checks.ExampleObject(group+"/v1beta1", planeKind, "prod", plane+"\n"),
-		checks.ExampleObject(core, "MachinePool", "a", "spec: {clusterName: prod, replicas: 2, template: {spec: {clusterName: prod, "+machineVersion+
+		model.ExampleObject(core, "Cluster", "prod", "spec: {controlPlaneRef: {apiGroup: "+group+", kind: "+planeKind+", name: prod}}\n"),
+		model.ExampleObject(group+"/v1beta1", planeKind, "prod", plane+"\n"),
+		model.ExampleObject(core, "MachinePool", "a", "spec: {clusterName: prod, replicas: 2, template: {spec: {clusterName: prod, "+machineVersion+
 			"bootstrap: {dataSecretName: ''}, infrastructureRef: {apiGroup: "+infrastructure+", kind: "+poolKind+", name: a}}}}\n"),
-		checks.ExampleObject(infrastructure+"/v1beta1", poolKind, "a", "spec: "+pool+"\n"),
+		model.ExampleObject(infrastructure+"/v1beta1", poolKind, "a", "spec: "+pool+"\n"),
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const (
@@ -490,7 +490,7 @@ func TestNamesThatStay(t *testing.T) {
 // A long name of a Cluster is no reason to refuse a pool that has a version of its own.
 func TestLongNameOfPinnedPool(t *testing.T) {
 	long := strings.Replace(sample.Cluster{Pool: "version: v1.31.4"}.YAML(), "name: prod\n", "name: "+strings.Repeat("p", 62)+"\n", 1)
-	got, result := Evaluate(Input{New: snapshot(t, documents(long, sample.Classes)...), Pins: true, Selects: func(*checks.Object) bool { return true }})
+	got, result := Evaluate(Input{New: snapshot(t, documents(long, sample.Classes)...), Pins: true, Selects: func(*model.Object) bool { return true }})
 	assert.Equal(t, "plane=no md-0=no md-1=no", verdicts(got))
 	assert.Empty(t, result.Findings)
 }

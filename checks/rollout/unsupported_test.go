@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestInputForOtherReleases(t *testing.T) {
@@ -45,7 +45,7 @@ func TestInputForOtherReleases(t *testing.T) {
 			}
 			assert.Equal(t, v.want, strings.Join(got, " "))
 			for _, f := range result.Findings {
-				assert.NotEqual(t, checks.Error, f.Severity, f.Message)
+				assert.NotEqual(t, model.Error, f.Severity, f.Message)
 			}
 			_, result = evaluate(t, documents(v.base), documents(v.base))
 			assert.Empty(t, result.NotEvaluated, "unchanged")

@@ -9,14 +9,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Moment is what an input says about pools at one time.
 type Moment struct {
-	Snapshot  *checks.Snapshot
+	Snapshot  *model.Snapshot
 	NodePools []*nodepool.Pool
 	Pools     []*pools.Pool
 }
@@ -71,15 +71,15 @@ type Turnover struct {
 
 // side is one pool at one moment.
 type side struct {
-	object                  *checks.Object
+	object                  *model.Object
 	cluster, state, payload string
 	machines, secrets       []string
 	allMachines, allSecrets bool
-	snapshot                *checks.Snapshot
+	snapshot                *model.Snapshot
 }
 
 type key struct {
-	checks.GroupKind
+	model.GroupKind
 	namespace, name string
 }
 
@@ -176,9 +176,9 @@ func (c Change) nothing() bool {
 
 // Newest is the newest time that an input tells, which is when it was taken at the
 // earliest; zero when it tells none.
-func Newest(s *checks.Snapshot) time.Time {
+func Newest(s *model.Snapshot) time.Time {
 	var out time.Time
-	see := func(v checks.Value) {
+	see := func(v model.Value) {
 		if t, err := time.Parse(time.RFC3339, v.Text()); err == nil && t.After(out) {
 			out = t.UTC()
 		}

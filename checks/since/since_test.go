@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const fleet = `apiVersion: cluster.x-k8s.io/v1beta2
@@ -48,20 +48,20 @@ metadata: {name: workers-0, namespace: clusters-demo, annotations: {hypershift.o
 // moment explains the fleet after replacements, given as pairs.
 func moment(t *testing.T, complete bool, changes ...string) since.Moment {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for i, doc := range strings.Split(strings.NewReplacer(changes...).Replace(fleet), "---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node))
-		b.Add(checks.NewObject(&node, checks.Origin{Document: i}))
+		b.Add(model.NewObject(&node, model.Origin{Document: i}))
 	}
 	if complete {
 		b.MarkComplete(nodepool.SecretKind, "")
-		b.MarkComplete(checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"}, "")
+		b.MarkComplete(model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"}, "")
 	}
 	s := b.Snapshot()
 	now := time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC)
 	out := since.Moment{Snapshot: s, NodePools: nodepool.NewFleet(s, nodepool.Parameters{Now: now}).Pools()}
-	out.Pools = pools.Find(pools.Input{Snapshot: s, Now: now, Claimed: func(*checks.Object) bool { return false }})
+	out.Pools = pools.Find(pools.Input{Snapshot: s, Now: now, Claimed: func(*model.Object) bool { return false }})
 	for _, p := range out.Pools {
 		p.Explain()
 	}

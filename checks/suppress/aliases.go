@@ -3,7 +3,7 @@ package suppress
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // formerIDs lists, for each renamed rule, the ids that it was released under. Users'
@@ -18,11 +18,11 @@ func RuleIDs(id string) []string { return append([]string{id}, formerIDs[id]...)
 // matchesRule reports whether a pattern selects a rule. A former id must be spelled out:
 // a pattern for the rule's former group would silently accept more than it does today.
 func matchesRule(pattern, id string) bool {
-	return pattern != "" && checks.Wildcard(pattern, id) || slices.Contains(formerIDs[id], pattern)
+	return pattern != "" && model.Wildcard(pattern, id) || slices.Contains(formerIDs[id], pattern)
 }
 
 // baselineFingerprints returns the fingerprint of a finding under each id of its rule.
-func baselineFingerprints(f checks.Finding, o *checks.Object) []string {
+func baselineFingerprints(f model.Finding, o *model.Object) []string {
 	var out []string
 	for _, id := range RuleIDs(f.Rule) {
 		f.Rule = id

@@ -6,15 +6,15 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // BaselineEntry accepts findings that were there when a baseline was written.
 type BaselineEntry struct {
-	Rule    string            `json:"rule"`
-	Object  *checks.ObjectRef `json:"object,omitempty"`
-	Subject string            `json:"subject,omitempty"`
-	File    string            `json:"file,omitempty"`
+	Rule    string           `json:"rule"`
+	Object  *model.ObjectRef `json:"object,omitempty"`
+	Subject string           `json:"subject,omitempty"`
+	File    string           `json:"file,omitempty"`
 	// Fingerprint is the identity of the finding with the value it is about.
 	Fingerprint string `json:"fingerprint"`
 	// Count is how many findings have this fingerprint; 0 means one.
@@ -24,7 +24,7 @@ type BaselineEntry struct {
 	Reason string `json:"reason,omitempty"`
 	Until  string `json:"until,omitempty"`
 	// Position of the entry in its file.
-	checks.Position `json:"-"`
+	model.Position `json:"-"`
 }
 
 // baselineReason stands for the reason that an entry does not give.
@@ -36,7 +36,7 @@ var harmlessValue = regexp.MustCompile(`^(v?\d{1,9}(\.\d{1,9}){0,2}([-+][0-9A-Za
 
 // baselineFingerprint is the fingerprint of the finding together with the value
 // of its field, so that an accepted version does not cover the next one.
-func baselineFingerprint(f *checks.Finding, o *checks.Object) string {
+func baselineFingerprint(f *model.Finding, o *model.Object) string {
 	value := f.About
 	if o != nil && f.Field != "" && o.Kind != "Secret" {
 		if text := o.Follow(f.Field).Text(); harmlessValue.MatchString(text) {
@@ -49,7 +49,7 @@ func baselineFingerprint(f *checks.Finding, o *checks.Object) string {
 // NewBaseline makes entries of the findings that count, sorted. Reasons and
 // ends of the earlier entries are kept. Findings about suppressions themselves
 // cannot be accepted.
-func (s Suppressor) NewBaseline(findings []*checks.Finding) []BaselineEntry {
+func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
 	u := &suppressing{Suppressor: s}
 	entries := map[string]*BaselineEntry{}
 	for _, f := range findings {
@@ -83,11 +83,11 @@ func (s Suppressor) NewBaseline(findings []*checks.Finding) []BaselineEntry {
 }
 
 func aboutSuppressions(rule string) bool {
-	return slices.ContainsFunc(Rules(), func(m checks.Meta) bool { return m.ID == rule })
+	return slices.ContainsFunc(Rules(), func(m model.Meta) bool { return m.ID == rule })
 }
 
 // byBaseline accepts findings up to the count of their entry.
-func (u *suppressing) byBaseline(findings []*checks.Finding) {
+func (u *suppressing) byBaseline(findings []*model.Finding) {
 	if len(u.Baseline) == 0 {
 		return
 	}
@@ -110,16 +110,16 @@ func (u *suppressing) byBaseline(findings []*checks.Finding) {
 		u.usedBaseline[id] = true
 		if f.Suppressed == nil {
 			e := entry[id]
-			f.Suppressed = &checks.Suppression{Reason: cmp.Or(e.Reason, baselineReason), Until: e.Until, By: "baseline"}
+			f.Suppressed = &model.Suppression{Reason: cmp.Or(e.Reason, baselineReason), Until: e.Until, By: "baseline"}
 		}
 	}
 }
 
 // baselineFindings tells of entries that are over or no longer occur.
-func (u *suppressing) baselineFindings() []checks.Finding {
-	var out []checks.Finding
+func (u *suppressing) baselineFindings() []model.Finding {
+	var out []model.Finding
 	for i, e := range u.Baseline {
-		var f *checks.Finding
+		var f *model.Finding
 		switch {
 		case expired(e.Until, u.Clock):
 			f = suppressionExpired.Finding(fmt.Sprintf("the baseline entry for %s expired on %s, so it suppresses nothing", e.about(), e.Until))

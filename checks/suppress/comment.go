@@ -3,7 +3,7 @@ package suppress
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Comment is a comment in a file that accepts findings about what it stands at.
@@ -13,35 +13,35 @@ type Comment struct {
 	// Reason is required: without one the comment suppresses nothing.
 	Reason string
 	// Position of the comment; its File is that of the findings.
-	checks.Position
+	model.Position
 	// From and To are the first and the last line that it speaks of.
 	From, To int
 }
 
 // Accepts reports whether the comment suppresses a finding.
-func (c Comment) Accepts(f *checks.Finding) bool {
+func (c Comment) Accepts(f *model.Finding) bool {
 	return c.concerns(f) && strings.TrimSpace(c.Reason) != ""
 }
 
-func (c Comment) concerns(f *checks.Finding) bool {
+func (c Comment) concerns(f *model.Finding) bool {
 	return matchesRule(c.Rule, f.Rule) && f.File == c.File && f.Line >= c.From && f.Line <= c.To
 }
 
-func (u *suppressing) byComment(f *checks.Finding) {
+func (u *suppressing) byComment(f *model.Finding) {
 	for i, c := range u.Comments {
 		if !c.concerns(f) {
 			continue
 		}
 		u.usedComment[i] = true
 		if f.Suppressed == nil && c.Accepts(f) {
-			f.Suppressed = &checks.Suppression{Reason: c.Reason, By: "comment"}
+			f.Suppressed = &model.Suppression{Reason: c.Reason, By: "comment"}
 		}
 	}
 }
 
 // commentFindings judges the comments.
-func (u *suppressing) commentFindings() []checks.Finding {
-	var out []checks.Finding
+func (u *suppressing) commentFindings() []model.Finding {
+	var out []model.Finding
 	for i, c := range u.Comments {
 		if f := u.judge(c.Rule, c.Reason, "", u.usedComment[i]); f != nil {
 			f.Subject, f.Position = c.Rule, c.Position

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // annotationFindings judges the ignore annotations of the objects that the
 // report is about.
-func (u *suppressing) annotationFindings() []checks.Finding {
-	var out []checks.Finding
+func (u *suppressing) annotationFindings() []model.Finding {
+	var out []model.Finding
 	for _, o := range u.covered {
 		for key, v := range o.Get("metadata", "annotations").Fields() {
 			name, ok := strings.CutPrefix(key, IgnoreAnnotation)
@@ -31,7 +31,7 @@ func (u *suppressing) annotationFindings() []checks.Finding {
 }
 
 // coveredObjects lists the objects that the report is about.
-func (s Suppressor) coveredObjects() []*checks.Object {
+func (s Suppressor) coveredObjects() []*model.Object {
 	if len(s.Snapshots) == 0 || s.Snapshots[0] == nil {
 		return nil
 	}
@@ -39,12 +39,12 @@ func (s Suppressor) coveredObjects() []*checks.Object {
 	if s.Covers == nil {
 		return all
 	}
-	return slices.DeleteFunc(all, func(o *checks.Object) bool { return !s.Covers(o) })
+	return slices.DeleteFunc(all, func(o *model.Object) bool { return !s.Covers(o) })
 }
 
 // entryFindings judges the entries of the settings.
-func (u *suppressing) entryFindings() []checks.Finding {
-	var out []checks.Finding
+func (u *suppressing) entryFindings() []model.Finding {
+	var out []model.Finding
 	for i, entry := range u.Ignores {
 		f := u.judge(entry.Rule, entry.Reason, entry.Until, u.usedEntry[i] || !u.concerned(entry))
 		if f == nil {
@@ -62,11 +62,11 @@ func (u *suppressing) concerned(entry Ignore) bool {
 	if entry.File != "" {
 		return false
 	}
-	return entry.Object.any() || slices.ContainsFunc(u.covered, func(o *checks.Object) bool { return entry.Object.matches(o.Ref(), o) })
+	return entry.Object.any() || slices.ContainsFunc(u.covered, func(o *model.Object) bool { return entry.Object.matches(o.Ref(), o) })
 }
 
 // judge finds fault with one suppression; nil when it is in order.
-func (u *suppressing) judge(rule, reason, until string, used bool) *checks.Finding {
+func (u *suppressing) judge(rule, reason, until string, used bool) *model.Finding {
 	known := u.known(rule)
 	switch {
 	case len(known) == 0:
@@ -100,16 +100,16 @@ func (u *suppressing) evaluated(rules []string) bool {
 	})
 }
 
-func (u *suppressing) unknown(rule string) *checks.Finding {
+func (u *suppressing) unknown(rule string) *model.Finding {
 	message := fmt.Sprintf("the suppression names the rule %q, which does not exist", rule)
 	ids := make([]string, len(u.Rules))
 	for i, m := range u.Rules {
 		ids[i] = m.ID
 	}
 	f := suppressionUnknownRule.Finding(message)
-	if near, ok := checks.Nearest(rule, ids); ok {
+	if near, ok := model.Nearest(rule, ids); ok {
 		f.Message += fmt.Sprintf("; did you mean %q?", near)
-		f.Fix = &checks.Fix{Description: "name the rule " + near}
+		f.Fix = &model.Fix{Description: "name the rule " + near}
 	}
 	return f
 }

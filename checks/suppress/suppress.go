@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // IgnoreAnnotation is how the annotations begin that accept findings about
@@ -34,7 +34,7 @@ type Ignore struct {
 	// Until is the last valid day, YYYY-MM-DD.
 	Until string `json:"until,omitempty"`
 	// Position of the entry in the settings.
-	checks.Position `json:"-"`
+	model.Position `json:"-"`
 	// Path of the entry in the settings, for example "ignore[0]".
 	Path string `json:"-"`
 }
@@ -53,18 +53,18 @@ func (s Selector) any() bool {
 }
 
 // matches judges a reference; the labels are those of o, which may be nil.
-func (s Selector) matches(ref *checks.ObjectRef, o *checks.Object) bool {
+func (s Selector) matches(ref *model.ObjectRef, o *model.Object) bool {
 	if s.any() {
 		return true
 	}
-	if ref == nil || !checks.Wildcard(s.Kind, ref.Kind) || !checks.Wildcard(s.Namespace, ref.Namespace) || !checks.Wildcard(s.Name, ref.Name) {
+	if ref == nil || !model.Wildcard(s.Kind, ref.Kind) || !model.Wildcard(s.Namespace, ref.Namespace) || !model.Wildcard(s.Name, ref.Name) {
 		return false
 	}
 	for key, pattern := range s.Labels {
 		if o == nil {
 			return false
 		}
-		if value, ok := o.Label(key); !ok || !checks.Wildcard(pattern, value) {
+		if value, ok := o.Label(key); !ok || !model.Wildcard(pattern, value) {
 			return false
 		}
 	}
@@ -72,8 +72,8 @@ func (s Selector) matches(ref *checks.ObjectRef, o *checks.Object) bool {
 }
 
 // matches reports whether the entry speaks of a finding about object o.
-func (i Ignore) matches(f *checks.Finding, o *checks.Object) bool {
-	return matchesRule(i.Rule, f.Rule) && checks.Wildcard(i.Subject, f.Subject) && checks.Wildcard(i.File, f.File) && i.Object.matches(f.Object, o)
+func (i Ignore) matches(f *model.Finding, o *model.Object) bool {
+	return matchesRule(i.Rule, f.Rule) && model.Wildcard(i.Subject, f.Subject) && model.Wildcard(i.File, f.File) && i.Object.matches(f.Object, o)
 }
 
 // expired reports whether the last valid day is over.
@@ -85,19 +85,19 @@ func expired(until string, clock time.Time) bool {
 // suppressions themselves.
 type Suppressor struct {
 	// Rules are all that exist; suppressions of others are errors.
-	Rules []checks.Meta
+	Rules []model.Meta
 	// Groups are those whose rules this run evaluates as far as they apply:
 	// only of these can a suppression be called unused.
 	Groups []string
 	// Snapshots hold the objects that findings name: first what was judged,
 	// then what it was compared with. The first that has an object decides
 	// which annotations it carries.
-	Snapshots []*checks.Snapshot
+	Snapshots []*model.Snapshot
 	// Covers limits which objects of the first snapshot the report is about;
 	// nil stands for all.
-	Covers func(*checks.Object) bool
+	Covers func(*model.Object) bool
 	// Missing lists the evidence that rules lacked; nil stands for none.
-	Missing func() []checks.NotEvaluated
+	Missing func() []model.NotEvaluated
 	// Ignores are the entries of the settings.
 	Ignores []Ignore
 	// Comments are those of the files that were judged.
@@ -130,12 +130,12 @@ func (s Suppressor) NextExpiry() time.Time {
 // baseline accepts, and returns findings about expired, unused, unknown and
 // unreasoned suppressions. Findings that are suppressed already, by a comment,
 // stay as they are.
-func (s Suppressor) Apply(findings []*checks.Finding) []checks.Finding {
+func (s Suppressor) Apply(findings []*model.Finding) []model.Finding {
 	u := &suppressing{
 		Suppressor: s, usedEntry: map[int]bool{}, usedComment: map[int]bool{}, usedAnnotation: map[string]bool{}, usedBaseline: map[string]bool{},
 		missing: sync.OnceValue(s.missingRules), covered: s.coveredObjects(),
 	}
-	var about []checks.Finding
+	var about []model.Finding
 	if s.BaselineOnly {
 		for _, f := range findings {
 			f.Suppressed = nil
@@ -174,26 +174,26 @@ type suppressing struct {
 	usedAnnotation map[string]bool
 	usedBaseline   map[string]bool
 	missing        func() map[string]bool
-	covered        []*checks.Object
+	covered        []*model.Object
 }
 
-func (u *suppressing) find(ref *checks.ObjectRef) *checks.Object {
+func (u *suppressing) find(ref *model.ObjectRef) *model.Object {
 	if ref == nil {
 		return nil
 	}
-	group := checks.GroupOf(ref.APIVersion)
+	group := model.GroupOf(ref.APIVersion)
 	for _, s := range u.Snapshots {
 		if s == nil {
 			continue
 		}
-		if o, ok := s.Get(checks.GroupKind{Group: group, Kind: ref.Kind}, ref.Namespace, ref.Name); ok {
+		if o, ok := s.Get(model.GroupKind{Group: group, Kind: ref.Kind}, ref.Namespace, ref.Name); ok {
 			return o
 		}
 	}
 	return nil
 }
 
-func (u *suppressing) byAnnotation(f *checks.Finding, o *checks.Object) {
+func (u *suppressing) byAnnotation(f *model.Finding, o *model.Object) {
 	if o == nil || !o.Find("metadata", "annotations").Exists() {
 		return
 	}
@@ -205,23 +205,23 @@ func (u *suppressing) byAnnotation(f *checks.Finding, o *checks.Object) {
 		}
 		u.usedAnnotation[annotationID(o, key)] = true
 		if f.Suppressed == nil && strings.TrimSpace(reason) != "" {
-			f.Suppressed = &checks.Suppression{Reason: reason, By: "annotation"}
+			f.Suppressed = &model.Suppression{Reason: reason, By: "annotation"}
 		}
 	}
 }
 
-func annotationID(o *checks.Object, key string) string {
+func annotationID(o *model.Object, key string) string {
 	return strings.Join([]string{o.Group(), o.Kind, o.Namespace, o.Name, key}, "\x00")
 }
 
-func (u *suppressing) byEntry(f *checks.Finding, o *checks.Object) {
+func (u *suppressing) byEntry(f *model.Finding, o *model.Object) {
 	for i, entry := range u.Ignores {
 		if !entry.matches(f, o) {
 			continue
 		}
 		u.usedEntry[i] = true
 		if f.Suppressed == nil && strings.TrimSpace(entry.Reason) != "" && !expired(entry.Until, u.Clock) {
-			f.Suppressed = &checks.Suppression{Reason: entry.Reason, Until: entry.Until, By: "config"}
+			f.Suppressed = &model.Suppression{Reason: entry.Reason, Until: entry.Until, By: "config"}
 		}
 	}
 }

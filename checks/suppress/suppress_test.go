@@ -9,26 +9,26 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // object reads one document.
-func object(t *testing.T, file, text string) *checks.Object {
+func object(t *testing.T, file, text string) *model.Object {
 	t.Helper()
 	var n yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &n))
-	return checks.NewObject(&n, checks.Origin{File: file})
+	return model.NewObject(&n, model.Origin{File: file})
 }
 
-func snapshot(objects ...*checks.Object) *checks.Snapshot {
-	b := checks.NewBuilder()
+func snapshot(objects ...*model.Object) *model.Snapshot {
+	b := model.NewBuilder()
 	for _, o := range objects {
 		b.Add(o)
 	}
 	return b.Snapshot()
 }
 
-func cluster(t *testing.T, name string, annotations ...string) *checks.Object {
+func cluster(t *testing.T, name string, annotations ...string) *model.Object {
 	t.Helper()
 	text := "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata:\n  name: " + name + "\n  namespace: team-a\n  labels: {env: dev}\n"
 	if len(annotations) > 0 {
@@ -42,20 +42,20 @@ type suppressions struct {
 	annotations []string
 	ignores     []Ignore
 	baseline    []BaselineEntry
-	missing     []checks.NotEvaluated
+	missing     []model.NotEvaluated
 	by          string
 	about       []string
 }
 
-func ceiling(o *checks.Object) *checks.Finding {
-	return &checks.Finding{
-		Rule: "pin/ceiling", Severity: checks.Error, Object: o.Ref(), Subject: "MachineDeployment/md-0", Field: "spec.topology.version",
-		Message: "too new", Position: checks.Position{File: "c1.yaml", Line: 8, Column: 3},
+func ceiling(o *model.Object) *model.Finding {
+	return &model.Finding{
+		Rule: "pin/ceiling", Severity: model.Error, Object: o.Ref(), Subject: "MachineDeployment/md-0", Field: "spec.topology.version",
+		Message: "too new", Position: model.Position{File: "c1.yaml", Line: 8, Column: 3},
 	}
 }
 
 func TestSuppressor(t *testing.T) {
-	rules := []checks.Meta{{ID: "pin/ceiling"}, {ID: "pin/skew"}, {ID: "nodepool/paused"}}
+	rules := []model.Meta{{ID: "pin/ceiling"}, {ID: "pin/skew"}, {ID: "nodepool/paused"}}
 	expiredEntry := Ignore{Rule: "pin/ceiling", Reason: "r", Until: "2026-09-19"}
 	for name, c := range map[string]suppressions{
 		"nothing":                                      {},
@@ -65,7 +65,7 @@ func TestSuppressor(t *testing.T) {
 		"annotation of an unknown rule":                {annotations: []string{"rollout-pin.dev/ignore.pin.cieling: why"}, about: []string{"error config/suppression-unknown-rule pin/cieling"}},
 		"annotation of a group that was not evaluated": {annotations: []string{"rollout-pin.dev/ignore.nodepool.paused: why"}},
 		"annotation of a rule that was not evaluated": {
-			annotations: []string{"rollout-pin.dev/ignore.pin.skew: why"}, missing: []checks.NotEvaluated{{ID: "x", Rules: []string{"pin/skew"}}},
+			annotations: []string{"rollout-pin.dev/ignore.pin.skew: why"}, missing: []model.NotEvaluated{{ID: "x", Rules: []string{"pin/skew"}}},
 		},
 		"entry by id":              {ignores: []Ignore{{Rule: "pin/ceiling", Reason: "r"}}, by: "config"},
 		"entry by pattern":         {ignores: []Ignore{{Rule: "pin/*", Reason: "r"}}, by: "config"},
@@ -104,10 +104,10 @@ func TestSuppressor(t *testing.T) {
 				c.ignores[i].Path = "ignore[" + string(rune('0'+i)) + "]"
 			}
 			s := Suppressor{
-				Rules: rules, Groups: []string{"pin"}, Snapshots: []*checks.Snapshot{snapshot(o)}, Ignores: c.ignores, Baseline: c.baseline,
-				Clock: time.Date(2026, 9, 20, 23, 0, 0, 0, time.UTC), Missing: func() []checks.NotEvaluated { return c.missing },
+				Rules: rules, Groups: []string{"pin"}, Snapshots: []*model.Snapshot{snapshot(o)}, Ignores: c.ignores, Baseline: c.baseline,
+				Clock: time.Date(2026, 9, 20, 23, 0, 0, 0, time.UTC), Missing: func() []model.NotEvaluated { return c.missing },
 			}
-			about := s.Apply([]*checks.Finding{f})
+			about := s.Apply([]*model.Finding{f})
 			by := ""
 			if f.Suppressed != nil {
 				by = f.Suppressed.By
@@ -126,9 +126,9 @@ func TestSuppressor(t *testing.T) {
 func TestSuppressorFollowsTheFirstSnapshot(t *testing.T) {
 	accepting := cluster(t, "c1", "rollout-pin.dev/ignore.pin.ceiling: fine")
 	silent := cluster(t, "c1")
-	apply := func(snapshots ...*checks.Snapshot) *checks.Finding {
+	apply := func(snapshots ...*model.Snapshot) *model.Finding {
 		f := ceiling(silent)
-		Suppressor{Rules: []checks.Meta{{ID: "pin/ceiling"}}, Snapshots: snapshots}.Apply([]*checks.Finding{f})
+		Suppressor{Rules: []model.Meta{{ID: "pin/ceiling"}}, Snapshots: snapshots}.Apply([]*model.Finding{f})
 		return f
 	}
 	assert.NotNil(t, apply(nil, snapshot(accepting)).Suppressed, "only the second has it")
@@ -137,51 +137,51 @@ func TestSuppressorFollowsTheFirstSnapshot(t *testing.T) {
 
 func TestSuppressorCovers(t *testing.T) {
 	o := cluster(t, "c1", "rollout-pin.dev/ignore.pin.skew: why")
-	s := Suppressor{Rules: []checks.Meta{{ID: "pin/skew"}}, Groups: []string{"pin"}, Snapshots: []*checks.Snapshot{snapshot(o)}}
+	s := Suppressor{Rules: []model.Meta{{ID: "pin/skew"}}, Groups: []string{"pin"}, Snapshots: []*model.Snapshot{snapshot(o)}}
 	require.Len(t, s.Apply(nil), 1)
-	assert.Equal(t, checks.Position{File: "c1.yaml", Line: 8, Column: 38}, s.Apply(nil)[0].Position)
-	s.Covers = func(*checks.Object) bool { return false }
+	assert.Equal(t, model.Position{File: "c1.yaml", Line: 8, Column: 38}, s.Apply(nil)[0].Position)
+	s.Covers = func(*model.Object) bool { return false }
 	assert.Empty(t, s.Apply(nil))
 }
 
 func TestBaselineOnly(t *testing.T) {
 	o := cluster(t, "c1", "rollout-pin.dev/ignore.pin.ceiling: fine")
 	f := ceiling(o)
-	f.Suppressed = &checks.Suppression{By: "comment", Reason: "r"}
-	s := Suppressor{Snapshots: []*checks.Snapshot{snapshot(o)}, Ignores: []Ignore{{Rule: "*", Reason: "r"}}, BaselineOnly: true}
-	assert.Empty(t, s.Apply([]*checks.Finding{f}), "nothing is said about suppressions that are switched off")
+	f.Suppressed = &model.Suppression{By: "comment", Reason: "r"}
+	s := Suppressor{Snapshots: []*model.Snapshot{snapshot(o)}, Ignores: []Ignore{{Rule: "*", Reason: "r"}}, BaselineOnly: true}
+	assert.Empty(t, s.Apply([]*model.Finding{f}), "nothing is said about suppressions that are switched off")
 	assert.Nil(t, f.Suppressed)
-	s.Baseline = s.NewBaseline([]*checks.Finding{f})
-	s.Apply([]*checks.Finding{f})
+	s.Baseline = s.NewBaseline([]*model.Finding{f})
+	s.Apply([]*model.Finding{f})
 	require.NotNil(t, f.Suppressed)
 	assert.Equal(t, "baseline", f.Suppressed.By)
 }
 
 func TestBaseline(t *testing.T) {
 	o := cluster(t, "c1")
-	s := Suppressor{Rules: []checks.Meta{{ID: "pin/ceiling"}}, Groups: []string{"pin"}, Snapshots: []*checks.Snapshot{snapshot(o)}}
-	s.Baseline = s.NewBaseline([]*checks.Finding{ceiling(o), {Rule: "config/suppression-unused", Severity: checks.Warning, Message: "m"}})
+	s := Suppressor{Rules: []model.Meta{{ID: "pin/ceiling"}}, Groups: []string{"pin"}, Snapshots: []*model.Snapshot{snapshot(o)}}
+	s.Baseline = s.NewBaseline([]*model.Finding{ceiling(o), {Rule: "config/suppression-unused", Severity: model.Warning, Message: "m"}})
 	require.Len(t, s.Baseline, 1, "what is wrong with suppressions cannot be accepted")
 
 	moved := ceiling(o)
-	moved.Line, moved.Message, moved.Severity = 99, "reworded", checks.Warning
-	assert.Empty(t, s.Apply([]*checks.Finding{moved}))
+	moved.Line, moved.Message, moved.Severity = 99, "reworded", model.Warning
+	assert.Empty(t, s.Apply([]*model.Finding{moved}))
 	require.NotNil(t, moved.Suppressed, "neither line nor wording matter")
 
 	changed := object(t, "c1.yaml", strings.ReplaceAll(`{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: c1, namespace: team-a}, spec: {topology: {version: v1.33.0}}}`, "\t", ""))
-	s.Snapshots = []*checks.Snapshot{snapshot(changed)}
+	s.Snapshots = []*model.Snapshot{snapshot(changed)}
 	other := ceiling(changed)
-	about := s.Apply([]*checks.Finding{other})
+	about := s.Apply([]*model.Finding{other})
 	assert.Nil(t, other.Suppressed, "another version was not accepted")
 	require.Len(t, about, 1)
 	assert.Equal(t, "config/baseline-stale", about[0].Rule)
 }
 
 func TestBaselineCountsEqualFindings(t *testing.T) {
-	list := func(n int) []*checks.Finding {
-		var out []*checks.Finding
+	list := func(n int) []*model.Finding {
+		var out []*model.Finding
 		for range n {
-			out = append(out, &checks.Finding{Rule: "pool/size", Severity: checks.Error, Subject: "output.x", Position: checks.Position{File: "main.tf"}})
+			out = append(out, &model.Finding{Rule: "pool/size", Severity: model.Error, Subject: "output.x", Position: model.Position{File: "main.tf"}})
 		}
 		return out
 	}
@@ -196,10 +196,10 @@ func TestBaselineCountsEqualFindings(t *testing.T) {
 
 func TestBaselineKeepsReasons(t *testing.T) {
 	o := cluster(t, "c1")
-	s := Suppressor{Snapshots: []*checks.Snapshot{snapshot(o)}}
-	s.Baseline = s.NewBaseline([]*checks.Finding{ceiling(o)})
+	s := Suppressor{Snapshots: []*model.Snapshot{snapshot(o)}}
+	s.Baseline = s.NewBaseline([]*model.Finding{ceiling(o)})
 	s.Baseline[0].Reason, s.Baseline[0].Until = "moves in spring", "2027-03-01"
-	again := s.NewBaseline([]*checks.Finding{ceiling(o)})
+	again := s.NewBaseline([]*model.Finding{ceiling(o)})
 	assert.Equal(t, s.Baseline, again)
 }
 

@@ -3,10 +3,10 @@ package topology
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // Stay is a pool that does not follow a new topology version.
@@ -52,10 +52,10 @@ var cureFirst = map[string]bool{
 
 // nextEdits is the way to what the user wanted, for a change that is refused:
 // what has to be cured in any case, else a legal order of edits.
-func (c *Change) nextEdits(findings []checks.Finding) []string {
+func (c *Change) nextEdits(findings []model.Finding) []string {
 	var out []string
 	for _, f := range findings {
-		if f.Severity != checks.Error || !cureFirst[f.Rule] {
+		if f.Severity != model.Error || !cureFirst[f.Rule] {
 			continue
 		}
 		text := "fix " + f.Rule

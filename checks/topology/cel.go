@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // MostPinned is how many pinned pools of one Cluster the API server can judge within
@@ -22,8 +22,8 @@ const MostPinned = 500
 //	keeper     the annotation that keeps the pool back, empty for none
 //	above      whether the pin is above one of the ceilings, down whether below old
 //	minor, oldMinor, lowest   see celMinor; lowest is that of all that the pool has
-func CELVariables(profile Profile) []checks.Variable {
-	return []checks.Variable{
+func CELVariables(profile Profile) []model.Variable {
+	return []model.Variable{
 		{Name: "updates", CEL: "oldObject != null && has(oldObject.spec.topology)"},
 		{Name: "to", CEL: celTopologyVersion("object")},
 		{Name: "from", CEL: "variables.updates ? " + celTopologyVersion("oldObject") + " : ''"},
@@ -164,13 +164,13 @@ var celSkewed = "(p.pin != '' && (" +
 	"(variables.to != '' && p.old != '' && (" + celTooFar("variables.toMinor", "p.oldMinor") + " || (p.oldMinor > variables.toMinor && !p.above)))))"
 
 // Enforced lists the rules that the API server can decide, as they are under the profile.
-func Enforced(profile Profile) []checks.Meta {
+func Enforced(profile Profile) []model.Meta {
 	if profile == Released {
 		return nil
 	}
 
-	var out []checks.Meta
-	for _, m := range checks.Metas(Rules()) {
+	var out []model.Meta
+	for _, m := range model.Metas(Rules()) {
 		if profile == DraftImpl {
 			m.CEL = draftCEL(m)
 		}

@@ -3,11 +3,11 @@ package topology
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Kind tells what a change does to its Cluster.
@@ -45,7 +45,7 @@ type Change struct {
 	class        *Class // of the new side, nil when not known
 	oldClass     *Class // the class as the base has it
 	classChanges bool   // the input holds the class as well
-	crd          *checks.Object
+	crd          *model.Object
 	inPlace      bool // an extension that updates Machines in place is registered
 	inventory    *inventory
 	// release is the oldest Cluster API that may see the change.
@@ -56,7 +56,7 @@ type Change struct {
 	// first is a change that is the same but for names, and twins are its manifests with
 	// those of this one; nil for a change that is judged itself.
 	first *Change
-	twins checks.Twins
+	twins model.Twins
 
 	stability stability
 	refused   []refusal
@@ -149,5 +149,5 @@ func (c *Change) reported(part string) []version.Version {
 	if c.Old == nil {
 		return nil
 	}
-	return lists.Map(c.Old.Get("status", part, "versions").Items(), func(v checks.Value) version.Version { return observed(v.Get("version")) })
+	return lists.Map(c.Old.Get("status", part, "versions").Items(), func(v model.Value) version.Version { return observed(v.Get("version")) })
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 )
 
@@ -12,9 +12,9 @@ import (
 type Input struct {
 	Settings
 	// New is the wanted state.
-	New *checks.Snapshot
+	New *model.Snapshot
 	// Base is the persisted state, nil when there is none.
-	Base *checks.Snapshot
+	Base *model.Snapshot
 	// Live is true when Base was read from a cluster: what it lacks is not there.
 	Live bool
 }
@@ -25,9 +25,9 @@ type Input struct {
 // ClusterClass of the input is theirs; Reported is false for them.
 func Changes(in Input) []*Change {
 	if in.New == nil {
-		in.New = checks.NewBuilder().Snapshot()
+		in.New = model.NewBuilder().Snapshot()
 	}
-	m := &matcher{Input: in, inventory: newInventory(in.Base, in.Live), first: map[string]*Change{}, classes: map[*checks.Object]*Class{}}
+	m := &matcher{Input: in, inventory: newInventory(in.Base, in.Live), first: map[string]*Change{}, classes: map[*model.Object]*Class{}}
 	m.release, m.newestRelease = install.CoreReleases(in.Base, in.New)
 	var out []*Change
 	for _, o := range in.New.List(clusterKind, "") {
@@ -38,7 +38,7 @@ func Changes(in Input) []*Change {
 	return append(out, m.bystanders()...)
 }
 
-func baseCluster(in Input, o *checks.Object) *checks.Object {
+func baseCluster(in Input, o *model.Object) *model.Object {
 	if in.Base == nil {
 		return nil
 	}
@@ -67,7 +67,7 @@ func (m *matcher) bystanders() []*Change {
 // Reported is false for clusters that the input does not hold.
 func (c *Change) Reported() bool { return !c.bystander }
 
-func (m *matcher) newChange(o, old *checks.Object) *Change {
+func (m *matcher) newChange(o, old *model.Object) *Change {
 	if len(o.Duplicates) > 0 || (old != nil && len(old.Duplicates) > 0) {
 		return nil
 	}
@@ -89,7 +89,7 @@ func (m *matcher) newChange(o, old *checks.Object) *Change {
 
 // before reads the persisted side of a Cluster. If both sides are the same parsed document,
 // they share its entries.
-func (c *Cluster) before(old *checks.Object) *Cluster {
+func (c *Cluster) before(old *model.Object) *Cluster {
 	if old.Value != c.Value || old.Namespace != c.Namespace {
 		return newCluster(old)
 	}
@@ -124,7 +124,7 @@ func (c *Change) observe(m *matcher) {
 	}
 	c.class, c.classChanges = m.findClass(c.New.class, m.New, m.Base)
 	c.oldClass, _ = m.findClass(c.New.class, nil, m.Base)
-	for _, s := range []*checks.Snapshot{m.New, m.Base} {
+	for _, s := range []*model.Snapshot{m.New, m.Base} {
 		if s == nil {
 			continue
 		}
@@ -136,8 +136,8 @@ func (c *Change) observe(m *matcher) {
 }
 
 // findClass prefers the class of the input, which is applied with the change.
-func (m *matcher) findClass(name className, input, base *checks.Snapshot) (class *Class, changes bool) {
-	for _, s := range []*checks.Snapshot{input, base} {
+func (m *matcher) findClass(name className, input, base *model.Snapshot) (class *Class, changes bool) {
+	for _, s := range []*model.Snapshot{input, base} {
 		if s == nil {
 			continue
 		}
@@ -153,7 +153,7 @@ func (m *matcher) findClass(name className, input, base *checks.Snapshot) (class
 
 // updatesInPlace reports whether a registered extension can update Machines in
 // place.
-func updatesInPlace(s *checks.Snapshot) bool {
+func updatesInPlace(s *model.Snapshot) bool {
 	return s.Registered("CanUpdateMachine") || s.Registered("CanUpdateMachineSet") || s.Registered("UpdateMachine")
 }
 

@@ -3,25 +3,25 @@ package topology
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Class is what a ClusterClass says about versions and bootstrap.
 type Class struct {
-	*checks.Object
-	list     checks.Value
+	*model.Object
+	list     model.Value
 	versions []string
 	// extension is true when a runtime extension decides the upgrade plan.
 	extension bool
-	workers   map[entryKey]checks.Value
+	workers   map[entryKey]model.Value
 }
 
-func newClass(o *checks.Object) *Class {
-	c := &Class{Object: o, list: o.Get("spec", "kubernetesVersions"), workers: map[entryKey]checks.Value{}}
-	c.versions = lists.Map(c.list.Items(), checks.Value.Text)
+func newClass(o *model.Object) *Class {
+	c := &Class{Object: o, list: o.Get("spec", "kubernetesVersions"), workers: map[entryKey]model.Value{}}
+	c.versions = lists.Map(c.list.Items(), model.Value.Text)
 	c.extension = o.Get("spec", "upgrade", "external", "generateUpgradePlanExtension").Text() != ""
 	for _, lane := range lanes {
 		for _, v := range o.Get("spec", "workers", lane.list).Items() {

@@ -1,12 +1,12 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var classDecides = Rule{Meta: checks.Meta{
-	ID: "topology/class-decides", Severity: checks.Warning,
+var classDecides = Rule{Meta: model.Meta{
+	ID: "topology/class-decides", Severity: model.Warning,
 	Title: "The ClusterClass is needed to validate this version change",
 	Why: "An upgrade by more than one minor version is accepted only if the ClusterClass lists kubernetesVersions, with a version for every minor in between. " +
 		"A change to another build of the same release works only if the class has no such list.",
@@ -14,7 +14,7 @@ var classDecides = Rule{Meta: checks.Meta{
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0")),
 	Passes: update(cluster("v1.33.0", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass, "v1.31.4", "v1.32.1", "v1.33.0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if c.class != nil || c.classMissing() {
 		return
 	}

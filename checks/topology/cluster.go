@@ -4,15 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Cluster is one side of a change: a Cluster object of either API version.
 // Source: webhooks of Cluster API.
 type Cluster struct {
-	*checks.Object
-	ref      *checks.ObjectRef
-	topology checks.Value
+	*model.Object
+	ref      *model.ObjectRef
+	topology model.Value
 	version  written
 	class    className
 	entries  []*Entry
@@ -23,7 +23,7 @@ type Cluster struct {
 // className is a ClusterClass reference.
 type className struct {
 	namespace, name string
-	at              checks.Value
+	at              model.Value
 }
 
 func (n className) String() string { return n.namespace + "/" + n.name }
@@ -31,7 +31,7 @@ func (n className) String() string { return n.namespace + "/" + n.name }
 func (n className) same(o className) bool { return n.namespace == o.namespace && n.name == o.name }
 
 // newCluster reads a Cluster.
-func newCluster(o *checks.Object) *Cluster {
+func newCluster(o *model.Object) *Cluster {
 	t := o.Get("spec", "topology")
 	c := &Cluster{Object: o, ref: o.Ref(), topology: t, version: readTopologyVersion(t.Get("version")), class: readClass(o, t)}
 	workers := t.Get("workers")
@@ -45,21 +45,21 @@ func newCluster(o *checks.Object) *Cluster {
 }
 
 // Ref names the Cluster in its findings, which share it.
-func (c *Cluster) Ref() *checks.ObjectRef { return c.ref }
+func (c *Cluster) Ref() *model.ObjectRef { return c.ref }
 
 // managed reports whether the Cluster has a topology at all.
 func (c *Cluster) managed() bool { return c.topology.Exists() }
 
 // ClassOf names the ClusterClass of a Cluster, "namespace/name"; empty without a
 // topology.
-func ClassOf(o *checks.Object) string {
+func ClassOf(o *model.Object) string {
 	if t := o.Get("spec", "topology"); t.Exists() {
 		return readClass(o, t).String()
 	}
 	return ""
 }
 
-func readClass(o *checks.Object, t checks.Value) className {
+func readClass(o *model.Object, t model.Value) className {
 	n := className{namespace: t.Get("classRef", "namespace").Text(), at: t.Get("classRef", "name")}
 	if !t.Get("classRef").Present() {
 		n.namespace, n.at = t.Get("classNamespace").Text(), t.Get("class")
@@ -100,8 +100,8 @@ func (c *Cluster) pendingHook(name string) bool {
 
 // strings lists the values that rules read as strings and that no rule of its own
 // judges.
-func (c *Cluster) strings() []checks.Value {
-	out := make([]checks.Value, 0, 3+len(readAnnotations)+5*len(c.entries))
+func (c *Cluster) strings() []model.Value {
+	out := make([]model.Value, 0, 3+len(readAnnotations)+5*len(c.entries))
 	out = append(out, c.class.at, c.topology.Find("classRef", "namespace"), c.topology.Find("classNamespace"))
 	for _, key := range readAnnotations {
 		out = append(out, c.Find("metadata", "annotations", key))

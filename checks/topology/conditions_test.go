@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The topology controller writes False for upgrades that wait, too: only a reason
@@ -41,7 +41,7 @@ func TestTopologyThatFails(t *testing.T) {
 // A management cluster holds its own Nodes; those of a workload cluster say whose
 // they are. A namespace that is not written leaves the name to decide.
 func TestNodesOfACluster(t *testing.T) {
-	node := func(annotations string) *checks.Object {
+	node := func(annotations string) *model.Object {
 		doc := "apiVersion: v1\nkind: Node\nmetadata: {name: a, annotations: {" + annotations + "}}\n"
 		return snapshot(t, "", doc).All()[0]
 	}
@@ -135,7 +135,7 @@ func TestLeftBehindAsFarAsKnown(t *testing.T) {
 	} {
 		base := scene{without: []string{"workers"}}.documents(cluster("v1.30.0", v.old))
 		_, got := evaluate(t, gateOn(), []string{cluster("v1.34.0", v.pin).manifest()}, base...)
-		i := slices.IndexFunc(got.Findings, func(f checks.Finding) bool { return f.Rule == "topology/skew-pinned-worker" })
+		i := slices.IndexFunc(got.Findings, func(f model.Finding) bool { return f.Rule == "topology/skew-pinned-worker" })
 		require.GreaterOrEqual(t, i, 0, v.pin)
 		assert.Equal(t, v.assumed, got.Findings[i].Assumed, v.pin)
 	}

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // ControlPlane is the observed control plane object of any provider that follows
 // the contract. The zero value stands for "not known".
 type ControlPlane struct {
-	*checks.Object
+	*model.Object
 	// spec is the version asked for; lowest is the lowest that a member runs,
 	// zero when none is reported.
 	spec, lowest version.Version
@@ -26,7 +26,7 @@ type ControlPlane struct {
 }
 
 // newControlPlane reads the versions. Source: webhooks of Cluster API.
-func newControlPlane(o *checks.Object) ControlPlane {
+func newControlPlane(o *model.Object) ControlPlane {
 	c := ControlPlane{Object: o, reports: !o.Rendered()}
 	spec := o.Get("spec", "version")
 	if !spec.Exists() && o.Kind == "RKE2ControlPlane" {
@@ -47,7 +47,7 @@ func newControlPlane(o *checks.Object) ControlPlane {
 
 // readMembers takes the versions that members run. The contract demands them from
 // the oldest to the newest, and the webhook takes no others.
-func (c *ControlPlane) readMembers(list []checks.Value) {
+func (c *ControlPlane) readMembers(list []model.Value) {
 	for i, v := range list {
 		text := v.Get("version").Text()
 		member := observed(v.Get("version"))
@@ -92,6 +92,6 @@ func (c ControlPlane) unsettled(want version.Version) string {
 
 // controlPlaneKind reports whether a kind is named like a control plane; a
 // reference finds those with other names.
-func controlPlaneKind(gk checks.GroupKind) bool {
+func controlPlaneKind(gk model.GroupKind) bool {
 	return strings.HasSuffix(gk.Kind, "ControlPlane") && gk.Group != ""
 }

@@ -1,8 +1,8 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -24,7 +24,7 @@ func (c *Change) servesPin(lane plan.Lane) served {
 
 // servesPin reads from the CRD whether the schema of an API version has the pin
 // of a lane. A schema that keeps unknown fields keeps pins too.
-func servesPin(crd *checks.Object, apiVersion, list string) served {
+func servesPin(crd *model.Object, apiVersion, list string) served {
 	if crd == nil {
 		return servedUnknown
 	}
@@ -42,7 +42,7 @@ func servesPin(crd *checks.Object, apiVersion, list string) served {
 }
 
 // follow goes down a schema; "" stands for the items of a list.
-func follow(schema checks.Value, path ...string) served {
+func follow(schema model.Value, path ...string) served {
 	for _, key := range path {
 		if poolspec.IsTrue(schema.Get("x-kubernetes-preserve-unknown-fields")) {
 			return servedYes

@@ -1,19 +1,19 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Strings lists the values that rules read as strings.
 //
 // Deprecated: Read the fields with Get.
-func (c *Cluster) Strings() []checks.Value { return c.strings() }
+func (c *Cluster) Strings() []model.Value { return c.strings() }
 
 // IsCoreManager reports whether an object is the Deployment of the Cluster API controllers.
 //
 // Deprecated: the rules recognize the controller by its image as well.
-func IsCoreManager(o *checks.Object) bool {
-	if o.GroupKind() != (checks.GroupKind{Group: "apps", Kind: "Deployment"}) {
+func IsCoreManager(o *model.Object) bool {
+	if o.GroupKind() != (model.GroupKind{Group: "apps", Kind: "Deployment"}) {
 		return false
 	}
 	label, _ := o.Label("cluster.x-k8s.io/provider")

@@ -3,8 +3,8 @@ package topology
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // This file has the webhook of the draft implementation where it differs from the proposal.
@@ -25,7 +25,7 @@ var draftBypassable = []string{notStableID, pinDowngradeID, belowRunningID, unpi
 // unlessBypassed silences a rule of draftBypassable where the webhook skips it.
 func unlessBypassed(r Rule) Rule {
 	check := r.Check
-	r.Check = func(c *Change, out *checks.Sink) {
+	r.Check = func(c *Change, out *model.Sink) {
 		if c.Profile != DraftImpl || !c.bypassed() {
 			check(c, out)
 		}
@@ -65,7 +65,7 @@ func (c *Change) ceilingMode() version.Mode {
 }
 
 // draftCEL is the expression of a rule for the draft, and empty if it has no such rule.
-func draftCEL(m checks.Meta) string {
+func draftCEL(m model.Meta) string {
 	expression := m.CEL
 	switch m.ID {
 	case firstSetID:

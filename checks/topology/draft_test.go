@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestTheDraftImplementation(t *testing.T) {
@@ -55,7 +55,7 @@ func TestTheDraftImplementation(t *testing.T) {
 			var refusals []string
 			for _, f := range got.Findings {
 				assert.False(t, f.Rule == "pin/preflight-blocks-scale" && f.Subject == "MachineDeployment/md-0", f.Message)
-				if f.Severity == checks.Error {
+				if f.Severity == model.Error {
 					refusals = append(refusals, f.Rule)
 				}
 			}

@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // state is a settled cluster with MachineDeployments md-0, md-1 and so on.
@@ -96,9 +96,9 @@ func judge(t *testing.T, from, to state) (*Change, Outcome) {
 	return changes[0], NewEvaluator().Evaluate(changes[0])
 }
 
-func readSnapshot(t *testing.T, text string) *checks.Snapshot {
+func readSnapshot(t *testing.T, text string) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	dec := yaml.NewDecoder(bytes.NewReader([]byte(text)))
 	for doc := 0; ; doc++ {
 		var node yaml.Node
@@ -107,7 +107,7 @@ func readSnapshot(t *testing.T, text string) *checks.Snapshot {
 			return b.Snapshot()
 		}
 		require.NoError(t, err)
-		b.Add(checks.NewObject(&node, checks.Origin{File: "x.yaml", Document: doc}))
+		b.Add(model.NewObject(&node, model.Origin{File: "x.yaml", Document: doc}))
 	}
 }
 

@@ -1,8 +1,8 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The lanes of worker pools.
@@ -21,14 +21,14 @@ var lanes = []struct {
 }
 
 // laneKinds are the kinds that entries become.
-var laneKinds = map[plan.Lane]checks.GroupKind{
+var laneKinds = map[plan.Lane]model.GroupKind{
 	MachineDeployment: {Group: clusterGroup, Kind: "MachineDeployment"},
 	MachinePool:       {Group: clusterGroup, Kind: "MachinePool"},
 }
 
 // Entry is one item of spec.topology.workers.
 type Entry struct {
-	checks.Value
+	model.Value
 	lane            plan.Lane
 	index           int
 	name            string
@@ -41,7 +41,7 @@ type Entry struct {
 	heldBy *Entry
 }
 
-func newEntry(lane plan.Lane, index int, v checks.Value) *Entry {
+func newEntry(lane plan.Lane, index int, v model.Value) *Entry {
 	e := &Entry{
 		Value: v, lane: lane, index: index,
 		name: v.Get("name").Text(), class: v.Get("class").Text(), pin: readPin(v.Get("version")),
@@ -59,13 +59,13 @@ type entryKey struct {
 }
 
 // annotation of the entry's own metadata: the controller reads no other.
-func (e *Entry) annotation(key string) checks.Value { return e.Find("metadata", "annotations", key) }
+func (e *Entry) annotation(key string) model.Value { return e.Find("metadata", "annotations", key) }
 
 // defersOrHolds reports whether the entry itself has one of the annotations.
 func (e *Entry) defersOrHolds() bool { return e.deferred || e.holds }
 
 // keeper is the annotation that keeps the entry back and its key.
-func (e *Entry) keeper() (v checks.Value, key string) {
+func (e *Entry) keeper() (v model.Value, key string) {
 	switch {
 	case e.deferred:
 		return e.annotation(deferAnnotation), deferAnnotation
@@ -74,7 +74,7 @@ func (e *Entry) keeper() (v checks.Value, key string) {
 	case e.heldBy != nil:
 		return e.heldBy.annotation(holdAnnotation), holdAnnotation
 	}
-	return checks.Value{}, ""
+	return model.Value{}, ""
 }
 
 // keepBack marks the entries that annotations keep at their version, list by

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Outcome is the answer about one change.
 type Outcome struct {
-	checks.Result
+	model.Result
 	// Plan is what rolls, in order, unless the change is refused; see Steps.
 	Plan []plan.Step
 	// Held are the pools that a pin or an annotation keeps from the new version.
@@ -52,7 +52,7 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 	if c.first != nil {
 		out := e.Evaluate(c.first)
 		first := out.Result
-		out.Result = checks.Result{}
+		out.Result = model.Result{}
 		c.says(first, &out.Result)
 		return out
 	}
@@ -63,7 +63,7 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 	case c.bystander:
 		rules = e.class
 	}
-	out := Outcome{Result: yield(checks.Run(rules, c))}
+	out := Outcome{Result: yield(model.Run(rules, c))}
 	out.Held, out.Headroom, out.Stays = c.plan.Held, c.plan.Headroom, c.stays()
 	if c.plannable && c.planErr == nil {
 		out.Plan, out.Stalled = c.plan.Steps, c.plan.Stall.String()
@@ -74,7 +74,7 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 	}
 	out.Conditional = c.conditional(out.NotEvaluated)
 	if c.Reported() {
-		out.Findings = append(out.Findings, checks.AmbiguousScalars(c.New.Object, c.New.strings()...)...)
+		out.Findings = append(out.Findings, model.AmbiguousScalars(c.New.Object, c.New.strings()...)...)
 	}
 	return out
 }
@@ -89,9 +89,9 @@ func (o Outcome) Steps() []plan.Step {
 
 // Judge decides from all findings about the Cluster, also those of other groups,
 // whether the change is refused.
-func (o *Outcome) Judge(findings []checks.Finding) {
+func (o *Outcome) Judge(findings []model.Finding) {
 	o.Refused = Refused(findings)
-	if slices.ContainsFunc(findings, func(f checks.Finding) bool { return f.Rule != unplannableID && refuses(f) }) {
+	if slices.ContainsFunc(findings, func(f model.Finding) bool { return f.Rule != unplannableID && refuses(f) }) {
 		o.Stuck = ""
 	}
 }
@@ -99,10 +99,10 @@ func (o *Outcome) Judge(findings []checks.Finding) {
 // Refused reports whether one of the findings about a Cluster stops its change.
 // Errors about the contract of MachinePools and those of the user's own limits do
 // not: the Cluster is accepted. Nor does a pin that the API lacks, which may just be dropped.
-func Refused(findings []checks.Finding) bool { return slices.ContainsFunc(findings, refuses) }
+func Refused(findings []model.Finding) bool { return slices.ContainsFunc(findings, refuses) }
 
-func refuses(f checks.Finding) bool {
-	if f.Severity != checks.Error || f.Rule == fieldNotServedID {
+func refuses(f model.Finding) bool {
+	if f.Severity != model.Error || f.Rule == fieldNotServedID {
 		return false
 	}
 	return !strings.HasPrefix(f.Rule, "machinepool/") && !strings.HasPrefix(f.Rule, "rollout/")

@@ -3,12 +3,12 @@ package topology
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // find is a finding about the cluster as a whole, at a value of the new manifest.
-func (c *Change) find(v checks.Value, format string, args ...any) checks.Finding {
-	return checks.Finding{
+func (c *Change) find(v model.Value, format string, args ...any) model.Finding {
+	return model.Finding{
 		Message: fmt.Sprintf(format, args...), Object: c.New.Ref(),
 		Field: v.Path(), Position: c.New.At(v),
 	}
@@ -16,7 +16,7 @@ func (c *Change) find(v checks.Value, format string, args ...any) checks.Finding
 
 // findPin is a finding about the pin of a pool: at the pin, or at the entry when
 // the pin is not there, in the base for a pool that is removed.
-func (c *Change) findPin(p *Pool, format string, args ...any) checks.Finding {
+func (c *Change) findPin(p *Pool, format string, args ...any) model.Finding {
 	e, side := p.entry(), c.New
 	if p.New == nil {
 		side = c.Old
@@ -31,7 +31,7 @@ func (c *Change) findPin(p *Pool, format string, args ...any) checks.Finding {
 }
 
 // findEntry is a finding about an entry of the new side.
-func (c *Change) findEntry(p *Pool, v checks.Value, format string, args ...any) checks.Finding {
+func (c *Change) findEntry(p *Pool, v model.Value, format string, args ...any) model.Finding {
 	f := c.findAt(p, v, format, args...)
 	if !v.Present() {
 		f.Position = c.New.At(p.New.Value)
@@ -39,14 +39,14 @@ func (c *Change) findEntry(p *Pool, v checks.Value, format string, args ...any) 
 	return f
 }
 
-func (c *Change) findAt(p *Pool, v checks.Value, format string, args ...any) checks.Finding {
+func (c *Change) findAt(p *Pool, v model.Value, format string, args ...any) model.Finding {
 	f := c.find(v, format, args...)
 	f.Subject, f.Order = p.String(), p.order
 	return f
 }
 
 // assume marks a finding that rests on something not observed, and says on what.
-func assume(f checks.Finding, what string) checks.Finding {
+func assume(f model.Finding, what string) model.Finding {
 	f.Assumed = true
 	f.Message += ", assuming that " + what
 	return f
@@ -54,7 +54,7 @@ func assume(f checks.Finding, what string) checks.Finding {
 
 // assumeRunning marks a finding that took the persisted version for the running
 // one.
-func assumeRunning(f checks.Finding, assumed bool) checks.Finding {
+func assumeRunning(f model.Finding, assumed bool) model.Finding {
 	if !assumed {
 		return f
 	}
@@ -62,19 +62,19 @@ func assumeRunning(f checks.Finding, assumed bool) checks.Finding {
 }
 
 // fix attaches advice.
-func fix(f checks.Finding, format string, args ...any) checks.Finding {
-	f.Fix = &checks.Fix{Description: fmt.Sprintf(format, args...)}
+func fix(f model.Finding, format string, args ...any) model.Finding {
+	f.Fix = &model.Fix{Description: fmt.Sprintf(format, args...)}
 	return f
 }
 
 // rewrite offers to replace the scalar at v by text, as the fix says. Only scalars on one line,
 // written as they are read, have an end that can be computed.
-func rewrite(f checks.Finding, v checks.Value, text string) checks.Finding {
+func rewrite(f model.Finding, v model.Value, text string) model.Finding {
 	width, ok := v.Width()
 	if !ok || v.Line() == 0 {
 		return f
 	}
-	f.Fix.Edits = []checks.Edit{{
+	f.Fix.Edits = []model.Edit{{
 		File: f.File, Line: v.Line(), Column: v.Column(), EndLine: v.Line(), EndColumn: v.Column() + width, NewText: text,
 	}}
 	return f

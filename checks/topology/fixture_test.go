@@ -12,14 +12,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // snapshot reads documents as a source does.
-func snapshot(t testing.TB, file string, docs ...string) *checks.Snapshot {
+func snapshot(t testing.TB, file string, docs ...string) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	dec := yaml.NewDecoder(bytes.NewReader([]byte(strings.Join(docs, "---\n"))))
 	for i := 0; ; i++ {
 		var node yaml.Node
@@ -28,7 +28,7 @@ func snapshot(t testing.TB, file string, docs ...string) *checks.Snapshot {
 			return b.Snapshot()
 		}
 		require.NoError(t, err)
-		o := checks.NewObject(&node, checks.Origin{File: file, Document: i})
+		o := model.NewObject(&node, model.Origin{File: file, Document: i})
 		if o.Namespace == "" && o.Kind != "Node" && o.Kind != "CustomResourceDefinition" {
 			o.Namespace = "default"
 		}
@@ -153,7 +153,7 @@ func found(o Outcome, all bool) []string {
 
 func missing(o Outcome) []string {
 	out := []string{}
-	for _, n := range checks.JoinNotEvaluated(o.NotEvaluated) {
+	for _, n := range model.JoinNotEvaluated(o.NotEvaluated) {
 		out = append(out, n.ID)
 	}
 	return out

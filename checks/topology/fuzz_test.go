@@ -5,7 +5,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Whatever the manifests hold, the rules come to an answer, and the same one
@@ -24,7 +24,7 @@ func FuzzEvaluate(f *testing.F) {
 		for _, c := range Changes(in) {
 			first, second := NewEvaluator().Evaluate(c), NewEvaluator().Evaluate(c)
 			for _, n := range first.NotEvaluated {
-				if n.ID == checks.InternalError {
+				if n.ID == model.InternalError {
 					t.Fatalf("%v: %s", n.Rules, n.Because)
 				}
 			}
@@ -36,13 +36,13 @@ func FuzzEvaluate(f *testing.F) {
 }
 
 // single reads one document without what sources never hand on: aliases.
-func single(text string) *checks.Snapshot {
+func single(text string) *model.Snapshot {
 	var node yaml.Node
 	if yaml.Unmarshal([]byte(text), &node) != nil || hasAlias(&node) {
 		return nil
 	}
-	b := checks.NewBuilder()
-	b.Add(checks.NewObject(&node, checks.Origin{File: "x.yaml"}))
+	b := model.NewBuilder()
+	b.Add(model.NewObject(&node, model.Origin{File: "x.yaml"}))
 	return b.Snapshot()
 }
 

@@ -3,9 +3,9 @@ package topology
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A pin and the annotations defer-upgrade and hold-upgrade-sequence all keep a pool from the
@@ -36,7 +36,7 @@ func (c *Change) behind(p *Pool) bool {
 }
 
 // findHeld is a finding at the pin or the annotation that holds a pool.
-func (c *Change) findHeld(p *Pool, format string, args ...any) checks.Finding {
+func (c *Change) findHeld(p *Pool, format string, args ...any) model.Finding {
 	if !p.keptBack() {
 		return c.findPin(p, format, args...)
 	}

@@ -3,15 +3,15 @@ package topology
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // inventory finds, in the base, what belongs to a cluster and a pool. It is
 // built once: looking through all objects for each pool would be quadratic.
 type inventory struct {
-	base    *checks.Snapshot
+	base    *model.Snapshot
 	live    bool
 	workers map[poolKey]*Worker
 	// holds says of which kinds the base has an object of the cluster.
@@ -19,7 +19,7 @@ type inventory struct {
 	// owned lists the workers of each cluster, in the order of their objects.
 	owned map[clusterKey][]poolKey
 	// planes are control planes by their cluster label.
-	planes map[clusterKey]*checks.Object
+	planes map[clusterKey]*model.Object
 }
 
 type clusterKey struct{ namespace, name string }
@@ -32,13 +32,13 @@ type poolKey struct {
 
 type ownedKind struct {
 	clusterKey
-	kind checks.GroupKind
+	kind model.GroupKind
 }
 
-func newInventory(base *checks.Snapshot, live bool) *inventory {
+func newInventory(base *model.Snapshot, live bool) *inventory {
 	inv := &inventory{
 		base: base, live: live, workers: map[poolKey]*Worker{}, owned: map[clusterKey][]poolKey{},
-		holds: map[ownedKind]bool{}, planes: map[clusterKey]*checks.Object{},
+		holds: map[ownedKind]bool{}, planes: map[clusterKey]*model.Object{},
 	}
 	if base == nil {
 		return inv
@@ -62,12 +62,12 @@ func newInventory(base *checks.Snapshot, live bool) *inventory {
 }
 
 // usable lists the objects of a kind that say one thing only.
-func (inv *inventory) usable(gk checks.GroupKind) []*checks.Object {
-	return slices.DeleteFunc(slices.Clone(inv.base.List(gk, "")), func(o *checks.Object) bool { return len(o.Duplicates) > 0 })
+func (inv *inventory) usable(gk model.GroupKind) []*model.Object {
+	return slices.DeleteFunc(slices.Clone(inv.base.List(gk, "")), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
 }
 
 // ownerOf is the cluster that an object's label names.
-func ownerOf(o *checks.Object) clusterKey {
+func ownerOf(o *model.Object) clusterKey {
 	name, _ := o.Label(clusterLabel)
 	return clusterKey{o.Namespace, name}
 }
@@ -127,7 +127,7 @@ func (inv *inventory) addNodes() {
 
 // nodeOf reports whether a Node can be one of the cluster's. A live base holds
 // the Nodes of the management cluster, so there the annotation must say so.
-func (inv *inventory) nodeOf(node *checks.Object, c clusterKey) bool {
+func (inv *inventory) nodeOf(node *model.Object, c clusterKey) bool {
 	name, ok := node.Annotation(nodeClusterAnnotation)
 	if !ok {
 		return !inv.live
@@ -137,15 +137,15 @@ func (inv *inventory) nodeOf(node *checks.Object, c clusterKey) bool {
 }
 
 // observed reports whether the base has more of a cluster than its manifest.
-func (inv *inventory) observed(o *checks.Object) bool {
+func (inv *inventory) observed(o *model.Object) bool {
 	key := clusterKey{o.Namespace, o.Name}
 	return inv.planes[key] != nil || o.Get("spec", "controlPlaneRef").Exists() ||
-		slices.ContainsFunc([]checks.GroupKind{laneKinds[MachineDeployment], laneKinds[MachinePool], machineKind}, func(gk checks.GroupKind) bool { return inv.holds[ownedKind{key, gk}] })
+		slices.ContainsFunc([]model.GroupKind{laneKinds[MachineDeployment], laneKinds[MachinePool], machineKind}, func(gk model.GroupKind) bool { return inv.holds[ownedKind{key, gk}] })
 }
 
 // complete reports whether the base holds every object of the kind for the
 // cluster: lists do, and so does a base that holds one of them.
-func (inv *inventory) complete(gk checks.GroupKind, c clusterKey) bool {
+func (inv *inventory) complete(gk model.GroupKind, c clusterKey) bool {
 	return inv.base != nil && (inv.base.Complete(gk, c.namespace) || inv.holds[ownedKind{c, gk}])
 }
 
@@ -165,7 +165,7 @@ func (inv *inventory) controlPlane(c *Cluster) ControlPlane {
 		}
 		return ControlPlane{}
 	}
-	kind, name := checks.RefKind(ref), ref.Get("name").Text()
+	kind, name := model.RefKind(ref), ref.Get("name").Text()
 	o, ok := inv.base.Get(kind, c.Namespace, name)
 	switch {
 	case ok && len(o.Duplicates) == 0:

@@ -3,7 +3,7 @@ package topology
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -16,14 +16,14 @@ const (
 // Kinds that a Change is made of. Control planes are found by reference, since
 // their kinds are open.
 var (
-	clusterKind   = checks.GroupKind{Group: clusterGroup, Kind: "Cluster"}
-	classKind     = checks.GroupKind{Group: clusterGroup, Kind: "ClusterClass"}
-	machineKind   = checks.GroupKind{Group: clusterGroup, Kind: "Machine"}
-	nodeKind      = checks.GroupKind{Kind: "Node"}
-	crdKind       = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
-	extensionKind = checks.GroupKind{Group: "runtime.cluster.x-k8s.io", Kind: "ExtensionConfig"}
+	clusterKind   = model.GroupKind{Group: clusterGroup, Kind: "Cluster"}
+	classKind     = model.GroupKind{Group: clusterGroup, Kind: "ClusterClass"}
+	machineKind   = model.GroupKind{Group: clusterGroup, Kind: "Machine"}
+	nodeKind      = model.GroupKind{Kind: "Node"}
+	crdKind       = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	extensionKind = model.GroupKind{Group: "runtime.cluster.x-k8s.io", Kind: "ExtensionConfig"}
 
-	clusterctlProviderKind = checks.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
+	clusterctlProviderKind = model.GroupKind{Group: "clusterctl." + clusterGroup, Kind: "Provider"}
 )
 
 // Labels.
@@ -57,7 +57,7 @@ const (
 // Needs reports whether objects of the kind can matter to Changes. The kinds of
 // control planes are open: what is named like one, or is in a group of providers
 // where references to control planes point, counts.
-func Needs(gk checks.GroupKind) bool {
+func Needs(gk model.GroupKind) bool {
 	switch gk {
 	case clusterKind, classKind, machineKind, nodeKind, crdKind, extensionKind, clusterctlProviderKind, laneKinds[MachineDeployment], laneKinds[MachinePool]:
 		return true

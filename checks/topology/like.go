@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
@@ -21,11 +21,11 @@ type matcher struct {
 	first map[string]*Change
 	mark  []byte
 	// classes are those that were read, which Clusters share.
-	classes map[*checks.Object]*Class
+	classes map[*model.Object]*Class
 }
 
 // change is nil for Clusters without a topology.
-func (m *matcher) change(o, old *checks.Object) *Change {
+func (m *matcher) change(o, old *model.Object) *Change {
 	if !m.marked(o, old) {
 		return m.newChange(o, old)
 	}
@@ -42,7 +42,7 @@ func (m *matcher) change(o, old *checks.Object) *Change {
 }
 
 // marked sets the mark. It is false for a Cluster of which more is known than its manifests.
-func (m *matcher) marked(o, old *checks.Object) (ok bool) {
+func (m *matcher) marked(o, old *model.Object) (ok bool) {
 	class := readClass(o, o.Get("spec", "topology")).String()
 	m.mark = append(append(m.mark[:0], class...), 0)
 	if m.mark, ok = o.Mark(m.mark, o.Get("spec", "clusterNetwork")); !ok || old == nil {
@@ -57,19 +57,19 @@ func (m *matcher) marked(o, old *checks.Object) (ok bool) {
 }
 
 // follower is the change of a Cluster with the same mark.
-func (c *Change) follower(o, old *checks.Object) *Change {
+func (c *Change) follower(o, old *model.Object) *Change {
 	out, cluster := *c, *c.New
 	cluster.Object, cluster.ref = o, o.Ref()
 	out.New, out.first = &cluster, c
-	out.twins = checks.Twins{{From: c.New.Object, To: o}}
+	out.twins = model.Twins{{From: c.New.Object, To: o}}
 	if c.Old != nil { // a Cluster that had no topology is not compared
-		out.twins = append(out.twins, checks.Twin{From: c.Old.Object, To: old})
+		out.twins = append(out.twins, model.Twin{From: c.Old.Object, To: old})
 	}
 	return &out
 }
 
 // says adds what is said of the first one as said of a follower.
-func (c *Change) says(first checks.Result, to *checks.Result) {
+func (c *Change) says(first model.Result, to *model.Result) {
 	ref := c.New.Ref()
 	for _, f := range first.Findings {
 		to.Findings = append(to.Findings, c.twins.Finding(f, ref))
@@ -84,7 +84,7 @@ func (c *Change) says(first checks.Result, to *checks.Result) {
 
 // EvaluateAll judges changes side by side, and puts what is said of them together. The
 // answers do not depend on the number of workers.
-func EvaluateAll(changes []*Change) ([]Outcome, checks.Result) {
+func EvaluateAll(changes []*Change) ([]Outcome, model.Result) {
 	e := NewEvaluator()
 	out, at := make([]Outcome, len(changes)), map[*Change]int{}
 	for i, c := range changes {
@@ -102,7 +102,7 @@ func EvaluateAll(changes []*Change) ([]Outcome, checks.Result) {
 		first := &out[at[c.Judged()]]
 		findings, missing = findings+len(first.Findings), missing+len(first.NotEvaluated)
 	}
-	all := checks.Result{Findings: make([]checks.Finding, 0, findings), NotEvaluated: make([]checks.NotEvaluated, 0, missing)}
+	all := model.Result{Findings: make([]model.Finding, 0, findings), NotEvaluated: make([]model.NotEvaluated, 0, missing)}
 	for i, c := range changes {
 		if out[i] = out[at[c.Judged()]]; c.first == nil {
 			all.Merge(out[i].Result)
@@ -111,7 +111,7 @@ func EvaluateAll(changes []*Change) ([]Outcome, checks.Result) {
 		}
 	}
 	for i := range out {
-		out[i].Result = checks.Result{}
+		out[i].Result = model.Result{}
 	}
 	return out, all
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // What is said of a Cluster does not depend on another one of the same content being
@@ -17,7 +17,7 @@ import (
 func TestClustersOfOneKindAreJudgedAsAlone(t *testing.T) {
 	followed := 0
 	for _, rule := range Rules() {
-		for _, e := range []checks.Example{rule.Fails, rule.Passes} {
+		for _, e := range []model.Example{rule.Fails, rule.Passes} {
 			files := map[string]string{}
 			for _, f := range txtar.Parse([]byte(e.Files)).Files {
 				files[f.Name] = string(f.Data)
@@ -48,7 +48,7 @@ func TestClustersOfOneKindAreJudgedAsAlone(t *testing.T) {
 func twins(t *testing.T, files map[string]string, alone bool) []*Change {
 	in := Input{Settings: gateOn()}
 	for name, text := range files {
-		b := checks.NewBuilder()
+		b := model.NewBuilder()
 		line := 1
 		add := func(doc string) { b.Add(scanned(t, doc, name, line)) }
 		for doc := range strings.SplitSeq(text, "---\n") {
@@ -72,8 +72,8 @@ func twins(t *testing.T, files map[string]string, alone bool) []*Change {
 // Several Clusters of one kind, each in a file of its own, may get their topology in one
 // change.
 func TestTopologyAddedToSeveral(t *testing.T) {
-	side := func(text string) *checks.Snapshot {
-		b := checks.NewBuilder()
+	side := func(text string) *model.Snapshot {
+		b := model.NewBuilder()
 		for _, name := range []string{"one", "two"} {
 			b.Add(scanned(t, strings.Replace(text, "name: prod\n", "name: "+name+"\n", 1), name+".yaml", 1))
 		}
@@ -88,8 +88,8 @@ func TestTopologyAddedToSeveral(t *testing.T) {
 }
 
 // scanned reads an object as sources do.
-func scanned(t *testing.T, doc, file string, line int) *checks.Object {
+func scanned(t *testing.T, doc, file string, line int) *model.Object {
 	parsed, ok := new(tree.Scanner).Scan([]byte(doc), tree.Options{Line: line, Depth: 100})
 	require.True(t, ok, doc)
-	return checks.ObjectOf(checks.ValueOf(parsed), checks.Origin{File: file})
+	return model.ObjectOf(model.ValueOf(parsed), model.Origin{File: file})
 }

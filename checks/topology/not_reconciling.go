@@ -3,20 +3,20 @@ package topology
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-var notReconciling = Rule{Meta: checks.Meta{
-	ID: "topology/not-reconciling", Severity: checks.Warning,
+var notReconciling = Rule{Meta: model.Meta{
+	ID: "topology/not-reconciling", Severity: model.Warning,
 	Title:  "The topology is already failing to reconcile",
 	Why:    "While the topology controller fails, it applies nothing: the change is accepted and no step of it starts. A new version rarely fixes the existing error.",
 	Fix:    "Fix the error in the TopologyReconciled condition first.",
 	Source: "condition TopologyReconciled of Cluster API v1.14.2",
 	Fails:  update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").reporting(failing)),
 	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0").reporting(strings.NewReplacer("False", "True", "ReconcileFailed", "ReconcileSucceeded").Replace(failing))),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if c.Kind == Unchanged && !c.classChanges {
 		return
 	}
@@ -25,7 +25,7 @@ var notReconciling = Rule{Meta: checks.Meta{
 		return
 	}
 	f := c.find(c.New.topology, "the topology is failing to reconcile, and this change does not start until that is fixed: %s", excerpt(mask.Message(failed.Get("message").Text())))
-	f.Related = []checks.Related{{Position: c.Old.At(failed), Message: "the condition " + reconciled}}
+	f.Related = []model.Related{{Position: c.Old.At(failed), Message: "the condition " + reconciled}}
 	out.Report(fix(f, "fix the error in the condition first, unless this change fixes it"))
 }}
 
@@ -49,7 +49,7 @@ func (c *Cluster) topologyConditions() []conditions.Condition {
 
 // failure finds the condition that says that the topology is not applied. Other
 // reasons for False are upgrades that wait.
-func (c *Cluster) failure() (checks.Value, bool) {
+func (c *Cluster) failure() (model.Value, bool) {
 	for _, condition := range c.topologyConditions() {
 		state := conditions.ClassifyTopology(condition)
 		failed := state == conditions.TopologyFails || state == conditions.TopologyAwaitsClass
@@ -57,7 +57,7 @@ func (c *Cluster) failure() (checks.Value, bool) {
 			return condition.Value, true
 		}
 	}
-	return checks.Value{}, false
+	return model.Value{}, false
 }
 
 // excerpt is the beginning of a text of somebody else's, on one line.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The webhook refuses what it cannot read, and reads some things more literally than
@@ -93,12 +93,12 @@ func TestWhatPeopleReplace(t *testing.T) {
 func TestControlPlaneThatDoesNotExist(t *testing.T) {
 	old := strings.Replace(plain("v1.31.4").persisted(), "spec:\n", "spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: gone}\n", 1)
 	for _, complete := range []bool{true, false} {
-		b := checks.NewBuilder()
+		b := model.NewBuilder()
 		for _, o := range snapshot(t, "base.yaml", old, classYAML(sampleClass)).All() {
 			b.Add(o)
 		}
 		if complete {
-			b.MarkComplete(checks.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}, "")
+			b.MarkComplete(model.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}, "")
 		}
 		c := Changes(Input{Settings: gateOn(), New: snapshot(t, "new.yaml", plain("v1.32.1").manifest()), Base: b.Snapshot()})[0]
 		ids := found(NewEvaluator().Evaluate(c), false)
@@ -181,5 +181,5 @@ func TestEditsWaitForWhatMoves(t *testing.T) {
 func TestFixesSayWhereTheTextIs(t *testing.T) {
 	c, got := evaluate(t, gateOn(), []string{cluster("1.32.1").manifest()})
 	v := c.New.version
-	assert.Equal(t, []checks.Edit{{File: "new.yaml", Line: v.Line(), Column: v.Column(), EndLine: v.Line(), EndColumn: v.Column() + len("1.32.1"), NewText: "v1.32.1"}}, got.Findings[0].Fix.Edits)
+	assert.Equal(t, []model.Edit{{File: "new.yaml", Line: v.Line(), Column: v.Column(), EndLine: v.Line(), EndColumn: v.Column() + len("1.32.1"), NewText: "v1.32.1"}}, got.Findings[0].Fix.Edits)
 }

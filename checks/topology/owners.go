@@ -5,8 +5,8 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -27,7 +27,7 @@ type Owner struct {
 	// From and To are those versions; Field and Position tell where To is written.
 	// They are empty for what does not roll.
 	From, To, Field string
-	checks.Position
+	model.Position
 }
 
 // Owners lists the control plane and the pools of the new side.
@@ -90,7 +90,7 @@ func (c *Change) planeOwner(rolls bool) Owner {
 	if kind := c.planeKind(); kind != "" {
 		o.Kind = kind
 	}
-	observed := checks.Value{}
+	observed := model.Value{}
 	if c.controlPlane.Object != nil {
 		o.Name, observed = c.controlPlane.Name, poolspec.SizeOf(c.controlPlane.Object).Replicas
 	}
@@ -123,7 +123,7 @@ func (c *Change) poolOwner(p *Pool, rolls bool) Owner {
 	if rolls {
 		c.moves(p, &o)
 	}
-	observed := checks.Value{}
+	observed := model.Value{}
 	if p.worker != nil {
 		o.Name, observed = p.worker.Name, poolspec.SizeOf(p.worker.Object).Replicas
 	}
@@ -145,4 +145,4 @@ func (c *Change) moves(p *Pool, o *Owner) {
 
 // replicas is what the topology asks for, else the observed number: then an
 // autoscaler or a default decides.
-func replicas(asked, observed checks.Value) *int { return cmp.Or(asked.Count(), observed.Count()) }
+func replicas(asked, observed model.Value) *int { return cmp.Or(asked.Count(), observed.Count()) }

@@ -3,9 +3,9 @@ package topology
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // followEvidence switches to the profile without pins if the release of the controller or
@@ -72,8 +72,8 @@ func (c *Change) insteadOfPin(p *Pool) string {
 	return "remove the pin; to upgrade this pool first, annotate " + names(others) + " with " + deferAnnotation + " and set topology.version to " + pin.String()
 }
 
-var fieldNotServed = Rule{Meta: checks.Meta{
-	ID: fieldNotServedID, Severity: checks.Error,
+var fieldNotServed = Rule{Meta: model.Meta{
+	ID: fieldNotServedID, Severity: model.Error,
 	Title: "This Cluster API has no field for the pin",
 	Why: "Releases before v1.15 have no worker version pins. The API server refuses the Cluster under strict validation or server-side apply, and otherwise drops the pin silently. " +
 		"The verdict counts the second case: the pool is upgraded with its Cluster. The CRD, the version of the controller or --profile released shows that the field is missing.",
@@ -81,7 +81,7 @@ var fieldNotServed = Rule{Meta: checks.Meta{
 	Source: "API types of Cluster API v1.14.2",
 	Fails:  update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), coreProviderYAML("v1.14.2")),
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), crdYAML("version: {type: string}")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	for _, p := range c.Pools {
 		if fate, clause := c.fateOf(p); fate == pinDropped {
 			f := c.findPin(p, "%s: either the Cluster is refused, or the pin of %s is dropped and the pool follows the topology version", clause, p)
@@ -97,8 +97,8 @@ var fieldNotServed = Rule{Meta: checks.Meta{
 
 const fieldNotServedID = "pin/field-not-served"
 
-var pinNotImplemented = Rule{Meta: checks.Meta{
-	ID: "pin/not-implemented", Severity: checks.Warning,
+var pinNotImplemented = Rule{Meta: model.Meta{
+	ID: "pin/not-implemented", Severity: model.Warning,
 	Title: "Cluster API accepts a pin but ignores it",
 	Why: "v1.15.0-rc.0 has the version field of workers and validates it, but its controller does not read it: the verdict upgrades a pinned pool with its Cluster. " +
 		"All of v1.15 counts like that candidate until a release is shown to hold pins.",
@@ -106,7 +106,7 @@ var pinNotImplemented = Rule{Meta: checks.Meta{
 	Source: "Cluster API migration guide v1.14 to v1.15, at 0d4c4611; release notes of v1.15.0-rc.0",
 	Fails:  update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), coreProviderYAML("v1.15.0-rc.0")),
 	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0"), coreProviderYAML("v1.15.0-rc.0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	for _, p := range c.Pools {
 		if fate, clause := c.fateOf(p); fate == pinIgnored {
 			out.Report(fix(c.findPin(p, "%s: %s follows the topology version despite its pin", clause, p), "%s", c.insteadOfPin(p)))
@@ -115,5 +115,5 @@ var pinNotImplemented = Rule{Meta: checks.Meta{
 }}
 
 func coreProviderYAML(release string) string {
-	return checks.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: "+release+"\n")
+	return model.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: "+release+"\n")
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // rolled names the pools that the plan takes to another version.
@@ -20,7 +20,7 @@ func rolled(c *Change) []string {
 	return out
 }
 
-func findingOf(t *testing.T, o Outcome, rule string) checks.Finding {
+func findingOf(t *testing.T, o Outcome, rule string) model.Finding {
 	t.Helper()
 	for _, f := range o.Findings {
 		if f.Rule == rule {
@@ -28,7 +28,7 @@ func findingOf(t *testing.T, o Outcome, rule string) checks.Finding {
 		}
 	}
 	require.Failf(t, "no finding", "%s is not among %v", rule, rules(o))
-	return checks.Finding{}
+	return model.Finding{}
 }
 
 func TestEvidenceDecidesWhetherPinsHold(t *testing.T) {

@@ -1,12 +1,12 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var pinFirstSet = Rule{Meta: checks.Meta{
-	ID: firstSetID, Severity: checks.Error,
+var pinFirstSet = Rule{Meta: model.Meta{
+	ID: firstSetID, Severity: model.Error,
 	Title:  "The first pin differs from the running version",
 	Why:    "Setting a pin must not roll anything: it only excludes the pool from topology upgrades. It must match the running version exactly, because a different spelling or build changes the machine template.",
 	Fix:    "Pin the running version first, and raise the pin in a later change.",
@@ -15,7 +15,7 @@ var pinFirstSet = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), runs("md-0", "v1.32.0")),
 	CEL: eachPinned("p.kept && p.old == '' && p.pin != '' && p.pin != variables.from",
 		"'the first pin must be the current topology version, ' + variables.from + ', not ' + p.pin"),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if c.Profile != CAEP {
 		return
 	}
@@ -30,7 +30,7 @@ var pinFirstSet = Rule{Meta: checks.Meta{
 	}
 }}
 
-func (c *Change) wrongFirst(p *Pool, running version.Version) checks.Finding {
+func (c *Change) wrongFirst(p *Pool, running version.Version) model.Finding {
 	f := c.findPin(p, "the first pin of %s must be the version that it runs, %s, not %s", p, running, p.pin)
 	if version.Compare(p.pin, running, version.Plain) == version.Equal {
 		f.Message += ": versions are compared as strings, so the pool would roll"
@@ -42,15 +42,15 @@ func (c *Change) wrongFirst(p *Pool, running version.Version) checks.Finding {
 	return rewrite(f, p.New.pin.Value, running.String())
 }
 
-var firstPinRolls = Rule{Meta: checks.Meta{
-	ID: "pin/first-pin-rolls", Severity: checks.Warning,
+var firstPinRolls = Rule{Meta: model.Meta{
+	ID: "pin/first-pin-rolls", Severity: model.Warning,
 	Title:  "The first pin rolls the pool",
 	Why:    "If the update checks are disabled, the draft implementation accepts a first pin above the running version; the pool then rolls immediately. The proposal refuses it.",
 	Fix:    "Pin the running version first.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  drafted(cluster("v1.32.0", "md-0@v1.32.0")),
 	Passes: drafted(cluster("v1.32.0", "md-0@v1.31.0")),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.Profile != DraftImpl {
 		return
 	}
@@ -67,20 +67,20 @@ var firstPinRolls = Rule{Meta: checks.Meta{
 })}
 
 // drafted pins a pool that an annotation kept back, with the update checks disabled.
-func drafted(to sample) checks.Example {
+func drafted(to sample) model.Example {
 	kept := update(to.annotated(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0+"+deferAnnotation), controlPlane("v1.32.0", "v1.32.0"), runs("md-0", "v1.31.0"))
 	return flagged(kept, "--profile "+string(DraftImpl))
 }
 
-var pinBelowRunning = Rule{Meta: checks.Meta{
-	ID: belowRunningID, Severity: checks.Error,
+var pinBelowRunning = Rule{Meta: model.Meta{
+	ID: belowRunningID, Severity: model.Error,
 	Title:  "A pin is below the running version",
 	Why:    "A pin must not downgrade a pool. This check needs the MachineDeployment or MachinePool in the base.",
 	Fix:    "Pin the running version, or a newer one that the control plane has.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
 	Fails:  update(cluster("v1.32.0", "md-0@v1.31.0"), cluster("v1.32.0", "md-0"), runs("md-0", "v1.32.0")),
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"), runs("md-0", "v1.32.0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	c.skipRunningOf(out, func(p *Pool) bool { return p.firstPin() || p.pinChanged() })
 	for _, p := range c.Pools {
 		if !p.pinned() || !p.kept() {
@@ -93,8 +93,8 @@ var pinBelowRunning = Rule{Meta: checks.Meta{
 	}
 }}
 
-var pinDowngrade = Rule{Meta: checks.Meta{
-	ID: pinDowngradeID, Severity: checks.Error,
+var pinDowngrade = Rule{Meta: model.Meta{
+	ID: pinDowngradeID, Severity: model.Error,
 	Title:  "A pin is lowered",
 	Why:    "A pin cannot be lowered. Pre-releases and numeric build identifiers count in the comparison; other build identifiers have no order.",
 	Fix:    "Keep the pin, or raise it.",
@@ -102,14 +102,14 @@ var pinDowngrade = Rule{Meta: checks.Meta{
 	Fails:  update(cluster("v1.32.0", "md-0@v1.31.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	CEL:    eachPinned("p.down", "'the pin goes down from ' + p.old + ' to ' + p.pin"),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if p.pinChanged() && version.Older(p.pin, p.oldPin, version.BuildTags) {
 		out.Report(fix(c.findPin(p, "the pin of %s goes down from %s to %s", p, p.oldPin, p.pin), "keep %s, or raise the pin", p.oldPin))
 	}
 })}
 
-var unpinMismatch = Rule{Meta: checks.Meta{
-	ID: unpinMismatchID, Severity: checks.Error,
+var unpinMismatch = Rule{Meta: model.Meta{
+	ID: unpinMismatchID, Severity: model.Error,
 	Title:  "A pool is unpinned before it has caught up",
 	Why:    "A pin can be removed only if it exactly matches the topology version before and after the change, and the pool runs that version.",
 	Fix:    "Raise the pin to the topology version, wait for the rollout, then remove the pin.",
@@ -118,7 +118,7 @@ var unpinMismatch = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.32.0", "md-0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	CEL: eachPinned("p.old != '' && !p.set && (p.old != variables.from || p.old != variables.to)",
 		"'it cannot be unpinned at ' + p.old + ': the topology version is ' + variables.change"),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if c.mustUnpin() {
 		return
 	}
@@ -134,7 +134,7 @@ var unpinMismatch = Rule{Meta: checks.Meta{
 	}
 }}
 
-func (c *Change) unpinTooEarly(p *Pool) (checks.Finding, bool) {
+func (c *Change) unpinTooEarly(p *Pool) (model.Finding, bool) {
 	running, assumed := c.running(p)
 	isObserved := !assumed && !running.IsZero()
 
@@ -149,5 +149,5 @@ func (c *Change) unpinTooEarly(p *Pool) (checks.Finding, bool) {
 		f := c.findPin(p, "%s cannot be unpinned yet: it is pinned to %s and still at %s", p, p.oldPin, running)
 		return fix(f, "wait until the pool runs %s", p.oldPin), true
 	}
-	return checks.Finding{}, false
+	return model.Finding{}, false
 }

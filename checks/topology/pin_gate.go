@@ -1,19 +1,19 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var featureGate = Rule{Meta: checks.Meta{
-	ID: "pin/feature-gate", Severity: checks.Error,
+var featureGate = Rule{Meta: model.Meta{
+	ID: "pin/feature-gate", Severity: model.Error,
 	Title:  "A pin is edited while the feature gate is off",
 	Why:    "With " + PinningGate + " off, which is its default, the webhook refuses every change of a pin and still allows other edits. The draft implementation instead refuses every update that keeps a pin, and allows its removal.",
 	Fix:    "Enable the feature gate in the controllers, or leave the pin as it is.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior and Test Plan",
 	Fails:  unpinning(update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0"))),
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	on, known := c.Gates.state(PinningGate)
 	changesPinnedCluster := c.pins() && c.Kind != Unchanged
 	if !known && changesPinnedCluster {
@@ -35,7 +35,7 @@ var featureGate = Rule{Meta: checks.Meta{
 	}
 }}
 
-func (c *Change) refuseKeptPins(out *checks.Sink) {
+func (c *Change) refuseKeptPins(out *model.Sink) {
 	if !c.writesCluster() {
 		return
 	}
@@ -45,15 +45,15 @@ func (c *Change) refuseKeptPins(out *checks.Sink) {
 	}
 }
 
-var gateOffWithPins = Rule{Meta: checks.Meta{
-	ID: "pin/gate-off-with-pins", Severity: checks.Warning,
+var gateOffWithPins = Rule{Meta: model.Meta{
+	ID: "pin/gate-off-with-pins", Severity: model.Warning,
 	Title:  "The Cluster has pins while the feature gate is off",
 	Why:    "Builds of Cluster API differ in whether they still honor existing pins and accept other edits. A pinned pool may be upgraded with the topology.",
 	Fix:    "Re-enable the feature gate, or unpin before disabling it.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  unpinning(update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"))),
 	Passes: update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if !c.Gates.off(PinningGate) || c.creates() {
 		return
 	}
@@ -70,7 +70,7 @@ var gateOffWithPins = Rule{Meta: checks.Meta{
 	}
 
 	if c.Kind != Unchanged {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: noGate, How: "enable the feature gate, or try the change in a test environment of the same build",
 			Because: "whether existing pins hold while the feature gate " + PinningGate + " is off depends on the build",
 		})
@@ -79,8 +79,8 @@ var gateOffWithPins = Rule{Meta: checks.Meta{
 	out.Report(fix(f, "re-enable the feature gate, or unpin before disabling it"))
 }}
 
-var pinSyntax = Rule{Meta: checks.Meta{
-	ID: "pin/syntax", Severity: checks.Error,
+var pinSyntax = Rule{Meta: model.Meta{
+	ID: "pin/syntax", Severity: model.Error,
 	Title:  "A pin is not a valid version",
 	Why:    "A pin needs its \"v\" prefix, which is not added automatically, and a complete semantic version. An empty string does not unpin: the CRD refuses it.",
 	Fix:    "Write a complete version such as v1.32.1, or remove the key to unpin.",
@@ -88,7 +88,7 @@ var pinSyntax = Rule{Meta: checks.Meta{
 	Fails:  creation(cluster("v1.34.0", "md-0@v1.34")),
 	Passes: creation(cluster("v1.34.0", "md-0@v1.34.0")),
 	CEL:    eachPinned("p.set && p.pin == ''", `'the pin "' + p.text + '" is not a valid version: write a complete version such as v1.32.1, or remove the key to unpin'`),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.Profile == Released {
 		return
 	}
@@ -103,15 +103,15 @@ var pinSyntax = Rule{Meta: checks.Meta{
 	out.Report(f)
 })}
 
-var pinNull = Rule{Meta: checks.Meta{
-	ID: "pin/null-value", Severity: checks.Info,
+var pinNull = Rule{Meta: model.Meta{
+	ID: "pin/null-value", Severity: model.Info,
 	Title:  "A pin is null",
 	Why:    "The API server treats null as absent, which a reader may not expect: the pool is not pinned, and a pin that it had is removed.",
 	Fix:    "Remove the key.",
 	Source: "API types and webhooks of Cluster API",
 	Fails:  creation(cluster("v1.34.0", "md-0@null")),
 	Passes: creation(cluster("v1.34.0", "md-0")),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.Profile == Released {
 		return
 	}

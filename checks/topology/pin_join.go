@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var kubeadmJoin = Rule{Meta: checks.Meta{
-	ID: "pin/kubeadm-join", Severity: checks.Warning,
+var kubeadmJoin = Rule{Meta: model.Meta{
+	ID: "pin/kubeadm-join", Severity: model.Warning,
 	Title: "New Machines of a pinned or deferred pool need the control plane's kubeadm version",
 	Why: "kubeadm joins only a control plane of its own minor. For a pool of another minor, scaling up, remediation and autoscaling stop at the preflight check KubeadmVersionSkew, " +
 		"and without it the node cannot join unless its image has the kubeadm of the control plane.",
@@ -16,7 +16,7 @@ var kubeadmJoin = Rule{Meta: checks.Meta{
 	Source: "Cluster API proposal 20260706 (worker version pinning), Key prerequisite",
 	Fails:  update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), classYAML(sampleClass)),
 	Passes: update(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"), classYAML(sampleClass)),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	unknown := false
 	for _, p := range c.Pools {
 		if !c.behind(p) || c.heldAt(p).Minor() == c.To().Minor() {
@@ -34,7 +34,7 @@ var kubeadmJoin = Rule{Meta: checks.Meta{
 	}
 }}
 
-func (c *Change) cannotJoin(p *Pool) checks.Finding {
+func (c *Change) cannotJoin(p *Pool) model.Finding {
 	until := "scaling up, remediation and autoscaling stop until then"
 	if p.Lane == MachinePool {
 		until = "no preflight check stops instances that lack it"
@@ -107,8 +107,8 @@ func (c *Change) skipped(p *Pool) string {
 	return texts
 }
 
-var preflightBlocksScale = Rule{Meta: checks.Meta{
-	ID: "pin/preflight-blocks-scale", Severity: checks.Warning,
+var preflightBlocksScale = Rule{Meta: model.Meta{
+	ID: "pin/preflight-blocks-scale", Severity: model.Warning,
 	Title: "A preflight check stops new Machines of a pinned or deferred pool",
 	Why: "ControlPlaneVersionSkew compares a MachineSet with the control plane as text, so every pool that differs, even by a patch, gets no new Machine: no scaling up, no remediation. " +
 		"During an upgrade ControlPlaneIsStable stops it as well. The draft implementation skips the first check for pins.",
@@ -116,7 +116,7 @@ var preflightBlocksScale = Rule{Meta: checks.Meta{
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 	Passes: update(cluster("v1.31.4", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if p.Lane != MachineDeployment || !c.behind(p) {
 		return
 	}
@@ -131,30 +131,30 @@ var preflightBlocksScale = Rule{Meta: checks.Meta{
 	out.Report(fix(f, "before the pool scales, or rolls to any version below the control plane's, have Cluster API skip that check: %s", c.howToSkip(p, "ControlPlaneVersionSkew")))
 })}
 
-var machinePoolNoPreflight = Rule{Meta: checks.Meta{
-	ID: "pin/machine-pool-no-preflight", Severity: checks.Warning,
+var machinePoolNoPreflight = Rule{Meta: model.Meta{
+	ID: "pin/machine-pool-no-preflight", Severity: model.Warning,
 	Title:  "A MachinePool does not wait for the control plane",
 	Why:    "MachinePools have no preflight checks: a raised pin rolls immediately, even if the control plane is still upgrading, so workers can become newer than the control plane.",
 	Fix:    "Raise the pin only when the control plane runs the version.",
 	Source: "Cluster API issue 12732",
 	Fails:  update(cluster("v1.32.1", "mp-0@v1.32.1"), cluster("v1.32.1", "mp-0@v1.31.4")),
 	Passes: update(cluster("v1.32.1", "mp-0@v1.31.4"), cluster("v1.32.1", "mp-0@v1.31.4")),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if p.Lane == MachinePool && p.raised() {
 		f := c.findPin(p, "%s rolls to %s at once: no preflight check waits for the control plane", p, p.pin)
 		out.Report(fix(f, "raise the pin only when the control plane runs %s", p.pin))
 	}
 })}
 
-var inPlaceMinor = Rule{Meta: checks.Meta{
-	ID: "pin/inplace-minor", Severity: checks.Info,
+var inPlaceMinor = Rule{Meta: model.Meta{
+	ID: "pin/inplace-minor", Severity: model.Info,
 	Title:  "A raised pin may be applied in place",
 	Why:    "With an in-place updater the rules are the same, the pool counts as rolling until every kubelet reports the new version, and Kubernetes requires a drain before a minor upgrade of a kubelet.",
 	Fix:    "Make sure that the updater drains.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.32.1", "md-0@v1.32.1"), cluster("v1.32.1", "md-0@v1.31.4"), updater),
 	Passes: update(cluster("v1.32.1", "md-0@v1.31.5"), cluster("v1.32.1", "md-0@v1.31.4"), updater),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.inPlace && p.raised() && p.pin.Minor() != p.oldPin.Minor() {
 		out.Report(c.findPin(p, "an in-place updater is registered: if it updates %s from %s to %s, nodes must be drained for the new minor, "+
 			"and the pool rolls until every kubelet reports it", p, p.oldPin, p.pin))

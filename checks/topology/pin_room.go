@@ -1,13 +1,13 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var headroom = Rule{Meta: checks.Meta{
-	ID: "pin/headroom", Severity: checks.Warning,
+var headroom = Rule{Meta: model.Meta{
+	ID: "pin/headroom", Severity: model.Warning,
 	Title:  "A pin or a deferral blocks the next upgrade",
 	Why:    "The topology can be three minors above a pin. At that limit, the next minor upgrade is refused until the pin is raised. One minor before the limit, the severity is info. A deferred pool blocks every further version change until it has caught up.",
 	Fix:    "Raise the pin, or remove the annotation, before the next upgrade.",
@@ -16,7 +16,7 @@ var headroom = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.33.1", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
 	CEL: eachPinned("p.pin != '' && variables.toMinor - p.minor == 3 && !"+celLeftBehind+" && !"+celSkewed,
 		"'at ' + p.pin + ' it leaves no room above ' + variables.to + ': the next minor upgrade is refused until the pin is raised'"),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if p.keptBack() && c.behind(p) {
 		if c.bumps() && !version.SamePrinted(c.heldAt(p), c.From()) {
 			return // this is that next upgrade, and it is refused
@@ -43,20 +43,20 @@ var headroom = Rule{Meta: checks.Meta{
 		out.Report(fix(f, "raise the pin to at least %s before %s", version.MinorOf(major, minor+1-version.MaxSkew), version.MinorOf(major, minor+1)))
 	case 1:
 		f := c.findPin(p, "%s at %s leaves room for one minor: the topology can go to %s at most", p, p.pin, reach)
-		f.Severity = checks.Info
+		f.Severity = model.Info
 		out.Report(fix(f, "raise the pin to at least %s before %s", version.MinorOf(major, minor+2-version.MaxSkew), version.MinorOf(major, minor+2)))
 	}
 })}
 
-var hooksIgnored = Rule{Meta: checks.Meta{
-	ID: "pin/defers-hooks-ignored", Severity: checks.Info,
+var hooksIgnored = Rule{Meta: model.Meta{
+	ID: "pin/defers-hooks-ignored", Severity: model.Info,
 	Title:  "Lifecycle hooks do not wait for pinned pools",
 	Why:    "AfterClusterUpgrade fires although pinned pools are behind, and BeforeWorkersUpgrade does not cover them. An extension cannot assume that all nodes are upgraded.",
 	Fix:    "Make the extension check the version of each pool.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  update(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
 	Passes: update(cluster("v1.32.1", "md-0@v1.32.1"), cluster("v1.32.1", "md-0@v1.31.4")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if !c.bumps() {
 		return
 	}
@@ -66,15 +66,15 @@ var hooksIgnored = Rule{Meta: checks.Meta{
 	}
 }}
 
-var parallelRollout = Rule{Meta: checks.Meta{
-	ID: "pin/parallel-rollout", Severity: checks.Warning,
+var parallelRollout = Rule{Meta: model.Meta{
+	ID: "pin/parallel-rollout", Severity: model.Warning,
 	Title:  "Several pools roll at once",
 	Why:    "Pools whose pins are raised in one change all roll at the same time: upgrade-concurrency applies only to unpinned pools.",
 	Fix:    "Raise one pin per change to roll the pools one at a time.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  update(cluster("v1.32.1", "md-0@v1.32.1", "md-1@v1.32.1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1@v1.31.4")),
 	Passes: update(cluster("v1.32.1", "md-0@v1.32.1", "md-1@v1.31.4"), cluster("v1.32.1", "md-0@v1.31.4", "md-1@v1.31.4")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	raised := c.named((*Pool).raised)
 	if len(raised) > 1 {
 		f := c.find(c.New.topology.Get("workers"), "%d pools roll at the same time, upgrade-concurrency does not apply to pins: %s", len(raised), names(raised))
@@ -82,15 +82,15 @@ var parallelRollout = Rule{Meta: checks.Meta{
 	}
 }}
 
-var withTopologyChange = Rule{Meta: checks.Meta{
-	ID: "pin/with-topology-change", Severity: checks.Warning,
+var withTopologyChange = Rule{Meta: model.Meta{
+	ID: "pin/with-topology-change", Severity: model.Warning,
 	Title:  "A pin and the topology version change together",
 	Why:    "Both sides of the skew move at once: the pool starts to roll when the control plane does, and a mistake is hard to revert.",
 	Fix:    "Make two changes. Set a first pin before upgrading the topology; make other pin edits afterwards.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  update(cluster("v1.34.0", "md-0@v1.33.0"), cluster("v1.33.0", "md-0@v1.32.0")),
 	Passes: update(cluster("v1.34.0", "md-0@v1.32.0"), cluster("v1.33.0", "md-0@v1.32.0")),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if !c.bumps() {
 		return
 	}

@@ -3,13 +3,13 @@ package topology
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var pinSkew = Rule{Meta: checks.Meta{
-	ID: "pin/skew", Severity: checks.Error,
+var pinSkew = Rule{Meta: model.Meta{
+	ID: "pin/skew", Severity: model.Error,
 	Title: "A pin is too far from the control plane",
 	Why: "A kubelet may be at most three minors older than the API server, of the same major and never newer, at any point in the change. The rule compares the running version with each version " +
 		"of the control plane, the old pin with the new topology version, and the new pin with the current and all later control plane versions.",
@@ -19,7 +19,7 @@ var pinSkew = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.32.0", "md-0@v1.32.0"), cluster("v1.32.0", "md-0@v1.32.0")),
 	CEL: eachPinned(celSkewed+" && !"+celLeftBehind,
 		"'the pin ' + (p.old == '' || p.old == p.pin ? '' : p.old + ' -> ') + p.pin + ' and the topology version ' + variables.change + ' must have the same major version and stay at most 3 minors apart'"),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if c.Kind == Update && c.pinned() {
 		c.skipControlPlane(out)
 		c.skipRunningOf(out, func(p *Pool) bool { return p.kept() && p.pinned() })
@@ -91,7 +91,7 @@ func (c *Change) pairs(p *Pool) []pair {
 	return out
 }
 
-func (c *Change) tooFar(p *Pool, worst pair) checks.Finding {
+func (c *Change) tooFar(p *Pool, worst pair) model.Finding {
 	at := fmt.Sprintf("with the control plane at %s and the pool at %s, %s", worst.plane, worst.worker, worst.what)
 	switch {
 	case !version.SameMajor(worst.plane, worst.worker):
@@ -108,8 +108,8 @@ func lowestAllowed(plane version.Version) string {
 	return version.MinorOf(plane.Major(), max(0, plane.Minor()-version.MaxSkew))
 }
 
-var skewPinnedWorker = Rule{Meta: checks.Meta{
-	ID: "topology/skew-pinned-worker", Severity: checks.Error,
+var skewPinnedWorker = Rule{Meta: model.Meta{
+	ID: "topology/skew-pinned-worker", Severity: model.Error,
 	Title:  "The topology version leaves a pinned pool too far behind",
 	Why:    "Upgrades skip a pinned pool, including chained upgrades. The new version must be within three minors of the pool's old pin, its new pin and its running version.",
 	Fix:    "Raise the pin first, wait for the pool, then raise the topology version.",
@@ -118,7 +118,7 @@ var skewPinnedWorker = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.34.1", "md-0@v1.31.0"), cluster("v1.34.0", "md-0@v1.31.0")),
 	CEL: eachPinned(celLeftBehind,
 		"'it stays at ' + (p.old == '' ? variables.from : p.old) + ', more than 3 minors behind ' + variables.to + ': raise the pin first, wait for the pool, then raise the topology version'"),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if !c.bumps() || p.New == nil {
 		return
 	}
@@ -137,7 +137,7 @@ var skewPinnedWorker = Rule{Meta: checks.Meta{
 	}
 })}
 
-func (c *Change) leftBehind(p *Pool, low version.Version) checks.Finding {
+func (c *Change) leftBehind(p *Pool, low version.Version) model.Finding {
 	f := c.findPin(p, "%s stays at %s, %d minors behind %s; at most %d are allowed", p, low, version.Skew(c.To(), low), c.To(), version.MaxSkew)
 	if at, ok := plan.FirstViolation(c.planned(), low); ok {
 		f.Message += fmt.Sprintf(", and the first step that breaks it is %s", at)
@@ -145,15 +145,15 @@ func (c *Change) leftBehind(p *Pool, low version.Version) checks.Finding {
 	return fix(f, "raise the pin to at least %s first, then the topology version", lowestAllowed(c.To()))
 }
 
-var legacyKubelet = Rule{Meta: checks.Meta{
-	ID: "pin/legacy-kubelet-skew", Severity: checks.Warning,
+var legacyKubelet = Rule{Meta: model.Meta{
+	ID: "pin/legacy-kubelet-skew", Severity: model.Warning,
 	Title:  "A kubelet below 1.25 is three minors behind",
 	Why:    "Cluster API allows three minors for every kubelet; the policy of Kubernetes allows kubelets below 1.25 only two.",
 	Fix:    "Raise the pin before the topology version.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.27.6", "md-0@v1.24.9"), cluster("v1.26.9", "md-0@v1.24.9")),
 	Passes: update(cluster("v1.26.9", "md-0@v1.24.9"), cluster("v1.25.9", "md-0@v1.24.9")),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	at := c.heldAt(p)
 	skew, supported := version.Skew(c.To(), at), version.PolicySkew(at)
 	acceptedButUnsupported := supported < skew && skew <= version.MaxSkew

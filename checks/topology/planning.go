@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // makePlan asks the planner, unless the versions leave nothing to plan with.

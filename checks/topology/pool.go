@@ -2,7 +2,7 @@ package topology
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // Pool is one entry of the topology on both sides, with the object made of it.

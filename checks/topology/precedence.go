@@ -3,7 +3,7 @@ package topology
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // precedence says which findings leave others unsaid: one cause, one finding.
@@ -23,7 +23,7 @@ var precedence = []struct {
 
 // yield drops the findings that others make superfluous. The promise that a pin
 // edit rolls nothing stands only when nothing is refused.
-func yield(result checks.Result) checks.Result {
+func yield(result model.Result) model.Result {
 	found := map[[2]string]bool{}
 	for _, f := range result.Findings {
 		found[[2]string{f.Rule, f.Subject}] = true
@@ -47,7 +47,7 @@ func yield(result checks.Result) checks.Result {
 // anywhere stands for any subject in the set of findings.
 const anywhere = "*"
 
-func superseded(f checks.Finding, found map[[2]string]bool) bool {
+func superseded(f model.Finding, found map[[2]string]bool) bool {
 	for _, p := range precedence {
 		if p.rule != f.Rule {
 			continue

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // The rules about a new topology version, in the order of the webhook.
@@ -114,8 +114,8 @@ func (c *Change) bypassed() bool {
 
 // reportRefusals turns the refusals of one rule into findings. Where the version changes it
 // asks for the evidence first.
-func reportRefusals(id, fix string, evidence ...func(*Change, *checks.Sink)) func(*Change, *checks.Sink) {
-	return func(c *Change, out *checks.Sink) {
+func reportRefusals(id, fix string, evidence ...func(*Change, *model.Sink)) func(*Change, *model.Sink) {
+	return func(c *Change, out *model.Sink) {
 		for _, ask := range evidence {
 			if c.bumps() {
 				ask(c, out)
@@ -135,7 +135,7 @@ func reportRefusals(id, fix string, evidence ...func(*Change, *checks.Sink)) fun
 			if r.subject != "" {
 				f.Subject, f.Order = r.subject, len(c.Pools)+1
 			}
-			f.Fix = &checks.Fix{Description: fix}
+			f.Fix = &model.Fix{Description: fix}
 			out.Report(f)
 		}
 	}

@@ -1,9 +1,9 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // Rule is one rule about a change.
-type Rule = checks.Rule[*Change]
+type Rule = model.Rule[*Change]
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []Rule {
@@ -44,8 +44,8 @@ func Rules() []Rule {
 }
 
 // eachPool makes a rule body from one about a single pool.
-func eachPool(check func(c *Change, p *Pool, out *checks.Sink)) func(*Change, *checks.Sink) {
-	return func(c *Change, out *checks.Sink) {
+func eachPool(check func(c *Change, p *Pool, out *model.Sink)) func(*Change, *model.Sink) {
+	return func(c *Change, out *model.Sink) {
 		for _, p := range c.Pools {
 			check(c, p, out)
 		}
@@ -57,7 +57,7 @@ func eachPool(check func(c *Change, p *Pool, out *checks.Sink)) func(*Change, *c
 // it finds nothing.
 func comparing(r Rule) Rule {
 	check := r.Check
-	r.Check = func(c *Change, out *checks.Sink) {
+	r.Check = func(c *Change, out *model.Sink) {
 		if c.creates() {
 			return
 		}
@@ -65,7 +65,7 @@ func comparing(r Rule) Rule {
 			check(c, out)
 			return
 		}
-		inner := checks.Run([]Rule{{Meta: r.Meta, Check: check}}, c)
+		inner := model.Run([]Rule{{Meta: r.Meta, Check: check}}, c)
 		for _, f := range inner.Findings {
 			if !f.Assumed {
 				f = assume(f, "the cluster matches the base")

@@ -1,6 +1,6 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // readAnnotations are the annotations of a Cluster that rules read.
 var readAnnotations = []string{concurrencyAnnotation, skipVersionAnnotation, skipClassAnnotation, hooksAnnotation, stepAnnotation}
@@ -46,7 +46,7 @@ func (c *Change) writesCluster() bool {
 	return false
 }
 
-func setsOtherValue(v, other checks.Value) bool {
+func setsOtherValue(v, other model.Value) bool {
 	if !v.IsMap() {
 		return v.Exists() && !same(v, other)
 	}
@@ -59,14 +59,14 @@ func setsOtherValue(v, other checks.Value) bool {
 }
 
 // same compares two values as an API server would store them.
-func same(a, b checks.Value) bool { return canonical(a) == canonical(b) }
+func same(a, b model.Value) bool { return canonical(a) == canonical(b) }
 
 // canonical writes a value so that two that are stored alike are written alike:
 // what is null or an empty collection is as good as absent. Keys of the outermost mapping
 // can be left out.
-func canonical(v checks.Value, except ...string) string {
+func canonical(v model.Value, except ...string) string {
 	if v.Blank() {
 		return ""
 	}
-	return v.Canonical(func(_ string, field checks.Value) bool { return field.Blank() }, except...)
+	return v.Canonical(func(_ string, field model.Value) bool { return field.Blank() }, except...)
 }

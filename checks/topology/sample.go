@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Arguments of most examples.
@@ -47,7 +47,7 @@ func (s sample) persisted() string { return s.yaml("  resourceVersion: \"4711\"\
 
 func (s sample) yaml(meta string) string {
 	var b strings.Builder
-	b.WriteString(checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", meta))
+	b.WriteString(model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", meta))
 	if len(s.annotations) > 0 {
 		b.WriteString("  annotations:\n    " + strings.Join(s.annotations, "\n    ") + "\n")
 	}
@@ -87,7 +87,7 @@ func entryYAML(b *strings.Builder, pool string) {
 
 // controlPlane is an observed control plane: what it asks for and what it runs.
 func controlPlane(spec, status string) string {
-	return checks.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
+	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
 spec:
   version: %s
@@ -102,7 +102,7 @@ func runs(pool, version string) string {
 	if strings.HasPrefix(pool, "mp") {
 		kind, label = "MachinePool", poolLabel
 	}
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", kind, "prod-"+pool, fmt.Sprintf(`  labels:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", kind, "prod-"+pool, fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
     topology.cluster.x-k8s.io/owned: ""
     %s: %s
@@ -116,7 +116,7 @@ spec:
 
 // machine is an observed Machine of a MachineDeployment.
 func machine(pool, version, kubelet string) string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", "prod-"+pool+"-abcde", fmt.Sprintf(`  labels:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "Machine", "prod-"+pool+"-abcde", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
     %s: %s
 spec:
@@ -130,7 +130,7 @@ status:
 
 // classYAML is a ClusterClass with the versions that it lists.
 func classYAML(name string, versions ...string) string {
-	text := checks.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", name, "spec:\n  workers:\n")
+	text := model.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", name, "spec:\n  workers:\n")
 	for _, lane := range lanes {
 		text += "    " + lane.list + `:
     - class: workers
@@ -159,33 +159,33 @@ items:
 }
 
 // example compares two sides; several documents make up one file.
-func example(args string, newDocs []string, baseDocs ...string) checks.Example {
+func example(args string, newDocs []string, baseDocs ...string) model.Example {
 	text := "-- new.yaml --\n" + strings.Join(newDocs, "---\n")
 	if len(baseDocs) > 0 {
 		text += "-- base.yaml --\n" + strings.Join(baseDocs, "---\n")
 	}
-	return checks.Example{Args: args, Files: text}
+	return model.Example{Args: args, Files: text}
 }
 
 // update is an example of a change of a Cluster, with what else is observed.
-func update(to, from sample, observed ...string) checks.Example {
+func update(to, from sample, observed ...string) model.Example {
 	return example(sampleArgs, []string{to.manifest()}, append([]string{from.persisted()}, observed...)...)
 }
 
 // flagged is an example with one more argument.
-func flagged(e checks.Example, flag string) checks.Example {
+func flagged(e model.Example, flag string) model.Example {
 	e.Args += " " + flag
 	return e
 }
 
 // unpinning is an example with the gate of pins switched off.
-func unpinning(e checks.Example) checks.Example {
+func unpinning(e model.Example) model.Example {
 	e.Args = strings.Replace(e.Args, PinningGate+"=true", PinningGate+"=false", 1)
 	return e
 }
 
 // creation is an example of a new Cluster.
-func creation(s sample) checks.Example {
+func creation(s sample) model.Example {
 	return example(createArgs+" --feature-gates "+PinningGate+"=true", []string{s.manifest()})
 }
 

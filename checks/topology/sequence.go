@@ -3,21 +3,21 @@ package topology
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var orderChanged = Rule{Meta: checks.Meta{
-	ID: "topology/order-changed", Severity: checks.Info,
+var orderChanged = Rule{Meta: model.Meta{
+	ID: "topology/order-changed", Severity: model.Info,
 	Title:  "The pools are reordered",
 	Why:    "Unpinned pools are upgraded in list order, so this changes the sequence of the next upgrade. Nothing rolls now.",
 	Fix:    "None if the new order is intended.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.32.1", "md-1", "md-0"), cluster("v1.32.1", "md-0", "md-1")),
 	Passes: update(cluster("v1.32.1", "md-0", "md-1"), cluster("v1.32.1", "md-0", "md-1")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	for _, lane := range lanes {
 		last := -1
 		for _, p := range c.Pools {
@@ -34,15 +34,15 @@ var orderChanged = Rule{Meta: checks.Meta{
 	}
 }}
 
-var deferred = Rule{Meta: checks.Meta{
-	ID: "topology/deferred", Severity: checks.Info,
+var deferred = Rule{Meta: model.Meta{
+	ID: "topology/deferred", Severity: model.Info,
 	Title:  "An annotation keeps a pool at its version",
 	Why:    "The annotation defer-upgrade holds one pool; hold-upgrade-sequence also holds every later entry in its list. Further version changes are refused until those pools catch up.",
 	Fix:    "Remove the annotation when the pool may roll.",
 	Source: "API types and webhooks of Cluster API",
 	Fails:  update(cluster("v1.32.1", "md-0+"+deferAnnotation), cluster("v1.31.4", "md-0")),
 	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	running, _ := c.running(p)
 	if !c.bumps() || !p.keptBack() {
 		return
@@ -66,15 +66,15 @@ func (e *Entry) onWhom() string {
 	return " of " + e.lane.String() + "/" + e.heldBy.name
 }
 
-var deferStalls = Rule{Meta: checks.Meta{
-	ID: "topology/defer-stalls-chained-upgrade", Severity: checks.Warning,
+var deferStalls = Rule{Meta: model.Meta{
+	ID: "topology/defer-stalls-chained-upgrade", Severity: model.Warning,
 	Title:  "A deferred pool blocks a chained upgrade",
 	Why:    "The control plane does not go more than three minors above a pool that follows the topology. It waits at that minor until the annotation is removed, and no webhook warns.",
 	Fix:    "Remove the annotation, or upgrade in two changes.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.34.1", "md-0+"+deferAnnotation), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
 	Passes: update(cluster("v1.34.1", "md-0"), cluster("v1.30.0", "md-0"), classYAML(sampleClass, "v1.30.0", "v1.31.1", "v1.32.0", "v1.33.1", "v1.34.1")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if c.plan.Stall == nil || c.plan.Stall.Manual {
 		return
 	}
@@ -86,7 +86,7 @@ var deferStalls = Rule{Meta: checks.Meta{
 	}
 }}
 
-func (c *Change) stops(p *Pool) checks.Finding {
+func (c *Change) stops(p *Pool) model.Finding {
 	running, assumed := c.running(p)
 	v, _ := p.New.keeper()
 	at := c.plan.Stall.ControlPlane

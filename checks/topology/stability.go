@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // stability is the settle test: what still moves, and what cannot be told.
@@ -178,7 +178,7 @@ func (c *Change) has(lane plan.Lane) bool {
 	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return p.Lane == lane && p.Old != nil })
 }
 
-func (c *Change) holdsAll(gk checks.GroupKind) bool {
+func (c *Change) holdsAll(gk model.GroupKind) bool {
 	return c.inventory.complete(gk, clusterKey{c.New.Namespace, c.New.Name})
 }
 

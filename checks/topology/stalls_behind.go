@@ -1,12 +1,12 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-var stallsBehind = Rule{Meta: checks.Meta{
-	ID: "rollout/stalls-behind", Severity: checks.Warning,
+var stallsBehind = Rule{Meta: model.Meta{
+	ID: "rollout/stalls-behind", Severity: model.Warning,
 	Title: "A paused or OnDelete pool blocks the upgrade of later pools",
 	Why: "A pool with the strategy OnDelete, and a paused one, counts as upgrading as long as any of its Machines has another version. It occupies one slot of " +
 		concurrencyAnnotation + " (1 by default), so later pools of its list do not start, and in a chained upgrade the control plane stays where it is.",
@@ -14,7 +14,7 @@ var stallsBehind = Rule{Meta: checks.Meta{
 	Source: "topology controller of Cluster API v1.14.2",
 	Fails:  update(cluster("v1.32.1", "md-0+"+pausedAnnotation, "md-1"), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
 	Passes: update(cluster("v1.32.1", "md-1", "md-0+"+pausedAnnotation), cluster("v1.31.4", "md-0", "md-1"), classYAML(sampleClass)),
-}, Check: eachPool(func(c *Change, p *Pool, out *checks.Sink) {
+}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
 	if c.plan.Stall == nil || !c.plan.Stall.Manual {
 		return
 	}
@@ -30,25 +30,25 @@ var stallsBehind = Rule{Meta: checks.Meta{
 // byHand tells why the machines of a pool are replaced by people only, and where
 // that is written; why is empty when a controller replaces them. What the topology
 // does not say its class says, and else the object as it was found.
-func (c *Change) byHand(p *Pool) (at checks.Value, why string) {
+func (c *Change) byHand(p *Pool) (at model.Value, why string) {
 	if p.New == nil || poolspec.SizeIn(p.New.Value).ScaledToZero() {
-		return checks.Value{}, ""
+		return model.Value{}, ""
 	}
 	if v := poolspec.PauseAnnotation(p.New.Value); v.Present() {
 		return v, "paused"
 	}
-	sources := []checks.Value{p.New.Value}
+	sources := []model.Value{p.New.Value}
 	if c.class != nil {
 		sources = append(sources, c.class.workers[entryKey{p.Lane, p.New.class}])
 	}
 	if p.worker != nil {
 		if poolspec.OwnPause(p.worker.Object).Active() {
-			return checks.Value{}, "paused"
+			return model.Value{}, "paused"
 		}
 		sources = append(sources, p.worker.Get("spec"))
 	}
 	if strategy := poolspec.StrategyOf("MachineDeployment", sources...); strategy.OnDelete() {
 		return strategy.Type.At, poolspec.OnDelete
 	}
-	return checks.Value{}, ""
+	return model.Value{}, ""
 }

@@ -3,8 +3,8 @@ package topology
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // maxVersionLength is the limit of the CRD, in characters.
@@ -12,7 +12,7 @@ const maxVersionLength = 256
 
 // written is a version in a manifest, read strictly.
 type written struct {
-	checks.Value
+	model.Value
 	version.Version
 	// problem says why the text is no version, empty when it is one.
 	problem string
@@ -37,7 +37,7 @@ func (w written) malformed() bool { return w.unreadable() && !w.blank }
 
 // readTopologyVersion reads spec.topology.version as the mutating webhook leaves
 // it: a missing "v" is put in front of any text. Source: webhooks of Cluster API.
-func readTopologyVersion(v checks.Value) written {
+func readTopologyVersion(v model.Value) written {
 	w := written{Value: v}
 	if !v.Exists() {
 		w.problem = "it is missing"
@@ -47,7 +47,7 @@ func readTopologyVersion(v checks.Value) written {
 	if w.problem = notText(v); w.problem != "" {
 		return w
 	}
-	if w.blank = checks.HoldsPlaceholder(text); w.blank {
+	if w.blank = model.HoldsPlaceholder(text); w.blank {
 		return w
 	}
 	if text != "" && !strings.HasPrefix(text, "v") {
@@ -59,12 +59,12 @@ func readTopologyVersion(v checks.Value) written {
 
 // readPin reads a pin; nothing is put in front of it. An absent or null value is
 // no pin.
-func readPin(v checks.Value) written {
+func readPin(v model.Value) written {
 	w := written{Value: v}
 	if !v.Exists() {
 		return w
 	}
-	if w.blank = checks.HoldsPlaceholder(v.Text()); w.blank {
+	if w.blank = model.HoldsPlaceholder(v.Text()); w.blank {
 		return w
 	}
 	if w.problem = notText(v); w.problem == "" {
@@ -87,7 +87,7 @@ func (w *written) parse(text string) {
 }
 
 // notText says why Kubernetes would not read the value as a string.
-func notText(v checks.Value) string {
+func notText(v model.Value) string {
 	switch {
 	case !v.IsScalar():
 		return "it is not a string"
@@ -101,4 +101,4 @@ func notText(v checks.Value) string {
 
 // observed reads a version that Kubernetes reports; the zero Version when it is
 // absent or cannot be read.
-func observed(v checks.Value) version.Version { return version.Read(v.Text()) }
+func observed(v model.Value) version.Version { return version.Read(v.Text()) }

@@ -1,12 +1,12 @@
 package topology
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var unsafeAnnotation = Rule{Meta: checks.Meta{
-	ID: "topology/unsafe-annotation-present", Severity: checks.Warning,
+var unsafeAnnotation = Rule{Meta: model.Meta{
+	ID: "topology/unsafe-annotation-present", Severity: model.Warning,
 	Title: "Version update checks are disabled",
 	Why: "With this annotation the webhook skips every check of a new topology version, so a change that it would refuse goes through. " +
 		"The version must still be valid, and among the kubernetesVersions of the class.",
@@ -14,7 +14,7 @@ var unsafeAnnotation = Rule{Meta: checks.Meta{
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  update(cluster("v1.32.1", "md-0").annotated(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0"), controlPlane("v1.32.0", "v1.31.4")),
 	Passes: update(cluster("v1.32.1", "md-0"), cluster("v1.32.0", "md-0"), controlPlane("v1.32.0", "v1.32.0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	if !c.bypassed() {
 		return
 	}
@@ -22,7 +22,7 @@ var unsafeAnnotation = Rule{Meta: checks.Meta{
 	f := c.find(v, "the annotation %s disables the update checks of the topology version", skipVersionAnnotation)
 	if ids, reasons := c.bypasses(); len(ids) > 0 {
 		f.Message += "; it bypasses " + list(ids) + ": " + enumerate(reasons)
-		f.Related = lists.Map(ids, func(id string) checks.Related { return checks.Related{Rule: id, Message: "bypassed"} })
+		f.Related = lists.Map(ids, func(id string) model.Related { return model.Related{Rule: id, Message: "bypassed"} })
 	}
 	if c.pins() && c.Profile == DraftImpl {
 		f.Message += "; for pins, it skips " + list(draftBypassable)

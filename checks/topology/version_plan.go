@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var versionUnplannable = Rule{Meta: checks.Meta{
-	ID: unplannableID, Severity: checks.Error,
+var versionUnplannable = Rule{Meta: model.Meta{
+	ID: unplannableID, Severity: model.Error,
 	Title: "The version is accepted, but the upgrade cannot be planned",
 	Why: "The webhook checks less than the topology controller's planner. After such a change the Cluster stops reconciling, and changing it back " +
 		"is refused too, because the control plane never reached the new version. If workers are too far behind, the controller does not notice that it has no plan for them, " +
@@ -22,7 +22,7 @@ var versionUnplannable = Rule{Meta: checks.Meta{
 	Passes: update(cluster("v1.31.5", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 }, Check: checkUnplannable}
 
-func checkUnplannable(c *Change, out *checks.Sink) {
+func checkUnplannable(c *Change, out *model.Sink) {
 	if !c.bumps() {
 		return
 	}
@@ -65,15 +65,15 @@ func (c *Change) stuck() string {
 	return "the topology controller cannot plan it and stops reconciling: " + plan.Reason(err)
 }
 
-var versionOrderUnknown = Rule{Meta: checks.Meta{
-	ID: "topology/version-order-unknown", Severity: checks.Info,
+var versionOrderUnknown = Rule{Meta: model.Meta{
+	ID: "topology/version-order-unknown", Severity: model.Info,
 	Title:  "Two builds have no order",
 	Why:    "Build identifiers that are text, such as rke2r1 and rke2r2, have no order for Cluster API: the change is neither an upgrade nor a downgrade, and it rolls.",
 	Fix:    "None. Make sure that the new build is the one you want.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  update(cluster("v1.31.4+rke2r2", "md-0"), cluster("v1.31.4+rke2r1", "md-0")),
 	Passes: update(cluster("v1.31.5+rke2r1", "md-0"), cluster("v1.31.4+rke2r1", "md-0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	unordered := func(a, b version.Version) bool { return version.Compare(a, b, version.BuildTags) == version.Unordered }
 	if c.bumps() && unordered(c.To(), c.From()) {
 		out.Report(c.find(c.New.version.Value, "%s and %s differ only in unordered build identifiers: this is neither an upgrade nor a downgrade, but machines roll", c.From(), c.To()))

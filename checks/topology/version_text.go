@@ -1,16 +1,16 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-var versionSyntax = Rule{Meta: checks.Meta{
-	ID: versionSyntaxID, Severity: checks.Error,
+var versionSyntax = Rule{Meta: model.Meta{
+	ID: versionSyntaxID, Severity: model.Error,
 	Title:  "The topology version is not a valid version",
 	Why:    "The webhook requires \"v\" and a complete semantic version: three numbers without leading zeros. Unquoted, 1.30 is the number 1.3.",
 	Fix:    "Write a complete version such as v1.32.1.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  creation(cluster("v1.32", "md-0")),
 	Passes: creation(cluster("v1.32.1", "md-0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	w := c.New.version
 	if w.problem == "" {
 		return
@@ -24,22 +24,22 @@ var versionSyntax = Rule{Meta: checks.Meta{
 }}
 
 // quoted shows a scalar in a sentence; anything else has no short form.
-func quoted(v checks.Value) string {
+func quoted(v model.Value) string {
 	if !v.IsScalar() {
 		return "(no scalar)"
 	}
 	return "\"" + v.Text() + "\""
 }
 
-var versionPrefixDefaulted = Rule{Meta: checks.Meta{
-	ID: "topology/version-prefix-defaulted", Severity: checks.Warning,
+var versionPrefixDefaulted = Rule{Meta: model.Meta{
+	ID: "topology/version-prefix-defaulted", Severity: model.Warning,
 	Title:  "The topology version has no v prefix",
 	Why:    "The mutating webhook stores the version with a \"v\" in front, so the manifest always differs from the stored object. The stored form is what must match the versions of the class.",
 	Fix:    "Write the version with its \"v\".",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  creation(cluster("1.32.1", "md-0")),
 	Passes: creation(cluster("v1.32.1", "md-0")),
-}, Check: func(c *Change, out *checks.Sink) {
+}, Check: func(c *Change, out *model.Sink) {
 	w := c.New.version
 	if !w.defaulted {
 		return

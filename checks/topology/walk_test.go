@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // walk is a cluster that is edited one legal step at a time.
@@ -187,7 +187,7 @@ func requireNoFalseCertainty(t *testing.T, whole, got Outcome, what string) {
 		// reason before it comes to this one.
 		early := slices.Contains(proved, "e "+ceilingID) || slices.Contains(proved, "e "+notInClassID)
 		later := strings.HasSuffix(f.Rule, "-not-settled") || f.Rule == unplannableID
-		if f.Severity == checks.Error && !f.Assumed && !(early && later) {
+		if f.Severity == model.Error && !f.Assumed && !(early && later) {
 			require.True(t, slices.Contains(proved, text), "%s: %s is not proved by the whole evidence: %v", what, text, proved)
 		}
 	}

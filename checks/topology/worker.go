@@ -4,24 +4,24 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // Worker is the MachineDeployment or MachinePool that was made of an entry, with
 // what runs behind it.
 type Worker struct {
-	*checks.Object
+	*model.Object
 	running version.Version
 	// machines are those of a MachineDeployment.
-	machines []*checks.Object
+	machines []*model.Object
 	// kubelets are the Nodes of a MachinePool; unread names those that the input
 	// lacks.
-	kubelets []*checks.Object
+	kubelets []*model.Object
 	unread   []string
 }
 
-func newWorker(o *checks.Object) *Worker {
+func newWorker(o *model.Object) *Worker {
 	return &Worker{Object: o, running: observed(o.Get("spec", "template", "spec", "version"))}
 }
 
@@ -66,7 +66,7 @@ func (w *Worker) rolling() string {
 // distributions report suffixes of their own.
 func (w *Worker) suffixed() string {
 	found := ""
-	for _, o := range append(append([]*checks.Object{}, w.machines...), w.kubelets...) {
+	for _, o := range append(append([]*model.Object{}, w.machines...), w.kubelets...) {
 		if o.Kind == machineKind.Kind && o.Get("spec", "version").Text() != w.text() {
 			return ""
 		}
@@ -83,7 +83,7 @@ func (w *Worker) suffixed() string {
 	return found
 }
 
-func kubeletVersion(o *checks.Object) string {
+func kubeletVersion(o *model.Object) string {
 	return o.Get("status", "nodeInfo", "kubeletVersion").Text()
 }
 

@@ -12,8 +12,3 @@ func Highest(versions ...Version) Version {
 	}
 	return high
 }
-
-// Build is the build metadata without its plus sign.
-//
-// Deprecated: Use [Version.Printed].
-func (v Version) Build() string { return v.parts().build }

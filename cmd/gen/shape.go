@@ -49,7 +49,7 @@ const modulePath = "github.com/rollout-pin/kubectl-rollout-pin"
 
 func loadProgram() (*program, error) {
 	mode := packages.NeedName | packages.NeedImports | packages.NeedTypes | packages.NeedSyntax | packages.NeedTypesInfo
-	loaded, err := packages.Load(&packages.Config{Mode: mode}, "./plugin/...", "./checks/...")
+	loaded, err := packages.Load(&packages.Config{Mode: mode}, "./plugin/...", "./checks/...", "./internal/model")
 	if err != nil {
 		return nil, fmt.Errorf("load the source: %w", err)
 	}
@@ -101,7 +101,7 @@ func (p *program) ofEncoded(pkg *packages.Package, code ast.Node) *shape {
 			continue
 		}
 		switch callee.FullName() {
-		case "encoding/json.Marshal", "(*encoding/json.Encoder).Encode", "(*" + modulePath + "/plugin/internal/cli.Shared).JSON":
+		case "encoding/json.Marshal", "(*encoding/json.Encoder).Encode", "(*" + modulePath + "/plugin/internal/cmd/cli.Shared).JSON":
 			return p.ofExpression(pkg, call.Args[0])
 		}
 	}

@@ -3,9 +3,9 @@ package main
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // tablePage is a page of the reference that consists of one table.

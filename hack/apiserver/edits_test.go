@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 )
@@ -31,7 +31,7 @@ var (
 // With the CRDs our refusals equal the server's. The built-in table refuses nothing that
 // the server accepts.
 func (s *server) testRandomEdits(t *testing.T) {
-	var definitions []*checks.Object
+	var definitions []*model.Object
 	schemas := map[string]props{}
 	for _, d := range s.crds {
 		definitions = append(definitions, object(t, d))
@@ -76,16 +76,16 @@ func (s *server) testRandomEdits(t *testing.T) {
 	assert.InDelta(t, *count/2, refused, float64(*count)/4, "both answers must be common")
 }
 
-func object(t *testing.T, data any) *checks.Object {
+func object(t *testing.T, data any) *model.Object {
 	t.Helper()
 	text, err := json.Marshal(data)
 	require.NoError(t, err)
 	var node yamlv3.Node
 	require.NoError(t, yamlv3.Unmarshal(text, &node))
-	return checks.NewObject(&node, checks.Origin{})
+	return model.NewObject(&node, model.Origin{})
 }
 
-func snapshot(o *checks.Object) *checks.Snapshot { return checks.NewBuilder().Snapshot().With(o) }
+func snapshot(o *model.Object) *model.Snapshot { return model.NewBuilder().Snapshot().With(o) }
 
 // field is one that a manifest has, or could have beside those.
 type field struct {

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/cluster-api/exp/topology/desiredstate"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // TestPlannedVersions compares the versions through which control plane and

@@ -23,8 +23,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -75,7 +75,7 @@ func (w *world) rules(t *testing.T) []string {
 	var refusing []string
 	for _, c := range topology.Changes(in) {
 		for _, f := range topology.NewEvaluator().Evaluate(c).Findings {
-			if topology.Refused([]checks.Finding{f}) && f.Rule != "topology/version-unplannable" {
+			if topology.Refused([]model.Finding{f}) && f.Rule != "topology/version-unplannable" {
 				refusing = append(refusing, f.Rule)
 			}
 		}
@@ -84,19 +84,19 @@ func (w *world) rules(t *testing.T) []string {
 }
 
 // snapshot holds all that there is, as one of a live cluster does.
-func snapshot(t *testing.T, docs ...string) *checks.Snapshot {
+func snapshot(t *testing.T, docs ...string) *model.Snapshot {
 	t.Helper()
 	read, err := source.Load(context.Background(), source.Options{Filenames: []string{"-"}, Namespace: "default", Stdin: strings.NewReader(strings.Join(docs, "---\n"))})
 	require.NoError(t, err)
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for _, o := range read.All() {
 		b.Add(o)
 	}
 	for _, kind := range []string{"Cluster", "ClusterClass", "MachineDeployment", "MachinePool", "Machine"} {
-		b.MarkComplete(checks.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: kind}, "")
+		b.MarkComplete(model.GroupKind{Group: clusterv1.GroupVersion.Group, Kind: kind}, "")
 	}
-	b.MarkComplete(checks.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}, "")
-	b.MarkComplete(checks.GroupKind{Kind: "Node"}, "")
+	b.MarkComplete(model.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}, "")
+	b.MarkComplete(model.GroupKind{Kind: "Node"}, "")
 	return b.Snapshot()
 }
 

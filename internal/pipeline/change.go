@@ -5,14 +5,14 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Mode says how two sides are compared.
@@ -43,7 +43,7 @@ type Change struct {
 	// Files are those that differ. Unless two revisions are compared, they are only the
 	// ones that discovery skips.
 	Files map[string]ChangedFile
-	Stats checks.ReadStats
+	Stats model.ReadStats
 	// DeletionsUnchecked is true against a cluster if the unit of the input is not known.
 	DeletionsUnchecked bool
 	// Repairs are the units that do not build in a base revision, and no longer fail.
@@ -179,26 +179,26 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 }
 
 // needsUnit reports whether plain manifests have anything that the rules cannot take as it is.
-func needsUnit(s *checks.Snapshot) bool {
-	return slices.ContainsFunc(s.All(), func(o *checks.Object) bool {
+func needsUnit(s *model.Snapshot) bool {
+	return slices.ContainsFunc(s.All(), func(o *model.Object) bool {
 		_, malformed := render.Malformed(o)
 		return malformed || o.Find("sops").Exists()
 	})
 }
 
 // unattributed makes a unit of the stored objects that belong to no unit of the input.
-func unattributed(stored *checks.Snapshot, observed *inventory.Inventory) *render.Unit {
-	attributed := map[checks.Reference]bool{}
+func unattributed(stored *model.Snapshot, observed *inventory.Inventory) *render.Unit {
+	attributed := map[model.Reference]bool{}
 	for _, u := range observed.Units {
 		for _, o := range u.Objects {
 			attributed[o.Reference()] = true
 		}
 	}
-	return render.Plain(lists.Filter(stored.All(), func(o *checks.Object) bool { return applied(o) && !attributed[o.Reference()] }))
+	return render.Plain(lists.Filter(stored.All(), func(o *model.Object) bool { return applied(o) && !attributed[o.Reference()] }))
 }
 
 // applied reports whether an object of a dump may come from a manifest, and not from a controller.
-func applied(o *checks.Object) bool {
+func applied(o *model.Object) bool {
 	_, owned := o.Label("topology.cluster.x-k8s.io/owned")
 	_, ofPool := o.Annotation(manifest.HyperShift + "/nodePool")
 	_, ofCluster := o.Annotation(manifest.HyperShift + "/cluster")
@@ -221,7 +221,7 @@ func (c *Change) BaseIsPlain() bool { return c.base != nil && c.base.Plain != ni
 func (c *Change) ComparesRevisions() bool { return c.revisions }
 
 // Problems lists the files of plain input that could not be read.
-func (c *Change) Problems() []checks.Problem {
+func (c *Change) Problems() []model.Problem {
 	if c.head.Plain == nil {
 		return nil
 	}

@@ -6,13 +6,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func side(t *testing.T, text string) *pipeline.Side {
@@ -25,7 +25,7 @@ func pool(name, spec string) string {
 
 func TestOnlyPruneDeletesWhatTheInputLacks(t *testing.T) {
 	const pools = "-- pools.yaml --\n"
-	gone := checks.Reference{GroupKind: pipelinetest.Pool, Namespace: "default", Name: "b"}
+	gone := model.Reference{GroupKind: pipelinetest.Pool, Namespace: "default", Name: "b"}
 	for prune, want := range map[bool]apply.Action{false: apply.Absent, true: apply.Delete} {
 		change, err := pipeline.Compare(side(t, pools+pool("a", "")), side(t, pools+pool("a", "")+pool("b", "")), pipeline.Mode{Prune: prune})
 		require.NoError(t, err)
@@ -36,7 +36,7 @@ func TestOnlyPruneDeletesWhatTheInputLacks(t *testing.T) {
 }
 
 func TestAChangeReachesTheUsersOfATemplate(t *testing.T) {
-	kind := checks.GroupKind{Group: "infrastructure.cluster.x-k8s.io", Kind: "DockerMachineTemplate"}
+	kind := model.GroupKind{Group: "infrastructure.cluster.x-k8s.io", Kind: "DockerMachineTemplate"}
 	files := func(image string) string {
 		return "-- pools.yaml --\n" + pipelinetest.Object(kind, "name: t", "image: "+image) +
 			pool("user", "ref: {apiGroup: "+kind.Group+", kind: "+kind.Kind+", name: t}") + pool("other", "")
@@ -44,7 +44,7 @@ func TestAChangeReachesTheUsersOfATemplate(t *testing.T) {
 	change, err := pipeline.Compare(side(t, files("two")), side(t, files("one")), pipeline.Mode{})
 	require.NoError(t, err)
 	for name, want := range map[string]bool{"user": true, "other": false} {
-		require.Equal(t, want, change.Scopes[0].Reached(checks.Reference{GroupKind: pipelinetest.Pool, Namespace: "default", Name: name}), name)
+		require.Equal(t, want, change.Scopes[0].Reached(model.Reference{GroupKind: pipelinetest.Pool, Namespace: "default", Name: name}), name)
 	}
 }
 
@@ -76,7 +76,7 @@ func TestWhenPlainManifestsGoStraightToTheRules(t *testing.T) {
 }
 
 func TestWhichObjectsOfADumpArePruned(t *testing.T) {
-	stored := func(gk checks.GroupKind, metadata string) string {
+	stored := func(gk model.GroupKind, metadata string) string {
 		return pipelinetest.Object(gk, "resourceVersion: '1', name: extra, "+metadata, "")
 	}
 	for name, tc := range map[string]struct {
@@ -183,8 +183,8 @@ func TestWhenTheInputsOfARemovedUnitCountAsChanged(t *testing.T) {
 }
 
 func TestOnlyPlainInputHasProblemsOfItsOwn(t *testing.T) {
-	b := checks.NewBuilder()
-	b.Problem(checks.Problem{Message: "not valid YAML"})
+	b := model.NewBuilder()
+	b.Problem(model.Problem{Message: "not valid YAML"})
 	assert.Len(t, comparedSides(t, &pipeline.Side{Plain: b.Snapshot()}, nil, pipeline.Mode{}).Problems(), 1)
 	assert.Empty(t, comparedSides(t, side(t, file("a.yaml", workers+"[")), nil, pipeline.Mode{}).Problems())
 }

@@ -1,17 +1,17 @@
 package pipeline
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ClassEdit is a changed spec of a ClusterClass, or of one of its templates.
 type ClassEdit struct {
 	Target      target.Key
-	Old, Object *checks.Object
+	Old, Object *model.Object
 	// Doubt is that of apply.Outcome.
 	Doubt string
 	// Digest identifies the new spec without the values of Secrets.
@@ -20,7 +20,7 @@ type ClassEdit struct {
 
 // ClassEdits lists the edits that reach Clusters which may not be visible.
 func (c *Change) ClassEdits() []ClassEdit {
-	parts := map[checks.Reference]bool{}
+	parts := map[model.Reference]bool{}
 	for _, o := range c.outcomes {
 		if o.GroupKind == manifest.ClusterClass {
 			for _, ref := range append(lists.Concat(o.Desired, manifest.References), o.Reference) {

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Rules find a controller such as Cluster API without any reference to it, so a scope
@@ -68,11 +68,11 @@ type sites struct {
 	// withMachines and withControllers are in the order of the outcomes.
 	withMachines, withControllers []*site
 	// controllers names the controller that the objects of a name install.
-	controllers map[checks.Reference]string
+	controllers map[model.Reference]string
 }
 
 func findSites(outcomes []*apply.Outcome, units *target.Comparison) *sites {
-	all := &sites{byKey: map[target.Key]*site{}, controllers: map[checks.Reference]string{}}
+	all := &sites{byKey: map[target.Key]*site{}, controllers: map[model.Reference]string{}}
 	for _, o := range outcomes {
 		all.add(o)
 	}

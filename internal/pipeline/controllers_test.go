@@ -6,14 +6,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var coreProvider = checks.GroupKind{Group: "operator.cluster.x-k8s.io", Kind: "CoreProvider"}
+var coreProvider = model.GroupKind{Group: "operator.cluster.x-k8s.io", Kind: "CoreProvider"}
 
 func coreIn(folder, name, version string) string {
 	return file(folder+"/core.yaml", pipelinetest.Object(coreProvider, "name: "+name, "version: "+version))
@@ -23,7 +23,7 @@ func coreIn(folder, name, version string) string {
 func releasesByPool(change *pipeline.Change) map[string]string {
 	releases := map[string]string{}
 	for _, s := range change.Scopes {
-		versions := lists.Map(s.Desired.Every(coreProvider), func(o *checks.Object) string { return o.Find("spec", "version").Text() })
+		versions := lists.Map(s.Desired.Every(coreProvider), func(o *model.Object) string { return o.Find("spec", "version").Text() })
 		for _, o := range lists.Filter(s.Desired.Every(pipelinetest.Pool), s.Reports) {
 			releases[o.Name] += strings.Join(versions, " ")
 		}

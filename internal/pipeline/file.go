@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ChangedFile is a file that differs between the sides.
@@ -148,7 +148,7 @@ func (f ChangedFile) PatchesMachines() bool {
 	return false
 }
 
-func patchesMachines(patch checks.Value) bool {
+func patchesMachines(patch model.Value) bool {
 	to := patch.Find("target")
 	return kinds.MayDescribe(to.Find("group").Text(), to.Find("kind").Text()) || kinds.Mentioned(patch.Find("patch").Text())
 }

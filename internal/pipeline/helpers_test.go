@@ -11,16 +11,16 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	files "github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 var (
-	web = pipelinetest.Object(checks.GroupKind{Group: "apps", Kind: "Deployment"}, "name: web", "replicas: 1")
+	web = pipelinetest.Object(model.GroupKind{Group: "apps", Kind: "Deployment"}, "name: web", "replicas: 1")
 
 	editImage   = [2]string{"image: one", "image: two"}
 	editReadme  = [2]string{"our fleet", "the fleet"}
@@ -45,12 +45,12 @@ func replaced(t *testing.T, text string, edit [2]string) string {
 	return strings.Replace(text, edit[0], edit[1], 1)
 }
 
-func ref(gk checks.GroupKind, name string) checks.Reference {
-	return checks.Reference{GroupKind: gk, Namespace: "default", Name: name}
+func ref(gk model.GroupKind, name string) model.Reference {
+	return model.Reference{GroupKind: gk, Namespace: "default", Name: name}
 }
 
-func names(objects []*checks.Object) []string {
-	return lists.Map(objects, func(o *checks.Object) string { return o.Name })
+func names(objects []*model.Object) []string {
+	return lists.Map(objects, func(o *model.Object) string { return o.Name })
 }
 
 // dump reads manifests as they come from standard input.
@@ -148,5 +148,5 @@ func loadAs(t *testing.T, o files.Options, streamed pipeline.Streamed) (*pipelin
 
 // poolFiles lists the file of each selected pool.
 func poolFiles(s *pipeline.Side) []string {
-	return lists.Map(s.Snapshot().Every(pipelinetest.Pool), func(o *checks.Object) string { return o.Origin.File })
+	return lists.Map(s.Snapshot().Every(pipelinetest.Pool), func(o *model.Object) string { return o.Origin.File })
 }

@@ -3,7 +3,7 @@ package pipeline
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -25,7 +25,7 @@ func OpenHistory(ctx context.Context, o Options, folder string) (*History, error
 	}
 	l := locations[0]
 	if !l.git {
-		return nil, manifest.Errorf(checks.Position{File: folder}, "is not in a git repository")
+		return nil, manifest.Errorf(model.Position{File: folder}, "is not in a git repository")
 	}
 	return &History{location: l, renderer: l.renderer(ctx, o), commits: revision.OpenCommits(ctx, l.top)}, nil
 }

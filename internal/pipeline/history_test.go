@@ -10,14 +10,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
 func TestHistory(t *testing.T) {
 	size := func(replicas string) string { return kustomized("pools", pool("workers", "replicas: "+replicas)) }
-	replicas := func(s *checks.Snapshot) string { return s.Every(pipelinetest.Pool)[0].Find("spec", "replicas").Text() }
+	replicas := func(s *model.Snapshot) string { return s.Every(pipelinetest.Pool)[0].Find("spec", "replicas").Text() }
 	outside := inFolder(t, "")
 	inRepository(t, size("1"))
 	ids := []string{git(t, "rev-parse", "HEAD")}
@@ -88,7 +88,7 @@ func TestSeriesGivesWhatSingleLoadsGive(t *testing.T) {
 		change, err := revisions.Compare(pipeline.Mode{ChangedOnly: true})
 		require.NoError(t, err)
 		var replicas []string
-		for _, side := range []*checks.Snapshot{change.Scopes[0].Base, change.Scopes[0].Desired} {
+		for _, side := range []*model.Snapshot{change.Scopes[0].Base, change.Scopes[0].Desired} {
 			replicas = append(replicas, side.Every(pipelinetest.Pool)[0].Find("spec", "replicas").Text())
 		}
 		return replicas

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // MaxPipedArchive is the size of the largest archive that is kept from a pipe for rendering.
@@ -46,7 +46,7 @@ type Source struct {
 
 // Streamed is the input, read as plain manifests.
 type Streamed struct {
-	Objects *checks.Snapshot
+	Objects *model.Snapshot
 	// Unrendered is true if a folder or an archive has a kustomization or a chart.
 	Unrendered bool
 	Sources    []*Source
@@ -76,7 +76,7 @@ func (s Streamed) classify() (inputs, error) {
 			out.archives = append(out.archives, source)
 		case LargePipedArchive:
 			if source.Unrendered || slices.ContainsFunc(s.objectsOf(source), deliversOthers) {
-				return out, manifest.Errorf(checks.Position{File: source.Name},
+				return out, manifest.Errorf(model.Position{File: source.Name},
 					"the archive has to be rendered, and the limit for that is %d MiB from a pipe: save it, and name the file", MaxPipedArchive>>20)
 			}
 			out.streams = append(out.streams, source)
@@ -99,8 +99,8 @@ func firstFault(sources []*Source) error {
 }
 
 // objectsOf lists the objects that came from some pipes.
-func (s Streamed) objectsOf(pipes ...*Source) []*checks.Object {
-	return lists.Filter(s.Objects.Every(), func(o *checks.Object) bool {
+func (s Streamed) objectsOf(pipes ...*Source) []*model.Object {
+	return lists.Filter(s.Objects.Every(), func(o *model.Object) bool {
 		return slices.ContainsFunc(pipes, func(pipe *Source) bool {
 			return o.Origin.File == pipe.Name || strings.HasPrefix(o.Origin.File, pipe.Name+"!/")
 		})

@@ -6,14 +6,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Load reads and renders one side. Input that needs no rendering is only streamed, so
@@ -74,14 +74,14 @@ func isSelected(u *render.Unit) bool { return u.Selected }
 func isRendered(u *render.Unit) bool { return u.Kind != string(discover.Manifests) }
 
 // FromSnapshot makes a side of objects that belong to no repository.
-func FromSnapshot(ctx context.Context, o Options, s *checks.Snapshot) (*Side, error) {
+func FromSnapshot(ctx context.Context, o Options, s *model.Snapshot) (*Side, error) {
 	if !definesUnits(s) {
 		return &Side{Plain: s}, nil
 	}
 	return fromObjects(ctx, o, s.Every())
 }
 
-func fromObjects(ctx context.Context, o Options, objects []*checks.Object) (*Side, error) {
+func fromObjects(ctx context.Context, o Options, objects []*model.Object) (*Side, error) {
 	g, err := o.Renderer().Graph(ctx, render.Input{Tree: revision.FromFiles(nil), Objects: objects, Roots: []string{}})
 	if err != nil {
 		return nil, err
@@ -91,13 +91,13 @@ func fromObjects(ctx context.Context, o Options, objects []*checks.Object) (*Sid
 }
 
 // definesUnits reports whether manifests deliver others.
-func definesUnits(s *checks.Snapshot) bool {
+func definesUnits(s *model.Snapshot) bool {
 	kinds := lists.Filter(s.Kinds(), manifest.DefinesUnit)
 	return len(kinds) > 0 && slices.ContainsFunc(s.Every(kinds...), deliversOthers)
 }
 
 // deliversOthers is false for a unit in a dump, which has the delivered objects already.
-func deliversOthers(o *checks.Object) bool {
+func deliversOthers(o *model.Object) bool {
 	return manifest.IsUnit(o) && !ownership.Stored(o)
 }
 
@@ -118,7 +118,7 @@ func load(ctx context.Context, o Options, in Input, named inputs) (*Side, error)
 	for _, archive := range named.archives {
 		content, err := archive.unpack()
 		if err != nil {
-			return nil, manifest.Errorf(checks.Position{File: archive.Name}, "%v", err)
+			return nil, manifest.Errorf(model.Position{File: archive.Name}, "%v", err)
 		}
 		if err := side.add(ctx, o.Renderer(), in.unpacked(content, path.Clean(filepath.ToSlash(archive.Name)))); err != nil {
 			return nil, err
@@ -133,7 +133,7 @@ func load(ctx context.Context, o Options, in Input, named inputs) (*Side, error)
 			return nil, err
 		}
 		if in.Kustomize != "" && !isDir(in.Kustomize) {
-			return nil, manifest.Errorf(checks.Position{File: in.Kustomize}, "not a directory")
+			return nil, manifest.Errorf(model.Position{File: in.Kustomize}, "not a directory")
 		}
 		if err := side.add(ctx, l.renderer(ctx, o), l.describe(in, l.current(ctx, in))); err != nil {
 			return nil, err

@@ -12,13 +12,13 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // location is a git work tree, or the disk, with the paths that the user named in it.
@@ -104,7 +104,7 @@ func (l *location) expand(trees ...*revision.Tree) error {
 			return found
 		}))
 		if len(matches) == 0 {
-			return &manifest.Error{Position: checks.Position{File: p.typed}, Problem: "no such file or directory", Err: fs.ErrNotExist}
+			return &manifest.Error{Position: model.Position{File: p.typed}, Problem: "no such file or directory", Err: fs.ErrNotExist}
 		}
 		for _, match := range matches {
 			named = append(named, namedPath{path.Join(typed, relative(inside, match)), match})
@@ -230,7 +230,7 @@ func (in Input) archive(t *revision.Tree, p namedPath) (render.Input, error) {
 			content, err = revision.Archive(data)
 		}
 		if err != nil {
-			return render.Input{}, manifest.Errorf(checks.Position{File: p.typed}, "%v", err)
+			return render.Input{}, manifest.Errorf(model.Position{File: p.typed}, "%v", err)
 		}
 	}
 	return in.unpacked(content, p.typed), nil

@@ -10,18 +10,18 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	files "github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // loadRendered loads paths as if one of them had a kustomization.
 func loadRendered(t *testing.T, o files.Options) (*pipeline.Side, error) {
 	sources := lists.Map(o.Filenames, func(name string) *pipeline.Source { return &pipeline.Source{Name: name} })
-	return loadAs(t, o, pipeline.Streamed{Objects: checks.NewBuilder().Snapshot(), Unrendered: true, Sources: sources})
+	return loadAs(t, o, pipeline.Streamed{Objects: model.NewBuilder().Snapshot(), Unrendered: true, Sources: sources})
 }
 
 func TestWhichPathsAreInOneRepository(t *testing.T) {
@@ -153,7 +153,7 @@ func TestWhereThePathsInAnArchiveMayStart(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			piped := &pipeline.Source{Name: "-", Form: pipeline.PipedArchive, Data: pipelinetest.Archive(t, tc.content)}
-			side, err := loadAs(t, named("-"), pipeline.Streamed{Objects: checks.NewBuilder().Snapshot(), Unrendered: true, Sources: []*pipeline.Source{piped}})
+			side, err := loadAs(t, named("-"), pipeline.Streamed{Objects: model.NewBuilder().Snapshot(), Unrendered: true, Sources: []*pipeline.Source{piped}})
 			require.NoError(t, err)
 			assert.Equal(t, tc.want, side.Graphs[0].Roots)
 		})

@@ -10,15 +10,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
@@ -27,7 +27,7 @@ const (
 )
 
 var (
-	template     = pipelinetest.Object(checks.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"}, "name: small", "image: one")
+	template     = pipelinetest.Object(model.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"}, "name: small", "image: one")
 	cluster      = pipelinetest.Object(manifest.Cluster, "name: prod", "")
 	workers      = pool("workers", "clusterName: prod, replicas: 1, infrastructureRef: "+toTemplate)
 	class        = pipelinetest.Object(manifest.ClusterClass, "name: general", "workers: {templateRef: "+toTemplate+"}")
@@ -42,7 +42,7 @@ func configMap(name string) string {
 }
 
 func source(kind, name, url string) string {
-	return pipelinetest.Object(checks.GroupKind{Group: manifest.FluxSource, Kind: kind}, "name: "+name, "url: '"+url+"'")
+	return pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: kind}, "name: "+name, "url: '"+url+"'")
 }
 
 func release(name, chart, spec string) string {
@@ -162,7 +162,7 @@ func TestWhatAWarmCacheLeavesOut(t *testing.T) {
 		needed         bool
 	}{
 		"another ConfigMap":        {holds: configMap("settings")},
-		"a Deployment":             {holds: pipelinetest.Object(checks.GroupKind{Group: "apps", Kind: "Deployment"}, "name: web", "")},
+		"a Deployment":             {holds: pipelinetest.Object(model.GroupKind{Group: "apps", Kind: "Deployment"}, "name: web", "")},
 		"a CRD of its own":         {holds: pipelinetest.Object(manifest.CRD, "name: widgets.example.com", "")},
 		"a lookup for a ConfigMap": {holds: lookup + "{{ if $found }}\n" + configMap("settings") + "{{ end }}"},
 
@@ -171,7 +171,7 @@ func TestWhatAWarmCacheLeavesOut(t *testing.T) {
 		"a pool behind a lookup":      {holds: lookup + "{{ if $found }}\n" + workers + "{{ end }}", needed: true},
 		"a pool inside a ConfigMap":   {holds: fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {pool: %q}}", workers), needed: true},
 		"a CRD of Cluster API":        {holds: pipelinetest.Object(manifest.CRD, "name: dockerclusters."+infrastructure, ""), needed: true},
-		"a kind of machineKinds":      {holds: pipelinetest.Object(checks.GroupKind{Group: "example.com", Kind: "Widget"}, "name: a", ""), needed: true},
+		"a kind of machineKinds":      {holds: pipelinetest.Object(model.GroupKind{Group: "example.com", Kind: "Widget"}, "name: a", ""), needed: true},
 		"an approval":                 {holds: labeled("ConfigMap", manifest.ApprovalLabel+": a"), needed: true},
 		"a cluster Secret of Argo CD": {holds: labeled("Secret", "argocd.argoproj.io/secret-type: cluster"), needed: true},
 		"an error":                    {holds: `{{ fail "no" }}`, needed: true},
@@ -250,7 +250,7 @@ func TestAChartWithDependencies(t *testing.T) {
 }
 
 // controller installs a release of Cluster API.
-var controller = pipelinetest.Object(checks.GroupKind{Group: "operator.cluster.x-k8s.io", Kind: "CoreProvider"}, "name: cluster-api", "version: v1.33.0")
+var controller = pipelinetest.Object(model.GroupKind{Group: "operator.cluster.x-k8s.io", Kind: "CoreProvider"}, "name: cluster-api", "version: v1.33.0")
 
 // renderedUnits leaves out plain files, which are read in any case.
 func renderedUnits(change *pipeline.Change) []string {
@@ -269,10 +269,10 @@ func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
 	unchanged := delivered("template", strings.Replace(template, "small", "large", 1)) + delivered("cluster", pipelinetest.Object(manifest.Cluster, "name: test", "")) +
 		delivered("values", configMap("settings")) + delivered("workload", strings.Replace(web, "web", "api", 1))
 	of := func(group, kind string) string {
-		return pipelinetest.Object(checks.GroupKind{Group: group, Kind: kind}, "name: a", "replicas: 1")
+		return pipelinetest.Object(model.GroupKind{Group: group, Kind: kind}, "name: a", "replicas: 1")
 	}
 	embedded := fmt.Sprintf("{pool: %q}", workers)
-	wrapper := pipelinetest.Object(checks.GroupKind{Group: "example.com", Kind: "Bundle"}, "name: a", "manifests: "+embedded)
+	wrapper := pipelinetest.Object(model.GroupKind{Group: "example.com", Kind: "Bundle"}, "name: a", "manifests: "+embedded)
 	deployed := strings.Replace(web, "name: web", "name: capi-controller-manager, labels: {cluster.x-k8s.io/provider: cluster-api}", 1)
 	deployed = strings.Replace(deployed, "replicas: 1", "template: {spec: {containers: [{name: manager, image: 'registry.k8s.io/cluster-api/cluster-api-controller:v1.33.0'}]}}", 1)
 	for name, tc := range map[string]struct {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -51,7 +51,7 @@ func (f ChangedFile) selfContained() bool {
 
 var (
 	apiVersionLine = regexp.MustCompile(`(?m)^apiVersion: *["']?([\w./-]+)`)
-	plainUnits     = []checks.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
+	plainUnits     = []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
 )
 
 // onlyWorkloadsAndUnits reads the text too, since the parser drops the kinds that no rule reads.
@@ -70,7 +70,7 @@ func onlyWorkloadsAndUnits(f *manifest.File, text []byte) bool {
 	}
 	for _, match := range apiVersions {
 		// Another repository may define a custom kind, as a Composition does.
-		group := checks.GroupOf(string(match[1]))
+		group := model.GroupOf(string(match[1]))
 		if !isBuiltIn(group) && !isUnitGroup(group) {
 			return false
 		}

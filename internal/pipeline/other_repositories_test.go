@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -24,7 +24,7 @@ func localRelease(spec string) string {
 
 func TestWhenAnotherRepositoryIsNeeded(t *testing.T) {
 	of := func(group, kind string) string {
-		return pipelinetest.Object(checks.GroupKind{Group: group, Kind: kind}, "name: a", "replicas: 1")
+		return pipelinetest.Object(model.GroupKind{Group: group, Kind: kind}, "name: a", "replicas: 1")
 	}
 	const values = "values: {replicas: 1}"
 	for name, tc := range map[string]struct {
@@ -57,7 +57,7 @@ func TestWhenAnotherRepositoryIsNeeded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var asked atomic.Bool
 			// As in a check, the parser drops the kinds that no rule reads.
-			options, _ := files.Options{Namespace: "default", Kinds: func(gk checks.GroupKind) bool { return strings.HasSuffix(gk.Group, manifest.ClusterAPI) }}.Pipeline()
+			options, _ := files.Options{Namespace: "default", Kinds: func(gk model.GroupKind) bool { return strings.HasSuffix(gk.Group, manifest.ClusterAPI) }}.Pipeline()
 			options.Remote = pipelinetest.Published(t, map[string]string{"pool": workers})
 			options.Remote.Git = func(context.Context, string, string) (string, string, error) {
 				asked.Store(true)

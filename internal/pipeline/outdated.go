@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Controllers do not apply a commit atomically: a unit can sync the new files before its own
@@ -28,7 +28,7 @@ func (c *Change) findDropped() error {
 		if outdated == nil || restsOnChartVersion(was, outdated) {
 			continue
 		}
-		was.Dropped = map[checks.Reference]bool{}
+		was.Dropped = map[model.Reference]bool{}
 		for _, o := range was.Objects {
 			was.Dropped[o.Reference()] = true
 		}
@@ -121,12 +121,12 @@ func (s *Side) renderWith(was *target.Unit) (*render.Unit, error) {
 }
 
 // objectsReadBy lists the sources, ConfigMaps and Secrets of a unit.
-func objectsReadBy(was *target.Unit) []*checks.Object {
+func objectsReadBy(was *target.Unit) []*model.Object {
 	u := was
 	if was.Observed && was.Peer != nil {
 		u = was.Peer
 	}
-	var out []*checks.Object
+	var out []*model.Object
 	for _, provider := range lists.Distinct(u.Providers) {
 		for _, o := range provider.Objects {
 			if slices.Contains(u.Reads, o.Reference()) || o.GroupKind() == manifest.ArtifactGenerator {

@@ -9,13 +9,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // dropped lists what the unit "pools" stops delivering if it gets the new files before its new definition.
@@ -23,7 +23,7 @@ func dropped(t *testing.T, change *pipeline.Change) []string {
 	t.Helper()
 	units := lists.Filter(change.Units.Base, func(u *target.Unit) bool { return u.Name == "pools" && u.Definition != nil })
 	require.Len(t, units, 1)
-	return lists.Map(slices.Collect(maps.Keys(units[0].Dropped)), func(r checks.Reference) string { return r.Name })
+	return lists.Map(slices.Collect(maps.Keys(units[0].Dropped)), func(r model.Reference) string { return r.Name })
 }
 
 func TestWhatAnOutdatedKustomizationDrops(t *testing.T) {

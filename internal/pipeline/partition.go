@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Two targets may be one management cluster, so they are judged together until something shows
@@ -27,7 +27,7 @@ var outermost target.Key
 // namesakes are the outcomes of one name, one for each target that has it.
 type namesakes []*apply.Outcome
 
-func (n namesakes) name() checks.Reference { return n[0].Reference }
+func (n namesakes) name() model.Reference { return n[0].Reference }
 
 // partition says which scope judges each target.
 type partition struct {
@@ -38,7 +38,7 @@ type partition struct {
 	// machineSites are the targets with machines in each scope.
 	machineSites map[target.Key][]*site
 	// ambiguous has the contested names, and is true for those that several selected targets have.
-	ambiguous map[checks.Reference]bool
+	ambiguous map[model.Reference]bool
 	// index is nil while only the outermost scope has been asked for.
 	index *nameIndex
 }
@@ -70,10 +70,10 @@ func (c *Change) scopes() []*Scope {
 
 func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partition {
 	p := &partition{
-		names:        lists.Groups(namesakes(outcomes), func(o *apply.Outcome) checks.Reference { return o.Reference }),
+		names:        lists.Groups(namesakes(outcomes), func(o *apply.Outcome) model.Reference { return o.Reference }),
 		sites:        findSites(outcomes, units),
 		machineSites: map[target.Key][]*site{},
-		ambiguous:    map[checks.Reference]bool{},
+		ambiguous:    map[model.Reference]bool{},
 	}
 
 	var separate []target.Key
@@ -94,7 +94,7 @@ func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partitio
 }
 
 // contestedNames lists the clusters, pools, templates and used objects that several targets have.
-func contestedNames(names []namesakes, used map[checks.Reference]bool) []namesakes {
+func contestedNames(names []namesakes, used map[model.Reference]bool) []namesakes {
 	return lists.Filter(names, func(copies namesakes) bool {
 		if len(copies) < 2 {
 			return false
@@ -104,8 +104,8 @@ func contestedNames(names []namesakes, used map[checks.Reference]bool) []namesak
 }
 
 // usedByHyperShift finds what NodePools and HostedClusters refer to, such as their ConfigMaps.
-func usedByHyperShift(outcomes []*apply.Outcome) map[checks.Reference]bool {
-	used := map[checks.Reference]bool{}
+func usedByHyperShift(outcomes []*apply.Outcome) map[model.Reference]bool {
+	used := map[model.Reference]bool{}
 	for _, o := range outcomes {
 		if o.Group != manifest.HyperShift {
 			continue
@@ -122,8 +122,8 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 	s := &Scope{
 		change:    c,
 		ambiguous: p.ambiguous,
-		outcomes:  map[checks.Reference]*apply.Outcome{},
-		silent:    map[checks.Reference]bool{},
+		outcomes:  map[model.Reference]*apply.Outcome{},
+		silent:    map[model.Reference]bool{},
 	}
 	for _, copies := range p.relevantNames(key) {
 		o := p.visibleCopy(copies, key)

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func scopeOf(t *testing.T, change *pipeline.Change, folder string) *pipeline.Scope {
@@ -76,8 +76,8 @@ func TestWhichTemplateAnEnvironmentSees(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := scopeOf(t, compared(t, environments+tc.files, environments+tc.files, pipeline.Mode{}), "eu/prod")
-			templates := s.Desired.Every(checks.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"})
-			assert.ElementsMatch(t, tc.want, lists.Map(templates, func(o *checks.Object) string { return o.Find("spec", "image").Text() }))
+			templates := s.Desired.Every(model.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"})
+			assert.ElementsMatch(t, tc.want, lists.Map(templates, func(o *model.Object) string { return o.Find("spec", "image").Text() }))
 		})
 	}
 }
@@ -103,7 +103,7 @@ func TestWhatElseAnEnvironmentSees(t *testing.T) {
 }
 
 func TestOutsideOfAllEnvironmentsAnyCopyMayBeMeant(t *testing.T) {
-	small := ref(checks.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"}, "small")
+	small := ref(model.GroupKind{Group: infrastructure, Kind: "DockerMachineTemplate"}, "small")
 	before := twoEnvironments + file("prod/b.yaml", template) + file("test/b.yaml", template) + file("a.yaml", class)
 	for name, tc := range map[string]struct {
 		edit    [2]string
@@ -126,7 +126,7 @@ func TestWhenANameNeedsItsFolder(t *testing.T) {
 	repository := twoEnvironments + file("prod/b.yaml", cluster)
 	for name, tc := range map[string]struct {
 		selected string
-		ref      checks.Reference
+		ref      model.Reference
 		want     bool
 	}{
 		"two selected environments have it": {".", ref(pipelinetest.Pool, "workers"), true},

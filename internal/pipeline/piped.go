@@ -3,12 +3,12 @@ package pipeline
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // markedPipes names the pipes whose manifests may name the unit that delivers them.
@@ -18,7 +18,7 @@ func (s Streamed) markedPipes(pipes []*Source) []string {
 
 // Against lists the selected units for a comparison with a cluster, which is nil until it is read.
 // Piped manifests are in the units that their tracking labels name. It is empty for other plain input.
-func (s *Side) Against(cluster *checks.Snapshot) []*render.Unit {
+func (s *Side) Against(cluster *model.Snapshot) []*render.Unit {
 	units := s.Selected()
 	if len(s.markedPipes) == 0 {
 		return units
@@ -54,7 +54,7 @@ func (c *Change) missesDeletions(units []*render.Unit) bool {
 	case c.Live:
 		return true // only the namespaces of the input are read
 	}
-	var desired *checks.Snapshot
+	var desired *model.Snapshot
 	for _, o := range c.base.Plain.All() {
 		if !kinds.HasVerdict(o.GroupKind()) || !ownership.Stored(o) || inventory.Generated(o) {
 			continue

@@ -3,11 +3,11 @@ package pipeline
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/units"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Input is what the command line names on one side.
@@ -56,7 +56,7 @@ func (o Options) Renderer() *render.Renderer {
 // Side is one side of a change.
 type Side struct {
 	// Plain, if set, holds objects that belong to no unit: a stream, a dump or a cluster.
-	Plain *checks.Snapshot
+	Plain *model.Snapshot
 	// Graphs are the rendered repositories and archives.
 	Graphs []*render.Graph
 	// Extra are units that the caller made, parents first.
@@ -111,7 +111,7 @@ func (s *Side) complete(units []*render.Unit) error {
 }
 
 // Stats says how much was read.
-func (s *Side) Stats() (stats checks.ReadStats) {
+func (s *Side) Stats() (stats model.ReadStats) {
 	if s.Plain != nil {
 		return s.Plain.Stats()
 	}
@@ -122,11 +122,11 @@ func (s *Side) Stats() (stats checks.ReadStats) {
 }
 
 // Snapshot puts the selected objects of all units together, with their gaps as problems.
-func (s *Side) Snapshot() *checks.Snapshot {
+func (s *Side) Snapshot() *model.Snapshot {
 	if s.Plain != nil {
 		return s.Plain
 	}
-	b, reported := checks.NewBuilder(), map[checks.Position]bool{}
+	b, reported := model.NewBuilder(), map[model.Position]bool{}
 	b.Count(s.Stats())
 	for _, u := range s.Selected() {
 		for _, o := range u.Objects {
@@ -138,7 +138,7 @@ func (s *Side) Snapshot() *checks.Snapshot {
 		for _, gap := range u.Gaps {
 			if !gap.Excluded && (gap.Cause != render.Latent || u.Idle) && !reported[gap.Position] {
 				reported[gap.Position] = u.Definition == nil // overlays share the gaps of their base
-				b.Problem(checks.Problem{Position: gap.Position, Message: Describe(u, gap), How: gap.How, Idle: u.Idle, Unrendered: gap.Cause == render.Unavailable || gap.Cause == render.LacksValues})
+				b.Problem(model.Problem{Position: gap.Position, Message: Describe(u, gap), How: gap.How, Idle: u.Idle, Unrendered: gap.Cause == render.Unavailable || gap.Cause == render.LacksValues})
 			}
 		}
 	}
@@ -146,7 +146,7 @@ func (s *Side) Snapshot() *checks.Snapshot {
 }
 
 // Approvals lists the approval ConfigMaps of the side's repositories, delivered or not.
-func (s *Side) Approvals() []*checks.Object {
+func (s *Side) Approvals() []*model.Object {
 	if s == nil {
 		return nil
 	}

@@ -5,15 +5,15 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestWhichGapsAreProblemsOfASnapshot(t *testing.T) {
-	broken := []render.Gap{{Position: checks.Position{File: "a.yaml", Line: 1}, Cause: render.Broken}}
+	broken := []render.Gap{{Position: model.Position{File: "a.yaml", Line: 1}, Cause: render.Broken}}
 	latent := []render.Gap{{Cause: render.Latent}}
 	overlay := &render.Unit{Selected: true, Gaps: broken}
 	defined := &render.Unit{Selected: true, Gaps: broken, Definition: new(render.Object)}
@@ -34,7 +34,7 @@ func TestWhichGapsAreProblemsOfASnapshot(t *testing.T) {
 }
 
 func TestATypedListStaysComplete(t *testing.T) {
-	listed := &pipeline.Side{Extra: []*render.Unit{{Selected: true, Complete: []checks.Reference{ref(pipelinetest.Pool, "")}}}}
+	listed := &pipeline.Side{Extra: []*render.Unit{{Selected: true, Complete: []model.Reference{ref(pipelinetest.Pool, "")}}}}
 	assert.True(t, listed.Snapshot().Complete(pipelinetest.Pool, "default"), "in a snapshot")
 	scope := comparedSides(t, side(t, ""), listed, pipeline.Mode{}).Scopes[0]
 	assert.True(t, scope.Base.Complete(pipelinetest.Pool, "default"), "on its side of a change")

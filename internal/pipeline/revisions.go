@@ -5,12 +5,12 @@ import (
 	"context"
 	"errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Revisions are the work tree and a git revision of the same paths.
@@ -92,7 +92,7 @@ func (s *Series) Load(ctx context.Context, head, base Input, ref string) (*Revis
 }
 
 func (l *location) trees(ctx context.Context, ref string) (now, before *revision.Tree, err error) {
-	at := checks.Position{File: l.named[0].typed}
+	at := model.Position{File: l.named[0].typed}
 	if !l.git {
 		return nil, nil, manifest.Errorf(at, "is not in a git repository")
 	}

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Scope is what the rules see at once. It holds the targets that may be one management
@@ -18,52 +18,52 @@ type Scope struct {
 	// Folder names the target in reports.
 	Folder string
 	// Desired and Base are the two sides. Base is nil if nothing exists yet.
-	Desired, Base *checks.Snapshot
+	Desired, Base *model.Snapshot
 	// Removed are the objects of Cluster API with machines that leave; Base lacks them.
 	// Gone are the classes and templates that leave; Base has them.
-	Removed, Gone []*checks.Object
+	Removed, Gone []*model.Object
 
 	change   *Change
 	list     []*apply.Outcome
-	outcomes map[checks.Reference]*apply.Outcome
+	outcomes map[model.Reference]*apply.Outcome
 	deps     *manifest.Dependencies
 	// affected are the objects that the change can reach, and silent those not to report.
-	affected, silent map[checks.Reference]bool
+	affected, silent map[model.Reference]bool
 	// ambiguous are the names that several selected targets have.
-	ambiguous map[checks.Reference]bool
+	ambiguous map[model.Reference]bool
 }
 
 // Reports says whether answers about an object belong to this scope.
-func (s *Scope) Reports(o *checks.Object) bool { return !s.silent[o.Reference()] }
+func (s *Scope) Reports(o *model.Object) bool { return !s.silent[o.Reference()] }
 
 // Ambiguous reports whether a name needs the folder to be understood.
-func (s *Scope) Ambiguous(ref checks.Reference) bool { return s.ambiguous[ref] }
+func (s *Scope) Ambiguous(ref model.Reference) bool { return s.ambiguous[ref] }
 
 // Outcomes lists what happens to each object. Plain input has none.
 func (s *Scope) Outcomes() []*apply.Outcome { return s.list }
 
 // Outcome is what happens to one object, nil if it is on neither side.
-func (s *Scope) Outcome(ref checks.Reference) *apply.Outcome { return s.outcomes[ref] }
+func (s *Scope) Outcome(ref model.Reference) *apply.Outcome { return s.outcomes[ref] }
 
 // Dependencies are the references between the objects of both sides. Plain input has none.
 func (s *Scope) Dependencies() *manifest.Dependencies { return s.deps }
 
 // Reached reports whether an object changes, or something that it depends on.
-func (s *Scope) Reached(ref checks.Reference) bool { return s.affected[ref] }
+func (s *Scope) Reached(ref model.Reference) bool { return s.affected[ref] }
 
 // Used reports whether a pool may refer to the object.
-func (s *Scope) Used(o *checks.Object) bool {
+func (s *Scope) Used(o *model.Object) bool {
 	return s.deps == nil || len(s.deps.Users(o.Reference())) > 1
 }
 
 // Deleted lists the objects of the base that are, or may be, deleted.
-func (s *Scope) Deleted() []*checks.Object {
-	return lists.Concat(lists.Filter(s.list, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete }), func(o *apply.Outcome) []*checks.Object { return o.Old })
+func (s *Scope) Deleted() []*model.Object {
+	return lists.Concat(lists.Filter(s.list, func(o *apply.Outcome) bool { return o.Action >= apply.MayDelete }), func(o *apply.Outcome) []*model.Object { return o.Old })
 }
 
 // Written returns an object as its unit renders it, before any field takes its live value,
 // with tokens for the fields whose values are not known. It is nil for plain input.
-func (s *Scope) Written(ref checks.Reference) (*checks.Object, map[string]string) {
+func (s *Scope) Written(ref model.Reference) (*model.Object, map[string]string) {
 	o := s.outcomes[ref]
 	if o == nil || len(o.Head) == 0 {
 		return nil, nil
@@ -84,17 +84,17 @@ func selected(o *apply.Outcome) bool {
 
 // narrow decides which objects are affected, and which are reported.
 func (s *Scope) narrow() {
-	refs := func(keep func(*apply.Outcome) bool) []checks.Reference {
-		return lists.Pick(s.list, func(o *apply.Outcome) (checks.Reference, bool) { return o.Reference, keep(o) })
+	refs := func(keep func(*apply.Outcome) bool) []model.Reference {
+		return lists.Pick(s.list, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, keep(o) })
 	}
-	objects := lists.Concat(s.list, func(o *apply.Outcome) []*checks.Object {
+	objects := lists.Concat(s.list, func(o *apply.Outcome) []*model.Object {
 		if o.Changes() {
 			return slices.Concat(o.Desired, o.Old)
 		}
 		return o.Desired
 	})
 	if base := s.change.base; base != nil && base.Plain != nil {
-		objects = append(objects, lists.Filter(base.Plain.All(), func(o *checks.Object) bool {
+		objects = append(objects, lists.Filter(base.Plain.All(), func(o *model.Object) bool {
 			return kinds.HasVerdict(o.GroupKind()) || o.GroupKind() == manifest.ClusterClass
 		})...)
 	}
@@ -123,14 +123,14 @@ func (s *Scope) narrow() {
 	}
 }
 
-func clusterOf(o *checks.Object) checks.Reference {
-	return checks.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}
+func clusterOf(o *model.Object) model.Reference {
+	return model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}
 }
 
 // build makes the snapshots, and lists what leaves. Several is true if any name is contested.
 func (s *Scope) build(several bool) {
-	desired := checks.NewBuilder()
-	base := checks.NewBuilder()
+	desired := model.NewBuilder()
+	base := model.NewBuilder()
 	for _, o := range s.withoutForeignClusters(several) {
 		for _, object := range readByRules(o.GroupKind, o.Desired) {
 			desired.Add(object)
@@ -153,7 +153,7 @@ func (s *Scope) build(several bool) {
 
 	switch {
 	case s.change.BaseIsPlain():
-		s.Base = s.change.base.Plain.Without(func(o *checks.Object) bool { return leavesBase(s.outcomes[o.Reference()]) })
+		s.Base = s.change.base.Plain.Without(func(o *model.Object) bool { return leavesBase(s.outcomes[o.Reference()]) })
 	case s.change.HasBase():
 		s.Base = base.Snapshot()
 	}
@@ -185,7 +185,7 @@ func (s *Scope) recordLeaving(o *apply.Outcome) {
 }
 
 // readByRules drops the duplicates of an object, unless rules report those of its kind.
-func readByRules(gk checks.GroupKind, copies []*checks.Object) []*checks.Object {
+func readByRules(gk model.GroupKind, copies []*model.Object) []*model.Object {
 	switch {
 	case len(copies) < 2, kinds.Describes(gk), gk == manifest.ConfigMap, gk == manifest.Secret:
 		return copies
@@ -193,7 +193,7 @@ func readByRules(gk checks.GroupKind, copies []*checks.Object) []*checks.Object 
 	return copies[:1]
 }
 
-func markComplete(b *checks.Builder, units []*target.Unit) {
+func markComplete(b *model.Builder, units []*target.Unit) {
 	for _, u := range units {
 		for _, list := range u.Complete {
 			b.MarkComplete(list.GroupKind, list.Namespace)
@@ -208,7 +208,7 @@ func (s *Scope) withoutForeignClusters(several bool) []*apply.Outcome {
 		return s.list
 	}
 
-	hasReportedPool := map[checks.Reference]bool{}
+	hasReportedPool := map[model.Reference]bool{}
 	for _, o := range s.list {
 		if !s.silent[o.Reference] && len(o.Desired) > 0 {
 			hasReportedPool[clusterOf(o.Desired[0])] = true
@@ -239,10 +239,10 @@ func losesData(o *apply.Outcome) bool {
 // foreign reports whether a Cluster that is not reported has no bearing on the scope: its
 // class does not change, or it means another class of that name.
 func (s *Scope) foreign(cluster *apply.Outcome, several bool) bool {
-	if len(cluster.Desired) == 0 || checks.ClassOf(cluster.Desired[0]).Name == "" {
+	if len(cluster.Desired) == 0 || model.ClassOf(cluster.Desired[0]).Name == "" {
 		return false
 	}
-	class := checks.ClassOf(cluster.Desired[0])
+	class := model.ClassOf(cluster.Desired[0])
 	_, contested := s.ambiguous[class]
 	return several && contested || !s.affected[class]
 }

@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // reported compares a repository with its edit, and lists the pools and Clusters of each scope that get an answer.
@@ -92,7 +92,7 @@ func TestWhatASelectionGetsAnswersFor(t *testing.T) {
 
 func TestWhatAChangeReaches(t *testing.T) {
 	const controlPlanes = "controlplane.cluster.x-k8s.io"
-	controlPlane, network := checks.GroupKind{Group: controlPlanes, Kind: "KubeadmControlPlane"}, checks.GroupKind{Group: infrastructure, Kind: "DockerCluster"}
+	controlPlane, network := model.GroupKind{Group: controlPlanes, Kind: "KubeadmControlPlane"}, model.GroupKind{Group: infrastructure, Kind: "DockerCluster"}
 	before := file("a.yaml", workers, template, pipelinetest.Object(controlPlane, "name: plane", "version: v1.33.0"), pipelinetest.Object(network, "name: network", ""),
 		pipelinetest.Object(manifest.Cluster, "name: prod", "paused: false, controlPlaneRef: {apiGroup: "+controlPlanes+", kind: KubeadmControlPlane, name: plane}, "+
 			"infrastructureRef: {apiGroup: "+infrastructure+", kind: DockerCluster, name: network}"))

@@ -4,8 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -13,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // --changed-only is a shortcut. This file lists the changes for which unchanged units can stay
@@ -27,8 +27,8 @@ func (c *Change) neededContext(units []*target.Unit) []*render.Unit {
 	if slices.ContainsFunc(c.Units.Head, func(u *target.Unit) bool { return len(target.NewStops(u)) > 0 }) {
 		return c.withoutAddOns(pending(units, full)) // a pending unit may wait for it, or define what it lacks
 	}
-	read := map[checks.Reference]bool{}
-	for _, ref := range lists.Concat(units, func(u *target.Unit) []checks.Reference { return u.Reads }) {
+	read := map[model.Reference]bool{}
+	for _, ref := range lists.Concat(units, func(u *target.Unit) []model.Reference { return u.Reads }) {
 		read[ref] = true
 	}
 	changes := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && !concernsNoOther(o, read) })
@@ -78,7 +78,7 @@ func (f ChangedFile) setsKeys() bool {
 func (f ChangedFile) hasCustomKinds() bool {
 	before, after := f.Texts()
 	for _, match := range apiVersionLine.FindAllSubmatch(slices.Concat(before, []byte("\n"), after), -1) {
-		group := checks.GroupOf(string(match[1]))
+		group := model.GroupOf(string(match[1]))
 		switch {
 		case isBuiltIn(group), kinds.InAPI(group), group == manifest.FluxSource, isUnitGroup(group):
 		default:
@@ -93,7 +93,7 @@ func isBuiltIn(group string) bool {
 }
 
 func isUnitGroup(group string) bool {
-	return slices.ContainsFunc(plainUnits, func(gk checks.GroupKind) bool { return gk.Group == group })
+	return slices.ContainsFunc(plainUnits, func(gk model.GroupKind) bool { return gk.Group == group })
 }
 
 // hasChangedGap reports whether a part that is not rendered changes. Whether it passes depends
@@ -106,7 +106,7 @@ func hasChangedGap(u *target.Unit) bool {
 
 // concernsNoOther lists the objects that no unchanged unit depends on: workloads, and the
 // definitions and sources of units, which are changed units themselves.
-func concernsNoOther(o *apply.Outcome, read map[checks.Reference]bool) bool {
+func concernsNoOther(o *apply.Outcome, read map[model.Reference]bool) bool {
 	switch gk := o.GroupKind; {
 	case isWrapper(o):
 		return false
@@ -122,7 +122,7 @@ func concernsNoOther(o *apply.Outcome, read map[checks.Reference]bool) bool {
 
 // updatesOnlyClusters reports whether the changes are updates of Clusters and of the values of
 // units, which no other Cluster bears on.
-func (c *Change) updatesOnlyClusters(changes []*apply.Outcome, units []*target.Unit, read map[checks.Reference]bool) bool {
+func (c *Change) updatesOnlyClusters(changes []*apply.Outcome, units []*target.Unit, read map[model.Reference]bool) bool {
 	for _, o := range changes {
 		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
 		isValues := manifest.ContentOf(o.GroupKind) == manifest.Values && read[o.Reference]

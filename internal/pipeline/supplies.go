@@ -3,20 +3,20 @@ package pipeline
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // supplies are the objects outside of Cluster API that rules read to tell whether a pool can get
 // new machines. An unchanged unit that may hold one has to be rendered.
 type supplies struct {
 	// named are Secrets and ConfigMaps that must have some key.
-	named []checks.Reference
+	named []model.Reference
 	// anyOf are the kinds of which every object counts.
 	anyOf []string
 	// contested is true if the pools of other Clusters may take the same hosts or addresses.
@@ -24,7 +24,7 @@ type supplies struct {
 }
 
 // stockKinds are the hosts and IP pools outside of the API groups of Cluster API.
-var stockKinds = lists.Pick(slices.Concat(capacity.HostKinds, capacity.AddressKinds), func(gk checks.GroupKind) (string, bool) {
+var stockKinds = lists.Pick(slices.Concat(capacity.HostKinds, capacity.AddressKinds), func(gk model.GroupKind) (string, bool) {
 	return gk.Kind, !kinds.InAPI(gk.Group)
 })
 
@@ -46,7 +46,7 @@ func (s supplies) kinds() []string {
 // findSupplies lists those of the pools that the rendered changes reach.
 func findSupplies(outcomes []*apply.Outcome) supplies {
 	search := newSupplySearch(outcomes)
-	changed := lists.Pick(outcomes, func(o *apply.Outcome) (checks.Reference, bool) { return o.Reference, o.Changes() })
+	changed := lists.Pick(outcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.Changes() })
 	reached := search.dependencies.Users(changed...)
 	reachesAll := slices.ContainsFunc(outcomes, changesController)
 
@@ -65,10 +65,10 @@ func findSupplies(outcomes []*apply.Outcome) supplies {
 type supplySearch struct {
 	dependencies *manifest.Dependencies
 	// objects are those of Cluster API, and holders the Secrets and ConfigMaps with what makes them.
-	objects map[checks.Reference][]*checks.Object
-	holders map[checks.Reference][]*apply.Outcome
+	objects map[model.Reference][]*model.Object
+	holders map[model.Reference][]*apply.Outcome
 	// content has the references of each object that was read, since many Clusters share a class.
-	content map[*checks.Object][]provider.ContentReference
+	content map[*model.Object][]provider.ContentReference
 	// hasAddresses is true if an IP pool is rendered.
 	hasAddresses bool
 
@@ -77,12 +77,12 @@ type supplySearch struct {
 
 func newSupplySearch(outcomes []*apply.Outcome) *supplySearch {
 	s := &supplySearch{
-		objects: map[checks.Reference][]*checks.Object{},
-		holders: map[checks.Reference][]*apply.Outcome{},
-		content: map[*checks.Object][]provider.ContentReference{},
+		objects: map[model.Reference][]*model.Object{},
+		holders: map[model.Reference][]*apply.Outcome{},
+		content: map[*model.Object][]provider.ContentReference{},
 	}
 
-	var all []*checks.Object
+	var all []*model.Object
 	for _, o := range outcomes {
 		switch {
 		case len(o.Desired) == 0:
@@ -131,7 +131,7 @@ func (s *supplySearch) addKinds(names []string) {
 
 // contentOf also notes the kinds that patches and variables may refer to, by names that only the
 // topology's generator knows.
-func (s *supplySearch) contentOf(o *checks.Object) []provider.ContentReference {
+func (s *supplySearch) contentOf(o *model.Object) []provider.ContentReference {
 	if refs, known := s.content[o]; known {
 		return refs
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -25,7 +25,7 @@ const (
 )
 
 var (
-	readsMirror = pipelinetest.Object(checks.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfigTemplate"}, "name: join", "template: {spec: {files: ["+mirrorFile+"]}}")
+	readsMirror = pipelinetest.Object(model.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfigTemplate"}, "name: join", "template: {spec: {files: ["+mirrorFile+"]}}")
 	bareHost    = pipelinetest.Object(capacity.HostKind, "name: rack-1", "online: true")
 )
 
@@ -107,7 +107,7 @@ func TestWhichChartsMaySupplyAPool(t *testing.T) {
 	withVariable := strings.Replace(classCluster, "workers:", "variables: [{name: files, value: ["+mirrorFile+"]}], workers:", 1)
 	ownGroup := strings.NewReplacer(infrastructure, "infrastructure.example.com")
 	lacksKey := secretWithKey("mirror", "config")
-	sealed := pipelinetest.Object(checks.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}, "name: mirror", "encryptedData: {config: a}")
+	sealed := pipelinetest.Object(model.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}, "name: mirror", "encryptedData: {config: a}")
 
 	for name, tc := range map[string]struct {
 		// holds is the template of the chart.

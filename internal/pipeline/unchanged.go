@@ -3,13 +3,13 @@ package pipeline
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -43,7 +43,7 @@ func (c *Change) context(candidates []*render.Unit, changes []*apply.Outcome) []
 // tookValues reports whether a rendered unit asked for a ConfigMap or Secret. The graph renders the
 // local charts that may deliver one, but no remote chart.
 func tookValues(u *target.Unit) bool {
-	return !u.Pending && slices.ContainsFunc(u.Reads, func(ref checks.Reference) bool { return ref.Group == "" })
+	return !u.Pending && slices.ContainsFunc(u.Reads, func(ref model.Reference) bool { return ref.Group == "" })
 }
 
 // writesOnlyClusterAPI lists the changes on which nothing of an unchanged unit bears but objects of
@@ -84,7 +84,7 @@ func (c *Change) withoutAddOns(units []*render.Unit) []*render.Unit {
 	if !slices.ContainsFunc(units, (*render.Unit).IsAddOn) {
 		return units
 	}
-	var refs []checks.Reference
+	var refs []model.Reference
 	for _, o := range c.outcomes {
 		if o.Changes() {
 			refs = append(refs, o.Reference)

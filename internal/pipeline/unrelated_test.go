@@ -9,14 +9,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -114,7 +114,7 @@ func TestWhichChartsAnEditOfClusterAPILeavesOut(t *testing.T) {
 		"a further source":             {chart: addOn + file("more/a.yaml", web), source: "}, {" + ownURL + ", path: more"},
 		"a CRD of Cluster API":         {chart: chart(pipelinetest.Object(manifest.CRD, "name: dockerclusters."+infrastructure, ""))},
 		"a controller":                 {chart: chart(strings.Replace(web, "name: web", "name: capi-controller-manager", 1))},
-		"an operator's subscription":   {chart: chart(pipelinetest.Object(checks.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}, "name: a", ""))},
+		"an operator's subscription":   {chart: chart(pipelinetest.Object(model.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}, "name: a", ""))},
 		"an approval":                  {chart: chart("{apiVersion: v1, kind: ConfigMap, metadata: {name: a, labels: {" + manifest.ApprovalLabel + ": a}}}")},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -1,8 +1,8 @@
 package pipeline
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // withPairedVariants drops the variants for a values file that has none on the other side, where

@@ -3,12 +3,12 @@ package pipeline
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // visibleCopy picks what a scope sees under a name, nil for nothing. The first rule that applies decides.
@@ -119,9 +119,9 @@ func reachable(start []int, step func(int) []int) []int {
 // nameIndex keeps the cost of a scope from growing with the number of other targets.
 // Its numbers are positions in partition.names.
 type nameIndex struct {
-	position map[checks.Reference]int
+	position map[model.Reference]int
 	own      map[target.Key][]int
-	users    map[checks.Reference][]int
+	users    map[model.Reference][]int
 	// shared are the objects that rules find without a reference: all controllers, and
 	// the CRDs, approvals and the like of the outermost scope.
 	shared []int
@@ -129,9 +129,9 @@ type nameIndex struct {
 
 func (p *partition) newIndex() *nameIndex {
 	x := &nameIndex{
-		position: map[checks.Reference]int{},
+		position: map[model.Reference]int{},
 		own:      map[target.Key][]int{},
-		users:    map[checks.Reference][]int{},
+		users:    map[model.Reference][]int{},
 	}
 	for i, copies := range p.names {
 		x.position[copies.name()] = i
@@ -154,8 +154,8 @@ func (p *partition) newIndex() *nameIndex {
 	return x
 }
 
-func references(o *apply.Outcome) []checks.Reference {
-	return lists.Concat(slices.Concat(o.Desired, o.Old), func(object *checks.Object) []checks.Reference {
+func references(o *apply.Outcome) []model.Reference {
+	return lists.Concat(slices.Concat(o.Desired, o.Old), func(object *model.Object) []model.Reference {
 		return append(manifest.References(object), clusterOf(object))
 	})
 }

@@ -4,10 +4,10 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/carvel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Overlays of Carvel's ytt are not applied. They are searched for the kinds that they select.
@@ -30,13 +30,13 @@ func overlaidKinds(text []byte) []string {
 // ThroughYtt says how a changed file may reach a machine through ytt. It is empty if it does not.
 func (c *Change) ThroughYtt(name string) string {
 	f := c.Files[name]
-	isTaken := func(ref checks.Reference) bool { return c.takesFrom(name, ref) }
+	isTaken := func(ref model.Reference) bool { return c.takesFrom(name, ref) }
 	return carvel.Edit{File: f.name, Base: f.base, Head: f.head, IsTaken: isTaken}.Reaches()
 }
 
 // takesFrom reports whether a unit takes its values from an object in a file.
-func (c *Change) takesFrom(file string, object checks.Reference) bool {
-	isObject := func(ref checks.Reference) bool { return ref.GroupKind == object.GroupKind && ref.Name == object.Name }
+func (c *Change) takesFrom(file string, object model.Reference) bool {
+	isObject := func(ref model.Reference) bool { return ref.GroupKind == object.GroupKind && ref.Name == object.Name }
 	readsFile := func(provider *render.Unit) bool { return slices.Contains(provider.Inputs, file) }
 	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
 		if slices.ContainsFunc(u.Reads, isObject) && slices.ContainsFunc(u.Providers, readsFile) {

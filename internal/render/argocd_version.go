@@ -5,17 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // argoCDParts are the names of the objects that show the version of Argo CD. Helm may put the name
 // of its release before them.
 var argoCDParts = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
 
-var workloadKinds = []checks.GroupKind{{Group: "apps", Kind: "StatefulSet"}, {Group: "apps", Kind: "Deployment"}}
+var workloadKinds = []model.GroupKind{{Group: "apps", Kind: "StatefulSet"}, {Group: "apps", Kind: "Deployment"}}
 
 type argoCDVersionKey struct{}
 
@@ -84,7 +84,7 @@ func (g *Graph) argoCDCandidates() (objects []*Object) {
 }
 
 // argoCDVersionOf prefers the image, which a kustomization can change without the label.
-func argoCDVersionOf(o *checks.Object) version.Version {
+func argoCDVersionOf(o *model.Object) version.Version {
 	if o.Group() != "apps" && o.GroupKind() != manifest.ConfigMap || !isArgoCDPart(o) {
 		return version.Version{}
 	}
@@ -99,7 +99,7 @@ func argoCDVersionOf(o *checks.Object) version.Version {
 	return version.Read(label)
 }
 
-func isArgoCDPart(o *checks.Object) bool {
+func isArgoCDPart(o *model.Object) bool {
 	label, _ := o.Label("app.kubernetes.io/name")
 	for _, part := range argoCDParts {
 		if label == part || strings.HasSuffix(o.Name, part) {

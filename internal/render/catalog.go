@@ -4,22 +4,22 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // catalogKey identifies the graph in which the objects of a kind are found.
 type catalogKey struct {
 	graph *Graph
-	kind  checks.GroupKind
+	kind  model.GroupKind
 }
 
 // catalog renders the revision once more for the objects of one kind. The graph itself drops
 // the kinds that no rule reads, and is not finished when a chart asks. It is nil if no file
 // mentions the kind.
-func (g *Graph) catalog(kind checks.GroupKind) *Graph {
+func (g *Graph) catalog(kind model.GroupKind) *Graph {
 	if g.cataloging || g.Remote == nil || g.Remote.Cluster.ParserFor == nil {
 		return nil
 	}
@@ -80,7 +80,7 @@ func (g *Graph) IsCatalog() bool { return g.cataloging }
 
 // DeliveredObject finds an object of any kind that another unit delivers to the cluster of this
 // one. It returns nil if there is none. An empty namespace, here or in the object, matches any.
-func (r *Recipe) DeliveredObject(ref checks.Reference) *Object {
+func (r *Recipe) DeliveredObject(ref model.Reference) *Object {
 	n := r.node
 	if n.def == nil || ref.Name == "" {
 		return nil
@@ -104,7 +104,7 @@ func (r *Recipe) DeliveredObject(ref checks.Reference) *Object {
 }
 
 // nearest is find for an object of a catalog.
-func (g *Graph) nearest(asker *node, ref checks.Reference) []*Object {
+func (g *Graph) nearest(asker *node, ref model.Reference) []*Object {
 	var best []*Object
 	most := 0
 	for _, by := range g.active() {

@@ -6,14 +6,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func withCatalog() *render.Remote {
-	return &render.Remote{Cluster: render.Cluster{ParserFor: func(checks.GroupKind) manifest.Parser { return pipelinetest.Options().Parse }}}
+	return &render.Remote{Cluster: render.Cluster{ParserFor: func(model.GroupKind) manifest.Parser { return pipelinetest.Options().Parse }}}
 }
 
 func TestWhichDeliveredObjectALookupFinds(t *testing.T) {
@@ -45,7 +45,7 @@ func TestWhichDeliveredObjectALookupFinds(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := repository{files: tc.files, remote: withCatalog()}.recipe(t)
 			got := nothing
-			if o := r.DeliveredObject(checks.Reference{GroupKind: widget, Namespace: tc.namespace, Name: "w"}); o != nil {
+			if o := r.DeliveredObject(model.Reference{GroupKind: widget, Namespace: tc.namespace, Name: "w"}); o != nil {
 				got = o.Find("spec", "size").Text()
 				if len(o.Opaque) > 0 {
 					got = o.Opaque[0].Reason

@@ -3,7 +3,7 @@ package render
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -11,7 +11,7 @@ import (
 
 // withParsedValues identifies a source of Argo CD or the spec of a HelmChart, with its values
 // however they are written. It returns nil if there are no values as text.
-func (g *Graph) withParsedValues(v checks.Value, except []string) []string {
+func (g *Graph) withParsedValues(v model.Value, except []string) []string {
 	without := func(key string) string { return manifest.Canonical(v, append([]string{key}, except...)...) }
 	if text := v.Find("helm", "values").Text(); text != "" {
 		return []string{without("helm"), manifest.Canonical(v.Find("helm"), "values"), g.valuesIdentity(text)}

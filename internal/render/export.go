@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // External begins the name of a file that is not in the revision, so that it is shown as it is.
@@ -52,7 +52,7 @@ func (g *Graph) export(n *node, parent *Unit) *Unit {
 		Incidental: n.incidental, Content: n.Content, SourceSuspended: n.sourceSuspended, Unmodeled: n.unmodeled, OwnPolicy: n.OwnPolicy,
 		Pending: n.output == nil, Selected: g.selects(n), node: n,
 	}
-	u.Reads = lists.Map(n.lookups, func(l lookup) checks.Reference { return l.ref })
+	u.Reads = lists.Map(n.lookups, func(l lookup) model.Reference { return l.ref })
 	if n.def != nil {
 		u.Definition = n.def.Relabel(n.parent.outputGraph().position)
 	} else if n.candidate.File != "" {
@@ -129,7 +129,7 @@ func (g *Graph) exportIdle(n *node, u *Unit) bool {
 	file := n.candidate.File
 	around := g.claims.around(file)
 	gap := Gap{
-		Position: checks.Position{File: g.position(file)}, Digest: n.digest, Cause: Latent, Excluded: u.Excluded,
+		Position: model.Position{File: g.position(file)}, Digest: n.digest, Cause: Latent, Excluded: u.Excluded,
 		Reason: "not applied: the kustomization beside it does not list it", How: "list it under resources, or delete it, or check it by itself with -f",
 	}
 	if len(around) > 0 {
@@ -199,7 +199,7 @@ func (g *Graph) madeFromSelection(p provided) bool {
 }
 
 // Approvals lists the approval ConfigMaps in charts, and in files that no unit delivers.
-func (g *Graph) Approvals() []*checks.Object {
+func (g *Graph) Approvals() []*model.Object {
 	objects, charts := lists.Concat(g.layout, (*node).objects), map[Chart]bool{nil: true}
 	for _, n := range slices.Concat(g.layout, g.delivered) { // a chart may not render
 		if charts[n.lastChart()] {
@@ -208,11 +208,11 @@ func (g *Graph) Approvals() []*checks.Object {
 		charts[n.lastChart()] = true
 		for _, name := range n.lastChart().Files() {
 			if g.IsApproval(g.Tree, name) {
-				objects = append(objects, lists.Map(g.store.File(g.Tree, name).Objects, func(o *checks.Object) *Object { return &Object{Object: o} })...)
+				objects = append(objects, lists.Map(g.store.File(g.Tree, name).Objects, func(o *model.Object) *Object { return &Object{Object: o} })...)
 			}
 		}
 	}
-	return lists.Pick(objects, func(o *Object) (*checks.Object, bool) {
+	return lists.Pick(objects, func(o *Object) (*model.Object, bool) {
 		if _, ok := o.Label(manifest.ApprovalLabel); !ok {
 			return nil, false
 		}

@@ -6,11 +6,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func TestWhichUnitsAPathSelects(t *testing.T) {
@@ -102,7 +102,7 @@ func TestWhichGapsAreExcluded(t *testing.T) {
 			tc.repo.files = files + file("pools/README.md")
 			tc.repo.plan = func(r *render.Recipe) {
 				r.Folder(r.Graph.WorkTree(), "pools")
-				r.AddGap(render.Gap{Name: "shared", Position: checks.Position{File: "examples/a.yaml"}})
+				r.AddGap(render.Gap{Name: "shared", Position: model.Position{File: "examples/a.yaml"}})
 			}
 			u := named(t, tc.repo.rendered(t), "probe")
 			require.Len(t, u.Gaps, 1)
@@ -148,7 +148,7 @@ func TestPositionsHaveThePathsThatTheUserKnows(t *testing.T) {
 		files: files, input: render.Input{Prefix: "main:", Display: func(name string) string { return "../" + name }},
 		plan: func(r *render.Recipe) {
 			r.AddGap(render.Gap{})
-			r.AddGap(render.Gap{Position: checks.Position{File: render.External + "v1:a.yaml"}})
+			r.AddGap(render.Gap{Position: model.Position{File: render.External + "v1:a.yaml"}})
 		},
 	}.rendered(t)
 
@@ -171,7 +171,7 @@ func TestApprovalsAreFoundInFilesAndCharts(t *testing.T) {
 		return core("ConfigMap", "name: "+name+", labels: {"+manifest.ApprovalLabel+": 'true'}", "")
 	}
 	g := repository{files: file("a.yaml", approval("loose"), variable("1")) + pipelinetest.Chart("pool", "{{ end }}") + file("pool/templates/approval.yaml", approval("in-chart"))}.graph(t)
-	assert.ElementsMatch(t, []string{"loose", "in-chart"}, lists.Map(g.Approvals(), func(o *checks.Object) string { return o.Name }))
+	assert.ElementsMatch(t, []string{"loose", "in-chart"}, lists.Map(g.Approvals(), func(o *model.Object) string { return o.Name }))
 }
 
 func TestManifestsParsesOnlyManifests(t *testing.T) {

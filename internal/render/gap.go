@@ -4,7 +4,7 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -13,7 +13,7 @@ import (
 // Gap is a unit, or a part of one, that could not be rendered. A gap that states neither a
 // cause nor an extent fails the gate when it changes.
 type Gap struct {
-	checks.Position
+	model.Position
 	Cause  Cause
 	Extent Extent
 	// Reason says why, and How what the user can do: the best step, then ", or " and the others.
@@ -170,7 +170,7 @@ func UnavailableGap(err error) Gap {
 }
 
 // Malformed reports an object that no rule can look into, so that its content would pass unseen.
-func Malformed(o *checks.Object) (gap Gap, bad bool) {
+func Malformed(o *model.Object) (gap Gap, bad bool) {
 	switch {
 	case strings.Contains(o.Namespace, "{{") || strings.Contains(o.Name, "{{"):
 		return Gap{Position: o.At(o.Value), Reason: "a template that is not rendered", How: "render it and pipe the result to -f -, or leave the file out with --ignore"}, true
@@ -180,12 +180,12 @@ func Malformed(o *checks.Object) (gap Gap, bad bool) {
 		return Gap{}, false
 	}
 	workers := o.Find("spec", "topology", "workers")
-	for _, v := range []checks.Value{o.Find("spec"), o.Find("spec", "topology"), workers} {
+	for _, v := range []model.Value{o.Find("spec"), o.Find("spec", "topology"), workers} {
 		if v.Exists() && !v.IsMap() {
 			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a map", v.Path())), true
 		}
 	}
-	for _, v := range []checks.Value{workers.Find("machineDeployments"), workers.Find("machinePools")} {
+	for _, v := range []model.Value{workers.Find("machineDeployments"), workers.Find("machinePools")} {
 		if v.Exists() && !v.IsList() {
 			return BrokenGap(manifest.Errorf(o.At(v), "%s must be a list", v.Path())), true
 		}

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -56,7 +56,7 @@ func TestAdviceForWhatIsUnavailable(t *testing.T) {
 
 func TestWhichObjectsAreMalformed(t *testing.T) {
 	for name, tc := range map[string]struct {
-		kind           checks.GroupKind
+		kind           model.GroupKind
 		metadata, spec string
 		want           bool
 	}{

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -25,7 +25,7 @@ import (
 type Graph struct {
 	*Renderer
 	Input
-	Stats checks.ReadStats
+	Stats model.ReadStats
 
 	ctx context.Context
 	// layout are the roots by layout, and delivered the units that definitions make.
@@ -205,7 +205,7 @@ func (g *Graph) settle() error {
 // runProviders renders the units that may deliver the ConfigMaps and Secrets of others.
 func (g *Graph) runProviders() {
 	lookedUp := sync.OnceValue(func() Names {
-		var refs []checks.Reference
+		var refs []model.Reference
 		for _, n := range g.delivered {
 			for _, l := range n.lookups {
 				refs = append(refs, l.ref)

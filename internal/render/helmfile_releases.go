@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A helmfile often computes a path from the name of a release. This file writes the names of its
@@ -59,7 +59,7 @@ func (g *Graph) releasesIn(text string) []helmfileRelease {
 	return releases
 }
 
-func literalName(v checks.Value) string { return plainName.FindString(v.Text()) }
+func literalName(v model.Value) string { return plainName.FindString(v.Text()) }
 
 var releaseField = regexp.MustCompile(`([\s({])\$?\.Release\.(Name|Namespace)\b`)
 

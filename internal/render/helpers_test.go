@@ -6,15 +6,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/units"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
@@ -24,11 +24,11 @@ const (
 )
 
 var (
-	widget        = checks.GroupKind{Group: "example.com", Kind: "Widget"}
-	deployment    = checks.GroupKind{Group: "apps", Kind: "Deployment"}
-	sealedSecret  = checks.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
-	gitRepository = checks.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}
-	sizes         = checks.Reference{GroupKind: manifest.ConfigMap, Namespace: "default", Name: "sizes"}
+	widget        = model.GroupKind{Group: "example.com", Kind: "Widget"}
+	deployment    = model.GroupKind{Group: "apps", Kind: "Deployment"}
+	sealedSecret  = model.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
+	gitRepository = model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}
+	sizes         = model.Reference{GroupKind: manifest.ConfigMap, Namespace: "default", Name: "sizes"}
 
 	anyPool = pipelinetest.Workers("replicas: 1")
 	// probe defines the unit whose recipe a test fills in or asks.
@@ -50,7 +50,7 @@ func argoApp(name, url, folder string) string {
 	return pipelinetest.Object(manifest.Application, "name: "+name, "source: {repoURL: '"+url+"', path: '"+folder+"'}")
 }
 
-func parse(t *testing.T, text string) []*checks.Object {
+func parse(t *testing.T, text string) []*model.Object {
 	t.Helper()
 	f := pipelinetest.Options().Parse("a.yaml", []byte(text), 0)
 	require.Nil(t, f.Err)
@@ -74,7 +74,7 @@ type probePlanner struct {
 	plan func(*render.Recipe)
 }
 
-func (p probePlanner) Kind(gk checks.GroupKind) render.Kind {
+func (p probePlanner) Kind(gk model.GroupKind) render.Kind {
 	kind := p.Planner.Kind(gk)
 	usual := kind.Plan
 	kind.Plan = func(r *render.Recipe) {

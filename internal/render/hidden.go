@@ -9,10 +9,10 @@ import (
 
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // NoteUnreadable records the name of a file or object with values that cannot be read.
@@ -119,7 +119,7 @@ func (o *Object) Link() kinds.Link {
 var AnyInHouseKind = kinds.Link{Name: ComputedName}
 
 // MayBeInHouse reports whether only the setting machineKinds can relate a kind to machines.
-func MayBeInHouse(gk checks.GroupKind) bool {
+func MayBeInHouse(gk model.GroupKind) bool {
 	switch {
 	case kinds.RoleOf(gk) != kinds.Unrelated, manifest.ContentOf(gk) != 0:
 		return false
@@ -130,10 +130,10 @@ func MayBeInHouse(gk checks.GroupKind) bool {
 }
 
 // builtIn are the kinds of Kubernetes itself.
-var builtIn = sync.OnceValue(func() (all []checks.GroupKind) {
+var builtIn = sync.OnceValue(func() (all []model.GroupKind) {
 	for gvk := range scheme.Scheme.AllKnownTypes() {
 		if !kinds.InAPI(gvk.Group) {
-			all = append(all, checks.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
+			all = append(all, model.GroupKind{Group: gvk.Group, Kind: gvk.Kind})
 		}
 	}
 	return all
@@ -141,10 +141,10 @@ var builtIn = sync.OnceValue(func() (all []checks.GroupKind) {
 
 // BuiltInKind reports whether Kubernetes itself has a kind of that name.
 func BuiltInKind(kind string) bool {
-	return slices.ContainsFunc(builtIn(), func(gk checks.GroupKind) bool { return gk.Kind == kind })
+	return slices.ContainsFunc(builtIn(), func(gk model.GroupKind) bool { return gk.Kind == kind })
 }
 
 // BuiltInGroup reports whether an API group is one of Kubernetes itself.
 func BuiltInGroup(group string) bool {
-	return slices.ContainsFunc(builtIn(), func(gk checks.GroupKind) bool { return gk.Group == group })
+	return slices.ContainsFunc(builtIn(), func(gk model.GroupKind) bool { return gk.Group == group })
 }

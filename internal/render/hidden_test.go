@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -62,15 +62,15 @@ func TestWhatAHiddenInputMayReach(t *testing.T) {
 
 func TestWhichKindsMayBeInHouse(t *testing.T) {
 	for name, tc := range map[string]struct {
-		kind checks.GroupKind
+		kind model.GroupKind
 		want bool
 	}{
 		"that of an unknown operator":          {widget, true},
 		"not a pool":                           {pipelinetest.Pool, false},
 		"not a unit":                           {manifest.HelmRelease, false},
 		"not a CRD":                            {manifest.CRD, false},
-		"not a new kind of a built-in group":   {checks.GroupKind{Group: "apps", Kind: "Widget"}, false},
-		"not a built-in kind in another group": {checks.GroupKind{Group: "example.com", Kind: "Ingress"}, false},
+		"not a new kind of a built-in group":   {model.GroupKind{Group: "apps", Kind: "Widget"}, false},
+		"not a built-in kind in another group": {model.GroupKind{Group: "example.com", Kind: "Ingress"}, false},
 	} {
 		t.Run(name, func(t *testing.T) { assert.Equal(t, tc.want, render.MayBeInHouse(tc.kind)) })
 	}

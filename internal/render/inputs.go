@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -75,7 +75,7 @@ func (r *Recipe) RecordAnswers(answered string) {
 }
 
 // RecordField records a part of the definition, without some of its keys.
-func (r *Recipe) RecordField(v checks.Value, except ...string) {
+func (r *Recipe) RecordField(v model.Value, except ...string) {
 	def := r.node.def
 	if parts := r.Graph.withParsedValues(v, except); parts != nil {
 		r.Record(OnlyInApproval, def.Public(v, except...))
@@ -149,7 +149,7 @@ func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
 		return false
 	}
 	objects := g.store.File(t, name).Objects
-	return len(objects) > 0 && !slices.ContainsFunc(objects, func(o *checks.Object) bool {
+	return len(objects) > 0 && !slices.ContainsFunc(objects, func(o *model.Object) bool {
 		_, ok := o.Label(manifest.ApprovalLabel)
 		return !ok || o.GroupKind() != manifest.ConfigMap
 	})

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -20,7 +20,7 @@ type recorder struct {
 	renders  int
 }
 
-func (*recorder) Kind(checks.GroupKind) render.Kind { return render.Kind{} }
+func (*recorder) Kind(model.GroupKind) render.Kind { return render.Kind{} }
 
 func (p *recorder) Layout(g *render.Graph, c discover.Candidate) []*render.Recipe {
 	r := g.NewRecipe(c)

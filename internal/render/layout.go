@@ -6,9 +6,9 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // findLayout plans the units that the layout defines, and keeps those that no other

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -25,19 +25,19 @@ type Found struct {
 
 // Find returns the objects that a unit may mean by a name. The unit is planned again if they
 // change; the caller records what it uses of them.
-func (r *Recipe) Find(ref checks.Reference) []*Object {
+func (r *Recipe) Find(ref model.Reference) []*Object {
 	found := r.Graph.find(r.node, ref)
 	r.lookups = append(r.lookups, lookup{ref, found})
 	return objectsIn(found)
 }
 
 // LookUp finds an object for a unit, and records it as an input: the named keys, or all.
-func (r *Recipe) LookUp(ref checks.Reference, keys ...string) Found {
+func (r *Recipe) LookUp(ref model.Reference, keys ...string) Found {
 	return r.lookUp(ref, keys, asText)
 }
 
 // LookUpValues is LookUp for entries that are parsed as values. Their comments and layout do not count.
-func (r *Recipe) LookUpValues(ref checks.Reference, keys ...string) Found {
+func (r *Recipe) LookUpValues(ref model.Reference, keys ...string) Found {
 	return r.lookUp(ref, keys, asValues)
 }
 
@@ -49,7 +49,7 @@ const (
 	asValues
 )
 
-func (r *Recipe) lookUp(ref checks.Reference, keys []string, use entryUse) Found {
+func (r *Recipe) lookUp(ref model.Reference, keys []string, use entryUse) Found {
 	found := Found{Delivered: r.Find(ref), Token: fmt.Sprint(ref)}
 	if len(found.Delivered) == 1 && found.Delivered[0].GroupKind() == ref.GroupKind {
 		found.Object = found.Delivered[0]
@@ -67,7 +67,7 @@ func (r *Recipe) lookUp(ref checks.Reference, keys []string, use entryUse) Found
 }
 
 // askCluster completes a lookup in a hook.
-func (r *Recipe) askCluster(ref checks.Reference, found *Found) {
+func (r *Recipe) askCluster(ref model.Reference, found *Found) {
 	if r.Graph.Live == nil {
 		return
 	}
@@ -84,7 +84,7 @@ func (r *Recipe) askCluster(ref checks.Reference, found *Found) {
 }
 
 // recordObject records what is public of an object, and returns a token for all that is used of it.
-func (r *Recipe) recordObject(ref checks.Reference, o *Object, keys []string, use entryUse) (token string) {
+func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use entryUse) (token string) {
 	if manifest.True(o.Find("spec", "suspend")) {
 		r.sourceSuspended = true
 	}
@@ -120,8 +120,8 @@ func (r *Recipe) recordObject(ref checks.Reference, o *Object, keys []string, us
 }
 
 // Lookups gives each name that the unit looked up, with the objects found.
-func (r *Recipe) Lookups() iter.Seq2[checks.Reference, []*Object] {
-	return func(yield func(checks.Reference, []*Object) bool) {
+func (r *Recipe) Lookups() iter.Seq2[model.Reference, []*Object] {
+	return func(yield func(model.Reference, []*Object) bool) {
 		for _, l := range r.lookups {
 			if !yield(l.ref, objectsIn(l.found)) {
 				return

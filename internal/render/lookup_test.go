@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -15,7 +15,7 @@ import (
 func TestWhatALookUpFinds(t *testing.T) {
 	cluster := func(text string, err error) *render.Live {
 		objects := append(parse(t, text), nil)
-		return &render.Live{Get: func(checks.Reference) (*checks.Object, error) { return objects[0], err }}
+		return &render.Live{Get: func(model.Reference) (*model.Object, error) { return objects[0], err }}
 	}
 	holding, empty, forbidden := cluster(variable("live"), nil), cluster("", nil), cluster("", errors.New("forbidden"))
 	type result struct {

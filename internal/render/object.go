@@ -8,15 +8,15 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Object is a rendered object.
 type Object struct {
-	*checks.Object
+	*model.Object
 	// Opaque lists the fields whose real value is not known, or is secret.
 	Opaque []Opaque
 	// Secrets are the values of Secrets that Flux substituted into it.
@@ -66,15 +66,15 @@ func IsConditional(field Opaque) bool { return field.conditional }
 func (o *Object) Relabel(name func(string) string) *Object {
 	out := *o.Object
 	out.Origin.File = name(out.Origin.File)
-	out.Sources = lists.Map(o.Sources, func(s checks.Source) checks.Source {
+	out.Sources = lists.Map(o.Sources, func(s model.Source) model.Source {
 		s.File = name(s.File)
 		return s
 	})
-	out.Placeholders = lists.Map(o.Placeholders, func(p checks.Placeholder) checks.Placeholder {
+	out.Placeholders = lists.Map(o.Placeholders, func(p model.Placeholder) model.Placeholder {
 		p.File = name(p.File)
 		return p
 	})
-	out.Duplicates = lists.Map(o.Duplicates, func(d checks.DuplicateKey) checks.DuplicateKey {
+	out.Duplicates = lists.Map(o.Duplicates, func(d model.DuplicateKey) model.DuplicateKey {
 		d.First.File, d.Second.File = name(d.First.File), name(d.Second.File)
 		return d
 	})
@@ -85,7 +85,7 @@ func (o *Object) Relabel(name func(string) string) *Object {
 
 // Files lists the files that the object was made from.
 func (o *Object) Files() []string {
-	return append(lists.Map(o.Sources, func(s checks.Source) string { return s.File }), o.Origin.File)
+	return append(lists.Map(o.Sources, func(s model.Source) string { return s.File }), o.Origin.File)
 }
 
 // markEncrypted finds the values that SOPS encrypted or that a generator could not read.
@@ -96,7 +96,7 @@ func (o *Object) markEncrypted() {
 	if !o.Mentions(manifest.Ciphertext) && !o.Mentions(kustomize.Unavailable) {
 		return
 	}
-	manifest.Leaves(o.Value, func(v checks.Value) {
+	manifest.Leaves(o.Value, func(v model.Value) {
 		if reason := WhyHidden(v.Text()); reason != "" {
 			o.Opaque = append(o.Opaque, Opaque{Field: v.Path(), Token: manifest.Hash(v.Text()), Reason: reason, Encrypted: IsEncrypted(v.Text()), Masked: true})
 		}
@@ -126,13 +126,13 @@ func (o *Object) Tokens() string {
 
 // Public writes a part of the object with placeholders instead of secret or unknown values.
 // A hook, which knows those values, and CI, which does not, get the same text.
-func (o *Object) Public(v checks.Value, except ...string) string {
-	hidden := lists.Filter(o.Placeholders, func(p checks.Placeholder) bool { return p.Secret || p.Use >= checks.Open })
+func (o *Object) Public(v model.Value, except ...string) string {
+	hidden := lists.Filter(o.Placeholders, func(p model.Placeholder) bool { return p.Secret || p.Use >= model.Open })
 	if len(hidden) == 0 || !v.Present() {
 		return manifest.Canonical(v, except...)
 	}
 	restored := manifest.Edited(o.Object, func(root *yaml.Node) {
-		for _, p := range lists.Filter(hidden, func(p checks.Placeholder) bool { return p.Field != "" }) {
+		for _, p := range lists.Filter(hidden, func(p model.Placeholder) bool { return p.Field != "" }) {
 			manifest.Set(root, manifest.Keys(p.Field), manifest.String(p.Text))
 		}
 	})
@@ -152,7 +152,7 @@ func (o *Object) PublicContent() string {
 }
 
 // DestinationOf names the cluster to which a definition sends its objects, "" for its own.
-func DestinationOf(o *checks.Object) string {
+func DestinationOf(o *model.Object) string {
 	spec := o.Find("spec")
 	to := cmp.Or(spec.Find("destination", "name").Text(), spec.Find("destination", "server").Text())
 	if to == "in-cluster" || strings.HasPrefix(to, "https://kubernetes.default.svc") {

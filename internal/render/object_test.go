@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -46,18 +46,18 @@ func TestTokensLeaveOutTheMetadata(t *testing.T) {
 func TestWhatIsPublicOfAnObject(t *testing.T) {
 	for name, tc := range map[string]struct {
 		object      string
-		placeholder checks.Placeholder
+		placeholder model.Placeholder
 		want        bool
 	}{
-		"the value of an ordinary variable":  {pipelinetest.Workers("size: large"), checks.Placeholder{Field: "spec.size", Text: "${size}"}, true},
-		"not that of a secret one":           {pipelinetest.Workers("size: large"), checks.Placeholder{Field: "spec.size", Text: "${size}", Secret: true}, false},
-		"not what stands for an unknown one": {pipelinetest.Workers("size: large"), checks.Placeholder{Field: "spec.size", Text: "${size}", Use: checks.Open}, false},
-		"the values of a ConfigMap":          {variable("large"), checks.Placeholder{}, true},
-		"not those of a Secret":              {core("Secret", "name: a", "stringData: {size: large}"), checks.Placeholder{}, false},
+		"the value of an ordinary variable":  {pipelinetest.Workers("size: large"), model.Placeholder{Field: "spec.size", Text: "${size}"}, true},
+		"not that of a secret one":           {pipelinetest.Workers("size: large"), model.Placeholder{Field: "spec.size", Text: "${size}", Secret: true}, false},
+		"not what stands for an unknown one": {pipelinetest.Workers("size: large"), model.Placeholder{Field: "spec.size", Text: "${size}", Use: model.Open}, false},
+		"the values of a ConfigMap":          {variable("large"), model.Placeholder{}, true},
+		"not those of a Secret":              {core("Secret", "name: a", "stringData: {size: large}"), model.Placeholder{}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := outputOf(t, tc.object).Objects[0]
-			o.Placeholders = []checks.Placeholder{tc.placeholder}
+			o.Placeholders = []model.Placeholder{tc.placeholder}
 			assert.Equal(t, tc.want, strings.Contains(o.PublicContent(), "large"), o.PublicContent())
 		})
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -75,7 +75,7 @@ type Input struct {
 	Paths         []string
 	Kustomization string
 	// Objects are taken as plain manifests, in addition to the files.
-	Objects []*checks.Object
+	Objects []*model.Object
 	// Roots are the folders from which Flux and Argo CD paths may start; default ".".
 	Roots []string
 	// Selected reports whether the user asked for a path, Ignored whether it is left
@@ -113,13 +113,13 @@ type File struct {
 type Live struct {
 	// Get returns a ConfigMap, Secret or Flux source that no unit renders, or that is
 	// encrypted. It returns nil if there is none.
-	Get func(checks.Reference) (*checks.Object, error)
+	Get func(model.Reference) (*model.Object, error)
 	// Artifact returns the files of a Flux source. Source is the object as it will be,
 	// nil if it is unknown.
-	Artifact func(ref checks.Reference, source *checks.Object) (*revision.Tree, error)
+	Artifact func(ref model.Reference, source *model.Object) (*revision.Tree, error)
 	// Chart returns the chart that a HelmRelease will use, or nil to fetch it. Source
 	// is the repository or the target of chartRef as it will be, nil if it is unknown.
-	Chart func(release, source *checks.Object) (*LiveChart, error)
+	Chart func(release, source *model.Object) (*LiveChart, error)
 }
 
 // LiveChart is a chart that source-controller holds.
@@ -165,7 +165,7 @@ type Cluster struct {
 	// Get answers `lookup` from a live cluster.
 	Get func(partial.Call) partial.Answer
 	// ParserFor returns a parser that keeps the objects of a kind, and units.
-	ParserFor func(checks.GroupKind) manifest.Parser
+	ParserFor func(model.GroupKind) manifest.Parser
 }
 
 // Capabilities are those of Helm. An empty field is not known.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -15,7 +15,7 @@ type Output struct {
 	Objects []*Object
 	Gaps    []Gap
 	// Complete, Chart and ChartVersion are those of Unit.
-	Complete            []checks.Reference
+	Complete            []model.Reference
 	Chart, ChartVersion string
 	// Asked are the calls of Helm's `lookup`, and Answered is the digest of their results.
 	Asked    []partial.Call
@@ -33,7 +33,7 @@ type Output struct {
 func (out *Output) holdsForOnePair() bool { return len(out.Gaps) > 0 || out.Chart != "" }
 
 // Add adds copies of parsed objects.
-func (out *Output) Add(objects []*checks.Object) {
+func (out *Output) Add(objects []*model.Object) {
 	for _, o := range objects {
 		own := *o // parsed files are shared
 		out.Objects = append(out.Objects, &Object{Object: &own})
@@ -78,7 +78,7 @@ func (out *Output) finish(namespace, digest string) {
 
 // needsGap reports whether a malformed object of a kind may hide a change of machines. An App whose
 // name ytt computes is judged with the templates of ytt.
-func needsGap(gk checks.GroupKind) bool {
+func needsGap(gk model.GroupKind) bool {
 	if gk.Group == "" || gk == manifest.KappApp {
 		return false
 	}
@@ -101,28 +101,28 @@ func (out *Output) Merge(part *Output, s *Source) {
 
 // MarkDifferences marks the fields in which another render of the same inputs differs.
 // Names may differ too, so objects are paired by template, kind and order.
-func (out *Output) MarkDifferences(others []*checks.Object, mark Opaque) {
+func (out *Output) MarkDifferences(others []*model.Object, mark Opaque) {
 	others = slices.Clone(others)
 	for _, o := range out.Objects {
-		i := slices.IndexFunc(others, func(other *checks.Object) bool {
+		i := slices.IndexFunc(others, func(other *model.Object) bool {
 			return other.Kind == o.Kind && other.Origin.Template == o.Origin.Template
 		})
 		if i < 0 {
 			o.Opaque = append(o.Opaque, Opaque{Field: "spec", Token: mark.Token, Reason: mark.Reason})
 			continue
 		}
-		differences(o.Value, others[i].Value, func(v checks.Value) {
+		differences(o.Value, others[i].Value, func(v model.Value) {
 			mark.Field, mark.Masked = v.Path(), v.IsScalar()
 			o.Opaque = append(o.Opaque, mark)
 		})
 		others = slices.Delete(others, i, i+1)
 	}
-	if i := slices.IndexFunc(others, func(o *checks.Object) bool { return kinds.Describes(o.GroupKind()) }); i >= 0 {
+	if i := slices.IndexFunc(others, func(o *model.Object) bool { return kinds.Describes(o.GroupKind()) }); i >= 0 {
 		out.Gaps = append(out.Gaps, Gap{Reason: "whether it makes a " + others[i].Kind + " " + mark.Reason, How: ReviewIt, MayBeUnrelated: true, Cause: Latent})
 	}
 }
 
-func differences(a, b checks.Value, visit func(checks.Value)) {
+func differences(a, b model.Value, visit func(model.Value)) {
 	switch {
 	case a.IsMap() && b.IsMap():
 		for key, field := range a.Fields() {

@@ -8,12 +8,12 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A planner that fails, or that does not run a tool, cannot say which files it would have read. So
@@ -87,7 +87,7 @@ func (r *Recipe) ownNamedFiles() {
 	r.Own(r.owned.folder, named, nil)
 }
 
-func pathTexts(v checks.Value) []string {
+func pathTexts(v model.Value) []string {
 	if text := v.Text(); strings.Contains(text, ".") {
 		return []string{text}
 	}
@@ -183,7 +183,7 @@ func (g *Graph) NamedIn(text, dir string) []string {
 		case namesFolder && g.Tree.IsDir(name):
 			files = append(files, lists.Filter(g.Tree.Files(name), Configures)...)
 			if kustomize.File(g.Tree, name) != "" {
-				files = append(files, kustomize.Load(g.Tree, g.store, name, checks.Value{}).Inputs...)
+				files = append(files, kustomize.Load(g.Tree, g.store, name, model.Value{}).Inputs...)
 			}
 		default:
 			files = append(files, g.matching(name)...)

@@ -1,7 +1,7 @@
 package render
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
@@ -10,7 +10,7 @@ import (
 // Planner fills in the recipes of units. Package units has the one for all supported tools.
 type Planner interface {
 	// Kind describes the units that objects of a kind define.
-	Kind(checks.GroupKind) Kind
+	Kind(model.GroupKind) Kind
 	// Layout plans the units of a file or folder that discovery found. It starts each recipe
 	// with Graph.NewRecipe.
 	Layout(*Graph, discover.Candidate) []*Recipe

@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // pool holds the ConfigMaps, Secrets and Flux sources that units have rendered so far.
-type pool map[checks.Reference][]provided
+type pool map[model.Reference][]provided
 
 // provided is an object with the unit that rendered it.
 type provided struct {
@@ -21,10 +21,10 @@ type provided struct {
 }
 
 // ClusterSecrets is the key of all cluster Secrets of Argo CD.
-var ClusterSecrets = checks.Reference{GroupKind: manifest.Secret}
+var ClusterSecrets = model.Reference{GroupKind: manifest.Secret}
 
 // IsClusterSecret reports whether an object is a cluster Secret of Argo CD, or makes one.
-func IsClusterSecret(o *checks.Object) bool {
+func IsClusterSecret(o *model.Object) bool {
 	return manifest.SecretMetadata(o).Find("labels", "argocd.argoproj.io/secret-type").Text() == "cluster"
 }
 
@@ -65,8 +65,8 @@ func newPool(g *Graph) pool {
 
 // UnbuiltKey is the key in the pool for a Flux source in the files of a unit that does not build.
 // Its namespace is not known, since the build may set it.
-func UnbuiltKey(source checks.Reference) checks.Reference {
-	return checks.Reference{GroupKind: checks.GroupKind{Group: "unbuilt." + source.Group, Kind: source.Kind}, Name: source.Name}
+func UnbuiltKey(source model.Reference) model.Reference {
+	return model.Reference{GroupKind: model.GroupKind{Group: "unbuilt." + source.Group, Kind: source.Kind}, Name: source.Name}
 }
 
 // unbuiltSources lists the Flux sources in the files of a unit that does not build. The cluster
@@ -88,7 +88,7 @@ func (n *node) unbuiltSources() (sources []*Object) {
 
 // lookup is what a unit found under a name.
 type lookup struct {
-	ref   checks.Reference
+	ref   model.Reference
 	found []provided
 }
 
@@ -105,7 +105,7 @@ func (g *Graph) stale(n *node) bool {
 
 // find returns the objects that a unit may mean by a name. There are several if they
 // differ and none is nearer to the unit than the others.
-func (g *Graph) find(n *node, ref checks.Reference) []provided {
+func (g *Graph) find(n *node, ref model.Reference) []provided {
 	var best []provided
 	most := 0
 	for _, p := range g.pool[ref] {
@@ -162,21 +162,21 @@ func (g *Graph) nearness(n *node, p provided) int {
 
 // GeneratorKey is the key in the pool for the generator of an artifact. Generators whose
 // artifacts have templates as names are found under "".
-func GeneratorKey(namespace, artifact string) checks.Reference {
-	return checks.Reference{GroupKind: manifest.ArtifactGenerator, Namespace: namespace, Name: artifact}
+func GeneratorKey(namespace, artifact string) model.Reference {
+	return model.Reference{GroupKind: manifest.ArtifactGenerator, Namespace: namespace, Name: artifact}
 }
 
-func generatorKeys(generator *Object) []checks.Reference {
+func generatorKeys(generator *Object) []model.Reference {
 	if generator.Find("spec", "pathPattern").Exists() {
-		return []checks.Reference{GeneratorKey(generator.Namespace, "")}
+		return []model.Reference{GeneratorKey(generator.Namespace, "")}
 	}
-	return lists.Map(generator.Find("spec", "artifacts").Items(), func(artifact checks.Value) checks.Reference {
+	return lists.Map(generator.Find("spec", "artifacts").Items(), func(artifact model.Value) model.Reference {
 		return GeneratorKey(generator.Namespace, artifact.Find("name").Text())
 	})
 }
 
 // Provided lists all objects of a name that have been rendered so far, by whichever unit.
-func (g *Graph) Provided(ref checks.Reference) []*Object { return objectsIn(g.pool[ref]) }
+func (g *Graph) Provided(ref model.Reference) []*Object { return objectsIn(g.pool[ref]) }
 
 func objectsIn(found []provided) []*Object {
 	return lists.Map(found, func(p provided) *Object { return p.Object })

@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func TestWhichValuesAUnitMeans(t *testing.T) {
@@ -43,23 +43,23 @@ func TestWhichValuesAUnitMeans(t *testing.T) {
 }
 
 func TestUnderWhichKeyAnObjectIsFound(t *testing.T) {
-	secret := func(name string) checks.Reference {
-		return checks.Reference{GroupKind: manifest.Secret, Namespace: "default", Name: name}
+	secret := func(name string) model.Reference {
+		return model.Reference{GroupKind: manifest.Secret, Namespace: "default", Name: name}
 	}
 	labelled := func(kind, name, value string) string {
 		return core(kind, "name: "+name+", labels: {argocd.argoproj.io/secret-type: "+value+"}", "")
 	}
-	external := pipelinetest.Object(checks.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}, "name: a", "target: {name: made}")
+	external := pipelinetest.Object(model.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}, "name: a", "target: {name: made}")
 	generator := func(spec string) string {
 		return pipelinetest.Object(manifest.ArtifactGenerator, "name: a", "artifacts: [{name: made}], "+spec)
 	}
 	building := func(resources, source string) string {
 		return file("sources/kustomization.yaml", "resources: ["+resources+"]") + file("sources/a.yaml", source) + file("sources/broken.yaml", anyPool, "[")
 	}
-	unbuilt := render.UnbuiltKey(checks.Reference{GroupKind: gitRepository, Namespace: "any", Name: "a"})
+	unbuilt := render.UnbuiltKey(model.Reference{GroupKind: gitRepository, Namespace: "any", Name: "a"})
 	for name, tc := range map[string]struct {
 		files string
-		key   checks.Reference
+		key   model.Reference
 		want  []string
 	}{
 		"an ExternalSecret as its target":   {file("a.yaml", external), secret("made"), []string{"a"}},

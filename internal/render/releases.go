@@ -7,16 +7,16 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Release is an entry of the setting releases.
 type Release struct {
 	// Position is that of the entry in the settings.
-	checks.Position
+	model.Position
 	Name, Namespace string
 	// Chart is a path if Repository is empty.
 	Chart, Repository, Version string
@@ -85,13 +85,13 @@ func (g *Graph) declaredReleases() *node {
 	for _, entry := range g.Releases {
 		definition := entry.definition()
 		r.Record(InDigest, manifest.Canonical(definition.Value))
-		r.AddStep(func(out *Output) { out.Add([]*checks.Object{definition}) })
+		r.AddStep(func(out *Output) { out.Add([]*model.Object{definition}) })
 	}
 	r.Seal()
 	return r.node
 }
 
-func (r Release) definition() *checks.Object {
+func (r Release) definition() *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
 	spec := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
 	manifest.Set(spec, []string{"chart"}, manifest.String(path.Base(r.Chart)))
@@ -100,7 +100,7 @@ func (r Release) definition() *checks.Object {
 	manifest.Set(root, []string{"metadata", "name"}, manifest.String(r.Name))
 	manifest.Set(root, []string{"metadata", "namespace"}, manifest.String(r.Namespace))
 	manifest.Set(root, []string{"spec"}, spec)
-	return checks.NewObject(root, checks.Origin{File: r.File})
+	return model.NewObject(root, model.Origin{File: r.File})
 }
 
 // IsDeclared reports whether the unit is an entry of the setting releases, or defined by one.

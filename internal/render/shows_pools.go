@@ -4,10 +4,10 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // evidence is what the objects, files and charts of a unit show of pools.
@@ -99,7 +99,7 @@ func (n *node) searchCharts() (found, missing bool) {
 	return found, missing
 }
 
-func showsPool(o *checks.Object) bool { return kinds.ShapesMachines(o, nil) }
+func showsPool(o *model.Object) bool { return kinds.ShapesMachines(o, nil) }
 
 // FilesShowPools reports whether a file that a unit reads or names has a pool, or patches one.
 func FilesShowPools(r *Recipe) bool {

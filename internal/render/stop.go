@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Stop is a fault at which the delivery tool stops, although the unit can be rendered here. Unlike
 // a Gap it hides nothing, so the pools of a unit that has always had it keep their verdicts.
 type Stop struct {
-	checks.Position
+	model.Position
 	Kind StopKind
 	// Subject tells the faults of one kind apart, wherever their files move. It may hold a secret.
 	Subject     string

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -52,7 +52,7 @@ type Names struct {
 }
 
 // NamesOf makes such a set, with all objects of some kinds. Namespaces do not count.
-func NamesOf(refs []checks.Reference, anyOf ...string) Names {
+func NamesOf(refs []model.Reference, anyOf ...string) Names {
 	names := Names{set: map[heldObject]bool{}, anyOf: anyOf}
 	for _, ref := range refs {
 		if ref.Name != "" {
@@ -168,7 +168,7 @@ func (out *Output) summary() *summary {
 }
 
 func (o *Object) hasOpenName() bool {
-	if checks.HoldsPlaceholder(o.Name) {
+	if model.HoldsPlaceholder(o.Name) {
 		return true
 	}
 	// An unknown part of a whole document counts as its spec.
@@ -177,7 +177,7 @@ func (o *Object) hasOpenName() bool {
 }
 
 // mattersOnlyByName lists the objects that no rule and no unit finds unless it has their name.
-func mattersOnlyByName(o *checks.Object) bool {
+func mattersOnlyByName(o *model.Object) bool {
 	_, isApproval := o.Label(manifest.ApprovalLabel)
 	gk := o.GroupKind()
 	switch {

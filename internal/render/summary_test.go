@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -103,7 +103,7 @@ func TestWhatAnAddOnMayHold(t *testing.T) {
 		out.Objects[0].Opaque = opaque
 		return out
 	}
-	login := render.NamesOf([]checks.Reference{{GroupKind: manifest.Secret, Namespace: "any", Name: "login"}})
+	login := render.NamesOf([]model.Reference{{GroupKind: manifest.Secret, Namespace: "any", Name: "login"}})
 	for name, tc := range map[string]struct {
 		output *render.Output
 		want   bool

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ID identifies a unit. A unit that only the layout defines has a discover.Kind, and a
@@ -45,14 +45,14 @@ type Unit struct {
 	ChartVersion string
 	Objects      []*Object
 	// Complete lists the kinds and namespaces that a typed list holds in full.
-	Complete []checks.Reference
+	Complete []model.Reference
 	Gaps     []Gap
 	// Inputs are the files that the unit reads, and Providers the units from whose
 	// ConfigMaps, Secrets and Flux sources it takes values.
 	Inputs    []string
 	Providers []*Unit
 	// Reads names those objects, whether or not they exist.
-	Reads []checks.Reference
+	Reads []model.Reference
 	// Revisions are the git sources that the work tree stands in for, or that were read.
 	Revisions []Revision
 	// Digest covers the inputs but not their folder. Approval is the same without any
@@ -106,7 +106,7 @@ type Revision struct {
 }
 
 // Plain makes a unit of manifests that need no rendering.
-func Plain(objects []*checks.Object) *Unit {
+func Plain(objects []*model.Object) *Unit {
 	out := new(Output)
 	out.Add(objects)
 	out.finish("", "")
@@ -127,9 +127,9 @@ func (u *Unit) Delivers() []string {
 }
 
 // Position is where the unit is defined.
-func (u *Unit) Position() checks.Position {
+func (u *Unit) Position() model.Position {
 	if u.Definition == nil {
-		return checks.Position{File: u.File, Line: 1, Column: 1}
+		return model.Position{File: u.File, Line: 1, Column: 1}
 	}
 	return u.Definition.At(u.Definition.Get("spec"))
 }

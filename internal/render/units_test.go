@@ -10,15 +10,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const chart = `-- charts/pool/Chart.yaml --
@@ -106,7 +106,7 @@ func TestRemoteBase(t *testing.T) {
 func TestApplicationSetWithoutItsClusters(t *testing.T) {
 	set := "-- set.yaml --\n" + pipelinetest.Object(manifest.ApplicationSet, "name: s",
 		"generators: [{clusters: {}}], template: {metadata: {name: '{{name}}'}, spec: {source: {path: addon}}}") + "-- addon/a.yaml --\n"
-	require.Empty(t, pools(t, pipelinetest.Options(), set+pipelinetest.Object(checks.GroupKind{Group: "apps", Kind: "Deployment"}, "name: a", "")))
+	require.Empty(t, pools(t, pipelinetest.Options(), set+pipelinetest.Object(model.GroupKind{Group: "apps", Kind: "Deployment"}, "name: a", "")))
 	require.Contains(t, fmt.Sprint(pools(t, pipelinetest.Options(), set+pipelinetest.Object(pipelinetest.Pool, "name: a", ""))), "needs Argo CD's cluster Secrets")
 }
 

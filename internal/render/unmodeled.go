@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -18,11 +18,11 @@ func Below(parent string, fields []string) []string {
 }
 
 // NoteUnmodeled records the fields below v, a part of an object, that are not among the known ones.
-func (r *Recipe) NoteUnmodeled(o *Object, v checks.Value, known []string) {
+func (r *Recipe) NoteUnmodeled(o *Object, v model.Value, known []string) {
 	r.noteUnmodeledBelow(o, v, "", known)
 }
 
-func (r *Recipe) noteUnmodeledBelow(o *Object, v checks.Value, prefix string, known []string) {
+func (r *Recipe) noteUnmodeledBelow(o *Object, v model.Value, prefix string, known []string) {
 	for key, field := range v.Fields() {
 		name := prefix + key
 		switch {
@@ -36,7 +36,7 @@ func (r *Recipe) noteUnmodeledBelow(o *Object, v checks.Value, prefix string, kn
 }
 
 // UnmodeledField records one field that rendering ignores.
-func (r *Recipe) UnmodeledField(o *Object, field checks.Value) {
+func (r *Recipe) UnmodeledField(o *Object, field model.Value) {
 	name := field.Path()
 	if o != r.node.def {
 		name += " of its " + o.Kind

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // --ignore is an order, but --unrelated is a claim: that a unit, or a part of one, makes no machines.

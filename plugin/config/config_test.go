@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const full = `checks: [topology, nodepool]
@@ -78,7 +78,7 @@ func TestParse(t *testing.T) {
 	l, err := Parse([]byte(full), "dir/.rollout-pin.yaml")
 	require.NoError(t, err)
 	assert.Equal(t, []string{"topology", "nodepool"}, l.Checks)
-	assert.Equal(t, "ConfigMap", checks.NewValue(l.Base.Objects[0]).Get("kind").Text())
+	assert.Equal(t, "ConfigMap", model.NewValue(l.Base.Objects[0]).Get("kind").Text())
 	assert.Equal(t, map[string]bool{"ClusterTopologyWorkerVersionPinning": true}, l.FeatureGates)
 	assert.Equal(t, 2, *l.MaxMinorSkew)
 	assert.Equal(t, 20, *l.MaxMachines)
@@ -91,7 +91,7 @@ func TestParse(t *testing.T) {
 		Rule:    "pin/*",
 		Object:  suppress.Selector{Kind: "Cluster", Namespace: "team-*", Name: "c1", Labels: map[string]string{"env": "dev"}},
 		Subject: "MachineDeployment/*", File: "*.yaml", Reason: "moves in spring", Until: "2027-03-01",
-		Position: checks.Position{File: "dir/.rollout-pin.yaml", Line: 22, Column: 3}, Path: "ignore[0]",
+		Position: model.Position{File: "dir/.rollout-pin.yaml", Line: 22, Column: 3}, Path: "ignore[0]",
 	}}, l.Ignore)
 }
 

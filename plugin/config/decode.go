@@ -10,16 +10,16 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Positions tells where the values of a decoded document stand, by their
 // path, for example "ignore[0].reason".
-type Positions map[string]checks.Position
+type Positions map[string]model.Position
 
 // Error is a fault at a place of a document.
 type Error struct {
-	checks.Position
+	model.Position
 	Problem string
 }
 
@@ -43,8 +43,8 @@ type decoder struct {
 	at   Positions
 }
 
-func (d *decoder) position(n *yaml.Node) checks.Position {
-	return checks.Position{File: d.file, Line: n.Line, Column: n.Column}
+func (d *decoder) position(n *yaml.Node) model.Position {
+	return model.Position{File: d.file, Line: n.Line, Column: n.Column}
 }
 
 func (d *decoder) errorf(n *yaml.Node, format string, args ...any) error {
@@ -97,7 +97,7 @@ func (d *decoder) unknownKey(key *yaml.Node, fields map[string]int, path string)
 	if path != "" {
 		where = " in " + path
 	}
-	if near, ok := checks.Nearest(key.Value, known); ok {
+	if near, ok := model.Nearest(key.Value, known); ok {
 		return d.errorf(key, "unknown key %q%s: did you mean %q?", key.Value, where, near)
 	}
 	return d.errorf(key, "unknown key %q%s: use %s", key.Value, where, strings.Join(known, ", "))

@@ -8,7 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 	sigsyaml "sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Row is one setting as it takes effect.
@@ -74,7 +74,7 @@ func (l *Loaded) baseText() map[string][]string {
 		out["files"] = append(out["files"], l.Path(f))
 	}
 	for _, n := range l.Base.Objects {
-		v := checks.NewValue(n)
+		v := model.NewValue(n)
 		out["objects"] = append(out["objects"], v.Get("kind").Text()+"/"+v.Get("metadata", "name").Text())
 	}
 	return out

@@ -11,7 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
@@ -55,7 +55,7 @@ type envelope struct {
 // FromNode reads settings from a parsed document, as Parse does. The function
 // gives its functionConfig here.
 func FromNode(node *yaml.Node, file string) (*Loaded, error) {
-	if checks.NewValue(node).Get("kind").Present() || checks.NewValue(node).Get("spec").Present() {
+	if model.NewValue(node).Get("kind").Present() || model.NewValue(node).Get("spec").Present() {
 		var e envelope
 		at, err := Decode(node, file, &e)
 		if err != nil {
@@ -113,7 +113,7 @@ func (l *Loaded) check(setting, path, word string) error {
 		return nil
 	}
 	problem := fmt.Sprintf("%s: use %s", path, strings.Join(allowed[setting], ", "))
-	if near, ok := checks.Nearest(word, allowed[setting]); ok {
+	if near, ok := model.Nearest(word, allowed[setting]); ok {
 		problem += fmt.Sprintf("; did you mean %q?", near)
 	}
 	return &Error{l.Positions[path], problem}

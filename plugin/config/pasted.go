@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/falsespace"
 )
 
@@ -33,6 +33,6 @@ func blameFalseSpace(data []byte, file string, failure error) error {
 
 	before := data[:offsets[first]]
 	inLine := before[bytes.LastIndexByte(before, '\n')+1:]
-	at := checks.Position{File: file, Line: 1 + bytes.Count(before, []byte{'\n'}), Column: 1 + utf8.RuneCount(inLine)}
+	at := model.Position{File: file, Line: 1 + bytes.Count(before, []byte{'\n'}), Column: 1 + utf8.RuneCount(inLine)}
 	return &Error{at, falsespace.Problem(data[len(before):])}
 }

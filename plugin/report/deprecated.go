@@ -3,7 +3,7 @@ package report
 import (
 	"io"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
@@ -25,7 +25,7 @@ func (f Func) Report(w io.Writer, doc Document, c Context) error { return f(w, d
 // WriteFindings writes findings and missing evidence as text.
 //
 // Deprecated: Use the Text method of a [Document].
-func WriteFindings(w io.Writer, findings []*checks.Finding, missing []checks.NotEvaluated, style Style) error {
+func WriteFindings(w io.Writer, findings []*model.Finding, missing []model.NotEvaluated, style Style) error {
 	_, err := io.WriteString(w, document.FindingsText(findings, missing, style))
 	return err
 }

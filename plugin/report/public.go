@@ -1,7 +1,7 @@
 package report
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
@@ -102,7 +102,7 @@ const (
 )
 
 // NewCheck makes the document of judged changes with what was found in them.
-func NewCheck(profile string, clusters []CheckedCluster, found checks.Result) *Check {
+func NewCheck(profile string, clusters []CheckedCluster, found model.Result) *Check {
 	return check.New(profile, clusters, found)
 }
 
@@ -123,7 +123,7 @@ func IsShard(data []byte) bool { return merge.IsShard(data) }
 
 // Agreed are the findings of several runs about objects, and once those about the settings
 // that every run gave.
-func Agreed(runs [][]checks.Finding) []checks.Finding { return merge.Agreed(runs) }
+func Agreed(runs [][]model.Finding) []model.Finding { return merge.Agreed(runs) }
 
 // TemplateFormats lists the formats that take a template, as in jsonpath=TEMPLATE.
 func TemplateFormats() []string { return printer.TemplateFormats() }
@@ -167,19 +167,19 @@ func Sanitize(text string) string { return display.Sanitize(text) }
 func Some(list []string, limit int) string { return display.Some(list, limit) }
 
 // About names an object and a part of it, cleaned: "Cluster default/c1, MachineDeployment/md-0".
-func About(o *checks.ObjectRef, subject string) string { return document.About(o, subject) }
+func About(o *model.ObjectRef, subject string) string { return document.About(o, subject) }
 
 // ObjectName is the name of an object as -o name prints it.
-func ObjectName(o *checks.ObjectRef) string { return document.ObjectName(o) }
+func ObjectName(o *model.ObjectRef) string { return document.ObjectName(o) }
 
 // Place is "file:line:column", cleaned, with the template that the text came from.
-func Place(at checks.Position) string { return document.Place(at) }
+func Place(at model.Position) string { return document.Place(at) }
 
 // RuleURL is the page of a rule.
 func RuleURL(id string) string { return ci.RuleURL(id) }
 
 // Pointers returns a pointer to each element.
-func Pointers(list []checks.Finding) []*checks.Finding { return document.Pointers(list) }
+func Pointers(list []model.Finding) []*model.Finding { return document.Pointers(list) }
 
 // NonNil returns the list, or an empty one that JSON shows as [].
 func NonNil[T any](list []T) []T { return document.NonNil(list) }

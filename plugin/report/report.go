@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/html"
@@ -73,7 +73,7 @@ func Lookup(name, command string) (Format, error) {
 // template.
 func UnknownFormat(name string, known []string) error {
 	known = append(slices.Clone(known), printer.TemplateFormats()...)
-	if near, ok := checks.Nearest(name, known); ok {
+	if near, ok := model.Nearest(name, known); ok {
 		return fmt.Errorf("unknown output format %q: did you mean %s? There are %s", name, near, strings.Join(known, ", "))
 	}
 	return fmt.Errorf("unknown output format %q: use one of %s", name, strings.Join(known, ", "))

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
 )
@@ -52,12 +52,12 @@ func FuzzFormats(f *testing.F) {
 	f.Add("\xff\xfe", "\u2028|")
 	f.Fuzz(func(t *testing.T, text, file string) {
 		doc := &reporttest.Report{Base: Base{Name: "check"}}
-		doc.Add(checks.Finding{
-			Rule: "pin/ceiling", Severity: checks.Error, Subject: text, Field: text, Message: text, Position: checks.Position{File: file, Line: 1},
-			Object: &checks.ObjectRef{Kind: text, Namespace: text, Name: text}, Path: []string{text}, Fix: &checks.Fix{Description: text},
-			Suppressed: nil, Related: []checks.Related{{Message: text}},
+		doc.Add(model.Finding{
+			Rule: "pin/ceiling", Severity: model.Error, Subject: text, Field: text, Message: text, Position: model.Position{File: file, Line: 1},
+			Object: &model.ObjectRef{Kind: text, Namespace: text, Name: text}, Path: []string{text}, Fix: &model.Fix{Description: text},
+			Suppressed: nil, Related: []model.Related{{Message: text}},
 		})
-		doc.Result.NotEvaluated = []checks.NotEvaluated{{ID: "x", Because: text, How: text}}
+		doc.Result.NotEvaluated = []model.NotEvaluated{{ID: "x", Because: text, How: text}}
 		doc.Seal()
 		out := map[string]string{}
 		for _, format := range generic() {
@@ -84,7 +84,7 @@ func TestGroupedFormats(t *testing.T) {
 
 func TestFindingNamesItsSubjectOnce(t *testing.T) {
 	cluster := reporttest.Object("Cluster", "a", "shop")
-	for _, f := range []checks.Finding{
+	for _, f := range []model.Finding{
 		{Object: cluster, Message: "it is refused"},
 		{Object: cluster, Message: "Cluster a/shop: it is refused"},
 		{Object: cluster, Message: "Cluster a/shop is refused"},
@@ -92,7 +92,7 @@ func TestFindingNamesItsSubjectOnce(t *testing.T) {
 		{Subject: "Chart/shop", Message: "Chart shop was not rendered"},
 		{Subject: "File/a/shop.yaml", Message: "a/shop.yaml: no unit reads it"},
 	} {
-		f.Rule, f.Severity = "pin/ceiling", checks.Error
+		f.Rule, f.Severity = "pin/ceiling", model.Error
 		d := &reporttest.Report{Base: Base{Name: "check"}}
 		d.Add(f)
 		d.Seal()

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // member is a file of an archive; pairs keep the order.
@@ -85,7 +85,7 @@ func TestArchives(t *testing.T) {
 					continue
 				}
 				require.Equal(t, want, namesOf(s, filepath.ToSlash(filepath.Join(dir, name))))
-				require.Equal(t, checks.ReadStats{Files: 2, Documents: 2, SkippedFiles: 3}, s.Stats())
+				require.Equal(t, model.ReadStats{Files: 2, Documents: 2, SkippedFiles: 3}, s.Stats())
 			}
 			s, err := load(t, Options{Stdin: strings.NewReader(text)}, "-")
 			require.NoError(t, err)
@@ -95,7 +95,7 @@ func TestArchives(t *testing.T) {
 }
 
 // namesOf is names with the archive called X.
-func namesOf(s *checks.Snapshot, archive string) []string {
+func namesOf(s *model.Snapshot, archive string) []string {
 	var out []string
 	for _, o := range s.All() {
 		out = append(out, o.Name+" "+strings.Replace(o.Origin.File, archive, "X", 1))
@@ -164,7 +164,7 @@ func TestLinksInArchivesAreSkipped(t *testing.T) {
 	dir := write(t, map[string]string{"x.tar": tarOf(t, member{"a.yaml", configMap("a")}, member{"b.yaml", "-> /etc/passwd"})})
 	s, err := load(t, Options{}, filepath.Join(dir, "x.tar"))
 	require.NoError(t, err)
-	require.Equal(t, checks.ReadStats{Files: 1, Documents: 1, SkippedFiles: 1}, s.Stats())
+	require.Equal(t, model.ReadStats{Files: 1, Documents: 1, SkippedFiles: 1}, s.Stats())
 }
 
 func TestIgnoreInArchives(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/dumptest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
@@ -21,7 +21,7 @@ func dump(tb testing.TB, pools int) string {
 }
 
 // nodePoolKinds are about those that explain reads.
-func nodePoolKinds(gk checks.GroupKind) bool {
+func nodePoolKinds(gk model.GroupKind) bool {
 	switch gk.Group {
 	case "hypershift.openshift.io", "cluster.x-k8s.io":
 		return true
@@ -46,7 +46,7 @@ func BenchmarkLoad500PoolsIn3100Files(b *testing.B) {
 
 func BenchmarkStream(b *testing.B) {
 	text := inputtest.DumpText(b, 500)
-	for name, kinds := range map[string]func(checks.GroupKind) bool{"all kinds": nil, "kinds that matter": nodePoolKinds, "no kinds": func(checks.GroupKind) bool { return false }} {
+	for name, kinds := range map[string]func(model.GroupKind) bool{"all kinds": nil, "kinds that matter": nodePoolKinds, "no kinds": func(model.GroupKind) bool { return false }} {
 		b.Run(name, func(b *testing.B) {
 			b.SetBytes(int64(len(text)))
 			b.ReportAllocs()
@@ -78,7 +78,7 @@ func jsonList(n int) string {
 
 func BenchmarkJSONList(b *testing.B) {
 	text := jsonList(10_000)
-	for name, kinds := range map[string]func(checks.GroupKind) bool{"all kinds": nil, "kinds that matter": nodePoolKinds} {
+	for name, kinds := range map[string]func(model.GroupKind) bool{"all kinds": nil, "kinds that matter": nodePoolKinds} {
 		b.Run(name, func(b *testing.B) {
 			b.SetBytes(int64(len(text)))
 			b.ReportAllocs()

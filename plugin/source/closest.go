@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
 )
@@ -15,11 +15,11 @@ import (
 // Closest is the object whose file shares most folders with a path, nil when that does
 // not decide: folders of environments hold objects of the same names. The files may be
 // those of a revision.
-func Closest(list []*checks.Object, name, revision string) *checks.Object {
+func Closest(list []*model.Object, name, revision string) *model.Object {
 	if len(list) == 1 {
 		return list[0]
 	}
-	var best *checks.Object
+	var best *model.Object
 	most := -1
 	for _, o := range list {
 		switch n := together(strings.TrimPrefix(o.Origin.File, revision+":"), strings.TrimPrefix(name, revision+":")); {
@@ -33,7 +33,7 @@ func Closest(list []*checks.Object, name, revision string) *checks.Object {
 }
 
 // Equal reports whether two objects have the same content; nil is none.
-func Equal(a, b *checks.Object) bool {
+func Equal(a, b *model.Object) bool {
 	if a == nil || b == nil {
 		return a == b
 	}

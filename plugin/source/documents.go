@@ -3,7 +3,7 @@ package source
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
@@ -11,7 +11,7 @@ import (
 // tree has no aliases, merge keys or comments, a bounded depth and the
 // positions of the file. It must not be changed.
 type Document struct {
-	checks.Value
+	model.Value
 	// File as the user named it; Index counts its documents that have content,
 	// from 0.
 	File  string

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestPositionsWithOddLineBreaks(t *testing.T) {
@@ -30,14 +30,14 @@ func TestPositionsWithOddLineBreaks(t *testing.T) {
 			require.NoError(t, err)
 			var at []int
 			for _, d := range docs {
-				find(d.Value, "z", func(v checks.Value) { at = []int{v.Line(), v.Column()} })
+				find(d.Value, "z", func(v model.Value) { at = []int{v.Line(), v.Column()} })
 			}
 			require.Equal(t, []int{test.line, test.column}, at)
 		})
 	}
 }
 
-func find(v checks.Value, key string, visit func(checks.Value)) {
+func find(v model.Value, key string, visit func(model.Value)) {
 	for name, field := range v.Fields() {
 		if name == key {
 			visit(field)

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // takeLast corrects the identity of an object whose apiVersion or kind stands
 // twice: kubectl takes the last one.
-func takeLast(o *checks.Object) {
+func takeLast(o *model.Object) {
 	if len(o.Repeats()) == 0 {
 		return
 	}
@@ -25,13 +25,13 @@ func takeLast(o *checks.Object) {
 }
 
 // ambiguous reports whether an object could be of another kind.
-func ambiguous(o *checks.Object) bool {
+func ambiguous(o *model.Object) bool {
 	return slices.ContainsFunc(o.Repeats(), func(r tree.Repeat) bool { return r.Key == "apiVersion" || r.Key == "kind" })
 }
 
 // errTwice is the error about a key of a list. Its objects cannot tell about it,
 // since which of them are meant is not known.
-func errTwice(r tree.Repeat, origin checks.Origin) error {
+func errTwice(r tree.Repeat, origin model.Origin) error {
 	first, second := r.First, r.Second
 	if second.Line < first.Line {
 		first, second = second, first

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestDuplicateKeys(t *testing.T) {
@@ -30,7 +30,7 @@ func TestDuplicateKeys(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := loadText(t, "apiVersion: v1\nkind: A\nmetadata: {name: a}\n"+test.text)
-			o, ok := s.Get(checks.GroupKind{Kind: "A"}, "default", "a")
+			o, ok := s.Get(model.GroupKind{Kind: "A"}, "default", "a")
 			require.True(t, ok)
 			var got []string
 			for _, d := range o.Duplicates {
@@ -42,7 +42,7 @@ func TestDuplicateKeys(t *testing.T) {
 	}
 }
 
-func spot(p checks.Position) string { return strconv.Itoa(p.Line) + ":" + strconv.Itoa(p.Column) }
+func spot(p model.Position) string { return strconv.Itoa(p.Line) + ":" + strconv.Itoa(p.Column) }
 
 func manyKeys(n int) string {
 	var b strings.Builder
@@ -54,8 +54,8 @@ func manyKeys(n int) string {
 
 func TestDuplicatesOfListItemsAreTheirs(t *testing.T) {
 	s := loadText(t, "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: A, metadata: {name: a}, x: 1, x: 2}\n- {apiVersion: v1, kind: A, metadata: {name: b}}\n")
-	a, _ := s.Get(checks.GroupKind{Kind: "A"}, "default", "a")
-	b, _ := s.Get(checks.GroupKind{Kind: "A"}, "default", "b")
+	a, _ := s.Get(model.GroupKind{Kind: "A"}, "default", "a")
+	b, _ := s.Get(model.GroupKind{Kind: "A"}, "default", "b")
 	require.Len(t, a.Duplicates, 1)
 	require.Equal(t, "x", a.Duplicates[0].Path)
 	require.Empty(t, b.Duplicates)

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
@@ -19,13 +19,13 @@ import (
 
 // fileParser parses whole files in memory for the repository pipeline.
 type fileParser struct {
-	kinds  func(checks.GroupKind) bool
+	kinds  func(model.GroupKind) bool
 	limits Limits
 	// scanners keeps buffers between calls, since a repository has many small files.
 	scanners sync.Pool
 }
 
-func newFileParser(kinds func(checks.GroupKind) bool, limits Limits) manifest.Parser {
+func newFileParser(kinds func(model.GroupKind) bool, limits Limits) manifest.Parser {
 	if kinds != nil {
 		kinds = askedOnce(kinds)
 	}
@@ -101,8 +101,8 @@ func (p *fileParser) take(f *manifest.File, name string, index int, d yamlscan.D
 		f.Stats.Documents++
 		return
 	}
-	c := collector{kinds: p.kinds, origin: checks.Origin{File: name, Document: index, Template: d.Template}}
-	c.skip = func(o *checks.Object) { manifest.Skip(f, o) }
+	c := collector{kinds: p.kinds, origin: model.Origin{File: name, Document: index, Template: d.Template}}
+	c.skip = func(o *model.Object) { manifest.Skip(f, o) }
 	if c.document(d); c.err != nil {
 		recordError(f, name, c.err, true)
 	}
@@ -112,12 +112,12 @@ func (p *fileParser) take(f *manifest.File, name string, index int, d yamlscan.D
 	f.Stats.Add(c.out.stats)
 	for _, o := range c.out.objects {
 		f.Objects, f.Content = append(f.Objects, o), f.Content|manifest.ContentOf(o.GroupKind())
-		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && kinds.Describes(checks.GroupKind{Group: group}) {
+		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && kinds.Describes(model.GroupKind{Group: group}) {
 			f.Content |= manifest.Machines
 		}
 	}
 	for _, s := range c.out.complete {
-		f.Complete = append(f.Complete, checks.Reference{GroupKind: s.GroupKind, Namespace: s.namespace})
+		f.Complete = append(f.Complete, model.Reference{GroupKind: s.GroupKind, Namespace: s.namespace})
 	}
 }
 

@@ -16,9 +16,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
 
@@ -28,7 +28,7 @@ func configMap(name string) string {
 }
 
 // names lists the objects of a snapshot and where they are from, without dir.
-func names(s *checks.Snapshot, dir string) []string {
+func names(s *model.Snapshot, dir string) []string {
 	var out []string
 	for _, o := range s.All() {
 		out = append(out, o.Name+" "+strings.TrimPrefix(o.Origin.File, filepath.ToSlash(dir)+"/"))
@@ -37,7 +37,7 @@ func names(s *checks.Snapshot, dir string) []string {
 }
 
 // load reads the names below a directory, recursively.
-func load(t *testing.T, o Options, names ...string) (*checks.Snapshot, error) {
+func load(t *testing.T, o Options, names ...string) (*model.Snapshot, error) {
 	t.Helper()
 	o.Filenames, o.Namespace = names, "default"
 	return Load(context.Background(), o)
@@ -55,7 +55,7 @@ func TestDirectories(t *testing.T) {
 	s, err := load(t, Options{Recursive: true, Ignore: []string{"charts/**"}}, dir)
 	require.NoError(t, err)
 	require.Equal(t, all, names(s, dir))
-	require.Equal(t, checks.ReadStats{Files: 6, Documents: 4, SkippedFiles: 6, SkippedDocuments: 2}, s.Stats())
+	require.Equal(t, model.ReadStats{Files: 6, Documents: 4, SkippedFiles: 6, SkippedDocuments: 2}, s.Stats())
 
 	s, err = load(t, Options{}, dir)
 	require.NoError(t, err)
@@ -164,7 +164,7 @@ func TestUnreadableFilesBelowADirectory(t *testing.T) {
 		got = append(got, fmt.Sprintf("%s:%d", strings.TrimPrefix(p.File, filepath.ToSlash(dir)+"/"), p.Line))
 	}
 	require.Equal(t, []string{"b.yaml:6", "c.json:1", "d/secret.yaml:2"}, got)
-	require.Equal(t, checks.ReadStats{Files: 1, Documents: 3, SkippedFiles: 3}, s.Stats())
+	require.Equal(t, model.ReadStats{Files: 1, Documents: 3, SkippedFiles: 3}, s.Stats())
 
 	_, err = load(t, Options{Recursive: true}, dir)
 	require.ErrorContains(t, err, "b.yaml:6: not valid YAML")
@@ -220,8 +220,8 @@ func TestScopesAndNamespaces(t *testing.T) {
 ---
 {"apiVersion": "x/v1", "kind": "AllowList", "metadata": {"name": "no-list"}}
 `)
-	complete := func(kind, namespace string) bool { return s.Complete(checks.GroupKind{Kind: kind}, namespace) }
-	_, ok := s.Get(checks.GroupKind{Kind: "Node"}, "", "n")
+	complete := func(kind, namespace string) bool { return s.Complete(model.GroupKind{Kind: kind}, namespace) }
+	_, ok := s.Get(model.GroupKind{Kind: "Node"}, "", "n")
 	require.True(t, ok)
 	require.True(t, complete("Node", ""))
 	require.True(t, complete("Secret", "default"))
@@ -233,9 +233,9 @@ func TestScopesAndNamespaces(t *testing.T) {
 	require.False(t, complete("ConfigMap", "default"), "a mixed list")
 	_, ok = s.Get(configMaps, "default", "deep")
 	require.True(t, ok)
-	_, ok = s.Get(checks.GroupKind{Group: "x", Kind: "AllowList"}, "default", "no-list")
+	_, ok = s.Get(model.GroupKind{Group: "x", Kind: "AllowList"}, "default", "no-list")
 	require.True(t, ok)
-	require.Equal(t, checks.ReadStats{Files: 1, Documents: 8, SkippedDocuments: 1}, s.Stats())
+	require.Equal(t, model.ReadStats{Files: 1, Documents: 8, SkippedDocuments: 1}, s.Stats())
 }
 
 func TestRepeatsKeepTheNewest(t *testing.T) {
@@ -303,12 +303,12 @@ func TestTrim(t *testing.T) {
 ---
 {"apiVersion": "v1", "kind": "Secret", "type": "Opaque", "metadata": {"name": "b"}, "data": {"token": "hunter2"}}
 `)
-	a, _ := s.Get(checks.GroupKind{Kind: "Secret"}, "default", "a")
+	a, _ := s.Get(model.GroupKind{Kind: "Secret"}, "default", "a")
 	require.True(t, a.Get("data", "release").Exists())
 	require.Empty(t, a.Get("data", "release").Text())
 	require.False(t, a.Get("metadata", "managedFields").Present())
 	require.True(t, a.Get("metadata", "labels").Present())
-	b, _ := s.Get(checks.GroupKind{Kind: "Secret"}, "default", "b")
+	b, _ := s.Get(model.GroupKind{Kind: "Secret"}, "default", "b")
 	require.Equal(t, "hunter2", b.Get("data", "token").Text())
 }
 
@@ -335,8 +335,8 @@ func TestTrimOfPoolSecrets(t *testing.T) {
 	s := loadText(t, fmt.Sprintf(head, "user-data-a-1")+"  value: "+userData+"\n  other: "+encode("x")+"\n---\n"+
 		fmt.Sprintf(head, "user-data-a-2")+"  value: "+encode(ca)+"\n---\n"+
 		fmt.Sprintf(head, "token-a-1")+"  value: "+encode(ca)+"\n  config: "+encode(ca)+"\n")
-	get := func(name string) *checks.Object {
-		o, ok := s.Get(checks.GroupKind{Kind: "Secret"}, "default", name)
+	get := func(name string) *model.Object {
+		o, ok := s.Get(model.GroupKind{Kind: "Secret"}, "default", name)
 		require.True(t, ok)
 		require.Less(t, len(o.Get("data", "value").Text()), 250)
 		return o
@@ -363,7 +363,7 @@ metadata:
 `
 	for kind, kept := range map[string]bool{"hypershift.openshift.io/v1beta1\nkind: NodePool": true, "v1\nkind: Secret": false, "cluster.x-k8s.io/v1beta1\nkind: Cluster": true} {
 		o := loadText(t, "apiVersion: "+kind+metadata).All()[0]
-		text, present := o.Annotation(checks.LastApplied)
+		text, present := o.Annotation(model.LastApplied)
 		require.True(t, present)
 		require.Equal(t, kept, text != "")
 		next := o.Get("metadata", "annotations", "x")

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // repository makes a git repository whose first commit, tagged "old", has the
@@ -41,7 +41,7 @@ func commit(t *testing.T, dir string) {
 	run(t, dir, "commit", "-q", "-m", "x")
 }
 
-func at(t *testing.T, ref string, names ...string) (*checks.Snapshot, error) {
+func at(t *testing.T, ref string, names ...string) (*model.Snapshot, error) {
 	t.Helper()
 	return load(t, Options{Recursive: true, Revision: ref}, names...)
 }
@@ -65,7 +65,7 @@ func TestRevision(t *testing.T) {
 	s, err := at(t, "old", "clusters")
 	require.NoError(t, err)
 	require.Equal(t, []string{"b old:clusters/deep/b.yaml", "c old:clusters/gone/c.yaml", "no old:clusters/linked.yaml", "old old:clusters/a.yaml"}, names(s, ""))
-	require.Equal(t, checks.ReadStats{Files: 4, Documents: 4, SkippedFiles: 3}, s.Stats())
+	require.Equal(t, model.ReadStats{Files: 4, Documents: 4, SkippedFiles: 3}, s.Stats())
 
 	for name, want := range map[string][]string{
 		"clusters/a.yaml":                     {"old old:clusters/a.yaml"},

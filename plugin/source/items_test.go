@@ -9,12 +9,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
 
 // places lists the objects of a snapshot with the positions of their names.
-func placesOf(s *checks.Snapshot) []string {
+func placesOf(s *model.Snapshot) []string {
 	var out []string
 	for _, o := range s.All() {
 		out = append(out, fmt.Sprintf("%v %d %v", o.Ref(), o.Origin.Document, o.At(o.Get("metadata", "name"))))
@@ -27,7 +27,7 @@ func TestLongListsAreReadInParts(t *testing.T) {
 		text := "a: b\n---\n" + inputtest.List("List", 2500, indent)
 
 		got := loadText(t, text)
-		require.Equal(t, checks.ReadStats{Files: 1, Documents: 1, SkippedDocuments: 1}, got.Stats())
+		require.Equal(t, model.ReadStats{Files: 1, Documents: 1, SkippedDocuments: 1}, got.Stats())
 		// An alias of what another item holds keeps a list whole.
 		whole := loadText(t, strings.Replace(strings.Replace(text, "{a: b}", "&x {a: b}", 1), "    - {a: b}\n"+indent+"- ", "    - *x\n"+indent+"- ", 1))
 		require.Equal(t, placesOf(whole), placesOf(got))
@@ -67,7 +67,7 @@ func TestPartsOfLists(t *testing.T) {
 func TestListIsReadWholeWhenAPartIsBroken(t *testing.T) {
 	s := loadText(t, inputtest.ListWithFalseItem())
 	require.Len(t, s.All(), 2500)
-	require.Equal(t, checks.ReadStats{Files: 1, Documents: 1}, s.Stats())
+	require.Equal(t, model.ReadStats{Files: 1, Documents: 1}, s.Stats())
 }
 
 // Lists that are too long for one piece are read while they come in. Texts that

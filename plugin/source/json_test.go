@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // A YAML parser takes "\ud83d\ude00" for two characters that do not exist.
@@ -46,7 +46,7 @@ func TestJSONOrYAML(t *testing.T) {
 func TestJSONListLeavesOutUnwantedItems(t *testing.T) {
 	text := jsonList(40)
 	all := loadText(t, text)
-	s, err := Load(context.Background(), Options{Filenames: []string{"-"}, Stdin: strings.NewReader(text), Kinds: func(gk checks.GroupKind) bool { return gk.Kind == "Secret" }})
+	s, err := Load(context.Background(), Options{Filenames: []string{"-"}, Stdin: strings.NewReader(text), Kinds: func(gk model.GroupKind) bool { return gk.Kind == "Secret" }})
 	require.NoError(t, err)
 	require.Len(t, s.All(), 10)
 	require.Subset(t, placesOf(all), placesOf(s))

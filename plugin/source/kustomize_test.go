@@ -9,15 +9,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
 
-var configMaps = checks.GroupKind{Kind: "ConfigMap"}
+var configMaps = model.GroupKind{Kind: "ConfigMap"}
 
 const settings = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata: {a: b}\n"
 
-func loadKustomization(dir string) (*checks.Snapshot, error) {
+func loadKustomization(dir string) (*model.Snapshot, error) {
 	return Load(context.Background(), Options{Kustomize: dir, Namespace: "default"})
 }
 
@@ -32,10 +32,10 @@ func TestKustomize(t *testing.T) {
 	require.NoError(t, err)
 	o, ok := s.Get(configMaps, "prod", "x-settings")
 	require.True(t, ok)
-	require.Equal(t, checks.Position{File: filepath.Join(dir, "base/cm.yaml"), Line: 5, Column: 7}, o.At(o.Get("data")))
+	require.Equal(t, model.Position{File: filepath.Join(dir, "base/cm.yaml"), Line: 5, Column: 7}, o.At(o.Get("data")))
 	item, ok := s.Get(configMaps, "prod", "x-item")
 	require.True(t, ok)
-	require.Equal(t, checks.Position{File: filepath.Join(dir, "base/list.yaml"), Line: 4, Column: 67}, item.At(item.Get("data")))
+	require.Equal(t, model.Position{File: filepath.Join(dir, "base/list.yaml"), Line: 4, Column: 67}, item.At(item.Get("data")))
 }
 
 // What a patch says is found in the patch, wherever that stands.
@@ -52,7 +52,7 @@ func TestRenderedPositions(t *testing.T) {
 	require.NoError(t, err)
 	o, ok := s.Get(configMaps, "default", "x-settings")
 	require.True(t, ok)
-	for key, want := range map[string]checks.Position{
+	for key, want := range map[string]model.Position{
 		"a": {File: "base/cm.yaml", Line: 6, Column: 6},
 		"b": {File: "overlay/p.yaml", Line: 6, Column: 6},
 		"c": {File: "overlay/j.yaml", Line: 3, Column: 10},
@@ -61,7 +61,7 @@ func TestRenderedPositions(t *testing.T) {
 		want.File = filepath.Join(dir, want.File)
 		require.Equal(t, want, o.At(o.Get("data", key)), key)
 	}
-	require.Equal(t, checks.Position{File: filepath.Join(dir, "base/cm.yaml"), Line: 4, Column: 9}, o.At(o.Get("metadata", "name")))
+	require.Equal(t, model.Position{File: filepath.Join(dir, "base/cm.yaml"), Line: 4, Column: 9}, o.At(o.Get("metadata", "name")))
 }
 
 func TestDirectoriesAreRead(t *testing.T) {
@@ -77,7 +77,7 @@ func TestDirectoriesAreRead(t *testing.T) {
 		"apps/other.yaml":         "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: other}\n",
 		"plain/loose.yaml":        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: loose, namespace: own}\n",
 	}
-	s, err := Load(context.Background(), Options{Filenames: []string{write(t, files)}, Recursive: true, Namespace: "default", Kinds: func(gk checks.GroupKind) bool { return gk == configMaps }})
+	s, err := Load(context.Background(), Options{Filenames: []string{write(t, files)}, Recursive: true, Namespace: "default", Kinds: func(gk model.GroupKind) bool { return gk == configMaps }})
 	require.NoError(t, err)
 	got := map[string]string{}
 	for _, o := range s.All() {

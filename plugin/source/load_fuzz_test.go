@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -29,7 +29,7 @@ func load(text []byte, o source.Options) ([]string, error) {
 	return listed(s), nil
 }
 
-func listed(s *checks.Snapshot) []string {
+func listed(s *model.Snapshot) []string {
 	objects := []string{}
 	for _, o := range s.All() {
 		objects = append(objects, fmt.Sprintf("%q %s %s/%s %s:%d", o.Kind, o.Group(), o.Namespace, o.Name, o.Origin.File, o.Line()))
@@ -39,7 +39,7 @@ func listed(s *checks.Snapshot) []string {
 
 const pool = "apiVersion: hypershift.openshift.io/v1beta1\nkind: NodePool\nmetadata: {name: a}\n"
 
-func isPool(gk checks.GroupKind) bool { return gk.Kind == "NodePool" }
+func isPool(gk model.GroupKind) bool { return gk.Kind == "NodePool" }
 
 // FuzzLoad holds every short cut of reading to the long way: objects that are
 // asked for by kind are those of the whole stream, and they are what a plain

@@ -5,7 +5,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
@@ -14,7 +14,7 @@ import (
 // a KRM function. The trees must be prepared (see ParseDocuments); they belong
 // to no file. Objects without a namespace get the given one; the
 // variables, if there are any, fill placeholders in.
-func Memory(trees []*yaml.Node, namespace string, variables *Variables) *checks.Snapshot {
+func Memory(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
 	variables = variables.forStream()
 	s := inMemory(trees, namespace, variables)
 	if !variables.assume(s) {
@@ -23,11 +23,11 @@ func Memory(trees []*yaml.Node, namespace string, variables *Variables) *checks.
 	return inMemory(trees, namespace, variables)
 }
 
-func inMemory(trees []*yaml.Node, namespace string, variables *Variables) *checks.Snapshot {
-	b := checks.NewBuilder()
+func inMemory(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
+	b := model.NewBuilder()
 	for i, t := range trees {
-		c := collector{namespace: namespace, variables: variables, origin: checks.Origin{Document: i}}
-		c.document(yamlscan.Document{Value: checks.NewValue(t)})
+		c := collector{namespace: namespace, variables: variables, origin: model.Origin{Document: i}}
+		c.document(yamlscan.Document{Value: model.NewValue(t)})
 		c.out.add(b)
 	}
 	return b.Snapshot()
@@ -37,13 +37,13 @@ func inMemory(trees []*yaml.Node, namespace string, variables *Variables) *check
 // the snapshot command packs for a hook. They are read as what they carry.
 const DesiredLabel = input.DesiredLabel
 
-func desiredState(o *checks.Object) bool {
+func desiredState(o *model.Object) bool {
 	value, _ := o.Label(DesiredLabel)
 	return o.Kind == "ConfigMap" && o.Group() == "" && value == "true"
 }
 
 // desired takes the manifests in a ConfigMap.
-func (c *collector) desired(o *checks.Object) {
+func (c *collector) desired(o *model.Object) {
 	for key, v := range o.Get("data").Fields() {
 		name := c.origin.File + ":" + key
 		trees, err := yamlscan.Parse(name, []byte(v.Text()), Limits{})
@@ -52,7 +52,7 @@ func (c *collector) desired(o *checks.Object) {
 			continue
 		}
 		for i, t := range trees {
-			inner := collector{namespace: c.namespace, kinds: c.kinds, variables: c.variables, origin: checks.Origin{File: name, Document: i}}
+			inner := collector{namespace: c.namespace, kinds: c.kinds, variables: c.variables, origin: model.Origin{File: name, Document: i}}
 			inner.document(t)
 			c.out.objects = append(c.out.objects, inner.out.objects...)
 		}

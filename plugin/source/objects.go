@@ -5,12 +5,12 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
@@ -19,18 +19,18 @@ import (
 
 // harvest is what one piece of input yields.
 type harvest struct {
-	objects  []*checks.Object
+	objects  []*model.Object
 	complete []scope
-	stats    checks.ReadStats
+	stats    model.ReadStats
 }
 
 // scope is a kind in a namespace of which the input holds every object.
 type scope struct {
-	checks.GroupKind
+	model.GroupKind
 	namespace string
 }
 
-func (h *harvest) add(b *checks.Builder) {
+func (h *harvest) add(b *model.Builder) {
 	b.Count(h.stats)
 	for _, o := range h.objects {
 		b.Add(o)
@@ -43,13 +43,13 @@ func (h *harvest) add(b *checks.Builder) {
 // collector makes objects of the parts of one document.
 type collector struct {
 	namespace string
-	kinds     func(checks.GroupKind) bool
+	kinds     func(model.GroupKind) bool
 	variables *Variables
-	origin    checks.Origin
+	origin    model.Origin
 	// shapes are those of the objects before; nil shares none.
 	shapes *tree.Shapes
 	// skip, if set, is given each object of an unwanted kind.
-	skip func(*checks.Object)
+	skip func(*model.Object)
 	out  harvest
 	// err is the first problem of a list, or of documents inside of an object.
 	err error
@@ -61,7 +61,7 @@ func (c *collector) document(d yamlscan.Document) {
 	switch kind := d.Get("kind").Text(); {
 	case d.IsList() && isObject(d.Items()): // the items of a list, taken out of it
 		for _, v := range d.Items() {
-			c.value(v, checks.GroupKind{}, "")
+			c.value(v, model.GroupKind{}, "")
 		}
 	case named && kind == "" && isObject(items.Items()):
 		c.malformed(items, "a list without its kind, which follows its items: the file is cut off")
@@ -70,22 +70,22 @@ func (c *collector) document(d yamlscan.Document) {
 		c.out.stats.SkippedDocuments++
 		return
 	case d.Cut:
-		c.list(checks.ObjectOf(d.Value, c.origin), d.CutItems)
+		c.list(model.ObjectOf(d.Value, c.origin), d.CutItems)
 	default:
-		c.value(d.Value, checks.GroupKind{}, "")
+		c.value(d.Value, model.GroupKind{}, "")
 	}
 	c.out.stats.Documents++
 }
 
 // isObject reports whether the first of a list is an object of Kubernetes.
-func isObject(list []checks.Value) bool {
+func isObject(list []model.Value) bool {
 	return len(list) > 0 && list[0].Get("apiVersion").Text() != "" && list[0].Get("kind").Text() != ""
 }
 
 // value takes an object or list. Items of a typed list get the list's
 // apiVersion and kind where they have none: the API leaves them out.
-func (c *collector) value(v checks.Value, gk checks.GroupKind, apiVersion string) {
-	o := checks.ObjectOf(v, c.origin)
+func (c *collector) value(v model.Value, gk model.GroupKind, apiVersion string) {
+	o := model.ObjectOf(v, c.origin)
 	takeLast(o)
 	if o.APIVersion == "" {
 		o.APIVersion = apiVersion
@@ -105,7 +105,7 @@ func (c *collector) value(v checks.Value, gk checks.GroupKind, apiVersion string
 }
 
 // filled takes an object without placeholders.
-func (c *collector) filled(o *checks.Object) {
+func (c *collector) filled(o *model.Object) {
 	if desiredState(o) {
 		c.desired(o)
 		return
@@ -121,12 +121,12 @@ func (c *collector) filled(o *checks.Object) {
 	} else if o.Namespace == "" {
 		o.Namespace = c.namespace
 	}
-	o.Duplicates = checks.RepeatedKeys(o.Value, c.origin)
+	o.Duplicates = model.RepeatedKeys(o.Value, c.origin)
 	trim.Object(o, c.shapes)
 	c.out.objects = append(c.out.objects, o)
 }
 
-func (c *collector) wants(o *checks.Object) bool {
+func (c *collector) wants(o *model.Object) bool {
 	switch {
 	case c.kinds == nil:
 		return true
@@ -139,7 +139,7 @@ func (c *collector) wants(o *checks.Object) bool {
 }
 
 // whole takes a list that was not cut.
-func (c *collector) whole(l *checks.Object, items checks.Value) {
+func (c *collector) whole(l *model.Object, items model.Value) {
 	if items.Exists() && !items.IsList() && len(l.Repeats()) == 0 {
 		c.malformed(items, "the items of a list must be a list")
 		return
@@ -150,8 +150,8 @@ func (c *collector) whole(l *checks.Object, items checks.Value) {
 // list takes the items of a list. A typed list that is no page of a longer one
 // holds every object of its kind in each namespace of which it has one: it is
 // what the API returned for a whole namespace or cluster.
-func (c *collector) list(l *checks.Object, items []checks.Value) {
-	item := checks.GroupKind{Group: l.Group(), Kind: strings.TrimSuffix(l.Kind, "List")}
+func (c *collector) list(l *model.Object, items []model.Value) {
+	item := model.GroupKind{Group: l.Group(), Kind: strings.TrimSuffix(l.Kind, "List")}
 	apiVersion := l.APIVersion
 	if item.Kind == "" {
 		apiVersion = ""
@@ -180,27 +180,27 @@ func (c *collector) list(l *checks.Object, items []checks.Value) {
 }
 
 // malformed ends the run: a list that cannot be understood may hold anything.
-func (c *collector) malformed(v checks.Value, problem string) {
+func (c *collector) malformed(v model.Value, problem string) {
 	c.err = cmp.Or(c.err, error(&Error{Position: c.origin.At(v.Line(), v.Column()), Problem: problem}))
 }
 
 // partial reports whether a list says that the API has more items.
-func partial(l *checks.Object) bool {
+func partial(l *model.Object) bool {
 	meta := l.Get("metadata")
 	return meta.Get("continue").Text() != "" || meta.Get("remainingItemCount").Exists()
 }
 
 // wantedManager makes an exception for the Deployments of controllers: whoever reads
 // clusterctl's record of their releases gets them, too.
-func wantedManager(kinds func(checks.GroupKind) bool, o *checks.Object) bool {
-	return o.GroupKind() == install.DeploymentKind && kinds(checks.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}) && install.Defines(o)
+func wantedManager(kinds func(model.GroupKind) bool, o *model.Object) bool {
+	return o.GroupKind() == install.DeploymentKind && kinds(model.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}) && install.Defines(o)
 }
 
 // askedOnce remembers the answer about each kind: they are few among many objects.
-func askedOnce(kinds func(checks.GroupKind) bool) func(checks.GroupKind) bool {
+func askedOnce(kinds func(model.GroupKind) bool) func(model.GroupKind) bool {
 	var asking sync.Mutex
-	known := map[checks.GroupKind]bool{}
-	return func(gk checks.GroupKind) bool {
+	known := map[model.GroupKind]bool{}
+	return func(gk model.GroupKind) bool {
 		asking.Lock()
 		defer asking.Unlock()
 		answer, seen := known[gk]

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // loadAs gives content to Load in one of the ways that a user can, beside another file.
@@ -36,7 +36,7 @@ func loadAs(t *testing.T, way, content string, otherFirst bool) ([]string, error
 	if err != nil {
 		return nil, err
 	}
-	return lists.Map(s.Every(), func(o *checks.Object) string { return o.Name }), nil
+	return lists.Map(s.Every(), func(o *model.Object) string { return o.Name }), nil
 }
 
 var (

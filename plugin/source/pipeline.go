@@ -11,7 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -40,17 +40,17 @@ func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 }
 
 // withDelivery adds the kinds that rendering needs.
-func withDelivery(wanted func(checks.GroupKind) bool) func(checks.GroupKind) bool {
+func withDelivery(wanted func(model.GroupKind) bool) func(model.GroupKind) bool {
 	if wanted == nil {
 		return nil
 	}
-	return func(gk checks.GroupKind) bool {
+	return func(gk model.GroupKind) bool {
 		return wanted(gk) || manifest.ContentOf(gk).Has(manifest.Definitions|manifest.Values)
 	}
 }
 
 // rendered puts the output of all units into one snapshot.
-func (o Options) rendered(ctx context.Context) (*checks.Snapshot, error) {
+func (o Options) rendered(ctx context.Context) (*model.Snapshot, error) {
 	ctx, done := context.WithCancel(ctx)
 	defer done()
 	side, err := o.side(ctx)
@@ -68,10 +68,10 @@ func (o Options) rendered(ctx context.Context) (*checks.Snapshot, error) {
 		}
 	}
 	s := side.Snapshot()
-	if o.Kinds == nil || !slices.ContainsFunc(s.Kinds(), func(gk checks.GroupKind) bool { return !o.Kinds(gk) }) {
+	if o.Kinds == nil || !slices.ContainsFunc(s.Kinds(), func(gk model.GroupKind) bool { return !o.Kinds(gk) }) {
 		return s, nil
 	}
-	return s.Without(func(object *checks.Object) bool { return !o.Kinds(object.GroupKind()) && !ambiguous(object) }), nil
+	return s.Without(func(object *model.Object) bool { return !o.Kinds(object.GroupKind()) && !ambiguous(object) }), nil
 }
 
 func (o Options) side(ctx context.Context) (*pipeline.Side, error) {

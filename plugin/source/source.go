@@ -23,8 +23,8 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -66,7 +66,7 @@ type Options struct {
 	// Kinds, when not nil, says which kinds matter; documents of other kinds
 	// are counted and dropped, if possible without parsing them: then they are
 	// not checked for errors either.
-	Kinds func(checks.GroupKind) bool
+	Kinds func(model.GroupKind) bool
 	// Tolerant lists unreadable files below directories and in archives as
 	// problems of the snapshot instead of failing.
 	Tolerant bool
@@ -89,7 +89,7 @@ type Options struct {
 
 // Load reads everything that the options name. The first thing in input order
 // that cannot be read is the error, usually an *Error.
-func Load(ctx context.Context, o Options) (*checks.Snapshot, error) {
+func Load(ctx context.Context, o Options) (*model.Snapshot, error) {
 	s, err := o.rendered(ctx)
 	return s, input.PublicError(err)
 }
@@ -116,7 +116,7 @@ func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 // withTrackedObject adds one object of a dropped kind, if only its tracking labels can name the
 // unit that was piped. Otherwise a unit with nothing left but workloads would lose its last pool unseen.
 func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Streamed) pipeline.Streamed {
-	mayBeMarked := func(gk checks.GroupKind) bool { return gk != manifest.CRD } // Argo CD does not mark CRDs
+	mayBeMarked := func(gk model.GroupKind) bool { return gk != manifest.CRD } // Argo CD does not mark CRDs
 	if slices.ContainsFunc(streamed.Objects.Kinds(), mayBeMarked) {
 		return streamed
 	}
@@ -126,8 +126,8 @@ func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Stream
 		return streamed // dropped kinds are not checked for errors
 	}
 	for _, tracked := range whole.Objects.Every() {
-		if inventory.MayNameUnit([]*checks.Object{tracked}) {
-			whole.Objects = whole.Objects.Without(func(other *checks.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD })
+		if inventory.MayNameUnit([]*model.Object{tracked}) {
+			whole.Objects = whole.Objects.Without(func(other *model.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD })
 			return whole
 		}
 	}
@@ -138,16 +138,16 @@ func loadOnce(ctx context.Context, o Options) (pipeline.Streamed, error) {
 	if o.Kinds != nil {
 		o.Kinds = askedOnce(o.Kinds)
 	}
-	b, shapes := checks.NewBuilder(), new(tree.Shapes)
+	b, shapes := model.NewBuilder(), new(tree.Shapes)
 	m := &yamlscan.Merger{
 		Document: func(file string, index int, d yamlscan.Document) error {
-			c := collector{namespace: o.Namespace, kinds: o.Kinds, variables: o.Variables, shapes: shapes, origin: checks.Origin{File: file, Document: index, Template: d.Template}}
+			c := collector{namespace: o.Namespace, kinds: o.Kinds, variables: o.Variables, shapes: shapes, origin: model.Origin{File: file, Document: index, Template: d.Template}}
 			c.document(d)
 			c.out.add(b)
 			return c.err
 		},
 		Problem: func(e *Error) {
-			b.Problem(checks.Problem{Position: e.Position, Message: e.Problem, How: cmp.Or(e.How, "repair the file, or leave it out with --ignore"), Idle: e.Idle})
+			b.Problem(model.Problem{Position: e.Position, Message: e.Problem, How: cmp.Or(e.How, "repair the file, or leave it out with --ignore"), Idle: e.Idle})
 		},
 	}
 	summary, err := read(ctx, o, m, true)

@@ -9,11 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
 
-var nodePools = checks.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
+var nodePools = model.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
 
 // write puts files below a new directory and returns it.
 func write(t *testing.T, files map[string]string) string {
@@ -27,7 +27,7 @@ func write(t *testing.T, files map[string]string) string {
 	return dir
 }
 
-func loadText(t *testing.T, text string) *checks.Snapshot {
+func loadText(t *testing.T, text string) *model.Snapshot {
 	t.Helper()
 	s, err := Load(context.Background(), Options{Filenames: []string{"-"}, Stdin: strings.NewReader(text), Namespace: "default"})
 	require.NoError(t, err)
@@ -36,10 +36,10 @@ func loadText(t *testing.T, text string) *checks.Snapshot {
 
 func TestLoadKeepsPositionsAcrossDocuments(t *testing.T) {
 	s := loadText(t, "# remark\n---\n---\n# remark\nkind: A\napiVersion: v1\nmetadata: {name: a}\n---\nkind: B\napiVersion: v1\nmetadata:\n  name: b\n")
-	b, ok := s.Get(checks.GroupKind{Kind: "B"}, "default", "b")
+	b, ok := s.Get(model.GroupKind{Kind: "B"}, "default", "b")
 	require.True(t, ok)
-	require.Equal(t, checks.Position{File: "-", Line: 12, Column: 9}, b.At(b.Get("metadata", "name")))
-	require.Equal(t, checks.ReadStats{Files: 1, Documents: 2}, s.Stats())
+	require.Equal(t, model.Position{File: "-", Line: 12, Column: 9}, b.At(b.Get("metadata", "name")))
+	require.Equal(t, model.ReadStats{Files: 1, Documents: 2}, s.Stats())
 }
 
 func TestLoadTypedList(t *testing.T) {
@@ -58,19 +58,19 @@ items:
 
 func TestLoadJSONLines(t *testing.T) {
 	s := loadText(t, "{\"apiVersion\":\"v1\",\"kind\":\"A\",\"metadata\":{\"name\":\"a\"}}\n{\"apiVersion\":\"v1\",\"kind\":\"A\",\"metadata\":{\"name\":\"b\"}}\n")
-	b, ok := s.Get(checks.GroupKind{Kind: "A"}, "default", "b")
+	b, ok := s.Get(model.GroupKind{Kind: "A"}, "default", "b")
 	require.True(t, ok)
-	require.Equal(t, checks.Position{File: "-", Line: 2, Column: 50}, b.At(b.Get("metadata", "name")))
+	require.Equal(t, model.Position{File: "-", Line: 2, Column: 50}, b.At(b.Get("metadata", "name")))
 	require.Equal(t, 1, b.Origin.Document)
 }
 
 func TestLoadRecordsDuplicateKeys(t *testing.T) {
 	s := loadText(t, "kind: A\napiVersion: v1\nmetadata: {name: a}\nspec:\n  version: v1.1.0\n  version: v1.2.0\n")
-	a, _ := s.Get(checks.GroupKind{Kind: "A"}, "default", "a")
-	require.Equal(t, []checks.DuplicateKey{{
+	a, _ := s.Get(model.GroupKind{Kind: "A"}, "default", "a")
+	require.Equal(t, []model.DuplicateKey{{
 		Path:   "spec.version",
-		First:  checks.Position{File: "-", Line: 5, Column: 3},
-		Second: checks.Position{File: "-", Line: 6, Column: 3},
+		First:  model.Position{File: "-", Line: 5, Column: 3},
+		Second: model.Position{File: "-", Line: 6, Column: 3},
 	}}, a.Duplicates)
 }
 
@@ -88,7 +88,7 @@ func TestLoadOfBrokenFiles(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, 1, s.Objects())
 	require.Len(t, s.Problems(), 1)
-	require.Equal(t, checks.ReadStats{Files: 1, Documents: 1, SkippedFiles: 2}, s.Stats())
+	require.Equal(t, model.ReadStats{Files: 1, Documents: 1, SkippedFiles: 2}, s.Stats())
 }
 
 func TestLoadRefusesAliasBomb(t *testing.T) {
@@ -107,7 +107,7 @@ spec:
   x: 5
   again: *base
 `)
-	a, _ := s.Get(checks.GroupKind{Kind: "A"}, "default", "a")
+	a, _ := s.Get(model.GroupKind{Kind: "A"}, "default", "a")
 	spec := a.Get("spec")
 	require.Equal(t, "5", spec.Get("x").Text())
 	require.Equal(t, "2", spec.Get("y").Text())

@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // forStream is a copy for reading one stream.
@@ -18,7 +18,7 @@ func (v *Variables) forStream() *Variables {
 	return &Variables{given: v.given, secrets: v.secrets, applied: v.applied}
 }
 
-func (v *Variables) fill(o *checks.Object) *checks.Object {
+func (v *Variables) fill(o *model.Object) *model.Object {
 	if v == nil || !o.Mentions("${") {
 		return o
 	}
@@ -30,11 +30,11 @@ func (v *Variables) isSecret(_, value string) bool { return v.secrets[value] != 
 
 // assume takes the values on which the Kustomizations in a stream agree, and reports
 // whether there are any. A stream has no paths that would show what they build.
-func (v *Variables) assume(s *checks.Snapshot) bool {
+func (v *Variables) assume(s *model.Snapshot) bool {
 	if v == nil || !v.met {
 		return false
 	}
-	all := lists.Pick(s.Every(manifest.Kustomization), func(k *checks.Object) (map[string]string, bool) {
+	all := lists.Pick(s.Every(manifest.Kustomization), func(k *model.Object) (map[string]string, bool) {
 		return v.postBuild(s, k), k.Find("spec", "postBuild").Exists()
 	})
 	if all = slices.CompactFunc(all, maps.Equal); len(all) == 1 {
@@ -44,10 +44,10 @@ func (v *Variables) assume(s *checks.Snapshot) bool {
 }
 
 // postBuild are the values of a Kustomization, as far as a snapshot has them.
-func (v *Variables) postBuild(s *checks.Snapshot, k *checks.Object) map[string]string {
+func (v *Variables) postBuild(s *model.Snapshot, k *model.Object) map[string]string {
 	out := map[string]string{}
 	for _, from := range k.Get("spec", "postBuild", "substituteFrom").Items() {
-		if o, ok := s.Get(checks.GroupKind{Kind: from.Get("kind").Text()}, k.Namespace, from.Get("name").Text()); ok && !o.Get("sops").Exists() {
+		if o, ok := s.Get(model.GroupKind{Kind: from.Get("kind").Text()}, k.Namespace, from.Get("name").Text()); ok && !o.Get("sops").Exists() {
 			values, secret := manifestValues(o)
 			v.take(out, values, secret)
 		}
@@ -59,4 +59,4 @@ func (v *Variables) postBuild(s *checks.Snapshot, k *checks.Object) map[string]s
 }
 
 // Applied reports whether Load rendered a Flux or Argo CD object.
-func (v *Variables) Applied(by *checks.Object) bool { return v.applied[by.Origin.File+" "+by.Name] }
+func (v *Variables) Applied(by *model.Object) bool { return v.applied[by.Origin.File+" "+by.Name] }

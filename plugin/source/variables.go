@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
@@ -73,17 +73,17 @@ func (v *Variables) Read(name string, data []byte) error {
 	if err != nil || len(docs) == 0 || !docs[0].IsMap() {
 		return v.lines(name, data)
 	}
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for _, d := range docs {
-		b.Add(checks.ObjectOf(d.Value, checks.Origin{File: name}))
+		b.Add(model.ObjectOf(d.Value, model.Origin{File: name}))
 	}
 	s := b.Snapshot()
 	for _, d := range docs {
-		o := checks.ObjectOf(d.Value, checks.Origin{File: name})
+		o := model.ObjectOf(d.Value, model.Origin{File: name})
 		if gk := o.GroupKind(); gk == manifest.Kustomization {
 			maps.Copy(v.given, v.postBuild(s, o))
 			continue
-		} else if !o.IsMap() || gk != manifest.ConfigMap && gk != manifest.Secret && gk != (checks.GroupKind{}) {
+		} else if !o.IsMap() || gk != manifest.ConfigMap && gk != manifest.Secret && gk != (model.GroupKind{}) {
 			return &Error{Position: o.At(o.Value), Problem: "no variables found: use a ConfigMap, a Secret, a Flux Kustomization, or a map of names and values"}
 		}
 		values, secret := manifestValues(o)
@@ -103,7 +103,7 @@ func (v *Variables) lines(file string, data []byte) error {
 		}
 		name, value, ok := strings.Cut(strings.TrimPrefix(line, "export "), "=")
 		if !ok || !variableName.MatchString(name) {
-			return &Error{Position: checks.Position{File: file, Line: n}, Problem: "expected NAME=VALUE"}
+			return &Error{Position: model.Position{File: file, Line: n}, Problem: "expected NAME=VALUE"}
 		}
 		if k := len(value); k > 1 && (value[0] == '"' || value[0] == '\'') && value[k-1] == value[0] {
 			value = value[1 : k-1]
@@ -125,9 +125,9 @@ func (v *Variables) take(into, values map[string]string, secret bool) {
 
 // manifestValues are the values of a ConfigMap or Secret, or those of a plain map.
 // An encrypted Secret has none.
-func manifestValues(o *checks.Object) (values map[string]string, secret bool) {
+func manifestValues(o *model.Object) (values map[string]string, secret bool) {
 	values = map[string]string{}
-	add := func(from checks.Value, decode bool) {
+	add := func(from model.Value, decode bool) {
 		for name, value := range from.Fields() {
 			text := value.Written()
 			if data, err := base64.StdEncoding.DecodeString(text); decode && err == nil {

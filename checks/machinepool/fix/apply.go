@@ -11,14 +11,14 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclwrite"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Apply carries out edits of one file. Of edits that touch the same text the
 // first one is done; the caller looks again for the others. A file that was in
 // the canonical format before is so afterwards; one that was not keeps its
 // layout. It fails when an edit points outside the file.
-func Apply(src []byte, edits []checks.Edit) ([]byte, error) {
+func Apply(src []byte, edits []model.Edit) ([]byte, error) {
 	spans, err := locate(src, edits)
 	if err != nil {
 		return nil, err
@@ -49,7 +49,7 @@ type span struct {
 	text       string
 }
 
-func locate(src []byte, edits []checks.Edit) ([]span, error) {
+func locate(src []byte, edits []model.Edit) ([]span, error) {
 	var spans []span
 	for _, e := range edits {
 		start, ok := offset(src, e.Line, e.Column)

@@ -10,44 +10,44 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Replace puts text in the place of a range.
-func Replace(r hcl.Range, text string) checks.Edit {
-	return checks.Edit{
+func Replace(r hcl.Range, text string) model.Edit {
+	return model.Edit{
 		File: r.Filename, Line: r.Start.Line, Column: r.Start.Column,
 		EndLine: r.End.Line, EndColumn: r.End.Column, NewText: text,
 	}
 }
 
 // Wrap puts text around a range.
-func Wrap(r hcl.Range, before, after string) []checks.Edit {
+func Wrap(r hcl.Range, before, after string) []model.Edit {
 	start, end := r, r
 	start.End, end.Start = r.Start, r.End
-	return []checks.Edit{Replace(start, before), Replace(end, after)}
+	return []model.Edit{Replace(start, before), Replace(end, after)}
 }
 
 // RemoveArgument takes an argument out of its block, with its line when it has
 // the line for itself.
-func RemoveArgument(f *module.File, a *hclsyntax.Attribute) []checks.Edit {
+func RemoveArgument(f *module.File, a *hclsyntax.Attribute) []model.Edit {
 	return remove(f, a.SrcRange)
 }
 
 // RemoveBlock takes a block out, with its lines when it has them for itself.
-func RemoveBlock(f *module.File, b *hclsyntax.Block) []checks.Edit {
+func RemoveBlock(f *module.File, b *hclsyntax.Block) []model.Edit {
 	return remove(f, hcl.RangeBetween(b.TypeRange, b.CloseBraceRange))
 }
 
-func remove(f *module.File, r hcl.Range) []checks.Edit {
+func remove(f *module.File, r hcl.Range) []model.Edit {
 	if !editable(f, r) {
 		return nil
 	}
 	before := f.Source[lineStart(f.Source, r.Start.Byte):r.Start.Byte]
 	after := f.Source[r.End.Byte:lineEnd(f.Source, r.End.Byte)]
 	if !blank(before) || !blankOrComment(after) {
-		return []checks.Edit{Replace(r, "")}
+		return []model.Edit{Replace(r, "")}
 	}
 	rest := f.Source[min(r.End.Byte+len(after)+1, len(f.Source)):]
 	r.Start = hcl.Pos{Line: r.Start.Line, Column: 1}
@@ -57,13 +57,13 @@ func remove(f *module.File, r hcl.Range) []checks.Edit {
 	if r.End.Byte+len(after) < len(f.Source) {
 		r.End = hcl.Pos{Line: r.End.Line + 1, Column: 1}
 	}
-	return []checks.Edit{Replace(r, "")}
+	return []model.Edit{Replace(r, "")}
 }
 
 // AddArgument writes an argument into a block: behind the last argument that
 // stands before nested blocks. A block on one line becomes one on several, as
 // it may hold one argument only.
-func AddArgument(f *module.File, b *hclsyntax.Block, name, value string) []checks.Edit {
+func AddArgument(f *module.File, b *hclsyntax.Block, name, value string) []model.Edit {
 	if !editable(f, b.OpenBraceRange) || b.OpenBraceRange.Filename != b.CloseBraceRange.Filename {
 		return nil
 	}
@@ -75,10 +75,10 @@ func AddArgument(f *module.File, b *hclsyntax.Block, name, value string) []check
 		if old := strings.TrimSpace(string(f.Source[inner.Start.Byte:inner.End.Byte])); old != "" {
 			text += indent + "  " + old + "\n"
 		}
-		return []checks.Edit{Replace(inner, text+line+indent)}
+		return []model.Edit{Replace(inner, text+line+indent)}
 	}
 	at := hcl.Pos{Line: lastArgumentLine(f, b) + 1, Column: 1}
-	return []checks.Edit{Replace(hcl.Range{Filename: f.Name, Start: at, End: at}, line)}
+	return []model.Edit{Replace(hcl.Range{Filename: f.Name, Start: at, End: at}, line)}
 }
 
 // lastArgumentLine is the line behind which an argument fits.
@@ -98,7 +98,7 @@ func lastArgumentLine(f *module.File, b *hclsyntax.Block) int {
 }
 
 // Append writes text at the end of a file, behind an empty line.
-func Append(f *module.File, text string) []checks.Edit {
+func Append(f *module.File, text string) []model.Edit {
 	if f == nil || f.JSON {
 		return nil
 	}
@@ -110,7 +110,7 @@ func Append(f *module.File, text string) []checks.Edit {
 	default:
 		text = "\n\n" + text
 	}
-	return []checks.Edit{Replace(hcl.Range{Filename: f.Name, Start: end, End: end}, text)}
+	return []model.Edit{Replace(hcl.Range{Filename: f.Name, Start: end, End: end}, text)}
 }
 
 // editable reports whether a range lies in a file of the native syntax; JSON is

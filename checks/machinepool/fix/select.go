@@ -3,14 +3,14 @@ package fix
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Select picks fixes whose edits do not touch each other, first come first
 // served, and returns their edits by file. A fix is taken as a whole or not at
 // all; the same fix of two findings counts once.
-func Select(fixes []*checks.Fix) map[string][]checks.Edit {
-	out := map[string][]checks.Edit{}
+func Select(fixes []*model.Fix) map[string][]model.Edit {
+	out := map[string][]model.Edit{}
 	for _, f := range fixes {
 		if fits(out, f.Edits) {
 			for _, e := range f.Edits {
@@ -23,20 +23,20 @@ func Select(fixes []*checks.Fix) map[string][]checks.Edit {
 	return out
 }
 
-func fits(taken map[string][]checks.Edit, edits []checks.Edit) bool {
-	return !slices.ContainsFunc(edits, func(e checks.Edit) bool {
-		return slices.ContainsFunc(taken[e.File], func(o checks.Edit) bool { return o != e && overlap(o, e) })
+func fits(taken map[string][]model.Edit, edits []model.Edit) bool {
+	return !slices.ContainsFunc(edits, func(e model.Edit) bool {
+		return slices.ContainsFunc(taken[e.File], func(o model.Edit) bool { return o != e && overlap(o, e) })
 	})
 }
 
 // overlap reports edits that touch the same text. Two insertions at one place
 // do not, and an insertion at the edge of a replacement does not.
-func overlap(a, b checks.Edit) bool {
+func overlap(a, b model.Edit) bool {
 	return before(a.Line, a.Column, b.EndLine, b.EndColumn) && before(b.Line, b.Column, a.EndLine, a.EndColumn) ||
 		!insertion(a) && !insertion(b) && a.Line == b.Line && a.Column == b.Column
 }
 
-func insertion(e checks.Edit) bool { return e.Line == e.EndLine && e.Column == e.EndColumn }
+func insertion(e model.Edit) bool { return e.Line == e.EndLine && e.Column == e.EndColumn }
 
 func before(line, column, otherLine, otherColumn int) bool {
 	return line < otherLine || line == otherLine && column < otherColumn

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -22,7 +22,7 @@ type autoscaling struct {
 	// problem says why annotations that are there do not switch it on, at
 	// points at the one to blame.
 	problem string
-	at      checks.Value
+	at      model.Value
 }
 
 func (p *pool) autoscaling() autoscaling {
@@ -53,7 +53,7 @@ func (p *pool) autoscaling() autoscaling {
 }
 
 // size32 reads an annotation the way Cluster API does: a decimal of 32 bits.
-func size32(v checks.Value) (int, error) {
+func size32(v model.Value) (int, error) {
 	n, err := strconv.ParseInt(v.Text(), 10, 32)
 	if err != nil {
 		return 0, fmt.Errorf("%q is not an integer", v.Text())

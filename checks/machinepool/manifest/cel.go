@@ -3,7 +3,7 @@ package manifest
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // MostPools is how many machine pools of one Cluster the API server can judge within its
@@ -24,8 +24,8 @@ func CELChanges() string {
 //	sized       whether replicas is set
 //	taints      how many there are
 //	bounds      low and high as numbers, or "" for what is none
-func CELVariables() []checks.Variable {
-	return []checks.Variable{
+func CELVariables() []model.Variable {
+	return []model.Variable{
 		{Name: "after", CEL: celPools("object")},
 		{Name: "tooMany", CEL: fmt.Sprintf("size(variables.after) > %d", MostPools)},
 		{Name: "before", CEL: "(oldObject == null || variables.tooMany ? [] : " + celPools("oldObject") + ").transformMapEntry(i, p, {string(p.id): p})"},

@@ -11,44 +11,44 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Input is what the rules look at. It must not be copied after its first use.
 type Input struct {
 	// New holds the manifests to judge.
-	New *checks.Snapshot
+	New *model.Snapshot
 	// Base holds what is persisted; nil when nothing is, or when there is
 	// nothing to compare with.
-	Base *checks.Snapshot
+	Base *model.Snapshot
 	// Clock is the time that ages are counted to, when ClockKnown.
 	Clock      time.Time
 	ClockKnown bool
 
 	once  sync.Once
-	model model
+	index index
 }
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []checks.Rule[*Input] {
+func Rules() []model.Rule[*Input] {
 	return slices.Concat(
-		replicaRules(), []checks.Rule[*Input]{taints()}, intervalRules(), templateRules(), neighbourRules(), referenceRules(), statusRules(),
-		[]checks.Rule[*Input]{versionChangeRolls()},
+		replicaRules(), []model.Rule[*Input]{taints()}, intervalRules(), templateRules(), neighbourRules(), referenceRules(), statusRules(),
+		[]model.Rule[*Input]{versionChangeRolls()},
 	)
 }
 
 // Evaluate runs all rules and sorts what they found. Text that YAML reads as
 // something else is reported beside them.
-func Evaluate(in *Input) checks.Result {
-	result := checks.Run(Rules(), in)
+func Evaluate(in *Input) model.Result {
+	result := model.Run(Rules(), in)
 	result.Merge(in.ambiguous())
 	result.Sort()
 	return result
 }
 
 // eachPool makes a rule body from one about a single pool.
-func eachPool(check func(p *pool, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		for _, p := range in.read().pools {
 			check(p, out)
 		}
@@ -56,8 +56,8 @@ func eachPool(check func(p *pool, out *checks.Sink)) func(*Input, *checks.Sink) 
 }
 
 // eachGroup makes a rule body from one about a single scaling group.
-func eachGroup(check func(g *group, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func eachGroup(check func(g *group, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		for _, g := range in.read().groups {
 			check(g, out)
 		}

@@ -3,7 +3,7 @@ package manifest
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Manifests that examples start with. What differs between the failing and the passing
@@ -29,11 +29,11 @@ spec:
 )
 
 // created is the example of a file with objects that are new.
-func created(file, manifest string, replace ...string) checks.Example {
-	return checks.Example{Args: "check -f " + file + " --base none", Files: "-- " + file + " --\n" + strings.NewReplacer(replace...).Replace(manifest)}
+func created(file, manifest string, replace ...string) model.Example {
+	return model.Example{Args: "check -f " + file + " --base none", Files: "-- " + file + " --\n" + strings.NewReplacer(replace...).Replace(manifest)}
 }
 
 // changed is the example of an object that is there already, where the replacement is the change.
-func changed(manifest string, replace ...string) checks.Example {
-	return checks.Example{Args: "check -f pool.yaml --base base.yaml", Files: created("pool.yaml", manifest, replace...).Files + "-- base.yaml --\n" + manifest}
+func changed(manifest string, replace ...string) model.Example {
+	return model.Example{Args: "check -f pool.yaml --base base.yaml", Files: created("pool.yaml", manifest, replace...).Files + "-- base.yaml --\n" + manifest}
 }

@@ -5,17 +5,17 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // group is the scaling group behind a pool: a TerraformMachinePool, or the
 // template that a ClusterClass makes one from.
 type group struct {
-	object *checks.Object
-	spec   checks.Value
+	object *model.Object
+	spec   model.Value
 }
 
-func groups(s *checks.Snapshot) []*group {
+func groups(s *model.Snapshot) []*group {
 	var out []*group
 	for _, o := range usable(s, infraGroup, terraformPool) {
 		out = append(out, &group{object: o, spec: o.Get("spec")})
@@ -34,7 +34,7 @@ func (g *group) owner(in *Input) *pool {
 	return in.read().owners[nameKey{g.object.Namespace, g.object.Name}]
 }
 
-func (g *group) conditions() []checks.Value { return g.object.Get("status", "conditions").Items() }
+func (g *group) conditions() []model.Value { return g.object.Get("status", "conditions").Items() }
 
 // lastTransition is the newest change of a condition; ok is false when no
 // condition has a readable time.
@@ -48,15 +48,15 @@ func (g *group) lastTransition() (newest time.Time, ok bool) {
 	return newest, ok
 }
 
-func (g *group) finding(at checks.Value, format string, args ...any) checks.Finding {
-	return checks.Finding{
+func (g *group) finding(at model.Value, format string, args ...any) model.Finding {
+	return model.Finding{
 		Message: fmt.Sprintf(format, args...),
 		Object:  g.object.Ref(), Field: at.Path(), Position: g.object.At(at),
 	}
 }
 
 // outside reports whether a value is there and is no whole number in [low, high].
-func outside(v checks.Value, low, high int) bool {
+func outside(v model.Value, low, high int) bool {
 	if !v.Exists() {
 		return false
 	}
@@ -66,7 +66,7 @@ func outside(v checks.Value, low, high int) bool {
 
 // written shows a value in a message; text is quoted to tell it from a number,
 // a list or mapping is only named.
-func written(v checks.Value) string {
+func written(v model.Value) string {
 	if !v.IsScalar() {
 		return "not a number"
 	}

@@ -3,15 +3,15 @@ package manifest
 import (
 	"math"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // intervalRules are about how often a pool is looked at.
-func intervalRules() []checks.Rule[*Input] {
-	return []checks.Rule[*Input]{
+func intervalRules() []model.Rule[*Input] {
+	return []model.Rule[*Input]{
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/membership-refresh", Severity: checks.Error,
+			Meta: model.Meta{
+				ID: "machinepool/membership-refresh", Severity: model.Error,
 				Title: "Membership refresh interval out of range",
 				Why: "A Node that joins stays unschedulable until its provider ID is in the list, and only a refresh puts it there. The interval " +
 					"therefore lies between 15 and 86400 seconds, and 0 does not switch the refresh off for a pool.",
@@ -23,8 +23,8 @@ func intervalRules() []checks.Rule[*Input] {
 			Check: eachGroup(checkMembershipRefresh),
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/drift-interval", Severity: checks.Error,
+			Meta: model.Meta{
+				ID: "machinepool/drift-interval", Severity: model.Error,
 				Title: "Drift interval of a pool below one second",
 				Why: "For machines and clusters, an interval of 0 disables drift detection. A pool's own interval must be at least 1, and an inherited 0 " +
 					"counts as unset, so the controller's default of 30 minutes applies.",
@@ -38,20 +38,20 @@ func intervalRules() []checks.Rule[*Input] {
 	}
 }
 
-func checkMembershipRefresh(g *group, out *checks.Sink) {
+func checkMembershipRefresh(g *group, out *model.Sink) {
 	interval := g.spec.Get("membershipRefreshIntervalSeconds")
 	if !outside(interval, 15, 86400) {
 		return
 	}
 	f := g.finding(interval, "membershipRefreshIntervalSeconds is %s, but must be 15 to 86400: 0 does not disable it for a pool, because a Node stays unschedulable until a refresh lists it", written(interval))
-	f.Fix = &checks.Fix{Description: "set a value from 15 to 86400, or leave it unset for 60"}
+	f.Fix = &model.Fix{Description: "set a value from 15 to 86400, or leave it unset for 60"}
 	out.Report(f)
 }
 
 const membershipRefreshExample = groupExample + `  membershipRefreshIntervalSeconds: 0
 `
 
-func checkDriftInterval(in *Input, out *checks.Sink) {
+func checkDriftInterval(in *Input, out *model.Sink) {
 	zero := in.zeroDrifts()
 	for _, g := range in.read().groups {
 		if own := g.spec.Get("drift", "intervalSeconds"); own.Exists() {
@@ -65,28 +65,28 @@ func checkDriftInterval(in *Input, out *checks.Sink) {
 	}
 }
 
-func reportInheritedDrift(g *group, cluster *checks.Object, out *checks.Sink) {
+func reportInheritedDrift(g *group, cluster *model.Object, out *model.Sink) {
 	f := g.finding(g.spec.Get("drift"), "the pool inherits drift.intervalSeconds 0 from TerraformCluster %s, which does not switch drift detection off for a pool: the controller's default of 30 minutes applies", cluster.Name)
-	f.Severity = checks.Info
-	f.Related = []checks.Related{{Subject: "TerraformCluster/" + cluster.Name, Position: cluster.At(defaultDrift(cluster))}}
+	f.Severity = model.Info
+	f.Related = []model.Related{{Subject: "TerraformCluster/" + cluster.Name, Position: cluster.At(defaultDrift(cluster))}}
 	out.Report(f)
 }
 
-func checkOwnDrift(g *group, own checks.Value, out *checks.Sink) {
+func checkOwnDrift(g *group, own model.Value, out *model.Sink) {
 	if !outside(own, 1, math.MaxInt) {
 		return
 	}
 	f := g.finding(own, "drift.intervalSeconds is %s, at least 1 is required: 0 switches drift detection off for machines and clusters only", written(own))
-	f.Fix = &checks.Fix{Description: "set at least 1, or leave it unset for the controller's default"}
+	f.Fix = &model.Fix{Description: "set at least 1, or leave it unset for the controller's default"}
 	out.Report(f)
 }
 
 // zeroDrifts finds the defaults that hold a drift interval of 0, by the name of
 // the cluster: a TerraformCluster has the cluster's name or its label. The new
 // manifest wins over the base.
-func (in *Input) zeroDrifts() map[nameKey]*checks.Object {
-	found, seen := map[nameKey]*checks.Object{}, map[nameKey]bool{}
-	for _, side := range []*checks.Snapshot{in.New, in.Base} {
+func (in *Input) zeroDrifts() map[nameKey]*model.Object {
+	found, seen := map[nameKey]*model.Object{}, map[nameKey]bool{}
+	for _, side := range []*model.Snapshot{in.New, in.Base} {
 		for _, o := range usable(side, infraGroup, "TerraformCluster") {
 			key := nameKey{o.Namespace, o.Name}
 			if label, ok := o.Label(clusterNameLabel); ok {
@@ -104,7 +104,7 @@ func (in *Input) zeroDrifts() map[nameKey]*checks.Object {
 	return found
 }
 
-func defaultDrift(cluster *checks.Object) checks.Value {
+func defaultDrift(cluster *model.Object) model.Value {
 	return cluster.Get("spec", "defaults", "drift", "intervalSeconds")
 }
 

@@ -17,7 +17,7 @@ import (
 	"go.yaml.in/yaml/v3"
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var update = flag.Bool("update", false, "rewrite the expectations in testdata")
@@ -57,7 +57,7 @@ func TestExamples(t *testing.T) {
 	}
 }
 
-func findings(t *testing.T, rule checks.Rule[*Input], example checks.Example) string {
+func findings(t *testing.T, rule model.Rule[*Input], example model.Example) string {
 	t.Helper()
 	archive := txtar.Parse([]byte(example.Files))
 	name, base := argument(example.Args, "-f"), argument(example.Args, "--base")
@@ -90,9 +90,9 @@ func archiveInput(t *testing.T, archive *txtar.Archive, name, base string) *Inpu
 }
 
 // snapshot reads a stream as sources do, with the default namespace.
-func snapshot(t *testing.T, name string, data []byte) *checks.Snapshot {
+func snapshot(t *testing.T, name string, data []byte) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	dec := yaml.NewDecoder(bytes.NewReader(data))
 	for doc := 0; ; doc++ {
 		var node yaml.Node
@@ -101,7 +101,7 @@ func snapshot(t *testing.T, name string, data []byte) *checks.Snapshot {
 			return b.Snapshot()
 		}
 		require.NoError(t, err)
-		o := checks.NewObject(&node, checks.Origin{File: name, Document: doc})
+		o := model.NewObject(&node, model.Origin{File: name, Document: doc})
 		if o.Namespace == "" {
 			o.Namespace = "default"
 		}
@@ -109,7 +109,7 @@ func snapshot(t *testing.T, name string, data []byte) *checks.Snapshot {
 	}
 }
 
-func describe(result checks.Result) string {
+func describe(result model.Result) string {
 	var out strings.Builder
 	for _, f := range result.Findings {
 		fmt.Fprintf(&out, "%s %s %s/%s %s line %d\n", f.Severity, f.Rule, f.Object.Kind, f.Object.Name, f.Subject, f.Line)
@@ -169,7 +169,7 @@ func TestRulesRunSideBySide(t *testing.T) {
 	in := archiveInput(t, archive, "pool.yaml", "")
 	counts := make(chan int)
 	for range 8 {
-		go func() { counts <- len(checks.Run(Rules()[:1], in).Findings) }()
+		go func() { counts <- len(model.Run(Rules()[:1], in).Findings) }()
 	}
 	for range 8 {
 		require.Equal(t, 1, <-counts)

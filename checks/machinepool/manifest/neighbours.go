@@ -1,15 +1,15 @@
 package manifest
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // neighbourRules are about other controllers that take a pool for their own.
-func neighbourRules() []checks.Rule[*Input] {
-	return []checks.Rule[*Input]{
+func neighbourRules() []model.Rule[*Input] {
+	return []model.Rule[*Input]{
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/mhc-selects-pool", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/mhc-selects-pool", Severity: model.Warning,
 				Title: "A MachineHealthCheck targets a machine pool",
 				Why: "A MachineHealthCheck selects Machines, and these pool instances have none. A selector for a topology pool's label matches nothing, " +
 					"so no instance is monitored or remediated.",
@@ -21,8 +21,8 @@ func neighbourRules() []checks.Rule[*Input] {
 			Check: checkHealthCheckSelectsPool,
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/cluster-autoscaler", Severity: checks.Info,
+			Meta: model.Meta{
+				ID: "machinepool/cluster-autoscaler", Severity: model.Info,
 				Title: "Autoscaling annotations mean native scaling on a TerraformMachinePool",
 				Why: "The annotations are those of the Kubernetes cluster autoscaler, but its clusterapi provider needs MachinePool Machines, which " +
 					"these pools do not have. Here they switch the scaling policy of the cloud group on, and replicas that another autoscaler " +
@@ -40,22 +40,22 @@ func neighbourRules() []checks.Rule[*Input] {
 // poolNameLabel is set on the objects of a topology pool only.
 const poolNameLabel = "topology.cluster.x-k8s.io/pool-name"
 
-func checkHealthCheckSelectsPool(in *Input, out *checks.Sink) {
+func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
 	for _, o := range usable(in.New, coreGroup, "MachineHealthCheck") {
 		at := poolSelector(o.Get("spec", "selector"))
 		if !at.Present() {
 			continue
 		}
-		out.Report(checks.Finding{
+		out.Report(model.Finding{
 			Message: "the selector requires " + poolNameLabel + ", which only machine pools carry: a MachineHealthCheck selects Machines only, and pools have no remediation",
 			Object:  o.Ref(), Field: at.Path(), Position: o.At(at),
-			Fix: &checks.Fix{Description: "remove the MachineHealthCheck; the scaling group replaces unhealthy instances"},
+			Fix: &model.Fix{Description: "remove the MachineHealthCheck; the scaling group replaces unhealthy instances"},
 		})
 	}
 }
 
 // poolSelector finds the part of a label selector that demands the pool label.
-func poolSelector(selector checks.Value) checks.Value {
+func poolSelector(selector model.Value) model.Value {
 	if v := selector.Get("matchLabels", poolNameLabel); v.Present() {
 		return v
 	}
@@ -65,7 +65,7 @@ func poolSelector(selector checks.Value) checks.Value {
 			return e
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 const healthCheckSelectsPoolExample = `apiVersion: cluster.x-k8s.io/v1beta2
@@ -81,7 +81,7 @@ spec:
 
 // checkClusterAutoscaler is silent about a topology entry whose class is not in
 // the input: its infrastructure is not known.
-func checkClusterAutoscaler(p *pool, out *checks.Sink) {
+func checkClusterAutoscaler(p *pool, out *model.Sink) {
 	if p.place == inClass || p.infraKind == "" || p.foreign() || !p.autoscaling().enabled {
 		return
 	}

@@ -3,27 +3,27 @@ package manifest
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // pool is a machine pool wherever it is declared: a MachinePool, an entry of a
 // Cluster topology, or a class of a ClusterClass.
 type pool struct {
-	object *checks.Object
+	object *model.Object
 	// subject names the part of the object, "" for a MachinePool.
 	subject string
 	order   int
 	place   place
 	// entry is the declaration, where a finding about something inherited points.
-	entry checks.Value
+	entry model.Value
 	// annotations and labels that reach the pool, the nearest declaration first.
-	annotations, labels []checks.Value
-	replicas            checks.Value
-	failureDomains      checks.Value
-	taints              checks.Value
+	annotations, labels []model.Value
+	replicas            model.Value
+	failureDomains      model.Value
+	taints              model.Value
 	// template is spec.template.spec of a MachinePool.
-	template checks.Value
+	template model.Value
 	// infraKind is the kind of the infrastructure, "" when it is not known.
 	infraKind string
 }
@@ -37,12 +37,12 @@ const (
 	inClass
 )
 
-func machinePool(o *checks.Object) *pool {
+func machinePool(o *model.Object) *pool {
 	template := o.Get("spec", "template")
 	return &pool{
 		object: o, place: inMachinePool, entry: o.Value,
-		annotations:    []checks.Value{o.Get("metadata", "annotations")},
-		labels:         []checks.Value{template.Get("metadata", "labels")},
+		annotations:    []model.Value{o.Get("metadata", "annotations")},
+		labels:         []model.Value{template.Get("metadata", "labels")},
 		replicas:       poolspec.SizeOf(o).Replicas,
 		failureDomains: o.Get("spec", "failureDomains"),
 		taints:         template.Get("spec", "taints"),
@@ -53,7 +53,7 @@ func machinePool(o *checks.Object) *pool {
 
 // topologyPools reads the machine pools of a Cluster topology. Metadata of the
 // class reaches the pool too, below that of the entry.
-func topologyPools(cluster *checks.Object, in *Input) []*pool {
+func topologyPools(cluster *model.Object, in *Input) []*pool {
 	workers := cluster.Get("spec", "topology", "workers")
 	offset := len(workers.Get("machineDeployments").Items())
 	classes := map[string]*pool{}
@@ -67,8 +67,8 @@ func topologyPools(cluster *checks.Object, in *Input) []*pool {
 		p := &pool{
 			object: cluster, place: inTopology, order: offset + i, entry: entry,
 			subject:        "MachinePool/" + entry.Get("name").Text(),
-			annotations:    []checks.Value{entry.Get("metadata", "annotations")},
-			labels:         []checks.Value{entry.Get("metadata", "labels")},
+			annotations:    []model.Value{entry.Get("metadata", "annotations")},
+			labels:         []model.Value{entry.Get("metadata", "labels")},
 			replicas:       entry.Get("replicas"),
 			failureDomains: entry.Get("failureDomains"),
 			taints:         entry.Get("taints"),
@@ -83,7 +83,7 @@ func topologyPools(cluster *checks.Object, in *Input) []*pool {
 }
 
 // classOf finds the ClusterClass of a Cluster in either side of the input.
-func classOf(cluster *checks.Object, in *Input) *checks.Object {
+func classOf(cluster *model.Object, in *Input) *model.Object {
 	topology := cluster.Get("spec", "topology")
 	name, namespace := topology.Get("classRef", "name").Text(), topology.Get("classRef", "namespace").Text()
 	if cluster.Version() == "v1beta1" {
@@ -92,18 +92,18 @@ func classOf(cluster *checks.Object, in *Input) *checks.Object {
 	if namespace == "" {
 		namespace = cluster.Namespace
 	}
-	for _, side := range []*checks.Snapshot{in.New, in.Base} {
+	for _, side := range []*model.Snapshot{in.New, in.Base} {
 		if side == nil {
 			continue
 		}
-		if o, ok := side.Get(checks.GroupKind{Group: coreGroup, Kind: "ClusterClass"}, namespace, name); ok && len(o.Duplicates) == 0 {
+		if o, ok := side.Get(model.GroupKind{Group: coreGroup, Kind: "ClusterClass"}, namespace, name); ok && len(o.Duplicates) == 0 {
 			return o
 		}
 	}
 	return nil
 }
 
-func classPools(class *checks.Object) []*pool {
+func classPools(class *model.Object) []*pool {
 	workers := class.Get("spec", "workers")
 	offset := len(workers.Get("machineDeployments").Items())
 	var out []*pool
@@ -114,8 +114,8 @@ func classPools(class *checks.Object) []*pool {
 		}
 		out = append(out, &pool{
 			object: class, place: inClass, order: offset + i, subject: classSubject(entry), entry: entry,
-			annotations:    []checks.Value{metadata.Get("annotations")},
-			labels:         []checks.Value{metadata.Get("labels")},
+			annotations:    []model.Value{metadata.Get("annotations")},
+			labels:         []model.Value{metadata.Get("labels")},
 			failureDomains: entry.Get("failureDomains"),
 			taints:         entry.Get("taints"),
 			infraKind:      ref.Get("kind").Text(),
@@ -124,24 +124,24 @@ func classPools(class *checks.Object) []*pool {
 	return out
 }
 
-func classSubject(entry checks.Value) string { return "MachinePoolClass/" + entry.Get("class").Text() }
+func classSubject(entry model.Value) string { return "MachinePoolClass/" + entry.Get("class").Text() }
 
 // annotation looks a key up, the nearest declaration first.
-func (p *pool) annotation(key string) checks.Value {
+func (p *pool) annotation(key string) model.Value {
 	for _, a := range p.annotations {
 		if v := a.Get(key); v.Present() {
 			return v
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // own is an annotation that stands in the pool's own declaration.
-func (p *pool) own(key string) checks.Value { return p.annotations[0].Get(key) }
+func (p *pool) own(key string) model.Value { return p.annotations[0].Get(key) }
 
 // at is where to point for an annotation: at the annotation, or at the pool's
 // declaration when the class brings the annotation from another object.
-func (p *pool) at(key string) checks.Value {
+func (p *pool) at(key string) model.Value {
 	if v := p.own(key); v.Present() {
 		return v
 	}
@@ -155,8 +155,8 @@ func (p *pool) foreign() bool {
 }
 
 // finding speaks about a value inside the pool's object.
-func (p *pool) finding(at checks.Value, format string, args ...any) checks.Finding {
-	return checks.Finding{
+func (p *pool) finding(at model.Value, format string, args ...any) model.Finding {
+	return model.Finding{
 		Message: fmt.Sprintf(format, args...),
 		Object:  p.object.Ref(), Subject: p.subject, Order: p.order,
 		Field: at.Path(), Position: p.object.At(at),

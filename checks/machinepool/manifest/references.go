@@ -3,15 +3,15 @@ package manifest
 import (
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // referenceRules are about the names and ids in a pool.
-func referenceRules() []checks.Rule[*Input] {
-	return []checks.Rule[*Input]{
+func referenceRules() []model.Rule[*Input] {
+	return []model.Rule[*Input]{
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/bootstrap-empty", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/bootstrap-empty", Severity: model.Warning,
 				Title:  "The bootstrap secret name is empty",
 				Why:    "An empty dataSecretName counts as unset, so the pool waits indefinitely for bootstrap data.",
 				Fix:    "Set the name of the secret, or remove the key and use configRef.",
@@ -22,8 +22,8 @@ func referenceRules() []checks.Rule[*Input] {
 			Check: eachPool(checkBootstrapEmpty),
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/provider-id", Severity: checks.Error,
+			Meta: model.Meta{
+				ID: "machinepool/provider-id", Severity: model.Error,
 				Title: "Invalid provider IDs",
 				Why: "A provider ID has 1 to 512 characters, and the list of them at most 10000 entries; the API rejects anything else, so the pool's " +
 					"instances would never reach Cluster API.",
@@ -38,13 +38,13 @@ func referenceRules() []checks.Rule[*Input] {
 	}
 }
 
-func checkBootstrapEmpty(p *pool, out *checks.Sink) {
+func checkBootstrapEmpty(p *pool, out *model.Sink) {
 	name := p.template.Get("bootstrap", "dataSecretName")
 	if !name.Exists() || name.Text() != "" || p.foreign() { // managed pools are written so
 		return
 	}
 	f := p.finding(name, "dataSecretName is empty, which counts as not set: the pool stays in WaitingForBootstrapData")
-	f.Fix = &checks.Fix{Description: "set the name of the secret, or remove the key and use configRef"}
+	f.Fix = &model.Fix{Description: "set the name of the secret, or remove the key and use configRef"}
 	out.Report(f)
 }
 
@@ -62,13 +62,13 @@ const (
 	maxProviderIDLength = 512
 )
 
-func checkProviderID(g *group, out *checks.Sink) {
+func checkProviderID(g *group, out *model.Sink) {
 	list := g.spec.Get("providerIDList")
 	if n := len(list.Items()); n > maxProviderIDs {
 		out.Report(g.finding(list, "providerIDList has %d entries, at most %d are accepted", n, maxProviderIDs))
 		return
 	}
-	for _, id := range append([]checks.Value{g.spec.Get("providerID")}, list.Items()...) {
+	for _, id := range append([]model.Value{g.spec.Get("providerID")}, list.Items()...) {
 		if !id.Exists() {
 			continue
 		}

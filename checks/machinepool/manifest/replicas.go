@@ -1,16 +1,16 @@
 package manifest
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // replicaRules are about who decides on the number of members.
-func replicaRules() []checks.Rule[*Input] {
-	return []checks.Rule[*Input]{
+func replicaRules() []model.Rule[*Input] {
+	return []model.Rule[*Input]{
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/autoscaling-annotations", Severity: checks.Error,
+			Meta: model.Meta{
+				ID: "machinepool/autoscaling-annotations", Severity: model.Error,
 				Title: "A machine pool's autoscaling annotations are invalid",
 				Why: "Native autoscaling needs both size annotations, as integers with 0 <= min <= max. Otherwise the pool stays at a fixed size with " +
 					"AutoscalingActive=False/AutoscalingAnnotationsInvalid, which is easy to miss because the pool remains ready. The Cluster API " +
@@ -25,8 +25,8 @@ func replicaRules() []checks.Rule[*Input] {
 			Check: eachPool(checkAutoscalingAnnotations),
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/replicas-with-autoscaling", Severity: checks.Error,
+			Meta: model.Meta{
+				ID: "machinepool/replicas-with-autoscaling", Severity: model.Error,
 				Title: "Topology sets replicas of an autoscaled machine pool",
 				Why: "The topology controller writes the replicas of a topology entry back on each reconcile. The provider writes the observed " +
 					"count of an autoscaled pool to the same field, so the two undo each other without end.",
@@ -39,8 +39,8 @@ func replicaRules() []checks.Rule[*Input] {
 			Check: eachPool(checkReplicasWithAutoscaling),
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/replicas-user-edit", Severity: checks.Info,
+			Meta: model.Meta{
+				ID: "machinepool/replicas-user-edit", Severity: model.Info,
 				Title: "Replicas of an autoscaled MachinePool are edited manually",
 				Why: "While autoscaling is on, the desired count belongs to the scaling group. The provider writes the observed value to " +
 					"spec.replicas, so an edit does not last and scales nothing.",
@@ -52,8 +52,8 @@ func replicaRules() []checks.Rule[*Input] {
 			Check: checkReplicasUserEdit,
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/replicas-out-of-range", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/replicas-out-of-range", Severity: model.Warning,
 				Title: "Replicas of an autoscaled MachinePool are outside its bounds",
 				Why: "Only the first apply, before the group has reported a count, clamps replicas into the bounds, and the Cluster API webhook clamps " +
 					"only when replicas is not set. Later the value is overwritten by what the group reports.",
@@ -65,8 +65,8 @@ func replicaRules() []checks.Rule[*Input] {
 			Check: eachPool(checkReplicasOutOfRange),
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/replicas-managed-by", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/replicas-managed-by", Severity: model.Warning,
 				Title: "Another controller owns the replicas of an autoscaled machine pool",
 				Why: "The provider claims cluster.x-k8s.io/replicas-managed-by with the value captf. Any other value, except the literal false, " +
 					"counts as a claim of another controller, the empty string too: the provider then leaves the annotation and the claim alone.",
@@ -80,7 +80,7 @@ func replicaRules() []checks.Rule[*Input] {
 	}
 }
 
-func checkAutoscalingAnnotations(p *pool, out *checks.Sink) {
+func checkAutoscalingAnnotations(p *pool, out *model.Sink) {
 	scaling := p.autoscaling()
 	if scaling.problem == "" {
 		return
@@ -90,7 +90,7 @@ func checkAutoscalingAnnotations(p *pool, out *checks.Sink) {
 	}
 	f := p.finding(scaling.at, "autoscaling stays off: %s; the controller falls back to enabled=false with AutoscalingActive=False/AutoscalingAnnotationsInvalid, "+
 		"and the Cluster API webhook does not catch it in general: it rejects only an unreadable value, with replicas not set and both annotations there", scaling.problem)
-	f.Fix = &checks.Fix{Description: "set " + minSizeAnnotation + " and " + maxSizeAnnotation + " to integers with 0 <= min <= max, or remove both"}
+	f.Fix = &model.Fix{Description: "set " + minSizeAnnotation + " and " + maxSizeAnnotation + " to integers with 0 <= min <= max, or remove both"}
 	out.Report(f)
 }
 
@@ -101,12 +101,12 @@ spec:
   clusterName: prod
 `
 
-func checkReplicasWithAutoscaling(p *pool, out *checks.Sink) {
+func checkReplicasWithAutoscaling(p *pool, out *model.Sink) {
 	if p.place != inTopology || !p.replicas.Exists() || !p.autoscaling().enabled {
 		return
 	}
 	f := p.finding(p.replicas, "replicas is set on an autoscaled pool: the topology controller re-asserts it on each reconcile and fights the count that the provider writes back; leave it unset")
-	f.Fix = &checks.Fix{Description: "remove replicas from the topology entry"}
+	f.Fix = &model.Fix{Description: "remove replicas from the topology entry"}
 	out.Report(f)
 }
 
@@ -130,7 +130,7 @@ spec:
         replicas: 3
 `
 
-func checkReplicasUserEdit(in *Input, out *checks.Sink) {
+func checkReplicasUserEdit(in *Input, out *model.Sink) {
 	for _, p := range in.read().pools {
 		if p.place != inMachinePool || p.foreign() || !p.replicas.Exists() || !p.autoscaling().enabled {
 			continue
@@ -159,7 +159,7 @@ const replicasUserEditExample = autoscaledExample + `spec:
   replicas: 3
 `
 
-func checkReplicasOutOfRange(p *pool, out *checks.Sink) {
+func checkReplicasOutOfRange(p *pool, out *model.Sink) {
 	replicas, ok := p.replicas.Int()
 	if p.place != inMachinePool || !ok {
 		return
@@ -170,7 +170,7 @@ func checkReplicasOutOfRange(p *pool, out *checks.Sink) {
 	}
 	f := p.finding(p.replicas, "replicas %d is outside the autoscaling bounds %d to %d: only the first apply clamps it, and the Cluster API webhook clamps only when replicas is not set",
 		replicas, scaling.min, scaling.max)
-	f.Fix = &checks.Fix{Description: "leave replicas unset, or set a value within the bounds"}
+	f.Fix = &model.Fix{Description: "leave replicas unset, or set a value within the bounds"}
 	out.Report(f)
 }
 
@@ -182,7 +182,7 @@ spec:
   replicas: 1
 `
 
-func checkReplicasManagedBy(p *pool, out *checks.Sink) {
+func checkReplicasManagedBy(p *pool, out *model.Sink) {
 	claim := p.annotation(managedByAnnotation)
 	if p.place == inClass || p.foreign() || !claim.Present() || !p.autoscaling().enabled {
 		return
@@ -192,7 +192,7 @@ func checkReplicasManagedBy(p *pool, out *checks.Sink) {
 	}
 	f := p.finding(p.at(managedByAnnotation), "%s is %q: another controller owns the count of this autoscaled pool and the provider leaves it alone; any value but the literal false counts, the empty string too",
 		managedByAnnotation, claim.Text())
-	f.Fix = &checks.Fix{Description: "remove the annotation; the provider sets it to captf itself"}
+	f.Fix = &model.Fix{Description: "remove the annotation; the provider sets it to captf itself"}
 	out.Report(f)
 }
 

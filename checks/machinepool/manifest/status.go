@@ -4,16 +4,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // statusRules are about what a controller reports.
-func statusRules() []checks.Rule[*Input] {
-	return []checks.Rule[*Input]{
+func statusRules() []model.Rule[*Input] {
+	return []model.Rule[*Input]{
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/not-converged", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/not-converged", Severity: model.Warning,
 				Title: "Machine pool does not converge",
 				Why: "Outside a scaling transition the desired capacity equals the number of listed instances. A pool where they differ for long is " +
 					"refreshed every 30 seconds without end, and with a rotating bootstrap token applied about every 7.5 minutes on top.",
@@ -25,8 +25,8 @@ func statusRules() []checks.Rule[*Input] {
 			Check: checkNotConverged,
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/zero-missing", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/zero-missing", Severity: model.Warning,
 				Title: "Scale to zero without a count in the status",
 				Why: "Cluster API keeps the previous count when the infrastructure reports none. A pool must report 0 explicitly, or scaling to zero " +
 					"never completes.",
@@ -38,8 +38,8 @@ func statusRules() []checks.Rule[*Input] {
 			Check: checkZeroMissing,
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/not-provisioned", Severity: checks.Info,
+			Meta: model.Meta{
+				ID: "machinepool/not-provisioned", Severity: model.Info,
 				Title: "Machine pool is not provisioned yet",
 				Why: "A pool counts as provisioned once an apply succeeds with a health other than pending. Cluster API waits until then; v1.14 reads " +
 					"this from status.ready.",
@@ -56,7 +56,7 @@ func statusRules() []checks.Rule[*Input] {
 // settleTime is how long a scaling may take before a difference is a problem.
 const settleTime = 10 * time.Minute
 
-func checkNotConverged(in *Input, out *checks.Sink) {
+func checkNotConverged(in *Input, out *model.Sink) {
 	for _, g := range in.read().groups {
 		if !g.observed() {
 			continue
@@ -67,7 +67,7 @@ func checkNotConverged(in *Input, out *checks.Sink) {
 	}
 }
 
-func checkTruncated(g *group, out *checks.Sink) {
+func checkTruncated(g *group, out *model.Sink) {
 	for _, c := range g.conditions() {
 		if reason := c.Get("reason"); reason.Text() == "InstancesTruncated" {
 			out.Report(g.finding(reason, "the pool has more than the 1000 entries that status.instances can list (InstancesTruncated), so per-instance data is incomplete"))
@@ -78,7 +78,7 @@ func checkTruncated(g *group, out *checks.Sink) {
 
 // checkMembers compares the desired capacity with the listed members and says
 // whether it reported a difference.
-func (in *Input) checkMembers(g *group, out *checks.Sink) bool {
+func (in *Input) checkMembers(g *group, out *model.Sink) bool {
 	replicas := g.object.Get("status", "replicas")
 	desired, ok := replicas.Int()
 	members := len(g.spec.Get("providerIDList").Items())
@@ -104,7 +104,7 @@ func (in *Input) underWay(since time.Time, known bool) string {
 }
 
 // later looks at an example hours after its last transition.
-func later(e checks.Example) checks.Example {
+func later(e model.Example) model.Example {
 	e.Args += " --now 2026-07-01T12:00:00Z"
 	return e
 }
@@ -121,7 +121,7 @@ status:
     lastTransitionTime: "2026-07-01T08:00:00Z"
 `
 
-func checkZeroMissing(in *Input, out *checks.Sink) {
+func checkZeroMissing(in *Input, out *model.Sink) {
 	for _, g := range in.read().groups {
 		owner := g.owner(in)
 		if owner == nil || !g.observed() || g.object.Get("status", "replicas").Exists() {
@@ -131,7 +131,7 @@ func checkZeroMissing(in *Input, out *checks.Sink) {
 			continue
 		}
 		f := g.finding(g.object.Get("status"), "MachinePool %s wants 0 replicas but status.replicas is absent: Cluster API keeps the old count and the scaling to zero never ends; 0 must be explicit", owner.object.Name)
-		f.Related = []checks.Related{{Subject: "MachinePool/" + owner.object.Name, Position: owner.object.At(owner.replicas)}}
+		f.Related = []model.Related{{Subject: "MachinePool/" + owner.object.Name, Position: owner.object.At(owner.replicas)}}
 		out.Report(f)
 	}
 }
@@ -152,7 +152,7 @@ const zeroMissingExample = poolExample + `spec:
     provisioned: true
 `
 
-func checkNotProvisioned(g *group, out *checks.Sink) {
+func checkNotProvisioned(g *group, out *model.Sink) {
 	provisioned := g.object.Get("status", "initialization", "provisioned")
 	if poolspec.IsTrue(provisioned) || !g.observed() {
 		return
@@ -180,7 +180,7 @@ func (g *group) unprovisionedBecause() string {
 	return "there is no successful apply of its inputs (no inputs hash in its state), or its health is pending"
 }
 
-func condition(c checks.Value) string {
+func condition(c model.Value) string {
 	text := c.Get("type").Text() + "=" + c.Get("status").Text()
 	if reason := c.Get("reason").Text(); reason != "" {
 		text += "/" + reason

@@ -1,11 +1,11 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-func taints() checks.Rule[*Input] {
-	return checks.Rule[*Input]{
-		Meta: checks.Meta{
-			ID: "machinepool/taints", Severity: checks.Error,
+func taints() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/taints", Severity: model.Error,
 			Title: "Taints on a machine pool",
 			Why: "The webhook of Cluster API v1.14 rejects every MachinePool with taints, and the feature gate MachineTaintPropagation is off by " +
 				"default. The pool module has no taints input either.",
@@ -19,12 +19,12 @@ func taints() checks.Rule[*Input] {
 	}
 }
 
-func checkTaints(p *pool, out *checks.Sink) {
+func checkTaints(p *pool, out *model.Sink) {
 	if len(p.taints.Items()) == 0 {
 		return
 	}
 	f := p.finding(p.taints, "taints are not accepted on machine pools: the webhook of Cluster API v1.14 rejects them, and MachineTaintPropagation is off by default")
-	f.Fix = &checks.Fix{Description: "remove the taints and set them where the kubelet registers, in the bootstrap data"}
+	f.Fix = &model.Fix{Description: "remove the taints and set them where the kubelet registers, in the bootstrap data"}
 	out.Report(f)
 }
 

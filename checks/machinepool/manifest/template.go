@@ -4,15 +4,15 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // templateRules are about what a pool declares for its members.
-func templateRules() []checks.Rule[*Input] {
-	return []checks.Rule[*Input]{
+func templateRules() []model.Rule[*Input] {
+	return []model.Rule[*Input]{
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/failure-domains", Severity: checks.Error,
+			Meta: model.Meta{
+				ID: "machinepool/failure-domains", Severity: model.Error,
 				Title:  "Failure domains of a machine pool break the contract",
 				Why:    "The API accepts at most 100 failure domains of 1 to 256 characters each. A duplicate is accepted but has no effect.",
 				Fix:    "Shorten the list, or leave it empty and let the module choose.",
@@ -23,8 +23,8 @@ func templateRules() []checks.Rule[*Input] {
 			Check: eachPool(checkFailureDomains),
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/restricted-labels", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/restricted-labels", Severity: model.Warning,
 				Title: "Node labels that a kubelet is not allowed to set",
 				Why: "Pool instances have no Machine, so Cluster API never syncs labels to their Nodes; labels go through the registration of the " +
 					"kubelet. NodeRestriction lets a kubelet set labels of kubernetes.io and k8s.io only from a short list, and rejects the " +
@@ -38,8 +38,8 @@ func templateRules() []checks.Rule[*Input] {
 			Check: eachPool(checkRestrictedLabels),
 		},
 		{
-			Meta: checks.Meta{
-				ID: "machinepool/size", Severity: checks.Warning,
+			Meta: model.Meta{
+				ID: "machinepool/size", Severity: model.Warning,
 				Title: "The machine pool is too large",
 				Why: "A pool reports its instances in a list of at most 10000 provider IDs, so a larger pool can never report itself. The documented " +
 					"practical size is 2000 instances; status.instances keeps only 1000 entries.",
@@ -60,14 +60,14 @@ const (
 
 // checkFailureDomains reports one finding a pool, the first error before a
 // repetition.
-func checkFailureDomains(p *pool, out *checks.Sink) {
+func checkFailureDomains(p *pool, out *model.Sink) {
 	domains := p.failureDomains.Items()
 	if len(domains) > maxFailureDomains {
 		out.Report(p.finding(p.failureDomains, "%d failure domains are listed, at most %d are accepted", len(domains), maxFailureDomains))
 		return
 	}
 	seen := map[string]bool{}
-	var twice checks.Value
+	var twice model.Value
 	for _, d := range domains {
 		if n := utf8.RuneCountInString(d.Text()); n < 1 || n > maxFailureDomainLength {
 			out.Report(p.finding(d, "a failure domain has %d characters, but must have 1 to %d", n, maxFailureDomainLength))
@@ -80,7 +80,7 @@ func checkFailureDomains(p *pool, out *checks.Sink) {
 	}
 	if twice.Present() {
 		f := p.finding(twice, "failure domain %q is listed twice, which has no effect", twice.Text())
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 		out.Report(f)
 	}
 }
@@ -92,12 +92,12 @@ const failureDomainsExample = poolExample + `spec:
   - ""
 `
 
-func checkRestrictedLabels(p *pool, out *checks.Sink) {
+func checkRestrictedLabels(p *pool, out *model.Sink) {
 	if p.foreign() {
 		return
 	}
 	var bad []string
-	var at checks.Value
+	var at model.Value
 	for key, v := range p.labels[0].Fields() {
 		if !kubeletMaySet(key) {
 			if len(bad) == 0 {
@@ -151,8 +151,8 @@ const (
 	largestSize   = 10000
 )
 
-func checkSize(p *pool, out *checks.Sink) {
-	count, at, what := 0, checks.Value{}, "replicas"
+func checkSize(p *pool, out *model.Sink) {
+	count, at, what := 0, model.Value{}, "replicas"
 	if n, ok := p.replicas.Int(); ok {
 		count, at = n, p.replicas
 	}
@@ -164,7 +164,7 @@ func checkSize(p *pool, out *checks.Sink) {
 	switch {
 	case count > largestSize:
 		f := p.finding(at, "%s is %d, but providerIDList is limited to %d instances", what, count, largestSize)
-		f.Severity = checks.Error
+		f.Severity = model.Error
 		out.Report(f)
 	case count > practicalSize:
 		out.Report(p.finding(at, "%s is %d, above the documented practical size of %d instances; status.instances keeps 1000 entries", what, count, practicalSize))

@@ -3,13 +3,13 @@ package manifest
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func versionChangeRolls() checks.Rule[*Input] {
-	return checks.Rule[*Input]{
-		Meta: checks.Meta{
-			ID: "machinepool/version-change-rolls", Severity: checks.Info,
+func versionChangeRolls() model.Rule[*Input] {
+	return model.Rule[*Input]{
+		Meta: model.Meta{
+			ID: "machinepool/version-change-rolls", Severity: model.Info,
 			Title: "Version change of a MachinePool replaces its instances",
 			Why: "A pool module must replace the instances when the version changes. Pool instances have no Machine, so nothing drains their " +
 				"Nodes first.",
@@ -22,7 +22,7 @@ func versionChangeRolls() checks.Rule[*Input] {
 	}
 }
 
-func checkVersionChangeRolls(in *Input, out *checks.Sink) {
+func checkVersionChangeRolls(in *Input, out *model.Sink) {
 	for _, p := range in.read().pools {
 		version := p.template.Get("version")
 		if p.place != inMachinePool || !version.Exists() {

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // ErrNoFiles says that a directory holds no module files of the runtime.
@@ -19,7 +19,7 @@ var ErrNoFiles = errors.New("no module files")
 // ParseError is a file that does not parse. It never quotes the file, which may
 // hold secrets.
 type ParseError struct {
-	checks.Position
+	model.Position
 	Summary string
 }
 
@@ -34,7 +34,7 @@ func parseError(file string, diags hcl.Diagnostics) error {
 		if d.Severity != hcl.DiagError {
 			continue
 		}
-		e := &ParseError{Position: checks.Position{File: file, Line: 1, Column: 1}, Summary: lowerFirst(d.Summary)}
+		e := &ParseError{Position: model.Position{File: file, Line: 1, Column: 1}, Summary: lowerFirst(d.Summary)}
 		if d.Subject != nil {
 			e.Position = Position(*d.Subject)
 		}
@@ -62,7 +62,7 @@ func parse(t *Tree, p string) (*File, error) {
 	base, _ := splitSuffix(path.Base(p))
 	f := &File{Path: p, Name: t.DisplayPath(p), JSON: strings.HasSuffix(p, ".json"), Override: overrides(base), Source: t.Files[p]}
 	if TooDeep(f.Source) {
-		return nil, &ParseError{Position: checks.Position{File: f.Name, Line: 1, Column: 1}, Summary: "nested too deeply"}
+		return nil, &ParseError{Position: model.Position{File: f.Name, Line: 1, Column: 1}, Summary: "nested too deeply"}
 	}
 	if f.JSON {
 		return f, f.parseJSON()

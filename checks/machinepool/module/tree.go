@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Runtime is the program that will run the module.
@@ -52,8 +52,8 @@ func (t *Tree) DisplayPath(p string) string {
 }
 
 // Position turns a range into the position of its start.
-func Position(r hcl.Range) checks.Position {
-	return checks.Position{File: r.Filename, Line: r.Start.Line, Column: r.Start.Column}
+func Position(r hcl.Range) model.Position {
+	return model.Position{File: r.Filename, Line: r.Start.Line, Column: r.Start.Column}
 }
 
 // suffixes of module files, the OpenTofu ones first: each hides the Terraform

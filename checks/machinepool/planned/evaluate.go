@@ -8,9 +8,9 @@ import (
 
 	tfjson "github.com/hashicorp/terraform-json"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Rule is the id that reports a new token that rolls the pool.
@@ -21,7 +21,7 @@ type Input struct {
 	Plans []*Plan
 	Table *provider.Table
 	// Locate finds where a resource is written, when its module is at hand.
-	Locate func(address string) checks.Position
+	Locate func(address string) model.Position
 }
 
 // Answer is what the plans say.
@@ -42,16 +42,16 @@ type evaluation struct {
 	// mixed is true when more than the token differs between two plans.
 	mixed  bool
 	rolls  flow.Certainty
-	result checks.Result
+	result model.Result
 }
 
 // Evaluate reads the verdicts out of the plans. It fails when the second plan was
 // not made with another value than the first.
-func Evaluate(in Input) (*Answer, checks.Result, error) {
+func Evaluate(in Input) (*Answer, model.Result, error) {
 	e := &evaluation{Input: in, plan: in.Plans[len(in.Plans)-1]}
 	if len(in.Plans) == 2 {
 		if err := e.compareVariables(); err != nil {
-			return nil, checks.Result{}, err
+			return nil, model.Result{}, err
 		}
 	}
 	e.compare()
@@ -170,13 +170,13 @@ func (e *evaluation) found(r *Resource, message string) {
 	if len(e.Plans) < 2 {
 		return
 	}
-	e.result.Findings = append(e.result.Findings, checks.Finding{
-		Rule: Rule, Severity: checks.Error, Subject: static(r.Address), Position: r.Position,
+	e.result.Findings = append(e.result.Findings, model.Finding{
+		Rule: Rule, Severity: model.Error, Subject: static(r.Address), Position: r.Position,
 		Message: message + ": the provider planned it, and the token is renewed about every 7.5 minutes",
 	})
 }
 
 func (e *evaluation) open(because, how string) {
 	e.rolls = max(e.rolls, flow.Maybe)
-	e.result.NotEvaluated = append(e.result.NotEvaluated, checks.NotEvaluated{ID: "plan", Rules: []string{Rule}, Because: because, How: how})
+	e.result.NotEvaluated = append(e.result.NotEvaluated, model.NotEvaluated{ID: "plan", Rules: []string{Rule}, Because: because, How: how})
 }

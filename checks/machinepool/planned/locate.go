@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // instanceKeys are the indexes of an address: [0], ["a"].
@@ -16,12 +16,12 @@ func static(address string) string { return instanceKeys.ReplaceAllString(addres
 
 // Locate finds resources of a plan in the source of modules. The plan was made for
 // a root that calls the module, so that its addresses can begin above it.
-func Locate(modules []*module.Module) func(address string) checks.Position {
-	at := map[string]checks.Position{}
+func Locate(modules []*module.Module) func(address string) model.Position {
+	at := map[string]model.Position{}
 	var walk func(m *module.Module, prefix string)
 	walk = func(m *module.Module, prefix string) {
 		for _, r := range m.Resources {
-			if address := prefix + r.Address(); at[address] == (checks.Position{}) {
+			if address := prefix + r.Address(); at[address] == (model.Position{}) {
 				at[address] = module.Position(r.Block.DefRange())
 			}
 		}
@@ -34,7 +34,7 @@ func Locate(modules []*module.Module) func(address string) checks.Position {
 	for _, m := range modules {
 		walk(m, "")
 	}
-	return func(address string) checks.Position {
+	return func(address string) model.Position {
 		address = static(address)
 		for {
 			if found, ok := at[address]; ok {
@@ -42,7 +42,7 @@ func Locate(modules []*module.Module) func(address string) checks.Position {
 			}
 			rest, nested := strings.CutPrefix(address, "module.")
 			if !nested {
-				return checks.Position{}
+				return model.Position{}
 			}
 			_, address, _ = strings.Cut(rest, ".")
 		}

@@ -7,7 +7,7 @@ import (
 
 	tfjson "github.com/hashicorp/terraform-json"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Verdict is what a plan does to a resource.
@@ -40,7 +40,7 @@ type Resource struct {
 	Rolls string `json:"rolls,omitempty"`
 	// Because says why the verdict is unknown.
 	Because string `json:"because,omitempty"`
-	checks.Position
+	model.Position
 
 	change *tfjson.ResourceChange
 }

@@ -5,8 +5,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Known reports whether the alternative could be followed to its end.
@@ -17,9 +17,9 @@ func (a Alternative) Known() bool { return a.Expr != nil }
 // Position is where the expression is written.
 //
 // Deprecated: Use [module.Position].
-func (n Node) Position() checks.Position {
+func (n Node) Position() model.Position {
 	if n.Expr == nil {
-		return checks.Position{}
+		return model.Position{}
 	}
 	return module.Position(n.Expr.Range())
 }

@@ -1,9 +1,9 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -19,7 +19,7 @@ func addEdits(p *nodepool.Pool, in *health.Input) {
 
 // reportFaults reports what the pool's assessment has found for a rule. Where the input cannot
 // prove a fault, lacking says what to add.
-func reportFaults(p *nodepool.Pool, out *checks.Sink, rule string, lacking func(*nodepool.Pool) checks.NotEvaluated) {
+func reportFaults(p *nodepool.Pool, out *model.Sink, rule string, lacking func(*nodepool.Pool) model.NotEvaluated) {
 	for _, f := range p.Health().Faults {
 		switch {
 		case f.Rule != rule:

@@ -3,10 +3,10 @@ package hazards
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The examples' secrets are made up: the token is "example-token".
@@ -18,15 +18,15 @@ const (
 	proxiedCluster = "  platform: {type: Azure}\n  configuration: {proxy: {httpProxy: 'http://proxy.example.com:3128'}}\n---\n"
 )
 
-var bearerStale = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/bearer-stale", Severity: checks.Error,
+var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/bearer-stale", Severity: model.Error,
 	Title:  "User-data has a token that the ignition server does not accept",
 	Why:    "Machines authenticate to the ignition server with the token in their user-data. The previous token is still accepted, but after one more rotation the server returns HTTP 511 and the machine never joins.",
 	Fix:    fix.BearerStale,
 	Source: "HyperShift token rotation: token and old_token of the token secret",
 	Fails:  example("", sampleSettled+staleUserData, userDataHead, sampleToken+userDataHead),
 	Passes: example("", sampleSettled+freshUserData, userDataHead, sampleToken+userDataHead),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	reportFaults(p, out, "nodepool/bearer-stale", lackPayloads)
 
 	for _, u := range readableUserData(p, out) {
@@ -34,7 +34,7 @@ var bearerStale = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		switch u.Bearer {
 		case payload.BearerPrevious:
 			f := about(p, u.Secret, at, "machines that boot with "+u.Secret.Name+" send the previous token, which becomes invalid at the next rotation")
-			f.Severity = checks.Warning
+			f.Severity = model.Warning
 			out.Report(f)
 		case payload.BearerUnknown:
 			skipPayloads(p, out)
@@ -44,7 +44,7 @@ var bearerStale = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 
 // readableUserData is the same without the secrets that cannot be read, which
 // are reported as missing evidence where payloads were asked for.
-func readableUserData(p *nodepool.Pool, out *checks.Sink) []nodepool.Inspected {
+func readableUserData(p *nodepool.Pool, out *model.Sink) []nodepool.Inspected {
 	if p.Ended() {
 		return nil
 	}
@@ -57,21 +57,21 @@ func readableUserData(p *nodepool.Pool, out *checks.Sink) []nodepool.Inspected {
 }
 
 // skipPayloads says that payloads are missing, if somebody asked for them.
-func skipPayloads(p *nodepool.Pool, out *checks.Sink) {
+func skipPayloads(p *nodepool.Pool, out *model.Sink) {
 	if p.Params.Payloads {
 		out.Skip(lackPayloads(p))
 	}
 }
 
-var userDataWithoutProxy = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/user-data-without-proxy", Severity: checks.Warning,
+var userDataWithoutProxy = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/user-data-without-proxy", Severity: model.Warning,
 	Title:  "The cluster uses a proxy that is missing from the user-data",
 	Why:    "A machine fetches its configuration before anything is installed on it. If its user-data does not configure the proxy, it cannot reach the ignition server.",
 	Fix:    "Roll the pool once so that the operator creates new user-data.",
 	Source: "HyperShift, OCPBUGS-36230",
 	Fails:  example("", sampleCluster+sampleSettled+freshUserData, "  platform: {type: Azure}\n---\n", proxiedCluster),
 	Passes: example("", sampleCluster+sampleSettled+freshUserData),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	switch {
 	case p.Ended():
 	case p.HostedCluster == nil:

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // BenchmarkHazards runs all rules over one explained pool of a usual size.
@@ -17,7 +17,7 @@ func BenchmarkHazards(b *testing.B) {
 	p.Explain()
 	b.ReportAllocs()
 	for b.Loop() {
-		checks.Run(Rules(), p)
+		model.Run(Rules(), p)
 	}
 }
 

@@ -1,13 +1,13 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-var blocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/blocked", Severity: checks.Error,
+var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/blocked", Severity: model.Error,
 	Title:  "A failing condition stops the operator from reconciling the pool",
 	Why:    "Reconciliation stops at this condition, so no secrets are maintained and nothing rolls. Conditions that the operator evaluates later are stale. A HostedCluster that does not exist has the same effect, and gives a warning.",
 	Fix:    "Fix the cause given in the condition's reason and message.",
@@ -15,13 +15,13 @@ var blocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", samplePool, "  conditions:\n", "  conditions:\n"+
 		condition("ValidReleaseImage", "False", "ValidationFailed", "failed to look up release image")),
 	Passes: example("", samplePool),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	for _, stop := range p.Health().Ruled(health.OperatorPass) {
 		f := p.Health().Finding(stop, stop.Message)
 		f.Subject = stop.Condition.Type
 		switch block, _ := p.Blocked(); {
 		case f.Subject == "":
-			f.Severity = checks.Warning // the operator has not said so: it follows from what the input lacks
+			f.Severity = model.Warning // the operator has not said so: it follows from what the input lacks
 		case stop.Advisory:
 			f.Message += ": the pool was edited since"
 		case block.Ahead:

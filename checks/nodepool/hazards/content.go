@@ -1,9 +1,9 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // content is something whose hash a token secret records.
@@ -11,13 +11,13 @@ type content struct {
 	key, what string
 	name      func(payload.Cluster) string
 	// counts tells whether the content takes part in the pool's hashes.
-	counts func(*checks.Object) bool
-	hash   func(name string) (hash string, o *checks.Object, ok bool)
+	counts func(*model.Object) bool
+	hash   func(name string) (hash string, o *model.Object, ok bool)
 }
 
 // checkContent compares the content of now with the hash in the effective token
 // secret.
-func checkContent(p *nodepool.Pool, out *checks.Sink, c content) {
+func checkContent(p *nodepool.Pool, out *model.Sink, c content) {
 	if p.Ended() || p.EffectiveHash == "" {
 		return
 	}
@@ -59,24 +59,24 @@ const (
 
 // contentExample is a settled pool with a content of the cluster. The token
 // secret records the hashes of {"auths":{"example.com":{}}} and test-ca-bundle.
-func contentExample(content string) checks.Example {
+func contentExample(content string) model.Example {
 	return example("", sampleCluster+sampleSettled+"---\n"+content,
 		"  platform: {type: Azure}\n---\n", "  additionalTrustBundle: {name: user-ca}\n  platform: {type: Azure}\n---\n",
 		userDataHead, "  stringData: {pull-secret-hash: \"b6059933\", additional-trust-bundle-hash: \"196fecff\"}\n"+userDataHead)
 }
 
-var pullSecretContentChanged = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/pull-secret-content-changed", Severity: checks.Warning,
+var pullSecretContentChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/pull-secret-content-changed", Severity: model.Warning,
 	Title:  "The pull secret was edited in place: nodes keep the old one",
 	Why:    "Only the pull secret's name affects rollouts. New content under the same name does not reach existing nodes.",
 	Fix:    "Create a Secret with a new name and set it in the HostedCluster's spec.pullSecret.name.",
 	Source: "HyperShift token secret key pull-secret-hash",
 	Fails:  contentExample(pullSecretHead + "stringData: {.dockerconfigjson: '{\"auths\":{\"new.example.com\":{}}}'}\n"),
 	Passes: contentExample(pullSecretHead + "stringData: {.dockerconfigjson: '{\"auths\":{\"example.com\":{}}}'}\n"),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	checkContent(p, out, content{
 		key: "pull-secret-hash", what: "pull secret", name: payload.Cluster.PullSecret,
-		hash: func(name string) (string, *checks.Object, bool) {
+		hash: func(name string) (string, *model.Object, bool) {
 			o, ok := p.Snapshot.Get(nodepool.SecretKind, p.Namespace, name)
 			if !ok {
 				return "", nil, false
@@ -87,18 +87,18 @@ var pullSecretContentChanged = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	})
 }}
 
-var trustBundleContentChanged = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/trust-bundle-content-changed", Severity: checks.Warning,
+var trustBundleContentChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/trust-bundle-content-changed", Severity: model.Warning,
 	Title:  "The trust bundle was edited in place: nodes keep the old one",
 	Why:    "Only the trust bundle's name affects rollouts. New certificates under the same name do not reach existing nodes. Operators that set the annotation nodePoolConfigHashVersion to v2 hash the content, so the next change to the bundle rolls nodes there.",
 	Fix:    "Create a ConfigMap with a new name and set it in the HostedCluster's spec.additionalTrustBundle.name.",
 	Source: "HyperShift token secret key additional-trust-bundle-hash",
 	Fails:  contentExample(trustBundleHead + "data: {ca-bundle.crt: edited}\n"),
 	Passes: contentExample(trustBundleHead + "data: {ca-bundle.crt: test-ca-bundle}\n"),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	checkContent(p, out, content{
 		key: "additional-trust-bundle-hash", what: "trust bundle", name: payload.Cluster.TrustBundle, counts: nodepool.ContentCounts,
-		hash: func(name string) (string, *checks.Object, bool) {
+		hash: func(name string) (string, *model.Object, bool) {
 			o, ok := p.Snapshot.Get(nodepool.ConfigMapKind, p.Namespace, name)
 			if !ok {
 				return "", nil, false

@@ -4,20 +4,20 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var controlPlaneImageRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/control-plane-image-rollout", Severity: checks.Warning,
+var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/control-plane-image-rollout", Severity: model.Warning,
 	Title:  "A control plane update rolls nodes of a pool whose release did not change",
 	Why:    "With an HTTPS proxy the static pod on the nodes runs the control plane operator's image. Its update changes the payload, so an update of the control plane alone reaches every node.",
 	Fix:    "Plan for node replacement when you update the control plane. An operator that defers management-side changes avoids it.",
 	Source: "HyperShift, CNTRLPLANE-3952",
 	Fails:  managementExample("A", cpoHash1, cpoPayload1, cpoHash2, cpoPayload2),
 	Passes: managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.Ended() || p.Outdated != nodepool.Yes || !controlPlaneImageOnly(p) {
 		return
 	}

@@ -3,8 +3,8 @@ package hazards
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
@@ -14,8 +14,8 @@ var ownedOnPool = []string{
 	hosted.RolloutKeysV2.Baseline, hosted.RolloutKeysV2.InProgress,
 }
 
-var controllerAnnotationInGit = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/controller-annotation-in-git", Severity: checks.Warning,
+var controllerAnnotationInGit = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/controller-annotation-in-git", Severity: model.Warning,
 	Title:  "A rendered manifest has an annotation that the operator owns",
 	Why:    "The operator records its rollout state in these annotations. Applying a manifest that contains them restores old state, and the operator may then delete secrets that are in use or miss a change.",
 	Fix:    "Remove the annotation from the manifest.",
@@ -23,7 +23,7 @@ var controllerAnnotationInGit = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	CEL:    celHandEdit,
 	Fails:  example("", renderedPool, "  namespace: clusters\n", "  namespace: clusters\n  annotations:\n    hypershift.openshift.io/nodePoolCurrentConfigVersion: c3481e6f\n"),
 	Passes: example("", renderedPool),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	reportOwned(p, out, p.Object, "", ownedOnPool...)
 	if p.Workload != nil {
 		reportOwned(p, out, p.Workload.Object, p.WorkloadName(),
@@ -43,13 +43,13 @@ spec:
   release: {image: registry.example.com/ocp-release:4.18.5-x86_64}
 `
 
-func reportOwned(p *nodepool.Pool, out *checks.Sink, o *checks.Object, subject string, keys ...string) {
+func reportOwned(p *nodepool.Pool, out *model.Sink, o *model.Object, subject string, keys ...string) {
 	if !o.Rendered() {
 		return
 	}
 	var found []string
-	var list []checks.Related
-	first := checks.Value{}
+	var list []model.Related
+	first := model.Value{}
 	for _, key := range keys {
 		v := o.Get("metadata", "annotations", key)
 		if !v.Present() {
@@ -66,6 +66,6 @@ func reportOwned(p *nodepool.Pool, out *checks.Sink, o *checks.Object, subject s
 	}
 	f := finding(p, o, first, "the manifest has "+strings.Join(found, ", ")+", which the operator owns: applying it would overwrite the recorded rollout state")
 	f.Subject, f.Related = subject, list
-	f.Fix = &checks.Fix{Description: "remove the annotation from the manifest"}
+	f.Fix = &model.Fix{Description: "remove the annotation from the manifest"}
 	out.Report(f)
 }

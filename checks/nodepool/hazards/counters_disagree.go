@@ -3,13 +3,13 @@ package hazards
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-var countersDisagree = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/counters-disagree", Severity: checks.Warning,
+var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/counters-disagree", Severity: model.Warning,
 	Title:  "The v1beta1 and v1beta2 replica counters disagree about completion",
 	Why:    "Cluster API counts updated replicas in two ways. The old counters can say complete while machines of the previous template are still there; operators that check the old ones alone report a version too early.",
 	Fix:    "Trust the v1beta2 counters (upToDateReplicas).",
@@ -18,7 +18,7 @@ var countersDisagree = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		"availableReplicas: 2, upToDateReplicas: 2}", "availableReplicas: 2, updatedReplicas: 2, v1beta2: {upToDateReplicas: 1, availableReplicas: 2}}"),
 	Passes: example("", samplePool+sampleWorkload, "cluster.x-k8s.io/v1beta2", "cluster.x-k8s.io/v1beta1",
 		"availableReplicas: 2, upToDateReplicas: 2}", "availableReplicas: 2, updatedReplicas: 2, v1beta2: {upToDateReplicas: 2, availableReplicas: 2}}"),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if !p.Automated || p.Ended() || p.UpgradeType == "InPlace" {
 		return
 	}

@@ -3,23 +3,23 @@ package hazards
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 const deletionLine = "  deletionTimestamp: 2026-09-20T09:00:00Z\n"
 
-var deleting = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/deleting", Severity: checks.Info,
+var deleting = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/deleting", Severity: model.Info,
 	Title:  "The pool or its hosted cluster is being deleted",
 	Why:    "A pool that is being deleted has no rollout state. Its secrets stay until the last machine is deleted. When the cluster is deleted, secret cleanup expires the tokens and deletes the user-data.",
 	Fix:    "Nothing.",
 	Source: "HyperShift NodePool deletion; Secret Janitor",
 	Fails:  example("", samplePool, "  generation: 4\n", "  generation: 4\n"+deletionLine),
 	Passes: example("", samplePool),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	switch {
 	case p.PoolDeleting():
 		out.Report(finding(p, p.Object, p.Object.Get("metadata", "deletionTimestamp"),
@@ -30,8 +30,8 @@ var deleting = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	}
 }}
 
-var deletionBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/deletion-blocked", Severity: checks.Warning,
+var deletionBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/deletion-blocked", Severity: model.Warning,
 	Title:  "The pool's deletion is blocked",
 	Why:    "The operator waits for the pool's last machine before it deletes secrets and drops the finalizer. Without a known blocker, the rule waits until nothing has been deleted for 30 minutes, or for an hour if only the HostedCluster is being deleted. Older operators also stop when the pull secret is gone, because they look it up before they clean up.",
 	Fix:    "Find out why the listed machines remain (drain, cloud errors). Restore the pull secret until the deletion finishes.",
@@ -39,7 +39,7 @@ var deletionBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", samplePool+machineList+machineItem("workers-1", "user-data-workers-c3481e6f", ""),
 		"  generation: 4\n", "  generation: 4\n"+deletionLine),
 	Passes: example("", samplePool+machineList+machineItem("workers-1", "user-data-workers-c3481e6f", "")),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if !p.Deleting() {
 		return
 	}

@@ -4,15 +4,15 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/drain-blocked", Severity: checks.Warning,
+var drainBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/drain-blocked", Severity: model.Warning,
 	Title:  "Machines wait for their nodes to be drained",
 	Why:    "The rollout continues only after the pods are evicted. A PodDisruptionBudget that allows no eviction blocks it indefinitely unless a drain timeout is set. A drain counts after 15 minutes, or as soon as an eviction is refused. A refusal makes the pool Stuck only after those 15 minutes.",
 	Fix:    "If an eviction is refused, add replicas or relax the PodDisruptionBudget. Otherwise check the node and the pods that the message names. spec.nodeDrainTimeout on the NodePool limits the wait.",
@@ -22,7 +22,7 @@ var drainBlocked = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 			"  status: {conditions: [{type: Deleting, status: \"True\", reason: DrainingNode, message: 'cannot evict pod web/web-0: violates PodDisruptionBudget web'}]}\n")),
 	Passes: example("", sampleSettled+"---\n"+machineList+
 		machineItem("workers-1", "user-data-workers-c3481e6f", "  status: {nodeRef: {name: workers-1}}\n")),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if !p.Automated || p.State == nodepool.Unsupported {
 		return
 	}

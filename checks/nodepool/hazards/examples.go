@@ -3,7 +3,7 @@ package hazards
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The examples of the rules vary one settled pool: sampleCluster, samplePool,
@@ -84,8 +84,8 @@ items:
 
 // example makes a runnable example of a manifest and pairs of text to replace
 // in it.
-func example(args, manifest string, replace ...string) checks.Example {
-	return checks.Example{
+func example(args, manifest string, replace ...string) model.Example {
+	return model.Example{
 		Args:  strings.TrimSpace(sampleArgs + " " + args),
 		Files: "-- pool.yaml --\n" + strings.NewReplacer(replace...).Replace(manifest),
 	}
@@ -131,13 +131,13 @@ const (
 )
 
 // payloadExample is the settled pool with a readable payload under a hash.
-func payloadExample(hash, text string) checks.Example {
+func payloadExample(hash, text string) model.Example {
 	return example("", sampleCluster+sampleSettled, "c3481e6f", hash,
 		userDataHead+"workers-c3481e6f", "  stringData: {config: "+text+"}\n"+userDataHead+"workers-"+hash)
 }
 
 // managementExample is a pool that runs one payload and would get another.
-func managementExample(generation, fromHash, from, toHash, to string) checks.Example {
+func managementExample(generation, fromHash, from, toHash, to string) model.Example {
 	next := secretItem("token-workers-"+toHash, "2026-09-20T10:20:00Z") + "  stringData: {config: " + to + "}\n"
 	return example("--operator-generation "+generation+" --assume hash="+toHash, updatedCluster+sampleSettled+next, "c3481e6f", fromHash,
 		userDataHead+"workers-c3481e6f", "  stringData: {config: "+from+"}\n"+userDataHead+"workers-"+fromHash)

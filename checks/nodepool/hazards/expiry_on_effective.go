@@ -1,12 +1,12 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var expiryOnEffective = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/expiry-on-effective", Severity: checks.Warning,
+var expiryOnEffective = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/expiry-on-effective", Severity: model.Warning,
 	Title:  "The token secret in use has an expiry annotation",
 	Why:    "The next reconcile removes the annotation. If it remains, the operator is not reconciling this pool, and the ignition server deletes the token when it expires.",
 	Fix:    "No action is needed if the annotation is only minutes old. Otherwise unpause the pool or fix the condition that blocks the operator.",
@@ -14,7 +14,7 @@ var expiryOnEffective = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", sampleSettled, "last-token-generation-time: 2026-09-20T08:00:00Z",
 		"last-token-generation-time: 2026-09-20T08:00:00Z\n      hypershift.openshift.io/ignition-token-expiration-timestamp: 2026-09-20T12:00:00Z"),
 	Passes: example("", sampleSettled),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	s, ok := effectiveToken(p, out)
 	if !ok || !s.Marked {
 		return

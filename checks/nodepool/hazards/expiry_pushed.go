@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var expiryPushed = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/expiry-pushed", Severity: checks.Warning,
+var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/expiry-pushed", Severity: model.Warning,
 	Title:  "The expiry of old tokens keeps being postponed",
 	Why:    "Some operator versions rewrite the expiry annotation on every reconcile. It is then always two hours ahead, and the secrets are never deleted.",
 	Fix:    "Upgrade the operator. Delete the old secrets manually once nothing references them.",
@@ -20,7 +20,7 @@ var expiryPushed = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Passes: example("", sampleSettled+
 		secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T12:30:00Z")+
 		secretItem("token-workers-7419af7f", "2026-08-02T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T11:00:00Z")),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	pushed := pushedTokens(p)
 	if len(pushed) < 2 {
 		skipSecrets(p, out)

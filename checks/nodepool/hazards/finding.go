@@ -5,15 +5,15 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // finding makes a finding about the pool that points at a value of one of its
 // objects. The field is given only where it is the NodePool's own.
-func finding(p *nodepool.Pool, o *checks.Object, at checks.Value, message string) checks.Finding {
-	f := checks.Finding{Object: p.Object.Ref(), Message: message, Position: o.At(at)}
+func finding(p *nodepool.Pool, o *model.Object, at model.Value, message string) model.Finding {
+	f := model.Finding{Object: p.Object.Ref(), Message: message, Position: o.At(at)}
 	if o == p.Object {
 		f.Field = at.Path()
 	}
@@ -21,7 +21,7 @@ func finding(p *nodepool.Pool, o *checks.Object, at checks.Value, message string
 }
 
 // about makes a finding about a secret of the pool.
-func about(p *nodepool.Pool, s *nodepool.Secret, at checks.Value, message string) checks.Finding {
+func about(p *nodepool.Pool, s *nodepool.Secret, at model.Value, message string) model.Finding {
 	f := finding(p, s.Object, at, message)
 	f.Subject = s.Name
 	return f
@@ -29,7 +29,7 @@ func about(p *nodepool.Pool, s *nodepool.Secret, at checks.Value, message string
 
 // resting marks a finding that follows from the decision as assumed where the
 // decision rests on values that the user gave.
-func resting(p *nodepool.Pool, f checks.Finding) checks.Finding {
+func resting(p *nodepool.Pool, f model.Finding) model.Finding {
 	var keys []string
 	for _, key := range nodepool.Keys() {
 		if _, ok := p.Params.Assumed(p.Namespace, p.Name, key); ok {
@@ -44,12 +44,12 @@ func resting(p *nodepool.Pool, f checks.Finding) checks.Finding {
 }
 
 // related points at an object from a finding.
-func related(o *checks.Object, at checks.Value, subject, message string) checks.Related {
-	return checks.Related{Subject: subject, Position: o.At(at), Message: message}
+func related(o *model.Object, at model.Value, subject, message string) model.Related {
+	return model.Related{Subject: subject, Position: o.At(at), Message: message}
 }
 
 // expiryOf is the place of the mark on a token secret.
-func expiryOf(s *nodepool.Secret) checks.Value {
+func expiryOf(s *nodepool.Secret) model.Value {
 	return s.Object.Get("metadata", "annotations", nodepool.AnnotationExpiry)
 }
 

@@ -3,13 +3,13 @@ package hazards
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-var formulaChanged = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/formula-changed", Severity: checks.Warning,
+var formulaChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/formula-changed", Severity: model.Warning,
 	Title: "The operator's hash formula changed, and nobody edited the pool",
 	Why: "A newer operator appends the API endpoint to the rollout hash, but keeps a baseline that was computed without it, so it sees a configuration change. " +
 		"If the same upgrade also changes the payload, such as the HAProxy image, the nodes are replaced. Otherwise it only updates the baseline.",
@@ -18,7 +18,7 @@ var formulaChanged = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Source: "HyperShift pull requests 8698, 9797 and 9818",
 	Fails:  formulaExample("2862414f", "a9ac72f5"),
 	Passes: formulaExample("2862414f", "f907c476"),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	endpoint, changed := p.AppendedEndpoint()
 	if !changed {
 		return
@@ -30,11 +30,11 @@ var formulaChanged = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	message := fmt.Sprintf("the operator's hash formula changed, and nobody edited %s: the rollout hash %s is the baseline %s with the endpoint %q appended",
 		edited, p.Hashes.RolloutWithoutVersion.Value, p.Hashes.RolloutBaseline.Value, endpoint)
 	f := finding(p, p.Object, p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline), message)
-	f.Fix = &checks.Fix{Description: "pause the pools that must not roll yet; elsewhere, install the new formula first and change the payload in a second upgrade"}
+	f.Fix = &model.Fix{Description: "pause the pools that must not roll yet; elsewhere, install the new formula first and change the payload in a second upgrade"}
 	out.Report(resting(p, f))
 })}
 
-func formulaExample(baseline, wanted string) checks.Example {
+func formulaExample(baseline, wanted string) model.Example {
 	return example("", sampleCluster+samplePool+sampleWorkload, "38c2a3cd", baseline,
 		`UpdatingConfig, status: "False"`, `UpdatingConfig, status: "True", message: "Updating config in progress. Target config: `+wanted+`"`)
 }

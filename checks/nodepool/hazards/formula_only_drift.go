@@ -3,13 +3,13 @@ package hazards
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var formulaOnlyDrift = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/formula-only-drift", Severity: checks.Info,
+var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/formula-only-drift", Severity: model.Info,
 	Title:  "The hash changed, but the configuration did not",
 	Why:    "Operator builds differ in what they hash. Both hashes come from the same machine configuration, so ConfigUpdatePending reports a pending update although no content changed.",
 	Fix:    "No action is needed. The next rollout uses the new hash.",
@@ -18,7 +18,7 @@ var formulaOnlyDrift = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 	Passes: example("--assume hash=8d3fc104", sampleCluster+samplePool+sampleWorkload, "4.18.5", "4.23.1",
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	h, v := p.Hashes, p.Versions
 	if p.State == nodepool.ManagementDrift && !h.Current.Known && p.Params.Payloads {
 		out.Skip(lackHash(p))

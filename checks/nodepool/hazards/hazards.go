@@ -5,13 +5,13 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // hazards lists the rules over explained pools in the order of the interface.
-var hazards = []checks.Rule[*nodepool.Pool]{
+var hazards = []model.Rule[*nodepool.Pool]{
 	inconsistentInputs, undetermined, workloadMissing,
 	secretNamePattern, userDataMissing, tokenMissing,
 	bearerStale, rotationHazard, rotationOverdue,
@@ -30,8 +30,8 @@ var hazards = []checks.Rule[*nodepool.Pool]{
 }
 
 // unlessEnded makes a rule body silent about pools that have no rollout state.
-func unlessEnded(check func(p *nodepool.Pool, out *checks.Sink)) func(*nodepool.Pool, *checks.Sink) {
-	return func(p *nodepool.Pool, out *checks.Sink) {
+func unlessEnded(check func(p *nodepool.Pool, out *model.Sink)) func(*nodepool.Pool, *model.Sink) {
+	return func(p *nodepool.Pool, out *model.Sink) {
 		if !p.Ended() {
 			check(p, out)
 		}
@@ -39,19 +39,19 @@ func unlessEnded(check func(p *nodepool.Pool, out *checks.Sink)) func(*nodepool.
 }
 
 // Rules lists the rules over explained pools. The list must not be changed.
-func Rules() []checks.Rule[*nodepool.Pool] { return hazards }
+func Rules() []model.Rule[*nodepool.Pool] { return hazards }
 
 // ManifestRules lists the rules that need nothing but manifests. They also run in check,
 // on pools that are linked but not explained.
-func ManifestRules() []checks.Rule[*nodepool.Pool] {
-	return []checks.Rule[*nodepool.Pool]{nameTooLong, ambiguousNamespace, controllerAnnotationInGit}
+func ManifestRules() []model.Rule[*nodepool.Pool] {
+	return []model.Rule[*nodepool.Pool]{nameTooLong, ambiguousNamespace, controllerAnnotationInGit}
 }
 
 // Explain explains a pool and adds what the rules find, including those that it shares with
 // Cluster API pools. Different pools can be explained at the same time.
 func Explain(p *nodepool.Pool) {
 	p.ExplainWith(addEdits)
-	p.Result.Merge(checks.Run(hazards, p))
-	p.Result.Merge(checks.Run(health.Rules(), p.Health()))
+	p.Result.Merge(model.Run(hazards, p))
+	p.Result.Merge(model.Run(health.Rules(), p.Health()))
 	p.Result.Sort()
 }

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // hazardCase is one input of a rule and what the rule says about it.
@@ -32,7 +32,7 @@ type hazardCase struct {
 }
 
 // testRule runs the cases of one rule.
-func testRule(t *testing.T, rule checks.Rule[*nodepool.Pool], cases []hazardCase) {
+func testRule(t *testing.T, rule model.Rule[*nodepool.Pool], cases []hazardCase) {
 	t.Helper()
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -77,7 +77,7 @@ func (c hazardCase) pool(t *testing.T) *nodepool.Pool {
 	return fleet[0]
 }
 
-func manifestSnapshot(t testing.TB, text string) *checks.Snapshot {
+func manifestSnapshot(t testing.TB, text string) *model.Snapshot {
 	t.Helper()
 	s, err := manifests.Read(text)
 	require.NoError(t, err)
@@ -143,7 +143,7 @@ func TestHazardsNeverFailInside(t *testing.T) {
 			for _, p := range nodepool.NewFleet(s, nodepool.Parameters{Now: time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC), Generation: g, Payloads: true}).Pools() {
 				Explain(p)
 				for _, n := range p.NotEvaluated {
-					require.NotEqual(t, checks.InternalError, n.ID, "%s: %s", file, n.Because)
+					require.NotEqual(t, model.InternalError, n.ID, "%s: %s", file, n.Because)
 				}
 			}
 		}
@@ -151,4 +151,4 @@ func TestHazardsNeverFailInside(t *testing.T) {
 }
 
 // findingOf shortens signatures of predicates.
-type findingOf = checks.Finding
+type findingOf = model.Finding

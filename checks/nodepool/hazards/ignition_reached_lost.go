@@ -1,16 +1,16 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
 // annotationRestored is on HostedClusters that came out of a backup.
 const annotationRestored = "hypershift.openshift.io/restored-from-backup"
 
-var ignitionReachedLost = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/ignition-reached-lost", Severity: checks.Warning,
+var ignitionReachedLost = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/ignition-reached-lost", Severity: model.Warning,
 	Title:  "Nodes are ready, but the pool says that none has fetched its configuration",
 	Why:    "The record that a machine reached the ignition server was lost with the token secret, usually in a restore from backup. Without it the operator creates no MachineHealthCheck, so auto-repair is off.",
 	Fix:    "Put annotation hypershift.openshift.io/ignition-reached: \"True\" back on the token secret, or roll the pool.",
@@ -20,7 +20,7 @@ var ignitionReachedLost = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 			condition("ReachedIgnitionEndpoint", "False", "ignitionNotReached", "")+condition("AllNodesHealthy", "True", "AsExpected", "")),
 	Passes: example("", sampleCluster+samplePool, "  conditions:\n", "  conditions:\n"+
 		condition("ReachedIgnitionEndpoint", "True", "AsExpected", "")),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	c, ok := p.Conditions.Get(nodepool.ReachedIgnition)
 	if p.Ended() || !ok || !c.False() || c.Reason != "ignitionNotReached" || !conditions.HasReadyNodes(p.Object, p.Rollout.Desired, p.Rollout.Available) {
 		return

@@ -1,13 +1,13 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-var inPlaceFailure = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/inplace-failed", Severity: checks.Error,
+var inPlaceFailure = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/inplace-failed", Severity: model.Error,
 	Title:  "An in-place upgrade has failed",
 	Why:    "The upgrader failed on a node. UpdatingConfig and UpdatingVersion then become False, so the upgrade looks complete although it is not.",
 	Fix:    "Fix the error that the upgrader reports. It retries when the node is healthy.",
@@ -15,7 +15,7 @@ var inPlaceFailure = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", samplePool+sampleWorkload, "kind: MachineDeployment", "kind: MachineSet", "  platform: {type: Azure}", "  platform: {type: Azure}\n  management: {upgradeType: InPlace}",
 		"nodePoolTargetRolloutConfig: 9db67280", "nodePoolUpgradeInProgressFalse: 'node worker-1: disk full'"),
 	Passes: example("", samplePool+sampleWorkload, "kind: MachineDeployment", "kind: MachineSet", "  platform: {type: Azure}", "  platform: {type: Azure}\n  management: {upgradeType: InPlace}"),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	failures := p.Health().Ruled(health.UpdateMachines)
 	for _, failure := range failures {
 		f := p.Health().Finding(failure, "the in-place upgrade failed: "+nodepool.Quoted(failure.Message))

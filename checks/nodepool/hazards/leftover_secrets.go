@@ -1,13 +1,13 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-var leftoverSecrets = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/leftover-secrets", Severity: checks.Info,
+var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/leftover-secrets", Severity: model.Info,
 	Title:  "Secrets of old payloads stay forever on this platform",
 	Why:    "On KubeVirt, and on AWS for clusters before 4.16, the operator does not clean up secrets. These are no longer referenced and will never be deleted.",
 	Fix:    "They are safe to delete manually once no machine boots with them.",
@@ -15,8 +15,8 @@ var leftoverSecrets = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", sampleSettled+secretItem("user-data-workers-334d04d7", "2026-08-01T09:00:00Z"),
 		"{type: Azure}", "{type: KubeVirt}"),
 	Passes: example("", sampleSettled+secretItem("user-data-workers-334d04d7", "2026-08-01T09:00:00Z")),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
-	var list []checks.Related
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+	var list []model.Related
 	var first *nodepool.Secret
 	for _, v := range p.Verdicts {
 		s, ok := p.SecretNamed(v.Name)

@@ -1,13 +1,13 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
-var machinesStuck = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/machines-stuck", Severity: checks.Warning,
+var machinesStuck = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/machines-stuck", Severity: model.Warning,
 	Title:  "Machines are not created, do not join, are unhealthy or do not finish deleting",
 	Why:    "A rollout or scaling waits for each Machine. One that is paused, cannot be provisioned, has no healthy node, or waits for remediation, a volume or a deletion hook blocks the rest. So does a MachineSet whose preflight check fails.",
 	Fix:    "Fix the cause in the quoted condition. The controllers then continue automatically.",
@@ -15,23 +15,23 @@ var machinesStuck = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", sampleSettled+"---\n"+machineList+machineItem("workers-1", "user-data-workers-c3481e6f",
 		"  status: {conditions: [{type: InfrastructureReady, status: \"False\", message: quota exceeded}]}\n")),
 	Passes: example("", sampleSettled),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
-	var list []checks.Related
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+	var list []model.Related
 	for _, b := range p.Health().Blockers {
 		if !b.IsDrain() {
 			list = append(list, related(b.Object, b.At, b.Subject(), nodepool.Describe(b)))
 		}
 	}
 	if len(list) > 0 {
-		out.Report(checks.Finding{
+		out.Report(model.Finding{
 			Object: p.Object.Ref(), Position: list[0].Position, Message: list[0].Subject + " " + list[0].Message,
 			Related: append(list[1:], p.Health().Symptoms()...),
 		})
 	}
 })}
 
-var ignitionNotReached = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/ignition-not-reached", Severity: checks.Warning,
+var ignitionNotReached = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/ignition-not-reached", Severity: model.Warning,
 	Title:  "No machine has reached the ignition server",
 	Why:    "A machine fetches its configuration from the ignition server when it first boots, and cannot become a node without it. Auto-repair stays off until one machine has done so.",
 	Fix:    "Check that the instances started, then check DNS, routes, firewalls and proxies between them and the ignition endpoint. An instance's console log shows the failing request.",
@@ -39,7 +39,7 @@ var ignitionNotReached = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", samplePool, "  clusterName: demo\n", "  clusterName: demo\n  replicas: 2\n", "  conditions:\n", "  conditions:\n"+
 		"  - {type: ReachedIgnitionEndpoint, status: \"False\", reason: ignitionNotReached, lastTransitionTime: \"2026-09-20T07:00:00Z\", observedGeneration: 4}\n"),
 	Passes: example("", samplePool),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	for _, problem := range p.Health().Ruled(health.FetchIgnition) {
 		out.Report(finding(p, p.Object, problem.At, "no new machine has reached the ignition server for "+p.Timer().Age(problem.Since, span)+
 			" (ReachedIgnitionEndpoint is False): check the instances' console logs and their network path to the ignition endpoint"))

@@ -1,14 +1,14 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Evidence that rules may lack. Every rule says the same about the same
 // evidence, so that a report lists each once with all its rules.
 
-func lackSecrets(p *nodepool.Pool) checks.NotEvaluated {
+func lackSecrets(p *nodepool.Pool) model.NotEvaluated {
 	if len(p.Secrets) > 0 {
 		return lack(p, "secrets", "the given Secrets are used, but only a SecretList proves that namespace "+p.ControlPlaneNamespace+" has no others",
 			"to find missing and leftover ones too, save them as one: "+p.ListSecrets())
@@ -17,47 +17,47 @@ func lackSecrets(p *nodepool.Pool) checks.NotEvaluated {
 		"add their metadata: "+p.ListSecrets())
 }
 
-func lackPayloads(p *nodepool.Pool) checks.NotEvaluated {
+func lackPayloads(p *nodepool.Pool) model.NotEvaluated {
 	return lack(p, "payloads", "no readable payload: the input lacks the data of the pool's token and user-data secrets, or the objects to compare it with",
 		"include the secrets with their data, or run against the cluster with --payloads and permission to read them")
 }
 
-func lackWorkload(p *nodepool.Pool) checks.NotEvaluated {
+func lackWorkload(p *nodepool.Pool) model.NotEvaluated {
 	return lack(p, "workload", p.WorkloadName()+" is not in the input, or does not report its progress",
 		"add it: kubectl get machinedeployments,machinesets -n "+p.ControlPlaneNamespace+" -o yaml")
 }
 
-func lackMachines(p *nodepool.Pool) checks.NotEvaluated {
+func lackMachines(p *nodepool.Pool) model.NotEvaluated {
 	return lack(p, "machines", "the input has no complete list of the pool's Machines",
 		"add the list: kubectl get machines.cluster.x-k8s.io -n "+p.ControlPlaneNamespace+" -o yaml")
 }
 
-func lackConditions(p *nodepool.Pool) checks.NotEvaluated {
+func lackConditions(p *nodepool.Pool) model.NotEvaluated {
 	return lack(p, "conditions", "the pool's conditions are absent or were not written for its current generation",
 		"include the NodePool with its status, read after the operator has reconciled it")
 }
 
-func lackHash(p *nodepool.Pool) checks.NotEvaluated {
+func lackHash(p *nodepool.Pool) model.NotEvaluated {
 	return lack(p, "current-hash", "it is unknown which payload the operator maintains",
 		"include the NodePool with current conditions, "+p.WorkloadName()+" and all Secrets of namespace "+p.ControlPlaneNamespace)
 }
 
-func lackVersion(p *nodepool.Pool) checks.NotEvaluated {
+func lackVersion(p *nodepool.Pool) model.NotEvaluated {
 	return lack(p, "release-version", "the release image "+p.ReleaseImage()+" does not show its version",
 		"pass it with --assume version=...")
 }
 
-func lackCluster(p *nodepool.Pool) checks.NotEvaluated {
+func lackCluster(p *nodepool.Pool) model.NotEvaluated {
 	return lack(p, "hosted-cluster", "HostedCluster "+p.Namespace+"/"+p.ClusterName+" is not in the input",
 		"add it: kubectl get hostedcluster -n "+p.Namespace+" "+p.ClusterName+" -o yaml")
 }
 
-func lack(p *nodepool.Pool, id, because, how string) checks.NotEvaluated {
-	return checks.NotEvaluated{ID: id, Object: p.Object.Ref(), Because: because, How: how}
+func lack(p *nodepool.Pool, id, because, how string) model.NotEvaluated {
+	return model.NotEvaluated{ID: id, Object: p.Object.Ref(), Because: because, How: how}
 }
 
 // skipSecrets says so where the input does not prove which secrets there are.
-func skipSecrets(p *nodepool.Pool, out *checks.Sink) {
+func skipSecrets(p *nodepool.Pool, out *model.Sink) {
 	if !p.Has.Secrets {
 		out.Skip(lackSecrets(p))
 	}

@@ -3,19 +3,19 @@ package hazards
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var orphanSecret = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/orphan-secret", Severity: checks.Info,
+var orphanSecret = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/orphan-secret", Severity: model.Info,
 	Title:  "The operator's secret cleanup will expire or delete this secret",
 	Why:    "Secret cleanup keeps the secrets of the current, completed and deployed payloads. It runs when a secret changes, so other secrets can remain for hours.",
 	Fix:    "No action is needed unless a machine still boots with this secret.",
 	Source: "NodePool Rollout State Machine, Secret Janitor",
 	Fails:  example("", sampleSettled+secretItem("user-data-workers-334d04d7", "2026-08-01T09:00:00Z")),
 	Passes: example("", sampleSettled),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	for i, v := range p.Verdicts {
 		s, ok := p.SecretNamed(v.Name)
 		if !ok || !orphan(p, v, s) {

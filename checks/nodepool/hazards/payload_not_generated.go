@@ -1,13 +1,13 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var payloadNotGenerated = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/payload-not-generated", Severity: checks.Error,
+var payloadNotGenerated = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/payload-not-generated", Severity: model.Error,
 	Title:  "The ignition server cannot generate the target payload",
 	Why:    "New machines cannot boot without the payload, so the rollout cannot progress.",
 	Fix:    fix.PayloadNotGenerated,
@@ -16,6 +16,6 @@ var payloadNotGenerated = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		condition("ValidGeneratedPayload", "False", "InvalidConfig", "kernelArguments: not valid")),
 	Passes: example("", samplePool+sampleWorkload, "  conditions:\n", "  conditions:\n"+
 		condition("ValidGeneratedPayload", "True", "AsExpected", "")),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	reportFaults(p, out, "nodepool/payload-not-generated", lackConditions)
 }}

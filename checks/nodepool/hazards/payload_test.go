@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestBearerStale(t *testing.T) {
@@ -111,7 +111,7 @@ func TestHashesOfAnotherVersion(t *testing.T) {
 	files := contentExample(trustBundleHead + "data: {ca-bundle.crt: edited}\n").Files
 	for version, want := range map[string]string{"v1": "so nothing rolls", "v2": "so its next change rolls the nodes"} {
 		p := hazardCase{manifest: strings.TrimPrefix(files, "-- pool.yaml --\n"), edits: versioned(version)}.pool(t)
-		result := checks.Run([]checks.Rule[*nodepool.Pool]{trustBundleContentChanged}, p)
+		result := model.Run([]model.Rule[*nodepool.Pool]{trustBundleContentChanged}, p)
 		require.Len(t, result.Findings, 1)
 		assert.Contains(t, result.Findings[0].Message, want)
 	}
@@ -157,7 +157,7 @@ func TestFormulaOnlyDrift(t *testing.T) {
 }
 
 func TestManagementRules(t *testing.T) {
-	body := func(e checks.Example) string { return strings.TrimPrefix(e.Files, "-- pool.yaml --\n") }
+	body := func(e model.Example) string { return strings.TrimPrefix(e.Files, "-- pool.yaml --\n") }
 	proxy := body(managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2))
 	control := body(managementExample("A", cpoHash1, cpoPayload1, cpoHash2, cpoPayload2))
 	edited := body(managementExample("A", haproxyHash1, haproxyPayload1, userHash, userPayload))

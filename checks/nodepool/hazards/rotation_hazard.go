@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Times of the ignition server's token rotation.
@@ -15,8 +15,8 @@ const (
 	retirementTime = 2 * time.Hour
 )
 
-var rotationHazard = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/rotation-hazard", Severity: checks.Warning,
+var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/rotation-hazard", Severity: model.Warning,
 	Title:  "Machines may boot with a payload that the operator does not refresh",
 	Why:    "After a token rotation, the operator rewrites only the user-data of the effective payload. Machines that boot with another payload send a token that becomes invalid 5.5 to 11 hours after the last rotation.",
 	Fix:    "Let the rollout finish soon; if it is stuck, remove what blocks it.",
@@ -24,7 +24,7 @@ var rotationHazard = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("--assume hash=8d3fc104 --assume rolloutHash=9db67280 --assume rolloutHashWithoutVersion=38c2a3cd", sampleSettled,
 		"dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-8d3fc104", "upToDateReplicas: 2", "upToDateReplicas: 1"),
 	Passes: example("", sampleSettled),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	d := p.Evidence.Hashes.Deployed
 	if p.Ended() || d.Absent() || d.Is(p.EffectiveHash) {
 		return

@@ -3,19 +3,19 @@ package hazards
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var rotationOverdue = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/rotation-overdue", Severity: checks.Warning,
+var rotationOverdue = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/rotation-overdue", Severity: model.Warning,
 	Title:  "The token in use has not been rotated for more than eleven hours",
 	Why:    "Tokens are rotated every 5.5 hours. One that is older than 11 hours means that the controller does not reconcile this pool's secrets any more.",
 	Fix:    "Check the ignition server and the operator, and whether a pause or a failing condition stops reconciliation.",
 	Source: "HyperShift token rotation: cache lifetime 11 h, rotation at half of it",
 	Fails:  example("", sampleSettled, "2026-09-20T08:00:00Z", "2026-09-19T20:00:00Z"),
 	Passes: example("", sampleSettled),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	s, ok := effectiveToken(p, out)
 	if !ok || s.Rotated.IsZero() {
 		return
@@ -28,7 +28,7 @@ var rotationOverdue = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 
 // effectiveToken finds the token secret of E; where evidence is missing it says
 // so.
-func effectiveToken(p *nodepool.Pool, out *checks.Sink) (*nodepool.Secret, bool) {
+func effectiveToken(p *nodepool.Pool, out *model.Sink) (*nodepool.Secret, bool) {
 	if p.Ended() {
 		return nil, false
 	}

@@ -1,19 +1,19 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var silentRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/silent-rollout", Severity: checks.Info,
+var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/silent-rollout", Severity: model.Info,
 	Title:  "Nodes roll while the conditions say that nothing is updating",
 	Why:    "UpdatingConfig and UpdatingVersion compare the desired configuration with the completed one. They miss a revert, a template change, a change adopted from an older operator and a failed in-place upgrade. If the operator has no rollout hash, they also miss changes to the cluster's proxy or image configuration.",
 	Fix:    "Watch the replica counters of the pool's MachineDeployment or MachineSet instead of the conditions.",
 	Source: "NodePool Rollout State Machine, Comparing UpdatingConfig and ConfigUpdatePending",
 	Fails:  example("", samplePool+sampleWorkload, "upToDateReplicas: 2", "upToDateReplicas: 1"),
 	Passes: example("", samplePool+sampleWorkload),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.Ended() || !p.Automated {
 		return
 	}

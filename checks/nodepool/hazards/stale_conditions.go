@@ -3,13 +3,13 @@ package hazards
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-var staleConditions = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/stale-conditions", Severity: checks.Info,
+var staleConditions = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/stale-conditions", Severity: model.Info,
 	Title: "The pool's conditions are out of date",
 	Why: "Conditions and secrets reflect the operator's last reconcile. They are out of date if that reconcile stopped early, or if the " +
 		"pool, its HostedCluster or a referenced ConfigMap was edited since. The result then relies only on the spec (a new release always " +
@@ -19,7 +19,7 @@ var staleConditions = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Source: "HyperShift NodePool conditions; observedGeneration and managedFields of the Kubernetes API",
 	Fails:  example("", samplePool, "UpdatingConfig, status: \"False\", observedGeneration: 4", "UpdatingConfig, status: \"False\", observedGeneration: 3"),
 	Passes: example("", samplePool),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	list := p.Conditions.Blocking()
 	switch old, at := oldConditions(p); {
 	case len(old) > 0:
@@ -34,7 +34,7 @@ var staleConditions = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 
 // oldConditions lists the conditions of older generations, and the first one's
 // place.
-func oldConditions(p *nodepool.Pool) (types []string, first checks.Value) {
+func oldConditions(p *nodepool.Pool) (types []string, first model.Value) {
 	for _, c := range p.Conditions {
 		if c.ObservedGeneration == 0 || p.Fresh(c) || p.Suspended(c.Type) {
 			continue

@@ -1,15 +1,15 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const templateTrue = `  - {type: UpdatingPlatformMachineTemplate, status: "True", reason: AsExpected, message: "Target template: workers-9c8f11aa", observedGeneration: 4}
 `
 
-var templateRollsOldPayload = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/template-rolls-old-payload", Severity: checks.Warning,
+var templateRollsOldPayload = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/template-rolls-old-payload", Severity: model.Warning,
 	Title:  "A machine template change rolls nodes that keep the old payload",
 	Why:    "The operator updates the machine template independently of the bootstrap reference. While a management-side change is deferred, every node is replaced but still boots with the old payload.",
 	Fix:    "If the new management content is desired as well, make a configuration or version change together with the template change.",
@@ -17,7 +17,7 @@ var templateRollsOldPayload = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	Fails: example("", samplePool+sampleWorkload, "ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift",
 		"  - {type: UpdatingVersion", templateTrue+"  - {type: UpdatingVersion"),
 	Passes: example("", samplePool+sampleWorkload, "ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.Ended() || p.State != nodepool.ManagementDrift {
 		return
 	}
@@ -32,7 +32,7 @@ var templateRollsOldPayload = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 
 // templateChange tells whether the machine template is being changed: the
 // condition says so, or the workload names another one than the completed one.
-func templateChange(p *nodepool.Pool) (checks.Value, nodepool.Answer) {
+func templateChange(p *nodepool.Pool) (model.Value, nodepool.Answer) {
 	if c, ok := p.Current(nodepool.UpdatingTemplate); ok {
 		return c.Value, nodepool.AnswerOf(c.True())
 	}
@@ -41,27 +41,27 @@ func templateChange(p *nodepool.Pool) (checks.Value, nodepool.Answer) {
 		return p.Object.Get("metadata", "annotations", nodepool.AnnotationTemplate), nodepool.AnswerOf(completed != p.Workload.Template)
 	}
 	if _, ok := p.Conditions.Get(nodepool.UpdatingTemplate); ok || len(p.Conditions) == 0 || p.Paused() {
-		return checks.Value{}, nodepool.Unknown
+		return model.Value{}, nodepool.Unknown
 	}
-	return checks.Value{}, nodepool.No
+	return model.Value{}, nodepool.No
 }
 
-func lackTemplate(p *nodepool.Pool) checks.NotEvaluated {
+func lackTemplate(p *nodepool.Pool) model.NotEvaluated {
 	if !p.Paused() {
 		return lackConditions(p)
 	}
 	return lack(p, "conditions", "while the pool is paused, no condition shows whether the machine template changed", "read the NodePool again after the pause")
 }
 
-var templateOnlyRollout = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/template-only-rollout", Severity: checks.Info,
+var templateOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/template-only-rollout", Severity: model.Info,
 	Title:  "Only the machine template differs",
 	Why:    "Nodes roll because of the platform part of the pool (instance type, disks). Payload, secrets and version stay, so UpdatingConfig and UpdatingVersion remain False.",
 	Fix:    "Nothing.",
 	Source: "HyperShift condition UpdatingPlatformMachineTemplate",
 	Fails:  example("", samplePool+sampleWorkload, "  - {type: UpdatingVersion", templateTrue+"  - {type: UpdatingVersion"),
 	Passes: example("", samplePool+sampleWorkload),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.Ended() || !p.Automated || p.Outdated != nodepool.No || p.State == nodepool.ManagementDrift || p.State == nodepool.Undetermined {
 		return
 	}

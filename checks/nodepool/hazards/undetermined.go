@@ -4,22 +4,22 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // UndeterminedRule is the id of the rule about several candidate states.
 const UndeterminedRule = "nodepool/undetermined"
 
-var undetermined = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: UndeterminedRule, Severity: checks.Info,
+var undetermined = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: UndeterminedRule, Severity: model.Info,
 	Title:  "The input is consistent with more than one state",
 	Why:    "The operator computes the desired hashes but does not record them, so the objects do not always determine the state. Only what all candidate states have in common is certain.",
 	Fix:    "Add the information that the message asks for.",
 	Source: "NodePool Rollout State Machine, inputs of resolveEffectiveHash",
 	Fails:  example("", samplePool+sampleWorkload, ", observedGeneration: 4}", ", observedGeneration: 3}"),
 	Passes: example("", samplePool+sampleWorkload),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if p.State == nodepool.Undetermined {
 		out.Report(finding(p, p.Object, p.Object.Get("status", "conditions"), undeterminedMessage(p)))
 	}
@@ -45,8 +45,8 @@ func undeterminedMessage(p *nodepool.Pool) string {
 	return fmt.Sprintf("%s; %s would leave at most %d: %s", text, d.Fact, d.Left, d.How)
 }
 
-var inconsistentInputs = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/inconsistent-inputs", Severity: checks.Warning,
+var inconsistentInputs = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/inconsistent-inputs", Severity: model.Warning,
 	Title:  "The observed values contradict each other",
 	Why:    "No single reconcile can have produced these values. Either the objects were read at different times, or the operator's design (generation) is not the assumed one. Results that depend on them are unreliable.",
 	Fix:    "Read all objects again at the same time, or set --operator-generation.",
@@ -55,7 +55,7 @@ var inconsistentInputs = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		"UpdatingVersion, status: \"False\"", "UpdatingVersion, status: \"True\", message: \"Updating version in progress. Target version: 4.18.6\"",
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 	Passes: example("", sampleSettled),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	if len(p.Contradictions) > 0 {
 		out.Report(finding(p, p.Object, p.Object.Get("status", "conditions"),
 			"the observed values contradict each other, so the input is a stale snapshot or an operator of another design wrote part of it: "+

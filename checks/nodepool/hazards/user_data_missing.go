@@ -1,13 +1,13 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var userDataMissing = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/user-data-missing", Severity: checks.Error,
+var userDataMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/user-data-missing", Severity: model.Error,
 	Title:  "A Machine, MachineSet or MachineDeployment references a missing bootstrap secret",
 	Why:    "New machines cannot boot without it. Where the platform keeps boot data attached (KubeVirt), existing machines fail as well when they restart.",
 	Fix:    fix.UserDataMissing,
@@ -15,7 +15,7 @@ var userDataMissing = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 	CEL:    celDeleted("user-data"),
 	Fails:  example("", sampleSettled, "dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-7419af7f"),
 	Passes: example("", sampleSettled),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
 	reportFaults(p, out, "nodepool/user-data-missing", lackSecrets)
 	if p.Automated && !p.Has.Machines {
 		out.Skip(lackMachines(p))

@@ -1,19 +1,19 @@
 package hazards
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var workloadMissing = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
-	ID: "nodepool/workload-missing", Severity: checks.Warning,
+var workloadMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
+	ID: "nodepool/workload-missing", Severity: model.Warning,
 	Title:  "The pool's MachineDeployment or MachineSet does not exist",
 	Why:    "The operator recreates it on the next reconcile, with the payload that is effective then. Until then no machines are replaced or scaled.",
 	Fix:    "Find out who deleted it; if it does not come back, check the pool's conditions.",
 	Source: "NodePool Rollout State Machine, CAPI Propagation",
 	Fails:  example("", samplePool+otherWorkload),
 	Passes: example("", samplePool+sampleWorkload),
-}, Check: func(p *nodepool.Pool, out *checks.Sink) {
+}, Check: func(p *nodepool.Pool, out *model.Sink) {
 	switch {
 	case !p.Automated || p.Workload != nil || p.Ended():
 	case !p.Has.Workload:
@@ -23,7 +23,7 @@ var workloadMissing = checks.Rule[*nodepool.Pool]{Meta: checks.Meta{
 		if p.Paused() {
 			when = "it is recreated only after the pool is unpaused"
 		}
-		out.Report(finding(p, p.Object, checks.Value{}, p.WorkloadName()+" does not exist in namespace "+p.ControlPlaneNamespace+": "+when))
+		out.Report(finding(p, p.Object, model.Value{}, p.WorkloadName()+" does not exist in namespace "+p.ControlPlaneNamespace+": "+when))
 	}
 }}
 

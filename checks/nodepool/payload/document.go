@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const (
@@ -21,7 +21,7 @@ type document struct {
 	// key is Kind/name, or #N where neither can be read.
 	key   string
 	text  string
-	value checks.Value
+	value model.Value
 }
 
 // split cuts a payload where the operator joined it. Values are trees of nodes:
@@ -35,7 +35,7 @@ func split(text string) []document {
 		d := document{key: "#" + strconv.Itoa(i), text: part}
 		var node yaml.Node
 		if err := yaml.Unmarshal([]byte(part), &node); err == nil {
-			o := checks.NewObject(&node, checks.Origin{})
+			o := model.NewObject(&node, model.Origin{})
 			d.value = o.Value
 			if o.Kind != "" && o.Name != "" {
 				d.key = o.Kind + "/" + o.Name

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Short values are not worth a Gist.
@@ -15,7 +15,7 @@ const Short = 128
 // do, without the rest: of a user-data secret most is the certificates that machines
 // trust. It concerns secrets that the operator made for a pool; ok is false where the
 // data is wanted as it is. Other keys than those of the operator are never read.
-func Gist(secret *checks.Object, key string) (text string, ok bool) {
+func Gist(secret *model.Object, key string) (text string, ok bool) {
 	switch key {
 	case "token", "old_token", "config", "release", "release-version", "reason", "message", "pull-secret-hash", "additional-trust-bundle-hash":
 		return "", false
@@ -27,7 +27,7 @@ func Gist(secret *checks.Object, key string) (text string, ok bool) {
 	return "", true
 }
 
-func userDataGist(secret *checks.Object) (text string, ok bool) {
+func userDataGist(secret *model.Object) (text string, ok bool) {
 	config, state := readIgnition(secret)
 	switch state {
 	case Readable:

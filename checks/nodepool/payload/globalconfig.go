@@ -7,15 +7,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Cluster reads hash inputs from a HostedCluster (or a HostedControlPlane,
 // whose spec has the same fields).
-type Cluster struct{ whole, spec checks.Value }
+type Cluster struct{ whole, spec model.Value }
 
 // NewCluster wraps the object.
-func NewCluster(o *checks.Object) Cluster { return Cluster{whole: o.Value, spec: o.Get("spec")} }
+func NewCluster(o *model.Object) Cluster { return Cluster{whole: o.Value, spec: o.Get("spec")} }
 
 // PullSecret is the name of the pull secret.
 func (c Cluster) PullSecret() string { return c.spec.Get("pullSecret", "name").Text() }
@@ -201,7 +201,7 @@ func (c Cluster) platformAddresses() []string {
 // decode reads a value into a struct by its JSON names; unknown fields are
 // dropped, as a typed client drops them. The error names the place, never what
 // stands there.
-func decode(v checks.Value, into any) error {
+func decode(v model.Value, into any) error {
 	if !v.Exists() {
 		return nil
 	}

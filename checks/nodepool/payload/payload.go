@@ -19,8 +19,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // MaxText bounds the decompressed payload. Payloads are 10 to 100 kB; an object
@@ -38,7 +38,7 @@ var ErrFormat = errors.New("neither gzip nor base64 of gzip")
 type Payload struct{ text string }
 
 // Read decodes the config key of a token secret.
-func Read(secret *checks.Object) (*Payload, State) {
+func Read(secret *model.Object) (*Payload, State) {
 	raw, state := Field(secret, "config")
 	if state != Readable {
 		return nil, state

@@ -9,7 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // FileChange is the difference of one file of the API server proxy.
@@ -40,7 +40,7 @@ var endpointPaths = []string{
 
 // openProxy compares the document of the proxy file by file. The class of the
 // whole is unknown as soon as one part is, else endpoint if one part is.
-func openProxy(before, after checks.Value) ([]FileChange, Class) {
+func openProxy(before, after model.Value) ([]FileChange, Class) {
 	a, b := ignitionFiles(before), ignitionFiles(after)
 	var out []FileChange
 	for _, path := range keys(a, b) {
@@ -70,7 +70,7 @@ type file struct {
 	attributes string
 }
 
-func ignitionFiles(v checks.Value) map[string]file {
+func ignitionFiles(v model.Value) map[string]file {
 	out := map[string]file{}
 	for _, f := range v.Get("spec", "config", "storage", "files").Items() {
 		content, ok := dataURL(f.Get("contents", "source").Text(), f.Get("contents", "compression").Text())
@@ -153,7 +153,7 @@ func images(text string) (byContainer map[string]string, rest string, ok bool) {
 	if err := yaml.Unmarshal([]byte(text), &node); err != nil {
 		return nil, "", false
 	}
-	pod := checks.NewValue(&node)
+	pod := model.NewValue(&node)
 	byContainer = map[string]string{}
 	for _, list := range []string{"initContainers", "containers"} {
 		for _, c := range pod.Get("spec", list).Items() {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -33,7 +33,7 @@ var elided = regexp.MustCompile(`^\d+ bytes long$`)
 
 // Field reads a key of a Secret; stringData wins over data, as on the API
 // server. The value is for comparing only and must not be printed.
-func Field(secret *checks.Object, key string) ([]byte, State) {
+func Field(secret *model.Object, key string) ([]byte, State) {
 	if secret.Find("sops").Exists() {
 		return nil, Encrypted
 	}
@@ -84,7 +84,7 @@ func masked(text string) bool {
 
 // Text is Field for values that are no secrets, such as release-version and
 // reason.
-func Text(secret *checks.Object, key string) (string, bool) {
+func Text(secret *model.Object, key string) (string, bool) {
 	raw, state := Field(secret, key)
 	return string(raw), state == Readable
 }

@@ -1,26 +1,26 @@
 package payload
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // encodeWithout writes a value down in one unambiguous form, leaving out the
 // given key wherever it stands.
-func encodeWithout(v checks.Value, key string) string {
-	return v.Canonical(func(k string, _ checks.Value) bool { return k == key })
+func encodeWithout(v model.Value, key string) string {
+	return v.Canonical(func(k string, _ model.Value) bool { return k == key })
 }
 
 // frame is a MachineConfig without its files.
-func frame(v checks.Value) string { return encodeWithout(v, "files") }
+func frame(v model.Value) string { return encodeWithout(v, "files") }
 
 // sameContent reports whether two documents differ in their writing only: key
 // order, quoting, and fields that are null or empty on one side. The operator
 // prints such fields by the types it was built with.
-func sameContent(a, b checks.Value) bool {
+func sameContent(a, b model.Value) bool {
 	return a.Present() && b.Present() && a.Canonical(empty) == b.Canonical(empty)
 }
 
-func empty(_ string, v checks.Value) bool {
+func empty(_ string, v model.Value) bool {
 	return v.Blank() || v.IsScalar() && (v.Text() == "" || poolspec.IsFalse(v))
 }

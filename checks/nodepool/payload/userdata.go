@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Bearer says which token new machines would send.
@@ -56,7 +56,7 @@ type ignition struct {
 
 // InspectUserData compares a user-data secret with the token secret of the same
 // hash (nil when there is none) and the pool's "namespace/name".
-func InspectUserData(userData, token *checks.Object, pool string) (UserData, State) {
+func InspectUserData(userData, token *model.Object, pool string) (UserData, State) {
 	config, state := readIgnition(userData)
 	if state != Readable {
 		return UserData{}, state
@@ -76,7 +76,7 @@ func InspectUserData(userData, token *checks.Object, pool string) (UserData, Sta
 	return out, Readable
 }
 
-func readIgnition(userData *checks.Object) (config ignition, state State) {
+func readIgnition(userData *model.Object) (config ignition, state State) {
 	raw, state := Field(userData, "value")
 	if state != Readable {
 		return config, state
@@ -87,7 +87,7 @@ func readIgnition(userData *checks.Object) (config ignition, state State) {
 	return config, Readable
 }
 
-func compareBearer(header string, token *checks.Object) Bearer {
+func compareBearer(header string, token *model.Object) Bearer {
 	if token == nil {
 		return BearerUnknown
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const head = `apiVersion: machineconfiguration.openshift.io/v1
@@ -72,11 +72,11 @@ func compressed(t testing.TB, text string) []byte {
 }
 
 // object parses a manifest.
-func object(t testing.TB, manifest string) *checks.Object {
+func object(t testing.TB, manifest string) *model.Object {
 	t.Helper()
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(manifest), &node))
-	return checks.NewObject(&node, checks.Origin{})
+	return model.NewObject(&node, model.Origin{})
 }
 
 // read makes a token secret of the text and reads it back.
@@ -89,7 +89,7 @@ func read(t testing.TB, text string) *payload.Payload {
 }
 
 // secret makes a Secret with one key of data.
-func secret(t testing.TB, key, value string) *checks.Object {
+func secret(t testing.TB, key, value string) *model.Object {
 	t.Helper()
 	return object(t, "kind: Secret\ndata:\n  "+key+": "+base64.StdEncoding.EncodeToString([]byte(value))+"\n")
 }
@@ -157,10 +157,10 @@ func TestSameConfigAcrossVersionsOnly(t *testing.T) {
 }
 
 // parse reads any manifest that is YAML.
-func parse(manifest string) (*checks.Object, bool) {
+func parse(manifest string) (*model.Object, bool) {
 	var node yaml.Node
 	if err := yaml.Unmarshal([]byte(manifest), &node); err != nil {
 		return nil, false
 	}
-	return checks.NewObject(&node, checks.Origin{}), true
+	return model.NewObject(&node, model.Origin{}), true
 }

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
@@ -25,23 +25,23 @@ type templateAnnotation struct {
 	// kind is the object that the operator reads it from; "" for both.
 	kind string
 	// hashed reduces a value to what makes a difference.
-	hashed func(checks.Value) string
+	hashed func(model.Value) string
 }
 
 var templateAnnotations = map[string]templateAnnotation{
 	httpTokens:                       {"AWS", "NodePool", switchedOnBy("required")},
 	publicIPs:                        {"AWS", "HostedCluster", switchedOnBy("true")},
 	prefix + "kubevirt-vm-jsonpatch": {"KubeVirt", "", jsonPatch},
-	prefix + "nodepool-supports-kubevirt-topology-spread-constraints": {"KubeVirt", "NodePool", func(v checks.Value) string { return strconv.FormatBool(v.Exists()) }},
+	prefix + "nodepool-supports-kubevirt-topology-spread-constraints": {"KubeVirt", "NodePool", func(v model.Value) string { return strconv.FormatBool(v.Exists()) }},
 	// It sets only tags and labels, which are updated in place.
-	enableSpot: {"AWS", "NodePool", func(checks.Value) string { return "" }},
+	enableSpot: {"AWS", "NodePool", func(model.Value) string { return "" }},
 }
 
-func switchedOnBy(value string) func(checks.Value) string {
-	return func(v checks.Value) string { return strconv.FormatBool(v.Text() == value) }
+func switchedOnBy(value string) func(model.Value) string {
+	return func(v model.Value) string { return strconv.FormatBool(v.Text() == value) }
 }
 
-func jsonPatch(v checks.Value) string {
+func jsonPatch(v model.Value) string {
 	var operations []any
 	if json.Unmarshal([]byte(v.Text()), &operations) != nil {
 		return v.Text()
@@ -67,7 +67,7 @@ var controlPlane = []string{
 
 // annotationEffects are those of HyperShift's annotations on a NodePool or
 // HostedCluster. Many reach the nodes, so one that is not known here may.
-func annotationEffects(before, now *checks.Object) []effect {
+func annotationEffects(before, now *model.Object) []effect {
 	var out []effect
 	a, b := before.Get("metadata", "annotations"), now.Get("metadata", "annotations")
 	for _, key := range keys(a, b) {
@@ -84,7 +84,7 @@ func annotationEffects(before, now *checks.Object) []effect {
 			out = append(out, effect{rolls: nodepool.Unknown, reason: what + ", with unknown effect on nodes"})
 		case t.kind != "" && t.kind != now.Kind:
 			out = append(out, effect{rolls: nodepool.No, reason: what + ", but the operator reads it only from the " + t.kind})
-		case (platform == t.platform || checks.HoldsPlaceholder(platform)) && t.hashed(a.Get(key)) != t.hashed(b.Get(key)):
+		case (platform == t.platform || model.HoldsPlaceholder(platform)) && t.hashed(a.Get(key)) != t.hashed(b.Get(key)):
 			out = append(out, effect{rolls: nodepool.Yes, template: true, reason: what + ", so the machine template does"})
 		}
 	}
@@ -93,7 +93,7 @@ func annotationEffects(before, now *checks.Object) []effect {
 
 // annotationChanges reports whether applying a manifest changes an annotation. One that the
 // manifest omits is removed only if an earlier apply set it.
-func annotationChanges(before, now *checks.Object, key string) bool {
+func annotationChanges(before, now *model.Object, key string) bool {
 	was, is := before.Find("metadata", "annotations", key), now.Find("metadata", "annotations", key)
 	if same(was, is) || is.Present() || before.Rendered() {
 		return !same(was, is)
@@ -103,7 +103,7 @@ func annotationChanges(before, now *checks.Object, key string) bool {
 }
 
 // appliedAnnotation is the value that an annotation has once a manifest is applied.
-func appliedAnnotation(before, now *checks.Object, key string) string {
+func appliedAnnotation(before, now *model.Object, key string) string {
 	if annotationChanges(before, now, key) {
 		return now.Find("metadata", "annotations", key).Text()
 	}

@@ -6,18 +6,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // cluster is a HostedCluster with both sides of the change.
 type cluster struct {
 	// object is nil when no side has it, old when the base does not.
-	object, old *checks.Object
+	object, old *model.Object
 	// version is the one that it has reached, assumed when only its manifest
 	// tells.
 	version version.Version
@@ -28,7 +28,7 @@ type cluster struct {
 	effects, from423 []effect
 }
 
-func (r *reader) cluster(o *checks.Object) *cluster {
+func (r *reader) cluster(o *model.Object) *cluster {
 	key := [2]string{o.Namespace, clusterName(o)}
 	if c, ok := r.clusters[key]; ok {
 		return c
@@ -63,7 +63,7 @@ func (r *reader) cluster(o *checks.Object) *cluster {
 // readVersion takes the version that the status tells. Where no side has a
 // status, as in a repository, the operator falls back to the wanted release.
 func (c *cluster) readVersion() {
-	for _, o := range []*checks.Object{c.old, c.object} {
+	for _, o := range []*model.Object{c.old, c.object} {
 		if o != nil && c.version.IsZero() {
 			c.version = nodepool.ClusterVersion(o)
 		}
@@ -82,7 +82,7 @@ func (c *cluster) readVersion() {
 
 // validating is the HostedCluster with the settings of the operator's
 // validation. An annotation of the persisted one may outlast a manifest that lacks it.
-func (c *cluster) validating() *checks.Object {
+func (c *cluster) validating() *model.Object {
 	if c.old != nil {
 		if _, skip := c.old.Annotation(nodepool.AnnotationSkipValidation); skip && !annotationChanges(c.old, c.object, nodepool.AnnotationSkipValidation) {
 			return c.old
@@ -91,7 +91,7 @@ func (c *cluster) validating() *checks.Object {
 	return c.object
 }
 
-func image(o *checks.Object) string { return o.Get("spec", "release", "image").Text() }
+func image(o *model.Object) string { return o.Get("spec", "release", "image").Text() }
 
 // rolling are the fields whose change rolls every pool of the HostedCluster.
 var rolling = [][]string{
@@ -166,7 +166,7 @@ func (c *cluster) compareNetwork() {
 }
 
 // sides are the HostedCluster before and after the change; the same where only one is known.
-func (c *cluster) sides() (before, now checks.Value) {
+func (c *cluster) sides() (before, now model.Value) {
 	switch {
 	case c.object == nil:
 		return before, now
@@ -180,7 +180,7 @@ func (c *cluster) sides() (before, now checks.Value) {
 func (c *cluster) tunesNodes() bool { return reconcile.TunesNodes(c.object) }
 
 // edited is the effect of a field of the HostedCluster that goes from a to b.
-func (c *cluster) edited(rolls nodepool.Answer, a, b checks.Value) effect {
+func (c *cluster) edited(rolls nodepool.Answer, a, b model.Value) effect {
 	return effect{rolls: rolls, field: b.Path(), reason: fmt.Sprintf("HostedCluster %s: %s", c.object.Name, differs(b.Path(), a, b))}
 }
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // configEffects compares the ConfigMaps that a pool refers to. The operator hashes their
@@ -92,10 +92,10 @@ func (p *pool) noteConfig() {
 		}
 		for _, name := range names(p.object.Get("spec", ref.field)) {
 			now, old := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
-			if now != nil || old != nil || slices.Contains(before, name) || checks.HoldsPlaceholder(name) {
+			if now != nil || old != nil || slices.Contains(before, name) || model.HoldsPlaceholder(name) {
 				continue
 			}
-			p.missing = append(p.missing, checks.NotEvaluated{
+			p.missing = append(p.missing, model.NotEvaluated{
 				ID: "reference", Object: p.object.Ref(),
 				Because: fmt.Sprintf("ConfigMap %s of spec.%s is in neither the input nor the base; if it does not exist, the operator stops reconciling the pool", name, ref.field),
 				How:     "correct the name, add its file with --filename, or use --base live",

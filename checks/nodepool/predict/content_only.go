@@ -4,12 +4,12 @@ import (
 	"encoding/base64"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-var contentOnly = checks.Rule[*Input]{Meta: checks.Meta{
-	ID: "pin/nodepool-content-only", Severity: checks.Info,
+var contentOnly = model.Rule[*Input]{Meta: model.Meta{
+	ID: "pin/nodepool-content-only", Severity: model.Info,
 	Title:  "Editing a pull secret or trust bundle in place does not update existing nodes",
 	Why:    "The operator hashes only the names of the pull secret and the trust bundle. New content under the same name reaches only nodes that are created later.",
 	Fix:    "To update existing nodes, create the object under a new name and refer to that.",
@@ -21,7 +21,7 @@ var contentOnly = checks.Rule[*Input]{Meta: checks.Meta{
 // shared are what a HostedCluster refers to by name, and the key that counts.
 var shared = []struct {
 	field string
-	kind  checks.GroupKind
+	kind  model.GroupKind
 	key   string
 }{
 	{"pullSecret", nodepool.SecretKind, ".dockerconfigjson"},
@@ -30,7 +30,7 @@ var shared = []struct {
 
 // checkContentOnly compares contents and never shows them: one of the two is
 // secret.
-func checkContentOnly(p *pool, out *checks.Sink) {
+func checkContentOnly(p *pool, out *model.Sink) {
 	hc := p.cluster.object
 	if p.old == nil || hc == nil {
 		return
@@ -50,7 +50,7 @@ func checkContentOnly(p *pool, out *checks.Sink) {
 		}
 	}
 	if len(changed) > 0 {
-		out.Report(p.finding(checks.Value{}, "the content of %s, used by HostedCluster %s, changes under the same name: existing nodes keep the old content",
+		out.Report(p.finding(model.Value{}, "the content of %s, used by HostedCluster %s, changes under the same name: existing nodes keep the old content",
 			strings.Join(changed, " and "), hc.Name))
 	}
 }
@@ -72,7 +72,7 @@ func (p *pool) bundleEffects() []effect {
 }
 
 // bundles are the ConfigMaps with certificates that a HostedCluster refers to.
-func bundles(hc *checks.Object) []string {
+func bundles(hc *model.Object) []string {
 	var out []string
 	for _, path := range [][]string{{"additionalTrustBundle", "name"}, {"configuration", "proxy", "trustedCA", "name"}} {
 		if hc != nil {
@@ -84,12 +84,12 @@ func bundles(hc *checks.Object) []string {
 
 // differ compares a key of two objects. Where one lacks it, as metadata of
 // secrets does, nothing is known to differ.
-func differ(a, b *checks.Object, key string) bool {
+func differ(a, b *model.Object, key string) bool {
 	x, y := content(a, key), content(b, key)
 	return x != "" && y != "" && x != y
 }
 
-func content(o *checks.Object, key string) string {
+func content(o *model.Object, key string) string {
 	if v := o.Get("stringData", key); v.Exists() {
 		return base64.StdEncoding.EncodeToString([]byte(v.Text()))
 	}

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
@@ -273,7 +273,7 @@ func (p *pool) inputsEditedWhileHeld() bool {
 
 // writtenWhileHeld reports whether managedFields record a write by a manager of a field that is
 // not known to precede the stop or pause.
-func (p *pool) writtenWhileHeld(o *checks.Object, path ...string) bool {
+func (p *pool) writtenWhileHeld(o *model.Object, path ...string) bool {
 	block, _ := p.observed.Blocked()
 	since := block.Changed
 	if active, _ := p.observed.Conditions.Get("ReconciliationActive"); active.False() {

@@ -6,13 +6,13 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // hasAgentTemplateOf reports whether the name of the deployed machine template proves that it is the
 // one that a NodePool asks for. The name ends in a hash of the spec, which on Agent is only a selector.
-func (p *pool) hasAgentTemplateOf(o *checks.Object) bool {
+func (p *pool) hasAgentTemplateOf(o *model.Object) bool {
 	w := p.observed.Workload
 	if w == nil || p.platformType() != "Agent" {
 		return false

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -34,10 +34,10 @@ var copiedFields = map[string]map[string]string{
 }
 
 // deployedTemplate is the machine spec of the workload's template. It is absent if the base lacks that.
-func (p *pool) deployedTemplate() checks.Value {
+func (p *pool) deployedTemplate() model.Value {
 	w := p.observed.Workload
 	if w == nil {
-		return checks.Value{}
+		return model.Value{}
 	}
 
 	for _, gk := range p.sides.base.Kinds() {
@@ -48,11 +48,11 @@ func (p *pool) deployedTemplate() checks.Value {
 			return o.Find("spec", "template", "spec")
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // templateDiffers tells whether a side asks for another machine template than the deployed one, and in which field.
-func (p *pool) templateDiffers(side state, template checks.Value) (differs nodepool.Answer, field string) {
+func (p *pool) templateDiffers(side state, template model.Value) (differs nodepool.Answer, field string) {
 	name := strings.ToLower(p.platformType())
 	root := "spec.platform." + name
 	hc, _ := p.cluster.sides()
@@ -97,7 +97,7 @@ func (p *pool) templateDiffers(side state, template checks.Value) (differs nodep
 }
 
 // readAWSTemplate completes the deployed settings, and drops those that the operator filled in.
-func (p *pool) readAWSTemplate(deployed, wanted settings, template checks.Value) {
+func (p *pool) readAWSTemplate(deployed, wanted settings, template model.Value) {
 	cluster := p.observed.Workload.Object.Find("spec", "clusterName").Text()
 	if wanted["instanceProfile"] == "" && deployed["instanceProfile"] == cluster+"-worker-profile" {
 		deployed.drop("instanceProfile")
@@ -126,7 +126,7 @@ func (p *pool) readAWSTemplate(deployed, wanted settings, template checks.Value)
 }
 
 // differingAWSAnnotation names an annotation that asks for another setting than the template has, or is "".
-func (p *pool) differingAWSAnnotation(side state, template checks.Value) string {
+func (p *pool) differingAWSAnnotation(side state, template model.Value) string {
 	wantsTokens := appliedAnnotation(p.old, side.Object, httpTokens) == "required"
 	hasTokens := template.Follow("instanceMetadataOptions.httpTokens").Text() == "required"
 	if wantsTokens != hasTokens {

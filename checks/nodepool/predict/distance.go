@@ -2,7 +2,7 @@ package predict
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // distance is how many minors a pool is behind its HostedCluster, now and after

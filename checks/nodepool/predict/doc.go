@@ -30,16 +30,16 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Input is what the rules look at. It must not be copied after its first use.
 type Input struct {
 	// New holds the manifests to judge.
-	New *checks.Snapshot
+	New *model.Snapshot
 	// Base holds what is persisted; nil when nothing is.
-	Base *checks.Snapshot
+	Base *model.Snapshot
 	// SameFiles is true when both sides are the same files, so that what only Base has
 	// is removed.
 	SameFiles bool
@@ -47,7 +47,7 @@ type Input struct {
 	Whole bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field
 	// and reason.
-	Rejected []checks.Finding
+	Rejected []model.Finding
 	// Parameters carry the clock and what the user assumed.
 	Parameters nodepool.Parameters
 
@@ -70,7 +70,7 @@ type Change struct {
 	// ScaledDown is how many machines a lower size removes. That is no rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
 	// Inputs are the other objects that the verdict rests on, on either side.
-	Inputs []checks.Reference `json:"-"`
+	Inputs []model.Reference `json:"-"`
 	// Reasons says what makes nodes roll, and what does not although it changes.
 	Reasons []string `json:"reasons"`
 	// Cause is the first of the reasons that decides, empty when nothing rolls.
@@ -87,15 +87,15 @@ type Change struct {
 }
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []checks.Rule[*Input] {
+func Rules() []model.Rule[*Input] {
 	return append(releaseRules(), immutable, rollingUpdate, invalidConfig, pausedEdit, contentOnly, hostedRefused, hostedMinorSkipped)
 }
 
 // Evaluate tells what happens to each pool that the change concerns, sorted by
 // namespace and name, and runs the rules.
-func Evaluate(in *Input) ([]Change, checks.Result) {
+func Evaluate(in *Input) ([]Change, model.Result) {
 	changes := []Change{}
-	result := checks.Run(Rules(), in)
+	result := model.Run(Rules(), in)
 	for _, p := range in.read() {
 		changes = append(changes, p.change())
 		result.NotEvaluated = append(result.NotEvaluated, p.missing...)
@@ -116,11 +116,11 @@ func Evaluate(in *Input) ([]Change, checks.Result) {
 
 // Reads reports whether objects of the kind matter here, so that sources need
 // not keep others.
-func Reads(gk checks.GroupKind) bool { return nodepool.Relevant(gk) }
+func Reads(gk model.GroupKind) bool { return nodepool.Relevant(gk) }
 
 // eachPool makes a rule body from one about a single pool.
-func eachPool(check func(p *pool, out *checks.Sink)) func(*Input, *checks.Sink) {
-	return func(in *Input, out *checks.Sink) {
+func eachPool(check func(p *pool, out *model.Sink)) func(*Input, *model.Sink) {
+	return func(in *Input, out *model.Sink) {
 		for _, p := range in.read() {
 			check(p, out)
 		}

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
@@ -53,21 +53,21 @@ var (
 
 // state is a pool before or after the change.
 type state struct {
-	*checks.Object
+	*model.Object
 	version string
 	// places are searched for ConfigMaps, in order.
-	places []*checks.Snapshot
+	places []*model.Snapshot
 	// cluster is the HostedCluster or nil, and clusterArch the architecture of its release.
-	cluster     *checks.Object
+	cluster     *model.Object
 	clusterArch string
 }
 
 func (p *pool) desired() state {
-	return state{p.object, p.version.Value, []*checks.Snapshot{p.sides.fresh, p.sides.base}, p.cluster.object, p.cluster.architecture(p.cluster.object)}
+	return state{p.object, p.version.Value, []*model.Snapshot{p.sides.fresh, p.sides.base}, p.cluster.object, p.cluster.architecture(p.cluster.object)}
 }
 
 func (p *pool) previous() state {
-	return state{p.old, p.before.Value, []*checks.Snapshot{p.sides.base}, p.cluster.old, p.cluster.architecture(p.cluster.old)}
+	return state{p.old, p.before.Value, []*model.Snapshot{p.sides.base}, p.cluster.old, p.cluster.architecture(p.cluster.old)}
 }
 
 // content returns the entry of a ConfigMap; ok is false when the ConfigMap is not at hand.
@@ -101,7 +101,7 @@ type document struct {
 	// malformed is true for text that is not YAML.
 	malformed bool
 	// ref is where the pool names the ConfigMap.
-	ref checks.Value
+	ref model.Value
 }
 
 // split cuts a text into manifests with the reader that the operator uses.

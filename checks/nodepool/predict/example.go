@@ -3,7 +3,7 @@ package predict
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The examples of the rules vary one pool and its HostedCluster.
@@ -50,10 +50,10 @@ data:
 
 // example compares new with base manifests; with replacements of text in the new
 // ones, in pairs. Without base nothing exists yet.
-func example(manifests, base string, replace ...string) checks.Example {
+func example(manifests, base string, replace ...string) model.Example {
 	files := "-- new.yaml --\n" + strings.NewReplacer(replace...).Replace(manifests)
 	if base == "" {
-		return checks.Example{Args: "check -f new.yaml --base none", Files: files}
+		return model.Example{Args: "check -f new.yaml --base none", Files: files}
 	}
-	return checks.Example{Args: "check -f new.yaml --base base.yaml", Files: files + "-- base.yaml --\n" + strings.TrimPrefix(base, "---\n")}
+	return model.Example{Args: "check -f new.yaml --base base.yaml", Files: files + "-- base.yaml --\n" + strings.TrimPrefix(base, "---\n")}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 )
@@ -31,9 +31,9 @@ func withAPIVersion(content string) string {
 	return content
 }
 
-func evaluateEdit(t *testing.T, cluster, pool, content string) (Change, checks.Result) {
+func evaluateEdit(t *testing.T, cluster, pool, content string) (Change, model.Result) {
 	t.Helper()
-	side := func(which string) *checks.Snapshot {
+	side := func(which string) *model.Snapshot {
 		pick := func(text string) string { return alternatives.ReplaceAllString(text, which) }
 		return snapshot(t, "pool.yaml", fmt.Appendf(nil, `
 {apiVersion: hypershift.openshift.io/v1beta1, kind: HostedCluster, metadata: {name: demo}, spec: {infraID: x1, %s}}

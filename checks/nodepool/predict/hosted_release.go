@@ -4,23 +4,23 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var hostedRefused = checks.Rule[*Input]{Meta: checks.Meta{
-	ID: "pin/hosted-release-refused", Severity: checks.Error,
+var hostedRefused = model.Rule[*Input]{Meta: model.Meta{
+	ID: "pin/hosted-release-refused", Severity: model.Error,
 	Title: "The operator refuses the HostedCluster's release",
 	Why: "The API server accepts the change, but the operator sets ValidReleaseImage to False and keeps the control plane at its release. " +
 		"It refuses an older minor version, and a newer one with the network type OpenShiftSDN.",
 	Fix:    "Revert the release. Annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster switches the validation off.",
 	Source: "HyperShift operator, condition ValidReleaseImage of HostedClusters",
 	Fails:  hostedExample("4.17.9"), Passes: hostedExample("4.18.9"),
-}, Check: func(in *Input, out *checks.Sink) {
+}, Check: func(in *Input, out *model.Sink) {
 	for _, s := range in.releaseSteps() {
 		if !s.known() {
-			out.Skip(checks.NotEvaluated{
+			out.Skip(model.NotEvaluated{
 				ID: "release-version", Object: s.object.Ref(),
 				Because: "a release image of HostedCluster " + s.object.Name + " does not show its version, so a downgrade may be missed",
 				How:     "name the release by its tag",
@@ -31,14 +31,14 @@ var hostedRefused = checks.Rule[*Input]{Meta: checks.Meta{
 	}
 }}
 
-var hostedMinorSkipped = checks.Rule[*Input]{Meta: checks.Meta{
-	ID: "pin/hosted-minor-skipped", Severity: checks.Warning,
+var hostedMinorSkipped = model.Rule[*Input]{Meta: model.Meta{
+	ID: "pin/hosted-minor-skipped", Severity: model.Warning,
 	Title:  "A HostedCluster skips a minor version",
 	Why:    "The operator accepts the release, but Kubernetes supports upgrading the API server by one minor version at a time.",
 	Fix:    "Upgrade one minor version at a time, and let each step finish.",
 	Source: "Kubernetes version skew policy, upgrade order of kube-apiserver",
 	Fails:  hostedExample("4.20.3"), Passes: hostedExample("4.19.5"),
-}, Check: func(in *Input, out *checks.Sink) {
+}, Check: func(in *Input, out *model.Sink) {
 	for _, s := range in.releaseSteps() {
 		if s.known() && s.refusal() == "" && s.minors() > 1 {
 			out.Report(s.finding(fmt.Sprintf("release %s is %d minors ahead of the HostedCluster's %s", s.to, s.minors(), s.from)))
@@ -95,16 +95,16 @@ func (s releaseStep) refusal() string {
 	return ""
 }
 
-func (s releaseStep) finding(message string) checks.Finding {
+func (s releaseStep) finding(message string) model.Finding {
 	at := s.object.Get("spec", "release", "image")
 	if s.assumed {
 		message += " (the version that it runs is assumed from its release image in the base)"
 	}
-	return checks.Finding{Object: s.object.Ref(), Field: at.Path(), Position: s.object.At(at), Message: message, Assumed: s.assumed}
+	return model.Finding{Object: s.object.Ref(), Field: at.Path(), Position: s.object.At(at), Message: message, Assumed: s.assumed}
 }
 
 // hostedExample takes a HostedCluster from 4.18.10 to a release.
-func hostedExample(release string) checks.Example {
+func hostedExample(release string) model.Example {
 	manifest, _, _ := strings.Cut(strings.TrimPrefix(sampleCluster, "---\n"), "status:")
 	return example(manifest, sampleCluster, "4.18.10", release)
 }

@@ -5,22 +5,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var invalidConfig = checks.Rule[*Input]{Meta: checks.Meta{
-	ID: "pin/nodepool-invalid-config", Severity: checks.Error,
+var invalidConfig = model.Rule[*Input]{Meta: model.Meta{
+	ID: "pin/nodepool-invalid-config", Severity: model.Error,
 	Title:  "The operator rejects the NodePool's configuration",
 	Why:    "The API server accepts the change, but the operator stops reconciling the pool at an invalid configuration. Rollouts and scaling wait until it is corrected.",
 	Fix:    "Correct the field or ConfigMap that the message names.",
 	Source: "HyperShift operator: the steps of the NodePool reconcile",
 	Fails:  example(samplePool+"  osImageStream:\n    name: rhel-10\n", samplePool),
 	Passes: example(samplePool+"  osImageStream:\n    name: rhel-9\n", samplePool),
-}, Check: eachPool(func(p *pool, out *checks.Sink) {
+}, Check: eachPool(func(p *pool, out *model.Sink) {
 	for _, e := range p.configErrors {
 		out.Report(p.finding(e.At, "%s: the operator stops reconciling the pool", e.Message))
 	}
@@ -145,7 +145,7 @@ func (s state) architectureStops() []reconcile.Stop {
 var tagArchitectures = map[string]string{"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "s390x": "s390x"}
 
 // architecture is that of the release of one side of the cluster, "" if it is not known.
-func (c *cluster) architecture(side *checks.Object) string {
+func (c *cluster) architecture(side *model.Object) string {
 	if side == nil {
 		return ""
 	}
@@ -158,6 +158,6 @@ func (c *cluster) architecture(side *checks.Object) string {
 	return cmp.Or(strings.ToLower(c.old.Find("status", "payloadArch").Text()), byTag)
 }
 
-func stopAt(step reconcile.Step, at checks.Value, message string) []reconcile.Stop {
+func stopAt(step reconcile.Step, at model.Value, message string) []reconcile.Stop {
 	return []reconcile.Stop{{Step: step, At: at, Message: message}}
 }

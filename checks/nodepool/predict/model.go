@@ -6,20 +6,20 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // pool is a NodePool with both sides of the change.
 type pool struct {
 	// object is the pool as it will be.
-	object *checks.Object
+	object *model.Object
 	// old is the persisted pool, nil when there is none or it is not known.
-	old *checks.Object
+	old *model.Object
 	// oldKnown is true when an absent old means that the pool is new.
 	oldKnown bool
 	cluster  *cluster
@@ -36,7 +36,7 @@ type pool struct {
 	operator         func() nodepool.Operator
 	// observed is the pool as the base shows it, nil when the base lacks it.
 	observed *nodepool.Pool
-	missing  []checks.NotEvaluated
+	missing  []model.NotEvaluated
 	// rejection is why the API server rejects the manifest, "" when it accepts it. The pool
 	// then stays in storedCluster.
 	rejection     string
@@ -45,14 +45,14 @@ type pool struct {
 }
 
 // sides find what a pool refers to on either side.
-type sides struct{ fresh, base *checks.Snapshot }
+type sides struct{ fresh, base *model.Snapshot }
 
 // object looks in the manifests first, they are what will be.
-func (s sides) object(gk checks.GroupKind, namespace, name string) (now, before *checks.Object) {
+func (s sides) object(gk model.GroupKind, namespace, name string) (now, before *model.Object) {
 	return get(s.fresh, gk, namespace, name), get(s.base, gk, namespace, name)
 }
 
-func get(s *checks.Snapshot, gk checks.GroupKind, namespace, name string) *checks.Object {
+func get(s *model.Snapshot, gk model.GroupKind, namespace, name string) *model.Object {
 	if s == nil {
 		return nil
 	}
@@ -63,11 +63,11 @@ func get(s *checks.Snapshot, gk checks.GroupKind, namespace, name string) *check
 	return o
 }
 
-func list(s *checks.Snapshot, gk checks.GroupKind) []*checks.Object {
+func list(s *model.Snapshot, gk model.GroupKind) []*model.Object {
 	if s == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(s.List(gk, "")), func(o *checks.Object) bool { return len(o.Duplicates) > 0 })
+	return slices.DeleteFunc(slices.Clone(s.List(gk, "")), func(o *model.Object) bool { return len(o.Duplicates) > 0 })
 }
 
 // read links the pools once; rules may run side by side.
@@ -77,7 +77,7 @@ func (in *Input) read() []*pool {
 			return
 		}
 		r := &reader{Input: in, sides: sides{in.New, in.Base}, clusters: map[[2]string]*cluster{}}
-		r.rejected = map[checks.Reference]string{}
+		r.rejected = map[model.Reference]string{}
 		for _, f := range slices.Backward(in.Rejected) {
 			r.rejected[f.Object.Reference()] = strings.TrimPrefix(f.Field+": "+f.Message, ": ")
 		}
@@ -106,7 +106,7 @@ type reader struct {
 	// manifests among what the cluster shows beside them.
 	observed, wanted map[[2]string]*nodepool.Pool
 	// rejected holds the first reason for each object that the API server rejects.
-	rejected map[checks.Reference]string
+	rejected map[model.Reference]string
 	// populated are the clusters of which the base holds a pool.
 	populated map[[2]string]bool
 	// oldest and newest bound the releases that the operator supports.
@@ -128,7 +128,7 @@ func (r *reader) observe() {
 	r.oldest, r.newest = nodepool.Supported(all)
 }
 
-func fleet(s *checks.Snapshot, params nodepool.Parameters) map[[2]string]*nodepool.Pool {
+func fleet(s *model.Snapshot, params nodepool.Parameters) map[[2]string]*nodepool.Pool {
 	out := map[[2]string]*nodepool.Pool{}
 	for _, p := range nodepool.NewFleet(s, params).Pools() {
 		out[[2]string{p.Namespace, p.Name}] = p
@@ -138,12 +138,12 @@ func fleet(s *checks.Snapshot, params nodepool.Parameters) map[[2]string]*nodepo
 
 // overlay is the base with the pools of the manifests in it. A HostedCluster
 // stays as observed: its manifest has no history of versions.
-func (r *reader) overlay() *checks.Snapshot {
-	b := checks.NewBuilder()
+func (r *reader) overlay() *model.Snapshot {
+	b := model.NewBuilder()
 	for _, o := range list(r.New, nodepool.NodePoolKind) {
 		b.Add(o)
 	}
-	for _, side := range []*checks.Snapshot{r.Base, r.New} {
+	for _, side := range []*model.Snapshot{r.Base, r.New} {
 		if side == nil {
 			continue
 		}
@@ -156,7 +156,7 @@ func (r *reader) overlay() *checks.Snapshot {
 	return b.Snapshot()
 }
 
-func (r *reader) add(o *checks.Object) {
+func (r *reader) add(o *model.Object) {
 	p := &pool{object: o, sides: r.sides, parameters: r.Parameters, cluster: r.cluster(o)}
 	p.old = get(r.Base, nodepool.NodePoolKind, o.Namespace, o.Name)
 	p.oldKnown = r.Base == nil || r.Whole || p.old != nil || r.populated[[2]string{o.Namespace, clusterName(o)}] || r.Base.Complete(nodepool.NodePoolKind, o.Namespace)
@@ -206,7 +206,7 @@ func (p *pool) readCompleted() {
 
 // concerns reports whether a manifest is about something that a pool of the base
 // depends on.
-func (r *reader) concerns(o *checks.Object) bool {
+func (r *reader) concerns(o *model.Object) bool {
 	if get(r.New, nodepool.HostedClusterKind, o.Namespace, clusterName(o)) != nil {
 		return true
 	}
@@ -229,19 +229,19 @@ func (r *reader) concerns(o *checks.Object) bool {
 }
 
 // changesStops reports whether the manifests break or repair the pull secret or trust bundle of a pool of the base.
-func (r *reader) changesStops(o *checks.Object) bool {
-	before := reconcile.Input{Pool: o, Cluster: get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Places: []*checks.Snapshot{r.Base}}
+func (r *reader) changesStops(o *model.Object) bool {
+	before := reconcile.Input{Pool: o, Cluster: get(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Places: []*model.Snapshot{r.Base}}
 	after := before
-	after.Places = []*checks.Snapshot{r.New, r.Base}
+	after.Places = []*model.Snapshot{r.New, r.Base}
 	return !slices.EqualFunc(reconcile.Stops(before), reconcile.Stops(after), func(a, b reconcile.Stop) bool { return a.Message == b.Message })
 }
 
-func clusterName(o *checks.Object) string { return o.Get("spec", "clusterName").Text() }
+func clusterName(o *model.Object) string { return o.Get("spec", "clusterName").Text() }
 
 // note lists what is missing to judge the pool's versions.
 func (p *pool) note() {
 	if !p.oldKnown {
-		p.missing = append(p.missing, checks.NotEvaluated{
+		p.missing = append(p.missing, model.NotEvaluated{
 			ID: "persisted-is-live", Rules: []string{"pin/nodepool-immutable"}, Object: p.object.Ref(),
 			Because: "the base has no NodePool of HostedCluster " + clusterName(p.object) + ", so this pool may be new or missing from the base",
 			How:     "pass the existing NodePools with --base",
@@ -251,20 +251,20 @@ func (p *pool) note() {
 	p.notePullSecret()
 	rules := []string{releaseRefused, aboveCluster, tooFarBehind, littleHeadroom}
 	if !p.version.Known {
-		p.missing = append(p.missing, checks.NotEvaluated{
+		p.missing = append(p.missing, model.NotEvaluated{
 			ID: "release-version", Rules: rules, Object: p.object.Ref(), Because: p.version.Basis,
 			How: "use a release image with a version tag, or add the HostedCluster with its version history, or the pool's token Secret, to --base",
 		})
 	}
 	if v := nodepool.Version(p.version.Value); p.newest.IsZero() && p.before.Value != p.version.Value && nodepool.Minor(v) < nodepool.Minor(p.cluster.version) && p.releases().Refusal() == "" {
-		p.missing = append(p.missing, checks.NotEvaluated{
+		p.missing = append(p.missing, model.NotEvaluated{
 			ID: "release-version", Rules: []string{releaseRefused}, Object: p.object.Ref(),
 			Because: "the operator's list of supported releases is not in the input",
 			How:     "add its ConfigMap to --base: kubectl get configmap -n hypershift supported-versions -o yaml",
 		})
 	}
 	if p.cluster.version.IsZero() {
-		p.missing = append(p.missing, checks.NotEvaluated{
+		p.missing = append(p.missing, model.NotEvaluated{
 			ID: "release-version", Rules: rules, Object: p.object.Ref(),
 			Because: fmt.Sprintf("the version of HostedCluster %s is not in the input", clusterName(p.object)),
 			How:     "add the HostedCluster with its status to --base",
@@ -273,17 +273,17 @@ func (p *pool) note() {
 }
 
 // poolFinding speaks about a value of the pool.
-func (p *pool) finding(at checks.Value, format string, args ...any) checks.Finding {
-	return checks.Finding{
+func (p *pool) finding(at model.Value, format string, args ...any) model.Finding {
+	return model.Finding{
 		Message: fmt.Sprintf(format, args...),
 		Object:  p.object.Ref(), Field: at.Path(), Position: p.object.At(at),
 	}
 }
 
 // inputs lists the other objects that the verdict about the pool rests on.
-func (p *pool) inputs() []checks.Reference {
-	out := []checks.Reference{{GroupKind: nodepool.HostedClusterKind, Namespace: p.object.Namespace, Name: clusterName(p.object)}}
-	for _, o := range []*checks.Object{p.object, p.old, p.cluster.object, p.cluster.old} {
+func (p *pool) inputs() []model.Reference {
+	out := []model.Reference{{GroupKind: nodepool.HostedClusterKind, Namespace: p.object.Namespace, Name: clusterName(p.object)}}
+	for _, o := range []*model.Object{p.object, p.old, p.cluster.object, p.cluster.old} {
 		if o != nil {
 			out = append(out, kinds.NodeContent(o)...)
 		}

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The functions here take a HostedCluster and tell how its nodes reach the API server,
@@ -17,7 +17,7 @@ import (
 var accessFields = [][]string{{"platform", "aws", "endpointAccess"}, {"platform", "azure", "topology"}, {"platform", "gcp", "endpointAccess"}}
 
 // noProxy is the variable part of the list that the operator builds for a cluster with a proxy.
-func noProxy(hc checks.Value) []string {
+func noProxy(hc model.Value) []string {
 	proxy := hc.Follow("spec.configuration.proxy")
 	if proxy.Find("httpProxy").Text()+proxy.Find("httpsProxy").Text() == "" {
 		return nil
@@ -32,19 +32,19 @@ func noProxy(hc checks.Value) []string {
 }
 
 // sharedIngress reports whether nodes run the HAProxy image of managed Azure's shared ingress.
-func sharedIngress(hc checks.Value) bool {
+func sharedIngress(hc model.Value) bool {
 	azure := hc.Follow("spec.platform.azure")
 	return azure.Follow("azureAuthenticationConfig.azureAuthenticationConfigType").Text() == "ManagedIdentities" && azure.Find("topology").Text() != "Private"
 }
 
-func controlPlaneImage(hc checks.Value) string {
+func controlPlaneImage(hc model.Value) string {
 	return cmp.Or(hc.Follow("spec.controlPlaneRelease.image").Text(), hc.Follow("spec.release.image").Text())
 }
 
 // HAProxySource says who chooses the HAProxy image of a pool: "annotation", "operator" or
 // "release", or "none" if its nodes run no HAProxy. It is empty if that depends on a
 // HostedCluster which is nil.
-func HAProxySource(pool, hostedCluster *checks.Object) string {
+func HAProxySource(pool, hostedCluster *model.Object) string {
 	image, _ := pool.Annotation(nodepool.AnnotationProxyImage)
 	switch {
 	case strings.TrimSpace(image) != "":

@@ -18,8 +18,8 @@ import (
 	"go.yaml.in/yaml/v3"
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var update = flag.Bool("update", false, "rewrite the expectations in testdata")
@@ -58,7 +58,7 @@ func TestExamples(t *testing.T) {
 	}
 }
 
-func runExample(t *testing.T, e checks.Example) string {
+func runExample(t *testing.T, e model.Example) string {
 	t.Helper()
 	base := ""
 	if match := regexp.MustCompile(`--base (\S+)`).FindStringSubmatch(e.Args); match != nil {
@@ -78,9 +78,9 @@ func archiveInput(t *testing.T, archive *txtar.Archive, name, base string) *Inpu
 	return in
 }
 
-func snapshot(t *testing.T, name string, data []byte) *checks.Snapshot {
+func snapshot(t *testing.T, name string, data []byte) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	dec := yaml.NewDecoder(bytes.NewReader(data))
 	for doc := 0; ; doc++ {
 		var node yaml.Node
@@ -89,7 +89,7 @@ func snapshot(t *testing.T, name string, data []byte) *checks.Snapshot {
 			return b.Snapshot()
 		}
 		require.NoError(t, err)
-		o := checks.NewObject(&node, checks.Origin{File: name, Document: doc})
+		o := model.NewObject(&node, model.Origin{File: name, Document: doc})
 		if o.Namespace == "" {
 			o.Namespace = "clusters"
 		}

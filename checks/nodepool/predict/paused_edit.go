@@ -3,14 +3,14 @@ package predict
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const samplePausedPool = samplePool + "  pausedUntil: \"true\"\n"
 
-var pausedEdit = checks.Rule[*Input]{Meta: checks.Meta{
-	ID: "pin/nodepool-paused-edit", Severity: checks.Warning,
+var pausedEdit = model.Rule[*Input]{Meta: model.Meta{
+	ID: "pin/nodepool-paused-edit", Severity: model.Warning,
 	Title: "An edit of a paused NodePool retires the Secrets that its machines boot from",
 	Why: "The secret janitor ignores a pause. In every known release it keeps only the Secrets of the requested payload, " +
 		"and the paused operator does not create those. No machine can boot until the pause ends.",
@@ -20,7 +20,7 @@ var pausedEdit = checks.Rule[*Input]{Meta: checks.Meta{
 	Passes: example(samplePool, samplePausedPool, "4.18.5", "4.18.6"),
 }, Check: eachPool(checkPausedEdit)}
 
-func checkPausedEdit(p *pool, out *checks.Sink) {
+func checkPausedEdit(p *pool, out *model.Sink) {
 	if p.observed == nil || !p.paused() {
 		return
 	}

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // platform describes how the operator builds a machine template from spec.platform.NAME.
@@ -21,7 +21,7 @@ type platform struct {
 	image []string
 	// normalize drops what the operator ignores, fills in what it assumes, and adds what it
 	// reads from the HostedCluster. CRD defaults are there already.
-	normalize func(s settings, block, hc checks.Value)
+	normalize func(s settings, block, hc model.Value)
 }
 
 // platforms follow hypershift-operator/controllers/nodepool at revision 3ee9615567.
@@ -56,13 +56,13 @@ var platforms = map[string]platform{
 	},
 }
 
-func agentTemplate(s settings, block, _ checks.Value) {
+func agentTemplate(s settings, block, _ model.Value) {
 	if block.Find("agentLabelSelector").Exists() {
 		s["agentLabelSelector"] = "" // an empty selector hashes differently from none
 	}
 }
 
-func awsTemplate(s settings, block, hc checks.Value) {
+func awsTemplate(s settings, block, hc model.Value) {
 	s.only("imageType", "Windows")
 	if s["ami"] != "" {
 		s.drop("imageType")
@@ -84,7 +84,7 @@ func awsTemplate(s settings, block, hc checks.Value) {
 	s["placement.marketType"], s["placement.capacityReservation.marketType"] = market, market
 }
 
-func azureTemplate(s settings, _, hc checks.Value) {
+func azureTemplate(s settings, _, hc model.Value) {
 	const generation = "image.azureMarketplace.imageGeneration"
 	s.only(generation, "Gen1")
 	if s["image.azureMarketplace.sku"] != "" {
@@ -94,11 +94,11 @@ func azureTemplate(s settings, _, hc checks.Value) {
 	s.fromCluster(hc, "spec.platform.azure.containerRegistry.credentials.managedIdentity.resourceID")
 }
 
-func gcpTemplate(s settings, block, hc checks.Value) {
+func gcpTemplate(s settings, block, hc model.Value) {
 	s.fallback("subnet", hc.Follow("spec.platform.gcp.networkConfig.privateServiceConnectSubnet.name").Text())
 	s.fallback("bootDisk.diskSizeGB", "64")
 	s.fallback("bootDisk.diskType", "pd-balanced")
-	if model := s["provisioningModel"]; model == "Spot" || model == "Preemptible" {
+	if provisioning := s["provisioningModel"]; provisioning == "Spot" || provisioning == "Preemptible" {
 		s.fallback("onHostMaintenance", "TERMINATE")
 	}
 	s.fallback("onHostMaintenance", "MIGRATE")
@@ -109,7 +109,7 @@ func gcpTemplate(s settings, block, hc checks.Value) {
 	}
 }
 
-func kubevirtTemplate(s settings, _, hc checks.Value) {
+func kubevirtTemplate(s settings, _, hc model.Value) {
 	// The hash sees the canonical text: 8192Mi is 8Gi, but the same size in bytes is not.
 	for _, path := range []string{"compute.memory", "rootVolume.persistent.size"} {
 		if hugeExponent.MatchString(s[path]) {
@@ -130,7 +130,7 @@ func kubevirtTemplate(s settings, _, hc checks.Value) {
 // hugeExponent matches quantities that would take minutes to parse.
 var hugeExponent = regexp.MustCompile(`[eE][-+]?\d{3}`)
 
-func openStackTemplate(s settings, block, hc checks.Value) {
+func openStackTemplate(s settings, block, hc model.Value) {
 	ports := block.Find("additionalPorts").Items()
 	if len(ports) == 0 || !hc.Follow("spec.platform.openstack.subnets").Blank() {
 		s.drop("additionalPorts")
@@ -147,7 +147,7 @@ func openStackTemplate(s settings, block, hc checks.Value) {
 	}
 }
 
-func powerVSTemplate(s settings, block, hc checks.Value) {
+func powerVSTemplate(s settings, block, hc model.Value) {
 	if _, integer := block.Find("processors").Int(); integer {
 		s["processors"] += " as a number" // 1 and "1" hash differently
 	}

@@ -3,15 +3,15 @@ package predict
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func pullSecretName(hc *checks.Object) string { return hc.Find("spec", "pullSecret", "name").Text() }
+func pullSecretName(hc *model.Object) string { return hc.Find("spec", "pullSecret", "name").Text() }
 
 // suppliesPullSecret reports whether the manifests have the pull secret that a pool, which may
 // be nil, waits for. A live base has no Secrets, so only the operator's message shows that wait.
-func suppliesPullSecret(manifests *checks.Snapshot, observed *nodepool.Pool) bool {
+func suppliesPullSecret(manifests *model.Snapshot, observed *nodepool.Pool) bool {
 	if observed == nil || observed.HostedCluster == nil {
 		return false
 	}
@@ -37,7 +37,7 @@ func (p *pool) notePullSecret() {
 		return
 	}
 
-	p.missing = append(p.missing, checks.NotEvaluated{
+	p.missing = append(p.missing, model.NotEvaluated{
 		ID:      "new-pull-secret",
 		Object:  p.object.Ref(),
 		Because: "Secrets are not read from a cluster; if Secret " + name + " does not exist or lacks .dockerconfigjson, the operator stops reconciling the pool",

@@ -1,9 +1,9 @@
 package predict
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // The rules about the release of a pool.
@@ -17,10 +17,10 @@ const (
 const supportedSkew = "HyperShift versioning support: kubelets may be three minors behind"
 
 // releaseRules share one judgement: each pool has at most one finding of them.
-func releaseRules() []checks.Rule[*Input] {
-	rules := []checks.Rule[*Input]{
-		{Meta: checks.Meta{
-			ID: releaseRefused, Severity: checks.Error,
+func releaseRules() []model.Rule[*Input] {
+	rules := []model.Rule[*Input]{
+		{Meta: model.Meta{
+			ID: releaseRefused, Severity: model.Error,
 			Title: "The operator refuses the NodePool's release",
 			Why: "The operator validates the release first. If that fails it stops reconciling the pool, including its configuration and replicas. " +
 				"It rejects a minor downgrade, a newer minor version than the HostedCluster's, and versions that it does not support.",
@@ -29,8 +29,8 @@ func releaseRules() []checks.Rule[*Input] {
 			Fails:  releaseExample("4.17.9", samplePool+sampleCompleted+sampleCluster),
 			Passes: releaseExample("4.18.9", samplePool+sampleCompleted+sampleCluster),
 		}},
-		{Meta: checks.Meta{
-			ID: aboveCluster, Severity: checks.Error,
+		{Meta: model.Meta{
+			ID: aboveCluster, Severity: model.Error,
 			Title: "NodePool is newer than its HostedCluster",
 			Why: "A kubelet must never be newer than the API server. Within one minor the operator does not refuse such a NodePool: it reports " +
 				"SupportedVersionSkew False and creates unsupported nodes.",
@@ -38,8 +38,8 @@ func releaseRules() []checks.Rule[*Input] {
 			Source: supportedSkew,
 			Fails:  releaseExample("4.18.12", sampleCluster), Passes: releaseExample("4.18.9", sampleCluster),
 		}},
-		{Meta: checks.Meta{
-			ID: tooFarBehind, Severity: checks.Error,
+		{Meta: model.Meta{
+			ID: tooFarBehind, Severity: model.Error,
 			Title: "NodePool is more than three minors behind its HostedCluster",
 			Why: "Kubelets may be three minor versions behind the API server. Releases 5.x continue 4.23: 5.0 and 4.23 count as the same minor version. The " +
 				"operator reports SupportedVersionSkew False but continues.",
@@ -47,8 +47,8 @@ func releaseRules() []checks.Rule[*Input] {
 			Source: supportedSkew,
 			Fails:  releaseExample("4.14.9", sampleCluster), Passes: releaseExample("4.16.9", sampleCluster),
 		}},
-		{Meta: checks.Meta{
-			ID: littleHeadroom, Severity: checks.Warning,
+		{Meta: model.Meta{
+			ID: littleHeadroom, Severity: model.Warning,
 			Title: "NodePool is close to the version skew limit",
 			Why: "A pool that is three minors behind becomes unsupported with the next minor upgrade of its HostedCluster; one that is two " +
 				"behind has one such upgrade left.",
@@ -58,7 +58,7 @@ func releaseRules() []checks.Rule[*Input] {
 		}},
 	}
 	for i, r := range rules {
-		rules[i].Check = eachPool(func(p *pool, out *checks.Sink) {
+		rules[i].Check = eachPool(func(p *pool, out *model.Sink) {
 			if f, ok := p.judgeRelease(); ok && f.Rule == r.ID {
 				out.Report(f)
 			}
@@ -69,25 +69,25 @@ func releaseRules() []checks.Rule[*Input] {
 
 // judgeRelease finds what is wrong with the release of the pool. A refusal
 // includes the rest.
-func (p *pool) judgeRelease() (checks.Finding, bool) {
+func (p *pool) judgeRelease() (model.Finding, bool) {
 	d, known := p.distance()
 	switch refusal := p.releases().Refusal(); {
 	case refusal != "" && p.clusterCatchesUp() && image(p.old) == image(p.object):
-		return checks.Finding{}, false // the change is the repair
+		return model.Finding{}, false // the change is the repair
 	case refusal != "":
-		return p.aboutRelease(releaseRefused, checks.Error, "%s: the operator stops reconciling the pool until the release is reverted%s", refusal, p.wayOut()), true
+		return p.aboutRelease(releaseRefused, model.Error, "%s: the operator stops reconciling the pool until the release is reverted%s", refusal, p.wayOut()), true
 	case !known:
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	case d.above:
-		return p.aboutRelease(aboveCluster, checks.Error, "the NodePool's release %s is newer than its HostedCluster's %s: the operator reports SupportedVersionSkew False but continues", d.pool, d.where()), true
+		return p.aboutRelease(aboveCluster, model.Error, "the NodePool's release %s is newer than its HostedCluster's %s: the operator reports SupportedVersionSkew False but continues", d.pool, d.where()), true
 	case d.behind > version.MaxSkew:
-		return p.aboutRelease(tooFarBehind, checks.Error, "the NodePool's release %s is %d minors behind its HostedCluster's %s (the limit is %d): the operator reports SupportedVersionSkew False but continues", d.pool, d.behind, d.where(), version.MaxSkew), true
+		return p.aboutRelease(tooFarBehind, model.Error, "the NodePool's release %s is %d minors behind its HostedCluster's %s (the limit is %d): the operator reports SupportedVersionSkew False but continues", d.pool, d.behind, d.where(), version.MaxSkew), true
 	case d.behind == version.MaxSkew:
-		return p.aboutRelease(littleHeadroom, checks.Warning, "the NodePool's release %s is %d minors behind its HostedCluster's %s: the next minor upgrade of the HostedCluster leaves it unsupported", d.pool, d.behind, d.where()), true
+		return p.aboutRelease(littleHeadroom, model.Warning, "the NodePool's release %s is %d minors behind its HostedCluster's %s: the next minor upgrade of the HostedCluster leaves it unsupported", d.pool, d.behind, d.where()), true
 	case d.behind == version.MaxSkew-1:
-		return p.aboutRelease(littleHeadroom, checks.Info, "the NodePool's release %s is %d minors behind its HostedCluster's %s: one more minor upgrade of the HostedCluster is supported", d.pool, d.behind, d.where()), true
+		return p.aboutRelease(littleHeadroom, model.Info, "the NodePool's release %s is %d minors behind its HostedCluster's %s: one more minor upgrade of the HostedCluster is supported", d.pool, d.behind, d.where()), true
 	}
-	return checks.Finding{}, false
+	return model.Finding{}, false
 }
 
 // releases are what the operator compares.
@@ -108,14 +108,14 @@ func (p *pool) wayOut() string {
 
 // aboutRelease is a finding about the release image of the pool, with the
 // versions that it rests on and only manifests tell.
-func (p *pool) aboutRelease(rule string, severity checks.Severity, format string, args ...any) checks.Finding {
+func (p *pool) aboutRelease(rule string, severity model.Severity, format string, args ...any) model.Finding {
 	f := p.finding(p.object.Get("spec", "release", "image"), format, args...)
 	f.Rule, f.Severity = rule, severity
 	byCompleted, byCluster := p.releases(), p.releases()
 	byCompleted.Cluster, byCluster.Completed = version.Version{}, version.Version{}
 	refused := rule == releaseRefused
 	if refused {
-		f.Fix = &checks.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation"}
+		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation"}
 	}
 	switch {
 	case p.completedAssumed && refused && byCompleted.Refusal() != "":
@@ -127,6 +127,6 @@ func (p *pool) aboutRelease(rule string, severity checks.Severity, format string
 }
 
 // releaseExample wants a release for a pool below a HostedCluster at 4.18.10.
-func releaseExample(release, base string) checks.Example {
+func releaseExample(release, base string) model.Example {
 	return example(samplePool, base, "4.18.5", release)
 }

@@ -1,9 +1,9 @@
 package predict
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Removed is the change of a pool that only the base has, and how its nodes go.
@@ -14,37 +14,37 @@ const (
 )
 
 // removed finds the objects of a kind that the input no longer has.
-func (in *Input) removed(gk checks.GroupKind) []*checks.Object {
+func (in *Input) removed(gk model.GroupKind) []*model.Object {
 	if in.Base == nil || !in.SameFiles {
 		return nil
 	}
-	return lists.Filter(in.Base.List(gk, ""), func(o *checks.Object) bool {
+	return lists.Filter(in.Base.List(gk, ""), func(o *model.Object) bool {
 		_, stays := in.New.Get(gk, o.Namespace, o.Name)
 		return !stays
 	})
 }
 
-func removedPool(o *checks.Object) Change {
+func removedPool(o *model.Object) Change {
 	return Change{
 		Namespace: o.Namespace, Name: o.Name, Change: Removed, Rolls: nodepool.Unknown, How: deleted,
-		Reasons: []string{checks.Pruned("it", "its machines").Because},
+		Reasons: []string{model.Pruned("it", "its machines").Because},
 	}
 }
 
 // goes is the effect on the pools of a HostedCluster that is removed.
 func goes(cluster string) effect {
-	return effect{rolls: nodepool.Unknown, reason: checks.Pruned("HostedCluster "+cluster, "the machines of its pools").Because}
+	return effect{rolls: nodepool.Unknown, reason: model.Pruned("HostedCluster "+cluster, "the machines of its pools").Because}
 }
 
 // pruning lists what is removed as open questions.
-func (in *Input) pruning() []checks.NotEvaluated {
-	var out []checks.NotEvaluated
+func (in *Input) pruning() []model.NotEvaluated {
+	var out []model.NotEvaluated
 	for _, kind := range []struct {
-		checks.GroupKind
+		model.GroupKind
 		machines string
 	}{{nodepool.NodePoolKind, "its machines"}, {nodepool.HostedClusterKind, "the machines of its pools"}} {
 		for _, o := range in.removed(kind.GroupKind) {
-			n := checks.Pruned("it", kind.machines)
+			n := model.Pruned("it", kind.machines)
 			n.Object = o.Ref()
 			out = append(out, n)
 		}

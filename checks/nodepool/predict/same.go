@@ -4,16 +4,16 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // same compares two values as an API server stores them: style and order of keys
 // do not count, and neither does the difference between nothing, null and an
 // empty collection.
-func same(a, b checks.Value) bool {
+func same(a, b model.Value) bool {
 	switch {
 	case a.Blank() || b.Blank():
 		return a.Blank() && b.Blank()
@@ -26,9 +26,9 @@ func same(a, b checks.Value) bool {
 }
 
 // keys of two mappings, sorted.
-func keys(a, b checks.Value) []string {
+func keys(a, b model.Value) []string {
 	var out []string
-	for _, v := range []checks.Value{a, b} {
+	for _, v := range []model.Value{a, b} {
 		for key := range v.Fields() {
 			out = append(out, key)
 		}
@@ -37,7 +37,7 @@ func keys(a, b checks.Value) []string {
 }
 
 // differs says how a field changes; only scalars are shown.
-func differs(path string, before, now checks.Value) string {
+func differs(path string, before, now model.Value) string {
 	if show(before) == "" || show(now) == "" {
 		return path + " changes"
 	}
@@ -47,11 +47,11 @@ func differs(path string, before, now checks.Value) string {
 // edit is a field that differs between two sides.
 type edit struct {
 	path        string
-	before, now checks.Value
+	before, now model.Value
 }
 
 // edits descends into two values for as long as both are mappings.
-func edits(path string, before, now checks.Value) []edit {
+func edits(path string, before, now model.Value) []edit {
 	if !before.IsMap() || !now.IsMap() {
 		return []edit{{path, before, now}}
 	}
@@ -64,7 +64,7 @@ func edits(path string, before, now checks.Value) []edit {
 	return out
 }
 
-func show(v checks.Value) string {
+func show(v model.Value) string {
 	switch {
 	case !v.Exists():
 		return "nothing"
@@ -75,6 +75,6 @@ func show(v checks.Value) string {
 }
 
 // names lists the names of references, in order.
-func names(list checks.Value) []string {
-	return lists.Map(list.Items(), func(item checks.Value) string { return item.Get("name").Text() })
+func names(list model.Value) []string {
+	return lists.Map(list.Items(), func(item model.Value) string { return item.Get("name").Text() })
 }

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // shape is the type of a field in the manifests that the operator decodes. The zero shape takes any value.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -40,8 +40,8 @@ func (p *pool) deleteUnsized(c *Change) {
 
 var sizeFields = []string{"replicas", "nodeCount", "autoScaling"}
 
-func hasSize(o *checks.Object) bool {
-	if slices.ContainsFunc(o.Placeholders, func(v checks.Placeholder) bool { return v.Use == checks.Dropped }) {
+func hasSize(o *model.Object) bool {
+	if slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool { return v.Use == model.Dropped }) {
 		return true // it may be a variable without a value
 	}
 	return slices.ContainsFunc(sizeFields, func(field string) bool { return o.Get("spec", field).Exists() })

@@ -5,12 +5,12 @@ import (
 	"encoding/base64"
 	"encoding/json"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-func sshName(hc *checks.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
+func sshName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
 
 // sshEffects compare the SSH key of a HostedCluster, and never show it.
 func (r *reader) sshEffects(c *cluster) []effect {
@@ -42,7 +42,7 @@ func (r *reader) sshEffects(c *cluster) []effect {
 }
 
 // sshKeyIn is the key of a Secret in base64, or "". The Secret may be nil.
-func sshKeyIn(secret *checks.Object) string {
+func sshKeyIn(secret *model.Object) string {
 	if secret == nil {
 		return ""
 	}
@@ -50,7 +50,7 @@ func sshKeyIn(secret *checks.Object) string {
 }
 
 // deployedSSHKey is the control plane's copy of the public key in base64, or "".
-func (r *reader) deployedSSHKey(hc *checks.Object) string {
+func (r *reader) deployedSSHKey(hc *model.Object) string {
 	o := get(r.Base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
 	if o == nil {
 		return ""

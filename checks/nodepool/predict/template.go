@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // settings are the scalars below a field, by path.
@@ -18,13 +18,13 @@ type settings map[string]string
 
 // flatten reads a field as the operator's Go types do: "" and 0 equal absent, except as
 // entries of a list or of a map of labels.
-func flatten(v checks.Value) settings {
+func flatten(v model.Value) settings {
 	s := settings{}
 	s.add("", v, false)
 	return s
 }
 
-func (s settings) add(path string, v checks.Value, keepZero bool) {
+func (s settings) add(path string, v model.Value, keepZero bool) {
 	for key, field := range v.Fields() {
 		s.add(tree.Join(path, key), field, strings.HasSuffix(path, "nodeSelector") || strings.HasSuffix(path, "matchLabels"))
 	}
@@ -56,7 +56,7 @@ func (s settings) fallback(path, value string) {
 }
 
 // fromCluster adds fields of the HostedCluster under their full paths.
-func (s settings) fromCluster(hc checks.Value, paths ...string) {
+func (s settings) fromCluster(hc model.Value, paths ...string) {
 	for _, path := range paths {
 		s.add(path, hc.Follow(path), false)
 	}
@@ -89,7 +89,7 @@ func below(path, parent string) bool {
 }
 
 // template is what decides the hash of the machine template.
-func (pl platform) template(block, hc checks.Value) settings {
+func (pl platform) template(block, hc model.Value) settings {
 	s := flatten(block)
 	for key := range block.Fields() {
 		if !slices.Contains(pl.fields, key) {
@@ -112,7 +112,7 @@ func (p *pool) platformEffects() []effect {
 	for _, name := range keys(before, now) {
 		switch a, b := before.Get(name), now.Get(name); {
 		case name == "type":
-		case p.platformType() == "" || checks.HoldsPlaceholder(p.platformType()) || strings.EqualFold(name, p.platformType()):
+		case p.platformType() == "" || model.HoldsPlaceholder(p.platformType()) || strings.EqualFold(name, p.platformType()):
 			out = append(out, p.templateEffects(name, a, b)...)
 		case !same(a, b):
 			out = append(out, effect{rolls: nodepool.No, reason: "spec.platform." + name + " changes, but the pool's platform is " + p.platformType()})
@@ -121,7 +121,7 @@ func (p *pool) platformEffects() []effect {
 	return out
 }
 
-func (p *pool) templateEffects(name string, before, now checks.Value) []effect {
+func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 	pl, root := platforms[name], "spec.platform."+name
 	oldCluster, newCluster := p.cluster.sides()
 	was, is := pl.template(before, oldCluster), pl.template(now, newCluster)
@@ -151,7 +151,7 @@ func (p *pool) templateEffects(name string, before, now checks.Value) []effect {
 }
 
 // templateCause names the edited fields behind the changed settings, and returns the first of them.
-func templateCause(root string, before, now checks.Value, changed []string) (field, cause string) {
+func templateCause(root string, before, now model.Value, changed []string) (field, cause string) {
 	const consequence = ", and with it the machine template"
 	behind := lists.Filter(edits(root, before, now), func(e edit) bool {
 		return slices.ContainsFunc(changed, func(path string) bool { return below(path, e.path) })

@@ -1,8 +1,8 @@
 package predict
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // texts are the fields that the rules read as strings.
@@ -19,12 +19,12 @@ var texts = [][]string{
 
 // ambiguous reports what is read as text and YAML reads as something else, for
 // example `pausedUntil: true`. A null is as good as no value.
-func ambiguous(o *checks.Object) []checks.Finding {
-	list := lists.Map(texts, func(path []string) checks.Value { return o.Get("spec").Get(path...) })
+func ambiguous(o *model.Object) []model.Finding {
+	list := lists.Map(texts, func(path []string) model.Value { return o.Get("spec").Get(path...) })
 	for _, ref := range references {
 		for _, item := range o.Get("spec", ref.field).Items() {
 			list = append(list, item.Get("name"))
 		}
 	}
-	return checks.AmbiguousScalars(o, lists.Filter(list, checks.Value.Exists)...)
+	return model.AmbiguousScalars(o, lists.Filter(list, model.Value.Exists)...)
 }

@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Triggers lists, in words, the fields and objects whose change can roll a NodePool, and returns
 // the objects among them. It reads the tables by which Evaluate decides. The HostedCluster may be nil.
-func Triggers(nodePool, hostedCluster *checks.Object) (changes []string, objects []checks.Reference) {
+func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects []model.Reference) {
 	t := triggers{pool: &pool{object: nodePool, cluster: &cluster{object: hostedCluster}}}
 	if t.unmanaged() {
 		return []string{"nothing: the operator manages no machines on this platform"}, nil
@@ -29,14 +29,14 @@ func Triggers(nodePool, hostedCluster *checks.Object) (changes []string, objects
 type triggers struct {
 	*pool
 	changes []string
-	objects []checks.Reference
+	objects []model.Reference
 }
 
 // addObject adds an object, with what of it counts. An empty name is no reference.
-func (t *triggers) addObject(before string, gk checks.GroupKind, name, after string) {
+func (t *triggers) addObject(before string, gk model.GroupKind, name, after string) {
 	if name != "" {
 		t.changes = append(t.changes, before+" "+gk.Kind+" "+name+after)
-		t.objects = append(t.objects, checks.Reference{GroupKind: gk, Namespace: t.object.Namespace, Name: name})
+		t.objects = append(t.objects, model.Reference{GroupKind: gk, Namespace: t.object.Namespace, Name: name})
 	}
 }
 
@@ -59,7 +59,7 @@ func (t *triggers) addPoolFields() {
 }
 
 // annotations are those of a kind that enter the pool's machine template.
-func (t *triggers) annotations(gk checks.GroupKind) []string {
+func (t *triggers) annotations(gk model.GroupKind) []string {
 	if !t.replacesMachines() {
 		return nil
 	}
@@ -95,7 +95,7 @@ func (t *triggers) addClusterFields() {
 	t.changes = append(t.changes, "HostedCluster "+clusterName(t.object)+": "+strings.Join(fields, ", "))
 }
 
-func (t *triggers) addClusterObjects(hc *checks.Object) {
+func (t *triggers) addClusterObjects(hc *model.Object) {
 	t.addObject("the SSH key in", nodepool.SecretKind, sshName(hc), "")
 	contentCounts := nodepool.ContentCounts(t.object)
 	for _, ref := range shared {

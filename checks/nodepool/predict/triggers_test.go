@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const triggerInput = `apiVersion: hypershift.openshift.io/v1beta1
@@ -40,7 +40,7 @@ metadata: {name: ssh}
 stringData: {id_rsa.pub: first}
 `
 
-func triggersOf(t *testing.T, text string) (string, []checks.Reference) {
+func triggersOf(t *testing.T, text string) (string, []model.Reference) {
 	t.Helper()
 	s := snapshot(t, "in.yaml", []byte(text))
 	changes, objects := Triggers(get(s, nodepool.NodePoolKind, "clusters", "workers"), get(s, nodepool.HostedClusterKind, "clusters", "demo"))
@@ -80,7 +80,7 @@ func TestTriggersAreWhatRolls(t *testing.T) {
 
 func TestTriggersNameTheirObjects(t *testing.T) {
 	_, objects := triggersOf(t, triggerInput)
-	assert.Equal(t, []checks.Reference{
+	assert.Equal(t, []model.Reference{
 		{GroupKind: nodepool.SecretKind, Namespace: "clusters", Name: "ssh"}, {GroupKind: nodepool.SecretKind, Namespace: "clusters", Name: "pull"},
 	}, objects)
 

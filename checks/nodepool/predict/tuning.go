@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // tuning is the part of spec.tuningConfig that the Node Tuning Operator turns into a

@@ -9,8 +9,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // Difference is one field of machines that is wanted otherwise now.

@@ -30,7 +30,7 @@ func guard(err *error) {
 	}
 }
 
-// Object is an object as Go data, as checks.Value.Plain gives it.
+// Object is an object as Go data, as model.Value.Plain gives it.
 type Object = map[string]any
 
 // Observed is what is known of the machines that exist.

@@ -1,12 +1,12 @@
 package gate
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // CELVariables are what the CEL expression about rollouts reads: the fields of a
 // MachineDeployment or KubeadmControlPlane that a write changes and that its machines are
 // made from. What is copied to running machines is none of them.
-func CELVariables() []checks.Variable {
-	return []checks.Variable{
+func CELVariables() []model.Variable {
+	return []model.Variable{
 		{Name: "config", CEL: celConfig("object")},
 		{Name: "oldConfig", CEL: celConfig("oldObject")},
 		{Name: "rolls", CEL: "object.kind == 'KubeadmControlPlane' ? " +

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // AllowAnnotation lets the machines of its object roll; the value is the reason.
@@ -36,11 +36,11 @@ type Input struct {
 	Rollouts []rollout.Rollout
 	// New is the wanted state; Base, which may be nil, tells about Clusters that
 	// the input does not hold.
-	New, Base *checks.Snapshot
+	New, Base *model.Snapshot
 	// Removed are the deleted objects that Base no longer holds. They give findings a position.
-	Removed []*checks.Object
+	Removed []*model.Object
 	// Unseen are changes that could not be read.
-	Unseen []checks.Problem
+	Unseen []model.Problem
 	// Units are the changed units that could not be rendered.
 	Units []Unit
 	// UnitDigest gives Unit.Digest for a unit that did render, by "Kind/namespace/name":
@@ -55,17 +55,17 @@ type Input struct {
 }
 
 // Rule is one rule about all rollouts of a change.
-type Rule = checks.Rule[*Input]
+type Rule = model.Rule[*Input]
 
 // Rules lists the rules in the order of the documentation.
 func Rules() []Rule { return []Rule{notAllowed, notKnown, tooMany, staleApproval} }
 
 // Evaluate holds the verdicts to the limits.
-func Evaluate(in *Input) checks.Result {
+func Evaluate(in *Input) model.Result {
 	if !in.Active() {
-		return checks.Result{}
+		return model.Result{}
 	}
-	return checks.Run(Rules(), in)
+	return model.Run(Rules(), in)
 }
 
 // caused yields the rollouts that a change answers for: not those that were under way
@@ -95,8 +95,8 @@ func (in *Input) Allowed(r rollout.Rollout) string {
 
 // find is a finding about the machines of a verdict, where the cause is written:
 // about the object itself when the input holds it, else about its Cluster.
-func (in *Input) find(r rollout.Rollout, message string) checks.Finding {
-	f := checks.Finding{Message: message, About: storedCause(r), Object: &checks.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
+func (in *Input) find(r rollout.Rollout, message string) model.Finding {
+	f := model.Finding{Message: message, About: storedCause(r), Object: &model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}}
 	if o := in.object(r); o != nil {
 		f.Object, f.Position = o.Ref(), o.At(o.Value)
 	} else if c := in.cluster(r); c != nil {
@@ -106,7 +106,7 @@ func (in *Input) find(r rollout.Rollout, message string) checks.Finding {
 			f.Position = o.At(o.Value)
 		}
 	}
-	if i := slices.IndexFunc(in.Removed, func(o *checks.Object) bool {
+	if i := slices.IndexFunc(in.Removed, func(o *model.Object) bool {
 		return o.Name == r.Name && o.Namespace == r.Namespace && o.Kind == r.Kind
 	}); i >= 0 {
 		f.Position = in.Removed[i].At(in.Removed[i].Value)
@@ -148,7 +148,7 @@ func (in *Input) reason(r rollout.Rollout) string {
 
 // classReason is the reason that the class of the input gives for what it changes
 // itself, in whichever Clusters.
-func (in *Input) classReason(c *checks.Object, r rollout.Rollout) string {
+func (in *Input) classReason(c *model.Object, r rollout.Rollout) string {
 	own := func(c rollout.Cause) bool {
 		return strings.HasPrefix(c.Path, "spec.topology.") || strings.HasPrefix(c.Path, "metadata.")
 	}
@@ -162,7 +162,7 @@ func (in *Input) classReason(c *checks.Object, r rollout.Rollout) string {
 
 // object is the one that the input holds: what a controller generated repeats the
 // annotations of changes long past.
-func (in *Input) object(r rollout.Rollout) *checks.Object {
+func (in *Input) object(r rollout.Rollout) *model.Object {
 	if r.Name == "" {
 		return nil
 	}
@@ -177,9 +177,9 @@ func (in *Input) object(r rollout.Rollout) *checks.Object {
 	return nil
 }
 
-func (in *Input) cluster(r rollout.Rollout) *checks.Object {
-	kind := checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
-	for _, s := range []*checks.Snapshot{in.New, in.Base} {
+func (in *Input) cluster(r rollout.Rollout) *model.Object {
+	kind := model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+	for _, s := range []*model.Snapshot{in.New, in.Base} {
 		if s == nil {
 			continue
 		}

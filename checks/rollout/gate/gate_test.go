@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // A class gives its reason for what it changes itself, and for nothing that a Cluster
@@ -16,17 +16,17 @@ import (
 func TestReasonOfClass(t *testing.T) {
 	const class = "apiVersion: cluster.x-k8s.io/v1beta2\nkind: ClusterClass\nmetadata: {name: general, namespace: classes, annotations: {" + AllowAnnotation + ": new image}}\n"
 	const cluster = "apiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: a, namespace: b}\nspec: {topology: {classRef: {name: general, namespace: classes}}}\n"
-	side := func(docs ...string) *checks.Snapshot {
-		b := checks.NewBuilder()
+	side := func(docs ...string) *model.Snapshot {
+		b := model.NewBuilder()
 		for _, doc := range docs {
 			var node yaml.Node
 			require.NoError(t, yaml.Unmarshal([]byte(doc), &node))
-			b.Add(checks.NewObject(&node, checks.Origin{}))
+			b.Add(model.NewObject(&node, model.Origin{}))
 		}
 		return b.Snapshot()
 	}
 	for name, v := range map[string]struct {
-		new, base *checks.Snapshot
+		new, base *model.Snapshot
 		cause     string
 		allowed   bool
 	}{
@@ -45,7 +45,7 @@ func TestMachinesOfUnknownNumber(t *testing.T) {
 	limit, two := 5, 2
 	for most, want := range map[int]int{0: 1, 3: 0, 4: 1} {
 		list := []rollout.Rollout{{Kind: "MachineDeployment", Name: "a", Rolls: rollout.Yes, Most: most}, {Kind: "MachineDeployment", Name: "b", Rolls: rollout.Yes, Machines: &two}}
-		result := Evaluate(&Input{Limits: Limits{MaxMachines: &limit}, Rollouts: list, New: checks.NewBuilder().Snapshot()})
+		result := Evaluate(&Input{Limits: Limits{MaxMachines: &limit}, Rollouts: list, New: model.NewBuilder().Snapshot()})
 		assert.Len(t, result.Findings, want, "at most %d", most)
 	}
 }

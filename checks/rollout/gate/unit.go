@@ -1,6 +1,6 @@
 package gate
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // Unit is a changed HelmRelease, Kustomization, Application or the like that could not be
 // rendered, so that nothing is known about its pools, or another change that no rule evaluated.
@@ -10,13 +10,13 @@ type Unit struct {
 	Message, How string
 	// Digest identifies the inputs of the unit.
 	Digest   string
-	Position checks.Position
+	Position model.Position
 	// Object defines the unit. It is nil for a chart or a folder.
-	Object *checks.Object
+	Object *model.Object
 }
 
-func (u Unit) finding() checks.Finding {
-	f := checks.Finding{Message: u.Message, Position: u.Position, About: u.Digest, Fix: &checks.Fix{Description: u.How}}
+func (u Unit) finding() model.Finding {
+	f := model.Finding{Message: u.Message, Position: u.Position, About: u.Digest, Fix: &model.Fix{Description: u.How}}
 	if u.Object != nil {
 		f.Object = u.Object.Ref()
 	} else {

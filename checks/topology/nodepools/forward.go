@@ -4,8 +4,8 @@
 package nodepools
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Input is [predict.Input].
@@ -20,20 +20,20 @@ const (
 )
 
 // Rules calls [predict.Rules].
-func Rules() []checks.Rule[*Input] { return predict.Rules() }
+func Rules() []model.Rule[*Input] { return predict.Rules() }
 
 // Evaluate calls [predict.Evaluate].
-func Evaluate(in *Input) ([]Change, checks.Result) { return predict.Evaluate(in) }
+func Evaluate(in *Input) ([]Change, model.Result) { return predict.Evaluate(in) }
 
 // Reads calls [predict.Reads].
-func Reads(gk checks.GroupKind) bool { return predict.Reads(gk) }
+func Reads(gk model.GroupKind) bool { return predict.Reads(gk) }
 
 // HAProxySource calls [predict.HAProxySource].
-func HAProxySource(pool, hostedCluster *checks.Object) string {
+func HAProxySource(pool, hostedCluster *model.Object) string {
 	return predict.HAProxySource(pool, hostedCluster)
 }
 
 // Triggers calls [predict.Triggers].
-func Triggers(nodePool, hostedCluster *checks.Object) (changes []string, objects []checks.Reference) {
+func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects []model.Reference) {
 	return predict.Triggers(nodePool, hostedCluster)
 }

@@ -10,7 +10,7 @@
 // This package is kept for compatibility. New programs should use package plugin.
 package plan
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 
 // Input is everything that the order of steps depends on. Versions must have
 // been parsed; the zero Version means "none".

@@ -3,7 +3,7 @@ package plan
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // node is a point of the search: the station of the topology version and the

@@ -1,6 +1,6 @@
 package plan
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 
 // held names what a pin or an annotation keeps from a new topology version.
 func held(in Input) []string {

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // walk is the way from the persisted to the wanted state. Its stations are the

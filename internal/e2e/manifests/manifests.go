@@ -9,13 +9,13 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Read parses a stream of documents. A typed list proves its kind complete in
 // the namespaces of its items.
-func Read(text string) (*checks.Snapshot, error) {
-	b := checks.NewBuilder()
+func Read(text string) (*model.Snapshot, error) {
+	b := model.NewBuilder()
 	dec := yaml.NewDecoder(strings.NewReader(text))
 	for {
 		var node yaml.Node
@@ -26,13 +26,13 @@ func Read(text string) (*checks.Snapshot, error) {
 		if err != nil {
 			return nil, fmt.Errorf("parse the manifests: %w", err)
 		}
-		o := checks.NewObject(&node, checks.Origin{File: "pool.yaml"})
+		o := model.NewObject(&node, model.Origin{File: "pool.yaml"})
 		if !strings.HasSuffix(o.Kind, "List") {
 			b.Add(o)
 			continue
 		}
 		for _, item := range o.Get("items").Items() {
-			one := checks.NewObject(item.Node(), checks.Origin{File: "pool.yaml"})
+			one := model.NewObject(item.Node(), model.Origin{File: "pool.yaml"})
 			if o.Kind != "List" {
 				one.APIVersion, one.Kind = o.APIVersion, strings.TrimSuffix(o.Kind, "List")
 				b.MarkComplete(one.GroupKind(), one.Namespace)

@@ -10,7 +10,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -83,9 +83,9 @@ func inputOf(dir string) (pipeline.Options, pipeline.Input) {
 }
 
 // Object writes a manifest. Metadata and spec are the content of flow mappings.
-func Object(gk checks.GroupKind, metadata, spec string) string {
+func Object(gk model.GroupKind, metadata, spec string) string {
 	return fmt.Sprintf("---\napiVersion: %s\nkind: %s\nmetadata: {%s}\nspec: {%s}\n", path.Join(gk.Group, "v1"), gk.Kind, metadata, spec)
 }
 
 // Pool is the kind of the objects that tests deliver.
-var Pool = checks.GroupKind{Group: manifest.ClusterAPI, Kind: "MachineDeployment"}
+var Pool = model.GroupKind{Group: manifest.ClusterAPI, Kind: "MachineDeployment"}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Plenty stands for any larger number of addresses, as an IPv6 pool has.
@@ -93,7 +93,7 @@ func metal3Span(start, end, subnet string) (_ span, known bool) {
 }
 
 // Used is how many addresses the status of an IP pool shows as given out. The pool may be nil.
-func Used(pool *checks.Object) int {
+func Used(pool *model.Object) int {
 	if pool == nil {
 		return 0
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 const unknown = -1
@@ -16,7 +16,7 @@ func sizeOf(t *testing.T, size func(any) (int, bool), spec string) int {
 	t.Helper()
 	var doc yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(spec), &doc))
-	data, err := checks.NewValue(doc.Content[0]).Plain()
+	data, err := model.NewValue(doc.Content[0]).Plain()
 	require.NoError(t, err)
 
 	n, known := size(data)

@@ -4,7 +4,7 @@ package capacity
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Evidence is the id of what is not evaluated if these objects cannot be read.
@@ -12,20 +12,20 @@ const Evidence = "capacity"
 
 // The kinds that are counted.
 var (
-	HostKind       = checks.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}
-	HardwareKind   = checks.GroupKind{Group: "tinkerbell.org", Kind: "Hardware"}
-	Metal3PoolKind = checks.GroupKind{Group: "ipam.metal3.io", Kind: "IPPool"}
-	PoolKind       = checks.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "InClusterIPPool"}
-	GlobalPoolKind = checks.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "GlobalInClusterIPPool"}
+	HostKind       = model.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}
+	HardwareKind   = model.GroupKind{Group: "tinkerbell.org", Kind: "Hardware"}
+	Metal3PoolKind = model.GroupKind{Group: "ipam.metal3.io", Kind: "IPPool"}
+	PoolKind       = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "InClusterIPPool"}
+	GlobalPoolKind = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "GlobalInClusterIPPool"}
 )
 
 // The same kinds, by what a machine takes from them.
 var (
-	HostKinds    = []checks.GroupKind{HostKind, HardwareKind}
-	AddressKinds = []checks.GroupKind{Metal3PoolKind, PoolKind, GlobalPoolKind}
+	HostKinds    = []model.GroupKind{HostKind, HardwareKind}
+	AddressKinds = []model.GroupKind{Metal3PoolKind, PoolKind, GlobalPoolKind}
 )
 
 // Counts reports whether objects of a kind are hosts or IP pools.
-func Counts(gk checks.GroupKind) bool {
+func Counts(gk model.GroupKind) bool {
 	return slices.Contains(HostKinds, gk) || slices.Contains(AddressKinds, gk)
 }

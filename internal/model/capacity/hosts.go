@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -30,11 +30,11 @@ var (
 )
 
 // ReadHost reads a host as it is after a change. old is the same host in the base, or nil.
-func ReadHost(o, old *checks.Object) (_ Host, usable bool) {
+func ReadHost(o, old *model.Object) (_ Host, usable bool) {
 	// Applying a manifest keeps what controllers and people wrote into the live object.
-	versions := []*checks.Object{o}
+	versions := []*model.Object{o}
 	if old != nil && old != o && !old.Rendered() {
-		versions = []*checks.Object{old, o}
+		versions = []*model.Object{old, o}
 	}
 
 	host := Host{Labels: labels.Set{}}
@@ -55,7 +55,7 @@ func ReadHost(o, old *checks.Object) (_ Host, usable bool) {
 	return host, host.InUse || !blocked
 }
 
-func isBlocked(o *checks.Object) bool {
+func isBlocked(o *model.Object) bool {
 	for _, key := range blockingAnnotations {
 		if o.Find("metadata", "annotations", key).Present() {
 			return true

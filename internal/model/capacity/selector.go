@@ -6,8 +6,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Selector matches a host if any of its terms does.
@@ -15,7 +15,7 @@ type Selector []labels.Selector
 
 // ReadSelector reads the field with which a machine template selects hosts of a kind, as JSON decodes it.
 // An absent one selects every host.
-func ReadSelector(kind checks.GroupKind, data any) (_ Selector, valid bool) {
+func ReadSelector(kind model.GroupKind, data any) (_ Selector, valid bool) {
 	terms := []any{data}
 	if kind == HardwareKind {
 		terms = requiredTerms(data)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Condition is one entry of status.conditions.
@@ -19,7 +19,7 @@ type Condition struct {
 	// Changed is lastTransitionTime, zero when absent or unreadable.
 	Changed time.Time
 	// Value is the place in the object, for positions.
-	Value checks.Value
+	Value model.Value
 }
 
 // True reports whether the status is True. A failure may also have an empty status.
@@ -69,7 +69,7 @@ func (l List) Get(types ...string) Condition {
 }
 
 // Read reads one list of conditions.
-func Read(list checks.Value) List {
+func Read(list model.Value) List {
 	var out List
 	for _, item := range list.Items() {
 		c := Condition{
@@ -87,7 +87,7 @@ func Read(list checks.Value) List {
 var StatusPaths = [][]string{{"status", "v1beta2"}, {"status"}, {"status", "deprecated", "v1beta1"}}
 
 // Of reads all conditions of an object, those of the newer form first.
-func Of(o *checks.Object) List {
+func Of(o *model.Object) List {
 	var out List
 	for _, path := range StatusPaths {
 		out = append(out, Read(o.Find(path...).Find("conditions"))...)

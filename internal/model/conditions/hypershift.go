@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -23,7 +23,7 @@ var EveryPass = []string{
 
 // Final reports whether the operator never writes a NodePool's condition again, so that its
 // generation falls behind. Nodes that are updated in place do not return to the ignition server.
-func Final(c Condition, pool *checks.Object) bool {
+func Final(c Condition, pool *model.Object) bool {
 	reached := c.Type == "ReachedIgnitionEndpoint" && c.True()
 	return reached && poolspec.OwnStrategy(pool).InPlace()
 }
@@ -115,7 +115,7 @@ func (c Condition) namesHostedComponent() bool {
 }
 
 // HasReadyNodes looks for any sign of a ready node of a NodePool. The counts are those of its workload, or nil.
-func HasReadyNodes(pool *checks.Object, desired, available *int) bool {
+func HasReadyNodes(pool *model.Object, desired, available *int) bool {
 	scaledToZero := desired != nil && *desired == 0
 	if scaledToZero || poolspec.SizeOf(pool).ScaledToZero() {
 		return false // a pool without machines is Ready too

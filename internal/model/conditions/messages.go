@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -165,7 +165,7 @@ func (c Condition) KubeletDiffers() bool {
 }
 
 // KubeletsDiffer reports whether an owner says that of any of its Machines.
-func KubeletsDiffer(owner *checks.Object) bool {
+func KubeletsDiffer(owner *model.Object) bool {
 	return slices.ContainsFunc(Of(owner), Condition.KubeletDiffers)
 }
 

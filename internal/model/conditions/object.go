@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -13,7 +13,7 @@ import (
 const PausedAnnotation = poolspec.PausedAnnotation
 
 // HasStatus is false for the empty values that a generator such as `hypershift create --render` writes.
-func HasStatus(o *checks.Object) bool {
+func HasStatus(o *model.Object) bool {
 	for _, field := range o.Find("status").Fields() {
 		switch {
 		case len(field.Items()) > 0:
@@ -28,7 +28,7 @@ func HasStatus(o *checks.Object) bool {
 }
 
 // Generations are those of an object's spec and status. The latter is 0 when not recorded.
-func Generations(o *checks.Object, list List) (spec, observed int) {
+func Generations(o *model.Object, list List) (spec, observed int) {
 	spec, _ = o.Find("metadata", "generation").Int()
 	if observed, ok := o.Find("status", "observedGeneration").Int(); ok {
 		return spec, observed
@@ -40,7 +40,7 @@ func Generations(o *checks.Object, list List) (spec, observed int) {
 }
 
 // Edited is when a manager of a field last wrote an object, zero if not recorded.
-func Edited(o *checks.Object, path ...string) time.Time {
+func Edited(o *model.Object, path ...string) time.Time {
 	var at time.Time
 	for _, entry := range o.Find("metadata", "managedFields").Items() {
 		written := entry.Find("time").Time()
@@ -61,7 +61,7 @@ func Edited(o *checks.Object, path ...string) time.Time {
 }
 
 // Written is when a subresource was last written, zero if that is not recorded.
-func Written(o *checks.Object, subresource string) time.Time {
+func Written(o *model.Object, subresource string) time.Time {
 	var at time.Time
 	for _, entry := range o.Find("metadata", "managedFields").Items() {
 		if t := entry.Find("time").Time(); entry.Find("subresource").Text() == subresource && t.After(at) {
@@ -72,7 +72,7 @@ func Written(o *checks.Object, subresource string) time.Time {
 }
 
 // Failure reads the fields in which a controller says that it has given up. The result has no type.
-func Failure(o *checks.Object) (Condition, bool) {
+func Failure(o *model.Object) (Condition, bool) {
 	for _, path := range StatusPaths {
 		status := o.Find(path...)
 		if message := status.Find("failureMessage"); message.Text() != "" {
@@ -84,8 +84,8 @@ func Failure(o *checks.Object) (Condition, bool) {
 
 // Error reads the fields in which hosts and address claims report an error. Unlike a Failure,
 // it is retried.
-func Error(o *checks.Object) (Condition, bool) {
-	for _, status := range []checks.Value{o.Find("status"), o.Find("spec", "status")} {
+func Error(o *model.Object) (Condition, bool) {
+	for _, status := range []model.Value{o.Find("status"), o.Find("spec", "status")} {
 		if message := status.Find("errorMessage"); message.Text() != "" {
 			return Condition{Reason: status.Find("errorType").Text(), Message: mask.Message(message.Text()), Value: message}, true
 		}
@@ -94,4 +94,4 @@ func Error(o *checks.Object) (Condition, bool) {
 }
 
 // Deleting reports whether an object has a deletion timestamp.
-func Deleting(o *checks.Object) bool { return o.Find("metadata", "deletionTimestamp").Exists() }
+func Deleting(o *model.Object) bool { return o.Find("metadata", "deletionTimestamp").Exists() }

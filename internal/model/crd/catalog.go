@@ -7,14 +7,14 @@ import (
 
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Kind is the kind of CRDs.
-var Kind = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+var Kind = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
 // Relevant reports whether objects of a kind can decide what happens to machines.
-func Relevant(gk checks.GroupKind) bool {
+func Relevant(gk model.GroupKind) bool {
 	if gk.Group == "hypershift.openshift.io" {
 		return gk.Kind == "NodePool" || gk.Kind == "HostedCluster"
 	}
@@ -23,8 +23,8 @@ func Relevant(gk checks.GroupKind) bool {
 }
 
 // Defines returns the kind that a CRD defines.
-func Defines(definition *checks.Object) checks.GroupKind {
-	return checks.GroupKind{Group: definition.Find("spec", "group").Text(), Kind: definition.Find("spec", "names", "kind").Text()}
+func Defines(definition *model.Object) model.GroupKind {
+	return model.GroupKind{Group: definition.Find("spec", "group").Text(), Kind: definition.Find("spec", "names", "kind").Text()}
 }
 
 // Schema describes one version of one kind.
@@ -32,14 +32,14 @@ type Schema struct {
 	// defaults holds only the branches that lead to a default; nil if there is none.
 	defaults *structural.Structural
 	// check validates an update, or a creation when old is nil.
-	check func(o, old *checks.Object) []Violation
+	check func(o, old *model.Object) []Violation
 	// full is nil for the built-in table, which does not list every field.
 	full *structural.Structural
 }
 
 // Catalog finds schemas and compiles each on first use. It is not safe for concurrent use.
 type Catalog struct {
-	definitions map[checks.GroupKind]*checks.Object
+	definitions map[model.GroupKind]*model.Object
 	schemas     map[[2]string]*Schema
 	// Invalid lists the CRDs that were needed and could not be used.
 	Invalid []InvalidDefinition
@@ -47,13 +47,13 @@ type Catalog struct {
 
 // InvalidDefinition is a CRD that an API server would not accept.
 type InvalidDefinition struct {
-	*checks.Object
+	*model.Object
 	Err error
 }
 
 // NewCatalog indexes CRDs. The first one for a kind wins.
-func NewCatalog(definitions []*checks.Object) *Catalog {
-	c := &Catalog{definitions: map[checks.GroupKind]*checks.Object{}, schemas: map[[2]string]*Schema{}}
+func NewCatalog(definitions []*model.Object) *Catalog {
+	c := &Catalog{definitions: map[model.GroupKind]*model.Object{}, schemas: map[[2]string]*Schema{}}
 	for _, d := range definitions {
 		if gk := Defines(d); !c.Has(gk) && d.Version() == "v1" && !d.Find("spec", "versions").Blank() {
 			c.definitions[gk] = d
@@ -63,10 +63,10 @@ func NewCatalog(definitions []*checks.Object) *Catalog {
 }
 
 // Has reports whether the catalog holds the CRD of a kind.
-func (c *Catalog) Has(gk checks.GroupKind) bool { return c.definitions[gk] != nil }
+func (c *Catalog) Has(gk model.GroupKind) bool { return c.definitions[gk] != nil }
 
 // For returns the schema of an object. That of an unknown kind accepts any spec.
-func (c *Catalog) For(o *checks.Object) *Schema {
+func (c *Catalog) For(o *model.Object) *Schema {
 	key := [2]string{o.APIVersion, o.Kind}
 	if c.schemas[key] == nil {
 		c.schemas[key] = c.compile(o)
@@ -74,7 +74,7 @@ func (c *Catalog) For(o *checks.Object) *Schema {
 	return c.schemas[key]
 }
 
-func (c *Catalog) compile(o *checks.Object) *Schema {
+func (c *Catalog) compile(o *model.Object) *Schema {
 	if d := c.definitions[o.GroupKind()]; d != nil {
 		s, err := fromDefinition(d, o.Version())
 		if err == nil {

@@ -6,14 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func object(t *testing.T, text string) *checks.Object {
+func object(t *testing.T, text string) *model.Object {
 	t.Helper()
 	var document yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &document))
-	return checks.NewObject(document.Content[0], checks.Origin{})
+	return model.NewObject(document.Content[0], model.Origin{})
 }
 
 const farmPools = `
@@ -42,11 +42,11 @@ spec:
 `
 
 func TestSchemaOfADefinition(t *testing.T) {
-	pool := func(spec string) *checks.Object {
+	pool := func(spec string) *model.Object {
 		return object(t, "{apiVersion: infrastructure.cluster.x-k8s.io/v1, kind: FarmPool, metadata: {name: a}, spec: {"+spec+"}}")
 	}
 	old := pool("zone: a")
-	schema := NewCatalog([]*checks.Object{object(t, farmPools)}).For(old)
+	schema := NewCatalog([]*model.Object{object(t, farmPools)}).For(old)
 	require.NotNil(t, schema)
 
 	require.Equal(t, "20", schema.Default(old).Find("spec", "disk").Text())

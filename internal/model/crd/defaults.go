@@ -6,12 +6,12 @@ import (
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Default returns the object with the defaults of its schema, or the object itself when
 // it lacks none.
-func (s *Schema) Default(o *checks.Object) *checks.Object {
+func (s *Schema) Default(o *model.Object) *model.Object {
 	if !lacksDefault(o.Value, s.defaults) {
 		return o
 	}
@@ -24,7 +24,7 @@ func (s *Schema) Default(o *checks.Object) *checks.Object {
 }
 
 // lacksDefault saves most objects the conversion that the library needs.
-func lacksDefault(v checks.Value, s *structural.Structural) bool {
+func lacksDefault(v model.Value, s *structural.Structural) bool {
 	switch {
 	case s == nil:
 		return false
@@ -39,7 +39,7 @@ func lacksDefault(v checks.Value, s *structural.Structural) bool {
 	if s.AdditionalProperties != nil && !v.Blank() {
 		return true
 	}
-	return slices.ContainsFunc(v.Items(), func(item checks.Value) bool { return lacksDefault(item, s.Items) })
+	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return lacksDefault(item, s.Items) })
 }
 
 // onlyDefaults keeps the branches of a schema that lead to a default.

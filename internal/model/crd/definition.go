@@ -13,7 +13,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/model"
+	celmodel "k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/model"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/listtype"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta"
@@ -23,15 +23,15 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 	"k8s.io/apiserver/pkg/cel/common"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // definition validates against one version of a CRD, in the steps of the API server.
 type definition struct {
-	source  *checks.Object
+	source  *model.Object
 	schema  *structural.Structural
 	openAPI validation.SchemaValidator
 	// rules compiles the CEL rules, which is slow, when the first object changes.
@@ -40,7 +40,7 @@ type definition struct {
 	replicas string
 }
 
-func fromDefinition(source *checks.Object, version string) (*Schema, error) {
+func fromDefinition(source *model.Object, version string) (*Schema, error) {
 	var served []string
 	for _, v := range source.Find("spec", "versions").Items() {
 		if on, said := poolspec.Bool(v.Find("served")); said && !on {
@@ -51,12 +51,12 @@ func fromDefinition(source *checks.Object, version string) (*Schema, error) {
 		}
 		served = append(served, v.Find("name").Text())
 	}
-	return &Schema{check: func(_, _ *checks.Object) []Violation {
+	return &Schema{check: func(_, _ *model.Object) []Violation {
 		return []Violation{{"apiVersion", fmt.Sprintf("the CRD does not serve %s; use %s", version, strings.Join(served, " or "))}}
 	}}, nil
 }
 
-func compileVersion(source *checks.Object, version checks.Value) (*Schema, error) {
+func compileVersion(source *model.Object, version model.Value) (*Schema, error) {
 	props, err := decodeSchema(version.Find("schema", "openAPIV3Schema"))
 	if err != nil {
 		return nil, err
@@ -76,7 +76,7 @@ func compileVersion(source *checks.Object, version checks.Value) (*Schema, error
 	return &Schema{defaults: onlyDefaults(spec), check: d.check, full: d.schema}, nil
 }
 
-func decodeSchema(v checks.Value) (*apiextensions.JSONSchemaProps, error) {
+func decodeSchema(v model.Value) (*apiextensions.JSONSchemaProps, error) {
 	if !v.IsMap() {
 		return nil, errors.New("it has no openAPIV3Schema")
 	}
@@ -97,7 +97,7 @@ func decodeSchema(v checks.Value) (*apiextensions.JSONSchemaProps, error) {
 }
 
 // decode returns an object as validation sees it, nil if there is none.
-func (d *definition) decode(o *checks.Object) map[string]any {
+func (d *definition) decode(o *model.Object) map[string]any {
 	if o == nil {
 		return nil
 	}
@@ -107,7 +107,7 @@ func (d *definition) decode(o *checks.Object) map[string]any {
 	return data
 }
 
-func (d *definition) check(o, old *checks.Object) []Violation {
+func (d *definition) check(o, old *model.Object) []Violation {
 	ctx, now, before := context.Background(), d.decode(o), d.decode(old)
 	if now == nil {
 		return nil
@@ -118,7 +118,7 @@ func (d *definition) check(o, old *checks.Object) []Violation {
 	if before == nil {
 		errs = validation.ValidateCustomResource(nil, now, d.openAPI)
 	} else {
-		pair := common.NewCorrelatedObject(now, before, &model.Structural{Structural: d.schema})
+		pair := common.NewCorrelatedObject(now, before, &celmodel.Structural{Structural: d.schema})
 		errs = validation.ValidateCustomResourceUpdate(nil, now, before, d.openAPI, validation.WithRatcheting(pair))
 		oldSelf, options = before, []cel.Option{cel.WithRatcheting(pair)}
 	}
@@ -146,12 +146,12 @@ func (d *definition) check(o, old *checks.Object) []Violation {
 
 // filledByWebhook reports a required field that Cluster API's mutating webhook sets before
 // the schema is checked.
-func filledByWebhook(o *checks.Object, e *field.Error) bool {
+func filledByWebhook(o *model.Object, e *field.Error) bool {
 	return e.Type == field.ErrorTypeRequired && e.Field == "spec.selector" && (o.Kind == "MachineDeployment" || o.Kind == "MachineSet")
 }
 
 // message words an error without the rejected value.
-func (d *definition) message(e *field.Error, objects ...*checks.Object) string {
+func (d *definition) message(e *field.Error, objects ...*model.Object) string {
 	text := e.Detail
 	if _, rest, ok := strings.Cut(text, " in body "); ok {
 		text = rest
@@ -166,7 +166,7 @@ func (d *definition) message(e *field.Error, objects ...*checks.Object) string {
 }
 
 // UnknownFields lists the fields of the spec that the CRD does not have; none without a CRD.
-func (s *Schema) UnknownFields(o *checks.Object) []string {
+func (s *Schema) UnknownFields(o *model.Object) []string {
 	if s.full == nil {
 		return nil
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -17,8 +17,8 @@ type relation struct {
 
 // relationInput is the field with its previous value and its surroundings.
 type relationInput struct {
-	checks.Value
-	old, spec, parent checks.Value
+	model.Value
+	old, spec, parent model.Value
 }
 
 func (in relationInput) sibling(name string) string { return in.parent.Find(name).Text() }
@@ -120,7 +120,7 @@ var relations = map[string][]relation{
 	},
 }
 
-func crossField(o *checks.Object, old checks.Value) []Violation {
+func crossField(o *model.Object, old model.Value) []Violation {
 	if o.APIVersion != "hypershift.openshift.io/v1beta1" {
 		return nil
 	}

@@ -8,13 +8,13 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Unstructured converts an object for Kubernetes' libraries, without its status. ok is
 // false for what JSON cannot hold; other rules report that.
-func Unstructured(o *checks.Object) (data map[string]any, ok bool) {
+func Unstructured(o *model.Object) (data map[string]any, ok bool) {
 	plain, err := poolspec.Plain(o.Value)
 	if data, ok = plain.(map[string]any); err != nil || !ok {
 		return nil, false
@@ -26,7 +26,7 @@ func Unstructured(o *checks.Object) (data map[string]any, ok bool) {
 
 // WithSpec returns a copy of the object with another spec. What stays keeps its position
 // and spelling; what is new gets the position of its parent.
-func WithSpec(o *checks.Object, spec any) *checks.Object {
+func WithSpec(o *model.Object, spec any) *model.Object {
 	root := o.Node()
 	for i := 0; i < len(root.Content); i += 2 {
 		if root.Content[i].Value == "spec" {
@@ -34,12 +34,12 @@ func WithSpec(o *checks.Object, spec any) *checks.Object {
 		}
 	}
 	out := *o
-	out.Value = checks.NewValue(root)
+	out.Value = model.NewValue(root)
 	return &out
 }
 
 // rewrite makes a node for data. n and v are what was written there.
-func rewrite(n *yaml.Node, v checks.Value, data any) *yaml.Node {
+func rewrite(n *yaml.Node, v model.Value, data any) *yaml.Node {
 	out := &yaml.Node{Kind: yaml.ScalarNode, Line: n.Line, Column: n.Column}
 	switch data := data.(type) {
 	case map[string]any:
@@ -52,7 +52,7 @@ func rewrite(n *yaml.Node, v checks.Value, data any) *yaml.Node {
 		}
 		for _, key := range slices.Sorted(maps.Keys(data)) {
 			if !v.Find(key).Present() {
-				out.Content = append(out.Content, rewrite(n, checks.Value{}, key), rewrite(n, checks.Value{}, data[key]))
+				out.Content = append(out.Content, rewrite(n, model.Value{}, key), rewrite(n, model.Value{}, data[key]))
 			}
 		}
 		return out
@@ -63,7 +63,7 @@ func rewrite(n *yaml.Node, v checks.Value, data any) *yaml.Node {
 			if i < len(items) {
 				out.Content = append(out.Content, rewrite(n.Content[i], items[i], item))
 			} else {
-				out.Content = append(out.Content, rewrite(n, checks.Value{}, item))
+				out.Content = append(out.Content, rewrite(n, model.Value{}, item))
 			}
 		}
 		return out
@@ -81,7 +81,7 @@ func rewrite(n *yaml.Node, v checks.Value, data any) *yaml.Node {
 }
 
 // Equal compares two values, ignoring style and the order of keys. Null equals absent.
-func Equal(a, b checks.Value) bool {
+func Equal(a, b model.Value) bool {
 	switch {
 	case !a.Exists() || !b.Exists():
 		return a.Exists() == b.Exists()
@@ -109,12 +109,12 @@ func Equal(a, b checks.Value) bool {
 }
 
 // Opaque reports whether a field, or anything in it, has a value that is not known yet.
-func Opaque(o *checks.Object, path string) bool {
+func Opaque(o *model.Object, path string) bool {
 	if o == nil {
 		return false
 	}
-	return anyScalar(o.Follow(path), poolspec.OpaqueText) || slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool {
-		return (p.Use == checks.Named || p.Use == checks.Dropped) && within(p.Field, path)
+	return anyScalar(o.Follow(path), poolspec.OpaqueText) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
+		return (p.Use == model.Named || p.Use == model.Dropped) && within(p.Field, path)
 	})
 }
 
@@ -123,11 +123,11 @@ func within(path, parent string) bool {
 	return ok && (parent == "" || rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-func anyScalar(v checks.Value, match func(string) bool) bool {
+func anyScalar(v model.Value, match func(string) bool) bool {
 	for _, field := range v.Fields() {
 		if anyScalar(field, match) {
 			return true
 		}
 	}
-	return v.IsScalar() && match(v.Text()) || slices.ContainsFunc(v.Items(), func(item checks.Value) bool { return anyScalar(item, match) })
+	return v.IsScalar() && match(v.Text()) || slices.ContainsFunc(v.Items(), func(item model.Value) bool { return anyScalar(item, match) })
 }

@@ -3,7 +3,7 @@ package crd
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // In Cluster API's v1beta2, references name an apiGroup where those of v1beta1 name an
@@ -27,7 +27,7 @@ var references = map[string][]string{
 }
 
 // oldReferences finds the references of a v1beta2 object that its CRD refuses for their form.
-func oldReferences(o *checks.Object) []string {
+func oldReferences(o *model.Object) []string {
 	if !strings.HasSuffix(o.APIVersion, "cluster.x-k8s.io/v1beta2") {
 		return nil
 	}
@@ -47,7 +47,7 @@ func oldReferences(o *checks.Object) []string {
 	return out
 }
 
-func referenceViolations(o *checks.Object) []Violation {
+func referenceViolations(o *model.Object) []Violation {
 	var out []Violation
 	for _, field := range oldReferences(o) {
 		message := "v1beta2 requires apiGroup: write it in place of apiVersion, without the version"
@@ -61,7 +61,7 @@ func referenceViolations(o *checks.Object) []Violation {
 
 // WithCurrentReferences gives the references of v1beta1 in a v1beta2 object the form that a
 // cluster stores. It returns the object itself if it has none.
-func WithCurrentReferences(o *checks.Object) *checks.Object {
+func WithCurrentReferences(o *model.Object) *model.Object {
 	fields := oldReferences(o)
 	if len(fields) == 0 {
 		return o
@@ -78,7 +78,7 @@ func WithCurrentReferences(o *checks.Object) *checks.Object {
 			ref, _ = ref[key].(map[string]any)
 		}
 		if apiVersion, ok := ref["apiVersion"].(string); ok {
-			ref["apiGroup"] = checks.GroupOf(apiVersion)
+			ref["apiGroup"] = model.GroupOf(apiVersion)
 		}
 		delete(ref, "apiVersion")
 		delete(ref, "namespace")

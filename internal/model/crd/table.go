@@ -11,7 +11,7 @@ import (
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 	"k8s.io/apimachinery/pkg/util/json"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -69,8 +69,8 @@ func builtin(apiVersion, kind string) *Schema {
 			}
 		}
 	}
-	return &Schema{defaults: onlyDefaults(root.structural()), check: func(o, old *checks.Object) []Violation {
-		var before checks.Value
+	return &Schema{defaults: onlyDefaults(root.structural()), check: func(o, old *model.Object) []Violation {
+		var before model.Value
 		if old != nil {
 			before = old.Value
 		}
@@ -107,7 +107,7 @@ func (f *tableField) structural() *structural.Structural {
 	return s
 }
 
-func (f *tableField) check(out []Violation, v, old checks.Value) []Violation {
+func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
 	if f == nil || !v.Exists() {
 		return out
 	}
@@ -127,12 +127,12 @@ func (f *tableField) check(out []Violation, v, old checks.Value) []Violation {
 		}
 	}
 	for _, item := range v.Items() {
-		out = f.children[eachItem].check(out, item, checks.Value{})
+		out = f.children[eachItem].check(out, item, model.Value{})
 	}
 	return out
 }
 
-func (f *tableField) problem(v, old checks.Value) string {
+func (f *tableField) problem(v, old model.Value) string {
 	text := v.Text()
 	n, integer := v.Int()
 	switch {
@@ -166,7 +166,7 @@ func (f *tableField) matches(text string) bool {
 }
 
 // typeOf is the OpenAPI type of a value after kubectl has converted it to JSON.
-func typeOf(v checks.Value) string {
+func typeOf(v model.Value) string {
 	switch {
 	case v.IsMap():
 		return "object"
@@ -188,7 +188,7 @@ func typeOf(v checks.Value) string {
 	return "number"
 }
 
-func wrongType(want string, v checks.Value) string {
+func wrongType(want string, v model.Value) string {
 	message := "must be of type " + want + ", not " + typeOf(v)
 	if want == "string" && v.IsScalar() {
 		message += "; quote the value"

@@ -8,15 +8,15 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Violation is one reason for which the API server rejects an object.
 type Violation struct {
-	// Field is a path that checks.Value.Follow takes; empty for the whole object.
+	// Field is a path that model.Value.Follow takes; empty for the whole object.
 	Field string
 	// Message never holds a secret.
 	Message string
@@ -24,7 +24,7 @@ type Violation struct {
 
 // Validate lists what a change makes invalid. Both sides must be defaulted; old is nil for
 // a creation.
-func (s *Schema) Validate(o, old *checks.Object) []Violation {
+func (s *Schema) Validate(o, old *model.Object) []Violation {
 	found := validateMetadata(o, old)
 	switch {
 	case old == nil:
@@ -50,12 +50,12 @@ var listIndex = regexp.MustCompile(`\[\d+\]`)
 
 // introduced leaves out what the base violates too: it was accepted, so the schema at hand
 // is not the whole truth. With a CRD and a stored object the server's ratcheting decides.
-func (s *Schema) introduced(o, old *checks.Object) []Violation {
+func (s *Schema) introduced(o, old *model.Object) []Violation {
 	found := s.check(o, old)
 	if len(found) == 0 || s.full != nil && !old.Rendered() {
 		return found
 	}
-	key := func(o *checks.Object, v Violation) [3]string {
+	key := func(o *model.Object, v Violation) [3]string {
 		return [3]string{listIndex.ReplaceAllString(v.Field, "[]"), v.Message, o.Follow(v.Field).Text()}
 	}
 	known := map[[3]string]int{}
@@ -69,7 +69,7 @@ func (s *Schema) introduced(o, old *checks.Object) []Violation {
 }
 
 // validateMetadata checks the labels and annotations that change.
-func validateMetadata(o, old *checks.Object) []Violation {
+func validateMetadata(o, old *model.Object) []Violation {
 	var out []Violation
 	for _, field := range []string{"labels", "annotations"} {
 		for key, v := range o.Find("metadata", field).Fields() {
@@ -94,11 +94,11 @@ func validateMetadata(o, old *checks.Object) []Violation {
 }
 
 // Locate translates a path as the API server writes it, where keys of maps are not quoted.
-func Locate(o *checks.Object, path string) string {
+func Locate(o *model.Object, path string) string {
 	v, rest := o.Value, strings.TrimPrefix(path, "<nil>")
 	for rest = strings.TrimPrefix(rest, "."); rest != ""; rest = strings.TrimPrefix(rest, ".") {
 		var step string
-		var next checks.Value
+		var next model.Value
 		if index := listIndex.FindString(rest); v.IsList() && index != "" && strings.HasPrefix(rest, index) {
 			step, next = index, v.Follow(index)
 		}

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Assess says whether a pool is all right and, if not, why. It reads nothing but its input.
@@ -124,12 +124,12 @@ func newAssessment(found cause.Input, d cause.Diagnosis) Assessment {
 
 // otherPools assesses the pools that one waits for, and passes on what their answers depend on.
 type otherPools struct {
-	reportOf func(*checks.Object) *Report
+	reportOf func(*model.Object) *Report
 	timer    clock.Timer
 	asked    []*Report
 }
 
-func (o *otherPools) assess(pool *checks.Object) steps.OtherPool {
+func (o *otherPools) assess(pool *model.Object) steps.OtherPool {
 	if o.reportOf == nil {
 		return steps.OtherPool{}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -16,7 +16,7 @@ type Clock struct {
 	// StuckAfter raises every shorter limit.
 	StuckAfter time.Duration
 	// Advanced is when a caller that watches last saw the ProgressMark of an object change.
-	Advanced map[checks.Reference]time.Time
+	Advanced map[model.Reference]time.Time
 }
 
 // Limit is a limit as the caller's setting leaves it.
@@ -27,7 +27,7 @@ func (c Clock) Limit(limit time.Duration) time.Duration {
 // ProgressMark changes when an object advances in a way that leaves no timestamp: fewer pods are
 // left to drain, a wait gets another reason, a host another state, or a pool other counters.
 // Faults and messages are left out, because a retry changes them too.
-func ProgressMark(o *checks.Object) string {
+func ProgressMark(o *model.Object) string {
 	marks := []string{o.Find("metadata", "generation").Text(), tree.HostState(o)}
 	for _, field := range tree.CounterFields {
 		marks = append(marks, o.Find("status", field).Text())

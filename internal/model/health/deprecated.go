@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
@@ -90,12 +90,12 @@ func (r *Report) BlockerNames() string { return blockerNames(r.Blockers) }
 // StuckFinding reports Stuck, which must have an Ailment.
 //
 // Deprecated: Read the findings of the pool.
-func (r *Report) StuckFinding() checks.Finding { return r.withEvidence(r.Stuck.Problem) }
+func (r *Report) StuckFinding() model.Finding { return r.withEvidence(r.Stuck.Problem) }
 
 // Activity is the latest recorded time at which anything happened to an object.
 //
 // Deprecated: Read Assessment.Since.
-func (*Report) Activity(o *checks.Object) time.Time {
+func (*Report) Activity(o *model.Object) time.Time {
 	metadata := o.Find("metadata")
 	at := tree.Latest(metadata.Find("creationTimestamp").Time(), metadata.Find("deletionTimestamp").Time(),
 		conditions.Edited(o, "spec"), conditions.Written(o, "scale"))
@@ -108,8 +108,8 @@ func (*Report) Activity(o *checks.Object) time.Time {
 // Block adds to Blockers, but changes no health. The result is valid until the next call.
 //
 // Deprecated: A Report is complete.
-func (r *Report) Block(o *checks.Object, c Condition, reason string) *Blocker {
-	t := tree.Build(tree.Input{Snapshot: checks.NewBuilder().Snapshot(), Pool: o})
+func (r *Report) Block(o *model.Object, c Condition, reason string) *Blocker {
+	t := tree.Build(tree.Input{Snapshot: model.NewBuilder().Snapshot(), Pool: o})
 	blocker := newBlocker(t, steps.Unmet{Step: PoolConditions, Object: t.Pool, Condition: c}, cmp.Or(reason, ByPreflight))
 	r.Blockers = append(r.Blockers, blocker)
 	return &r.Blockers[len(r.Blockers)-1]

@@ -8,14 +8,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The numbers are those of the released constants, which programs could not name.
 func TestWhatEarlierReleasesGavePrograms(t *testing.T) {
 	explained := func(objects []fields) *pools.Pool {
-		p := pools.Find(pools.Input{Snapshot: snapshot(t, objects...), Now: now, Claimed: func(*checks.Object) bool { return false }})[0]
+		p := pools.Find(pools.Input{Snapshot: snapshot(t, objects...), Now: now, Claimed: func(*model.Object) bool { return false }})[0]
 		p.Explain()
 		return p
 	}

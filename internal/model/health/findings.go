@@ -6,20 +6,20 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // maxDetails keeps the finding of a large pool readable.
 const maxDetails = 10
 
 // Finding makes a finding about the pool that points at a problem.
-func (r *Report) Finding(p Problem, message string) checks.Finding {
-	f := checks.Finding{Object: r.Pool.Ref(), Message: message, Position: p.Object.At(p.At)}
+func (r *Report) Finding(p Problem, message string) model.Finding {
+	f := model.Finding{Object: r.Pool.Ref(), Message: message, Position: p.Object.At(p.At)}
 	if p.Object == r.Pool {
 		f.Field = p.At.Path()
 	}
@@ -43,22 +43,22 @@ func (r *Report) Ruled(steps ...Step) []Problem {
 
 // BlockerFinding names the first blocker in the message. The others, and what fails along
 // with them, are related.
-func (r *Report) BlockerFinding(prefix string, blockers []Blocker) checks.Finding {
+func (r *Report) BlockerFinding(prefix string, blockers []Blocker) model.Finding {
 	f := r.Finding(blockers[0].Problem, prefix+blockers[0].Subject()+": "+blockers[0].Message)
 	f.Related = append(lists.Map(blockers[1:], Blocker.Related), r.Symptoms()...)
 	return f
 }
 
 // Symptoms quotes what belongs in the finding of a blocker, beside the blockers.
-func (r *Report) Symptoms() []checks.Related {
+func (r *Report) Symptoms() []model.Related {
 	return r.details(lists.Map(slices.Concat(r.Blockers, r.Latent), func(b Blocker) Problem { return b.Problem })...)
 }
 
 // details quotes the causes, the other steps and the evidence, except what has been said.
 // Objects that report the same are counted.
-func (r *Report) details(said ...Problem) []checks.Related {
+func (r *Report) details(said ...Problem) []model.Related {
 	type place struct {
-		object    *checks.Object
+		object    *model.Object
 		condition string
 	}
 	seen := map[place]bool{}
@@ -75,12 +75,12 @@ func (r *Report) details(said ...Problem) []checks.Related {
 		}
 	}
 
-	var related []checks.Related
+	var related []model.Related
 	for _, group := range lists.Groups(fresh, func(l chain.Link) string { return l.Object.Kind + l.Text() }) {
 		link := group[0]
 		if len(related) < maxDetails || link.Object == r.Pool {
 			message := link.Text() + andMore(len(group)-1)
-			related = append(related, checks.Related{Subject: link.Subject(), Message: message, Position: link.Object.At(link.At)})
+			related = append(related, model.Related{Subject: link.Subject(), Message: message, Position: link.Object.At(link.At)})
 		}
 	}
 	return related
@@ -116,7 +116,7 @@ func andMore(n int) string {
 }
 
 // withEvidence reports a problem of the whole pool with its first detail. The rest is related.
-func (r *Report) withEvidence(p Problem) checks.Finding {
+func (r *Report) withEvidence(p Problem) model.Finding {
 	f := r.Finding(p, chain.Printable(p.Message))
 	if details := r.details(p); len(details) > 0 {
 		f.Message += "; " + details[0].Subject + ": " + details[0].Message
@@ -126,9 +126,9 @@ func (r *Report) withEvidence(p Problem) checks.Finding {
 }
 
 // DeletionFinding reports a deletion that is Stuck.
-func (r *Report) DeletionFinding() (checks.Finding, bool) {
+func (r *Report) DeletionFinding() (model.Finding, bool) {
 	if !r.deletionIsStuck() {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	return r.withEvidence(r.deletion()), true
 }

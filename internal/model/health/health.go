@@ -3,7 +3,7 @@ package health
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
@@ -111,7 +111,7 @@ type Report struct {
 	// chain is Assessment.Chain with its times and weights, for the pools that wait for this one.
 	chain  []chain.Link
 	moves  bool
-	wanted []checks.Reference
+	wanted []model.Reference
 
 	// plan and knownHolds are the caller's, for Refine.
 	plan       Plan
@@ -135,4 +135,4 @@ func (r *Report) Moves() bool { return r.moves }
 
 // Wanted lists the objects that would tell more about the cause, but are not in the input.
 // A reference without a name stands for all objects of the kind in the namespace.
-func (r *Report) Wanted() []checks.Reference { return fewRequests(r.wanted) }
+func (r *Report) Wanted() []model.Reference { return fewRequests(r.wanted) }

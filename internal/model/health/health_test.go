@@ -13,11 +13,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var now = time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC)
@@ -122,7 +122,7 @@ func nodePool(completed string, spec fields, nodes int, conditions ...fields) fi
 	return o
 }
 
-func snapshot(t *testing.T, objects ...fields) *checks.Snapshot {
+func snapshot(t *testing.T, objects ...fields) *model.Snapshot {
 	t.Helper()
 	var docs []string
 	for _, o := range objects {
@@ -143,13 +143,13 @@ func explainNodePool(t *testing.T, objects ...fields) *nodepool.Pool {
 }
 
 // warnings lists the rules that warn, and everything that they say.
-func warnings(t *testing.T, r checks.Result) (rules []string, text string) {
+func warnings(t *testing.T, r model.Result) (rules []string, text string) {
 	t.Helper()
 	for _, n := range r.NotEvaluated {
-		require.NotEqual(t, checks.InternalError, n.ID)
+		require.NotEqual(t, model.InternalError, n.ID)
 	}
 	for _, f := range r.Findings {
-		if f.Severity != checks.Info {
+		if f.Severity != model.Info {
 			rules, text = append(rules, f.Rule), text+fmt.Sprintln(f.Message, f.Related)
 		}
 	}
@@ -212,7 +212,7 @@ func TestNodePoolsAndMachineDeploymentsAgree(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			plain := pools.Find(pools.Input{Snapshot: snapshot(t, test.objects()...), Now: now, Claimed: func(*checks.Object) bool { return false }})[0]
+			plain := pools.Find(pools.Input{Snapshot: snapshot(t, test.objects()...), Now: now, Claimed: func(*model.Object) bool { return false }})[0]
 			plain.Explain()
 			rules, text := warnings(t, plain.Result)
 			assert.ElementsMatch(t, strings.Fields(test.rule), rules, text)

@@ -3,13 +3,13 @@ package health
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Input is a pool with the objects that belong to it, and what only the caller can know of it.
@@ -17,28 +17,28 @@ type Input struct {
 	Now   time.Time
 	Clock Clock
 	// Snapshot holds the objects behind and above the pool.
-	Snapshot *checks.Snapshot
+	Snapshot *model.Snapshot
 	// Relations are those of Snapshot. Without them, Assess makes its own.
 	Relations *Relations
 	// ReportOf assesses another pool of the Cluster, which this one waits for. It may be nil.
 	// Pools share the result, and do not modify it.
-	ReportOf func(*checks.Object) *Report
+	ReportOf func(*model.Object) *Report
 
 	// Pool is what findings are about.
-	Pool *checks.Object
+	Pool *model.Object
 	// Workload is the Cluster API object that manages the machines: the pool itself, or the
 	// MachineDeployment or MachineSet of a NodePool. It is nil when the input lacks it.
-	Workload *checks.Object
+	Workload *model.Object
 	// Cluster is the pool's Cluster, and Infrastructure the provider's object behind a
 	// MachinePool. Both may be nil.
-	Cluster, Infrastructure *checks.Object
+	Cluster, Infrastructure *model.Object
 	// Parent is the Cluster or HostedCluster whose deletion takes the pool along, or nil.
-	Parent   *checks.Object
+	Parent   *model.Object
 	Sets     []Set
-	Machines []*checks.Object
+	Machines []*model.Object
 	// Current are the Machines and MachineSets that match the spec. A rollout waits for them,
 	// but not for outdated ones.
-	Current map[*checks.Object]bool
+	Current map[*model.Object]bool
 	// AllMachines is true when no Machine of the pool is missing from the input.
 	AllMachines bool
 
@@ -71,7 +71,7 @@ type Input struct {
 // Fault is an unmet step that only the caller can see, such as a missing Secret.
 type Fault struct {
 	Step   Step
-	Object *checks.Object
+	Object *model.Object
 	// Condition says what is wrong, and since when. It needs no type.
 	Condition Condition
 	// Remedy replaces the advice of the step.
@@ -89,7 +89,7 @@ type Fault struct {
 	// Rule is the id of that rule, if it reports Finding as it is. Without a Finding, the input
 	// cannot prove the fault, which is then Advisory.
 	Rule    string
-	Finding *checks.Finding
+	Finding *model.Finding
 }
 
 // Deleting reports whether the pool or its parent is being deleted.

@@ -3,13 +3,13 @@ package health
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 )
 
 // Link is what one object on the way to the cause reports. Its texts are masked.
 type Link struct {
-	Object *checks.Object
+	Object *model.Object
 	// Type and Status are those of a condition, or empty.
 	Type, Status    string
 	Reason, Message string

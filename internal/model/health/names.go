@@ -1,7 +1,7 @@
 package health
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
@@ -152,15 +152,15 @@ var EventKind = tree.EventKind
 func All() []Health { return cause.AllHealths() }
 
 // Reads reports whether a kind outside Cluster API and HyperShift can hold a cause.
-func Reads(kind checks.GroupKind) bool { return tree.Reads(kind) }
+func Reads(kind model.GroupKind) bool { return tree.Reads(kind) }
 
 // IsRoutineEvent is true for an Event that no cause can use.
-func IsRoutineEvent(o *checks.Object) bool { return tree.IsRoutineEvent(o) }
+func IsRoutineEvent(o *model.Object) bool { return tree.IsRoutineEvent(o) }
 
 // Draining finds the condition with which a deleted Machine waits for its pods to be evicted.
-func Draining(m *checks.Object) (Condition, bool) { return steps.Draining(m) }
+func Draining(m *model.Object) (Condition, bool) { return steps.Draining(m) }
 
 // OnDeleteHold is the wait of a pool with the strategy OnDelete, whose Machines are in a namespace.
-func OnDeleteHold(pool *checks.Object, namespace string) Hold {
+func OnDeleteHold(pool *model.Object, namespace string) Hold {
 	return text.OnDeleteHold(pool, namespace)
 }

@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -63,7 +63,7 @@ func TestRoutineWaitIsReportedWithoutAdvice(t *testing.T) {
 	} {
 		test := limitCases()[name]
 		objects := withSpec(test.at(test.limit-1), thePool, fields{"replicas": 2})
-		p := pools.Find(pools.Input{Snapshot: snapshot(t, objects...), Now: now, Claimed: func(*checks.Object) bool { return false }})[0]
+		p := pools.Find(pools.Input{Snapshot: snapshot(t, objects...), Now: now, Claimed: func(*model.Object) bool { return false }})[0]
 		p.Explain()
 
 		rules, _ := warnings(t, p.Result)

@@ -5,22 +5,22 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Problem is an unmet step as findings quote it.
 type Problem struct {
 	Step   Step
-	Object *checks.Object
+	Object *model.Object
 	// At is the place in Object.
-	At checks.Value
+	At model.Value
 	// Message is in the words of the controller, where it says anything.
 	Message   string
 	Condition Condition
@@ -30,7 +30,7 @@ type Problem struct {
 	Advisory bool
 }
 
-func newProblem(step Step, o *checks.Object, c Condition, since time.Time) Problem {
+func newProblem(step Step, o *model.Object, c Condition, since time.Time) Problem {
 	return Problem{Step: step, Object: o, At: c.Value, Message: conditions.Quote(c), Condition: c, Since: since}
 }
 
@@ -42,8 +42,8 @@ func problemOf(u steps.Unmet) Problem {
 func (p Problem) Subject() string { return p.Object.Kind + "/" + p.Object.Name }
 
 // Related turns the problem into a detail of a finding.
-func (p Problem) Related() checks.Related {
-	return checks.Related{Subject: p.Subject(), Message: p.Message, Position: p.Object.At(p.At)}
+func (p Problem) Related() model.Related {
+	return model.Related{Subject: p.Subject(), Message: p.Message, Position: p.Object.At(p.At)}
 }
 
 // saysTheSame reports whether objects of one kind report one step in the same words.

@@ -3,32 +3,32 @@ package health
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 )
 
 // Rules lists the rules that apply to assessed pools of every kind. Blockers and stuck
 // deletions have a rule id for each kind of pool, so callers report those.
-func Rules() []checks.Rule[*Report] { return rules }
+func Rules() []model.Rule[*Report] { return rules }
 
-var rules = []checks.Rule[*Report]{willBlockRule, stalledRule, loopRule, unhealthyRule}
+var rules = []model.Rule[*Report]{willBlockRule, stalledRule, loopRule, unhealthyRule}
 
-var willBlockRule = checks.Rule[*Report]{Meta: checks.Meta{
-	ID: "rollout/will-block", Severity: checks.Warning,
+var willBlockRule = model.Rule[*Report]{Meta: model.Meta{
+	ID: "rollout/will-block", Severity: model.Warning,
 	Title:  "A problem would block the next rollout",
 	Why:    "A paused Machine, an unhealthy node or an etcd cluster that cannot be inspected blocks nothing while no machine has to be replaced. It can stop the next upgrade, scaling or remediation.",
 	Fix:    "Fix the problem before the next change to the pool.",
 	Source: "Cluster API conditions, preflight checks and annotation cluster.x-k8s.io/paused",
 	Fails:  example("  name: md-0-a-0\n", "  name: md-0-a-0\n  annotations: {cluster.x-k8s.io/paused: \"\"}\n"),
 	Passes: example(),
-}, Check: func(r *Report, out *checks.Sink) {
+}, Check: func(r *Report, out *model.Sink) {
 	if len(r.Latent) > 0 && !r.Deleting() {
 		out.Report(r.BlockerFinding("the next rollout may be blocked by ", r.Latent))
 	}
 }}
 
-var stalledRule = checks.Rule[*Report]{Meta: checks.Meta{
-	ID: "rollout/stalled", Severity: checks.Warning,
+var stalledRule = model.Rule[*Report]{Meta: model.Meta{
+	ID: "rollout/stalled", Severity: model.Warning,
 	Title:  "A pool has made no progress for a long time",
 	Why:    "The pool has work left and no known blocker, but the object that owes the next step says nothing. Without a step to blame, the limit is two hours in which no machine was created or deleted and no condition changed, or one hour while a condition is failing.",
 	Fix:    "Check the listed conditions, then check that the controllers of Cluster API, the provider and HyperShift are running and read their logs. For an in-place update of a NodePool, check the nodes' machineconfiguration.openshift.io annotations.",
@@ -37,8 +37,8 @@ var stalledRule = checks.Rule[*Report]{Meta: checks.Meta{
 	Passes: example(),
 }, Check: reportKind(steps.Stalled)}
 
-var loopRule = checks.Rule[*Report]{Meta: checks.Meta{
-	ID: "rollout/remediation-loop", Severity: checks.Warning,
+var loopRule = model.Rule[*Report]{Meta: model.Meta{
+	ID: "rollout/remediation-loop", Severity: model.Warning,
 	Title:  "New machines are replaced before they join",
 	Why:    "A MachineHealthCheck deletes a machine that has no node when its startup timeout ends. If every replacement fails in the same way, the pool always looks as if a machine were just booting. The sign is a machine that was created an hour or more after the pool began to wait for a node.",
 	Fix:    "Read the console and bootstrap logs of the newest machine before it is deleted. If machines are merely slow, raise nodeStartupTimeout. If you have just replaced the machine yourself, wait for it to join.",
@@ -48,8 +48,8 @@ var loopRule = checks.Rule[*Report]{Meta: checks.Meta{
 	Passes: example(),
 }, Check: reportKind(steps.Looping)}
 
-func reportKind(kind steps.Kind) func(*Report, *checks.Sink) {
-	return func(r *Report, out *checks.Sink) {
+func reportKind(kind steps.Kind) func(*Report, *model.Sink) {
+	return func(r *Report, out *model.Sink) {
 		problems := r.ofKind(kind)
 		if len(problems) == 0 || r.Deleting() {
 			return
@@ -62,15 +62,15 @@ func reportKind(kind steps.Kind) func(*Report, *checks.Sink) {
 	}
 }
 
-var unhealthyRule = checks.Rule[*Report]{Meta: checks.Meta{
-	ID: "rollout/unhealthy", Severity: checks.Warning,
+var unhealthyRule = model.Rule[*Report]{Meta: model.Meta{
+	ID: "rollout/unhealthy", Severity: model.Warning,
 	Title:  "A condition has been failing for too long",
 	Why:    "A condition of the pool or one of its machines has been unhealthy for longer than a boot, a drain or a repair takes. Examples are a failed health check that is not remediated, a node that is not ready, and an instance that cannot be provisioned.",
 	Fix:    "Fix the cause that the quoted condition names. If the input has no Machines, add them to see which machine is affected.",
 	Source: "Condition types of Cluster API and HyperShift, each with its healthy value and time limit",
 	Fails:  example(`{type: HealthCheckSucceeded, status: "True"`, `{type: HealthCheckSucceeded, status: "False", message: the node reports KernelDeadlock`),
 	Passes: example(),
-}, Check: func(r *Report, out *checks.Sink) {
+}, Check: func(r *Report, out *model.Sink) {
 	problems := r.unexplained()
 	if len(problems) == 0 {
 		return
@@ -126,8 +126,8 @@ status:
 `
 
 // example explains the sample after replacements, given as pairs.
-func example(changes ...string) checks.Example {
-	return checks.Example{
+func example(changes ...string) model.Example {
+	return model.Example{
 		Args:  "explain -f pool.yaml --now 2026-09-20T10:30:00Z",
 		Files: "-- pool.yaml --\n" + strings.NewReplacer(changes...).Replace(sample),
 	}

@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 )
@@ -77,20 +77,20 @@ func (w world) objects() []fields {
 }
 
 // assess explains the pool "workers", of whichever kind.
-func assess(t *testing.T, clock health.Clock, objects ...fields) (health.Assessment, checks.Result) {
+func assess(t *testing.T, clock health.Clock, objects ...fields) (health.Assessment, model.Result) {
 	t.Helper()
 	r, result := explainPool(t, clock, objects...)
 	return r.Assessment, result
 }
 
-func explainPool(t *testing.T, clock health.Clock, objects ...fields) (*health.Report, checks.Result) {
+func explainPool(t *testing.T, clock health.Clock, objects ...fields) (*health.Report, model.Result) {
 	t.Helper()
 	s := snapshot(t, objects...)
 	if hosted := nodepool.NewFleet(s, nodepool.Parameters{Now: now, Clock: clock}).Pools(); len(hosted) > 0 {
 		hazards.Explain(hosted[0])
 		return hosted[0].Health(), hosted[0].Result
 	}
-	all := pools.Find(pools.Input{Snapshot: s, Now: now, Clock: clock, Claimed: func(*checks.Object) bool { return false }})
+	all := pools.Find(pools.Input{Snapshot: s, Now: now, Clock: clock, Claimed: func(*model.Object) bool { return false }})
 	p := all[slices.IndexFunc(all, func(p *pools.Pool) bool { return p.Name == "workers" })]
 	p.Explain()
 	return p.Health(), p.Result
@@ -683,14 +683,14 @@ func TestUnreadableTimeIsNamedAndLowersNothing(t *testing.T) {
 func TestProgressThatOnlyAWatchSees(t *testing.T) {
 	mark := func(pods string) string {
 		s := snapshot(t, leaving(hour, "DrainingNode Drain not completed yet:\n* Pods "+pods+": not removed").objects()...)
-		m, _ := s.Get(checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"}, "clusters-demo", "m")
+		m, _ := s.Get(model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"}, "clusters-demo", "m")
 		return health.ProgressMark(m)
 	}
 	assert.NotEqual(t, mark("a/x, a/y, ... (3 more)"), mark("a/x, a/y, ... (2 more)"))
 	assert.Equal(t, mark("a/x, a/y"), mark("a/x, a/z"), "a pod that returns is no progress")
 
-	m := checks.Reference{GroupKind: checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"}, Namespace: "clusters-demo", Name: "m"}
-	a, _ := assess(t, health.Clock{Advanced: map[checks.Reference]time.Time{m: now.Add(-time.Minute)}}, leaving(hour, "DrainingNode").objects()...)
+	m := model.Reference{GroupKind: model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Machine"}, Namespace: "clusters-demo", Name: "m"}
+	a, _ := assess(t, health.Clock{Advanced: map[model.Reference]time.Time{m: now.Add(-time.Minute)}}, leaving(hour, "DrainingNode").objects()...)
 	assert.Equal(t, health.Progressing, a.Health)
 }
 

@@ -3,11 +3,11 @@ package health
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // maxGets is how many objects of a kind are asked for by name. For more, one list is cheaper.
@@ -15,7 +15,7 @@ const maxGets = 3
 
 // wanted lists what the input lacks and could change the answer. Each reference costs a request
 // to a live cluster, so a pool that only waits asks for less than one that fails.
-func wanted(found cause.Input, d cause.Diagnosis, others *otherPools) []checks.Reference {
+func wanted(found cause.Input, d cause.Diagnosis, others *otherPools) []model.Reference {
 	refs := found.Lacking(d.Controllers...)
 	for _, m := range found.Machines {
 		refs = append(refs, tree.Missing(m.WithParts()...)...)
@@ -42,8 +42,8 @@ func wanted(found cause.Input, d cause.Diagnosis, others *otherPools) []checks.R
 }
 
 // wantedWhileWaiting lists the objects on which the clock of a step depends.
-func wantedWhileWaiting(t *tree.Tree, u steps.Unmet) []checks.Reference {
-	var refs []checks.Reference
+func wantedWhileWaiting(t *tree.Tree, u steps.Unmet) []model.Reference {
+	var refs []model.Reference
 	switch u.Step {
 	case OperatorPass:
 		refs = t.Lacking(allOf(EventKind, t.Pool.Object))
@@ -67,14 +67,14 @@ func wantedWhileWaiting(t *tree.Tree, u steps.Unmet) []checks.Reference {
 }
 
 // wantedForWait lists what can explain the one step that a page shows before its limit.
-func wantedForWait(t *tree.Tree, awaited cause.Diagnosis) []checks.Reference {
+func wantedForWait(t *tree.Tree, awaited cause.Diagnosis) []model.Reference {
 	if awaited.Unmet == nil {
 		return nil
 	}
 	return append(t.Lacking(awaited.Controllers...), t.Lacking(allOf(EventKind, awaited.Unmet.Object.Object))...)
 }
 
-func wantedForFailure(found cause.Input) []checks.Reference {
+func wantedForFailure(found cause.Input) []model.Reference {
 	t := found.Tree
 	refs := append(tree.Missing(t.Pool.WithParts()...), missingInCluster(t)...)
 	if len(t.Machines) > 0 {
@@ -89,26 +89,26 @@ func wantedForFailure(found cause.Input) []checks.Reference {
 			refs = append(refs, t.Lacking(t.ControllersNeededBy(u.Object.Object)...)...)
 		}
 	}
-	events := lists.Map(objects, func(o *tree.Object) checks.Reference { return allOf(EventKind, o.Object) })
+	events := lists.Map(objects, func(o *tree.Object) model.Reference { return allOf(EventKind, o.Object) })
 	return append(refs, t.Lacking(lists.Distinct(events)...)...)
 }
 
-func missingInCluster(t *tree.Tree) []checks.Reference {
+func missingInCluster(t *tree.Tree) []model.Reference {
 	return tree.Missing(slices.Concat(tree.Present(t.Cluster), t.ClusterInfrastructure.Subtree())...)
 }
 
 // allOf stands for all objects of a kind in the namespace of another.
-func allOf(kind checks.GroupKind, beside *checks.Object) checks.Reference {
-	return checks.Reference{GroupKind: kind, Namespace: beside.Namespace}
+func allOf(kind model.GroupKind, beside *model.Object) model.Reference {
+	return model.Reference{GroupKind: kind, Namespace: beside.Namespace}
 }
 
 // fewRequests drops repeated references, and asks for a list instead of many objects of a kind.
-func fewRequests(wanted []checks.Reference) []checks.Reference {
-	listOf := func(ref checks.Reference) checks.Reference {
-		return checks.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}
+func fewRequests(wanted []model.Reference) []model.Reference {
+	listOf := func(ref model.Reference) model.Reference {
+		return model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}
 	}
 
-	var requests []checks.Reference
+	var requests []model.Reference
 	for _, group := range lists.Groups(lists.Distinct(wanted), listOf) {
 		if len(group) > maxGets && group[0].GroupKind != tree.DeploymentKind {
 			requests = append(requests, listOf(group[0]))

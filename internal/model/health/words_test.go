@@ -16,14 +16,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // dump is the input of a run of explain.
@@ -123,7 +123,7 @@ func (d dump) answers(t *testing.T, text string) []string {
 	s, err := manifests.Read(text)
 	require.NoError(t, err, d.name)
 	var out []string
-	add := func(pool *checks.Object, a health.Assessment, result checks.Result) {
+	add := func(pool *model.Object, a health.Assessment, result model.Result) {
 		answer := fmt.Sprint(pool.Name, " ", a.Health, " ", a.Step)
 		// The edits of a NodePool follow from hashes, which hold the name of its pull secret.
 		if cause, ok := a.Cause(); ok && cause.Reason != health.SpecChanged {

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // WorkloadCluster is the cluster in which a pool's Nodes are.
@@ -66,7 +66,7 @@ func (r *Report) with(w *WorkloadCluster, find EvidenceFinder) *Report {
 	in := r.Input
 	in.Holds = r.knownHolds
 	if r.ReportOf != nil {
-		in.ReportOf = func(o *checks.Object) *Report { return r.ReportOf(o).with(w, find) }
+		in.ReportOf = func(o *model.Object) *Report { return r.ReportOf(o).with(w, find) }
 	}
 	return assess(in, r.plan, w, find)
 }

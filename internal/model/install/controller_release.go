@@ -3,16 +3,16 @@ package install
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // KubeadmControlPlane is the name of the controller that the upgrade of a control plane depends on.
 const KubeadmControlPlane = "control-plane-kubeadm"
 
 // releaseKinds are those that show the release of a provider.
-var releaseKinds = []checks.GroupKind{
+var releaseKinds = []model.GroupKind{
 	DeploymentKind, inventoryKind,
 	{Group: operatorGroup, Kind: "BootstrapProvider"},
 	{Group: operatorGroup, Kind: "ControlPlaneProvider"},
@@ -28,7 +28,7 @@ type ProviderRelease struct {
 }
 
 // ReleaseOf asks the first side that shows a release of a controller.
-func ReleaseOf(controller string, sides ...*checks.Snapshot) ProviderRelease {
+func ReleaseOf(controller string, sides ...*model.Snapshot) ProviderRelease {
 	for _, side := range sides {
 		if oldest := oldestRelease(controller, side); !oldest.Version.IsZero() {
 			return ProviderRelease{Release: oldest}
@@ -46,7 +46,7 @@ func ReleaseOf(controller string, sides ...*checks.Snapshot) ProviderRelease {
 	return ProviderRelease{}
 }
 
-func oldestRelease(controller string, s *checks.Snapshot) (oldest Release) {
+func oldestRelease(controller string, s *model.Snapshot) (oldest Release) {
 	for _, kind := range releaseKinds {
 		for _, o := range s.List(kind, "") {
 			in := Of(o)
@@ -63,11 +63,11 @@ func oldestRelease(controller string, s *checks.Snapshot) (oldest Release) {
 
 // controlPlaneVersion is zero unless the object is a KubeadmControlPlane, or a Cluster whose
 // topology may generate one.
-func controlPlaneVersion(o *checks.Object) version.Version {
+func controlPlaneVersion(o *model.Object) version.Version {
 	switch o.GroupKind() {
-	case checks.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}:
+	case model.GroupKind{Group: "controlplane.cluster.x-k8s.io", Kind: "KubeadmControlPlane"}:
 		return version.Read(o.Find("spec", "version").Text())
-	case checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}:
+	case model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}:
 		return version.Read(o.Find("spec", "topology", "version").Text())
 	}
 	return version.Version{}
@@ -75,7 +75,7 @@ func controlPlaneVersion(o *checks.Object) version.Version {
 
 // NeedsControlPlaneRelease reports whether an object asks for a version of Kubernetes that
 // some releases of the kubeadm control plane provider cannot roll out.
-func NeedsControlPlaneRelease(o *checks.Object) bool {
+func NeedsControlPlaneRelease(o *model.Object) bool {
 	v := controlPlaneVersion(o)
 	if v.IsZero() {
 		return false
@@ -89,17 +89,17 @@ func NeedsControlPlaneRelease(o *checks.Object) bool {
 }
 
 // SameControlPlaneVersion reports whether two sides of an object ask for the same version.
-func SameControlPlaneVersion(a, b *checks.Object) bool {
+func SameControlPlaneVersion(a, b *model.Object) bool {
 	return version.SameString(controlPlaneVersion(a), controlPlaneVersion(b))
 }
 
 // HasControlPlaneVersion reports whether an object asks the kubeadm control plane provider for a
 // version, which its release may not support.
-func HasControlPlaneVersion(o *checks.Object) bool { return !controlPlaneVersion(o).IsZero() }
+func HasControlPlaneVersion(o *model.Object) bool { return !controlPlaneVersion(o).IsZero() }
 
 // ChangesMinor reports whether two sides of a pool, a control plane or a Cluster ask for different
 // minors of Kubernetes.
-func ChangesMinor(a, b *checks.Object) bool {
+func ChangesMinor(a, b *model.Object) bool {
 	if !strings.HasSuffix(a.Group(), "cluster.x-k8s.io") {
 		return false
 	}

@@ -3,8 +3,8 @@ package install
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 const (
@@ -13,8 +13,8 @@ const (
 )
 
 var (
-	coreProviderKind = checks.GroupKind{Group: operatorGroup, Kind: "CoreProvider"}
-	crdKind          = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	coreProviderKind = model.GroupKind{Group: operatorGroup, Kind: "CoreProvider"}
+	crdKind          = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
 
 	// firstWithPinField is the first release whose API has worker version pins.
 	firstWithPinField = version.Read("v1.15.0")
@@ -54,7 +54,7 @@ func (r Release) precedes(first version.Version) bool {
 // CoreReleases finds the oldest and the newest release that the sides of a change show.
 // They differ if the change upgrades Cluster API: either may then see the other edits.
 // A side may be nil.
-func CoreReleases(sides ...*checks.Snapshot) (oldest, newest Release) {
+func CoreReleases(sides ...*model.Snapshot) (oldest, newest Release) {
 	for _, side := range sides {
 		for _, r := range coreReleases(side) {
 			if oldest.Version.IsZero() || version.Older(r.Version, oldest.Version, version.Plain) {
@@ -69,11 +69,11 @@ func CoreReleases(sides ...*checks.Snapshot) (oldest, newest Release) {
 }
 
 // coreReleases asks the most direct kind that names a release.
-func coreReleases(s *checks.Snapshot) []Release {
+func coreReleases(s *model.Snapshot) []Release {
 	if s == nil {
 		return nil
 	}
-	for _, kind := range []checks.GroupKind{DeploymentKind, inventoryKind, coreProviderKind, turtlesKind, crdKind} {
+	for _, kind := range []model.GroupKind{DeploymentKind, inventoryKind, coreProviderKind, turtlesKind, crdKind} {
 		var out []Release
 		for _, o := range s.List(kind, "") {
 			if r := CoreRelease(o); !r.Version.IsZero() {
@@ -88,7 +88,7 @@ func coreReleases(s *checks.Snapshot) []Release {
 }
 
 // CoreRelease is the release that one object shows, if any.
-func CoreRelease(o *checks.Object) Release {
+func CoreRelease(o *model.Object) Release {
 	v := coreVersion(o)
 	if v.IsZero() {
 		return Release{}
@@ -96,7 +96,7 @@ func CoreRelease(o *checks.Object) Release {
 	return Release{Version: v, Basis: o.Kind + " " + o.Name}
 }
 
-func coreVersion(o *checks.Object) version.Version {
+func coreVersion(o *model.Object) version.Version {
 	if o.GroupKind() == crdKind {
 		return crdVersion(o)
 	}
@@ -112,7 +112,7 @@ func coreVersion(o *checks.Object) version.Version {
 
 // crdVersion recognizes v1.15, the newest known minor, by a field that it introduced.
 // A live base has this CRD without permission to read Deployments.
-func crdVersion(crd *checks.Object) version.Version {
+func crdVersion(crd *model.Object) version.Version {
 	if crd.Name != clusterCRD {
 		return version.Version{}
 	}
@@ -131,15 +131,15 @@ func crdVersion(crd *checks.Object) version.Version {
 	return version.Version{}
 }
 
-func labelledVersion(o *checks.Object) version.Version {
+func labelledVersion(o *model.Object) version.Version {
 	label, _ := o.Label("app.kubernetes.io/version")
 	return version.Read(label)
 }
 
 // HasPins reports whether an object is a Cluster with a worker version pin. What happens
 // to it depends on the release of the core controller.
-func HasPins(o *checks.Object) bool {
-	if o.GroupKind() != (checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}) {
+func HasPins(o *model.Object) bool {
+	if o.GroupKind() != (model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}) {
 		return false
 	}
 	for _, list := range []string{"machineDeployments", "machinePools"} {

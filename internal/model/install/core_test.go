@@ -7,26 +7,26 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func snapshot(t *testing.T, manifests ...string) *checks.Snapshot {
+func snapshot(t *testing.T, manifests ...string) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for _, manifest := range manifests {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(manifest), &node))
-		b.Add(checks.NewObject(&node, checks.Origin{}))
+		b.Add(model.NewObject(&node, model.Origin{}))
 	}
 	return b.Snapshot()
 }
 
 func deployment(name, image string) string {
-	return checks.ExampleObject("apps/v1", "Deployment", name, "spec: {template: {spec: {containers: [{name: manager, image: '"+image+"'}]}}}\n")
+	return model.ExampleObject("apps/v1", "Deployment", name, "spec: {template: {spec: {containers: [{name: manager, image: '"+image+"'}]}}}\n")
 }
 
 func coreProvider(body string) string {
-	return checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "CoreProvider", "core", body+"\n")
+	return model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "CoreProvider", "core", body+"\n")
 }
 
 func TestCoreRelease(t *testing.T) {
@@ -35,7 +35,7 @@ func TestCoreRelease(t *testing.T) {
 		schema = "{properties: {" + key + ": " + schema + "}}"
 	}
 	crd := func(schema string) string {
-		return checks.ExampleObject("apiextensions.k8s.io/v1", crdKind.Kind, clusterCRD, "spec: {versions: [{schema: {openAPIV3Schema: "+schema+"}}]}\n")
+		return model.ExampleObject("apiextensions.k8s.io/v1", crdKind.Kind, clusterCRD, "spec: {versions: [{schema: {openAPIV3Schema: "+schema+"}}]}\n")
 	}
 	for _, v := range []struct {
 		manifest, want     string
@@ -45,8 +45,8 @@ func TestCoreRelease(t *testing.T) {
 		{deployment("renamed", "example.com/cluster-api-controller:v1.15.0-beta.1@sha256:a"), "v1.15.0-beta.1", false, true},
 		{deployment("capi-controller-manager", "capi@sha256:a"), "", false, false},
 		{deployment("capv-controller-manager", "capv:v1.14.0"), "", false, false},
-		{checks.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: v1.14.2\n"), "v1.14.2", true, true},
-		{checks.ExampleObject("turtles-capi.cattle.io/v1alpha1", "CAPIProvider", "capi", "spec: {type: core, version: v1.9.5}\n"), "v1.9.5", true, true},
+		{model.ExampleObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "cluster-api", "version: v1.14.2\n"), "v1.14.2", true, true},
+		{model.ExampleObject("turtles-capi.cattle.io/v1alpha1", "CAPIProvider", "capi", "spec: {type: core, version: v1.9.5}\n"), "v1.9.5", true, true},
 		{coreProvider("spec: {version: v1.15.0-rc.1}"), "v1.15.0-rc.1", false, true},
 		{coreProvider("status: {installedVersion: v1.14.4}"), "v1.14.4", true, true},
 		{crd(schema), "v1.15.0", false, true},

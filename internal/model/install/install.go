@@ -8,9 +8,9 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
@@ -20,22 +20,22 @@ const (
 )
 
 // DeploymentKind is that of a controller's own workload.
-var DeploymentKind = checks.GroupKind{Group: "apps", Kind: "Deployment"}
+var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
 
 var (
-	turtlesKind      = checks.GroupKind{Group: "turtles-capi.cattle.io", Kind: "CAPIProvider"}
-	subscriptionKind = checks.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}
-	inventoryKind    = checks.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}
+	turtlesKind      = model.GroupKind{Group: "turtles-capi.cattle.io", Kind: "CAPIProvider"}
+	subscriptionKind = model.GroupKind{Group: "operators.coreos.com", Kind: "Subscription"}
+	inventoryKind    = model.GroupKind{Group: "clusterctl.cluster.x-k8s.io", Kind: "Provider"}
 )
 
 // Installation is a controller as one object asks for it.
 type Installation struct {
 	Controller *provider.Controller
-	Object     *checks.Object
+	Object     *model.Object
 	// Version is zero if the object does not name a release.
 	Version version.Version
 	// Build are the fields that choose the code to run, the most telling first.
-	Build []checks.Value
+	Build []model.Value
 	// Settings are flags, feature gates and the variables that advisories name. They may be secret.
 	Settings map[string]Setting
 }
@@ -43,12 +43,12 @@ type Installation struct {
 // Setting is the value of a flag or a variable, and where it is written.
 type Setting struct {
 	Text string
-	At   checks.Value
+	At   model.Value
 }
 
 // Reads reports whether all objects of a kind are worth reading. Deployments are too many:
 // see Mentioned.
-func Reads(gk checks.GroupKind) bool {
+func Reads(gk model.GroupKind) bool {
 	return gk.Group == operatorGroup || gk == turtlesKind || gk == subscriptionKind || gk == inventoryKind
 }
 
@@ -86,22 +86,22 @@ func isDistinctive(name string) bool { return strings.Contains(name, "-") }
 
 // DefaultObjects show the release of a controller in a default installation: its
 // Deployment, and clusterctl's record of it.
-func DefaultObjects(c *provider.Controller) []checks.Reference {
+func DefaultObjects(c *provider.Controller) []model.Reference {
 	namespace, name, known := strings.Cut(c.Deployment, "/")
 	if !known {
 		return nil
 	}
-	return []checks.Reference{
+	return []model.Reference{
 		{GroupKind: DeploymentKind, Namespace: namespace, Name: name},
 		{GroupKind: inventoryKind, Namespace: namespace, Name: c.Name},
 	}
 }
 
 // Defines reports whether an object installs a controller of machines.
-func Defines(o *checks.Object) bool { return controllerOf(o) != nil }
+func Defines(o *model.Object) bool { return controllerOf(o) != nil }
 
 // Of reads an object for which Defines is true, and is nil for any other.
-func Of(o *checks.Object) *Installation {
+func Of(o *model.Object) *Installation {
 	c := controllerOf(o)
 	if c == nil {
 		return nil
@@ -111,16 +111,16 @@ func Of(o *checks.Object) *Installation {
 	case DeploymentKind:
 		in.readContainer(manager(o.Get("spec", "template", "spec", "containers")), "image")
 	case subscriptionKind:
-		in.Build = []checks.Value{o.Get("spec", "channel"), o.Get("spec", "startingCSV"), o.Get("spec", "source")}
+		in.Build = []model.Value{o.Get("spec", "channel"), o.Get("spec", "startingCSV"), o.Get("spec", "source")}
 	case inventoryKind:
-		in.Version, in.Build = version.Read(o.Get("version").Text()), []checks.Value{o.Get("version")}
+		in.Version, in.Build = version.Read(o.Get("version").Text()), []model.Value{o.Get("version")}
 	default:
 		in.readProvider(o.Get("spec"))
 	}
 	return in
 }
 
-func controllerOf(o *checks.Object) *provider.Controller {
+func controllerOf(o *model.Object) *provider.Controller {
 	switch gk := o.GroupKind(); {
 	case gk == DeploymentKind:
 		return deployed(o)
@@ -159,7 +159,7 @@ func providerOfType(providerType, name string) *provider.Controller {
 }
 
 // deployed identifies a Deployment by its label, else by its name, else by its image.
-func deployed(o *checks.Object) *provider.Controller {
+func deployed(o *model.Object) *provider.Controller {
 	repository, _ := splitImage(manager(o.Get("spec", "template", "spec", "containers")).Get("image").Text())
 	if label, labelled := o.Label(providerLabel); labelled {
 		// Azure Service Operator comes with the Azure provider and its label, but has its own versions.
@@ -185,7 +185,7 @@ func deployed(o *checks.Object) *provider.Controller {
 }
 
 // manager is the container that runs the controller.
-func manager(containers checks.Value) checks.Value {
+func manager(containers model.Value) model.Value {
 	items := containers.Items()
 	for _, c := range items {
 		if name := c.Get("name").Text(); name == "manager" || name == "operator" {
@@ -197,7 +197,7 @@ func manager(containers checks.Value) checks.Value {
 			return c
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // splitImage returns the last part of the repository, and the tag.
@@ -208,9 +208,9 @@ func splitImage(image string) (repository, tag string) {
 }
 
 // readProvider reads the operator's provider spec, which Turtles embeds.
-func (in *Installation) readProvider(spec checks.Value) {
+func (in *Installation) readProvider(spec model.Value) {
 	in.Version = version.Read(spec.Get("version").Text())
-	in.Build = []checks.Value{spec.Get("version")}
+	in.Build = []model.Value{spec.Get("version")}
 	in.readContainer(manager(spec.Get("deployment", "containers")), "imageUrl")
 	in.Build = append(in.Build, spec.Get("fetchConfig", "url"), spec.Get("fetchConfig", "oci"))
 	in.addSettings("", spec.Get("manager", "additionalArgs"))
@@ -218,7 +218,7 @@ func (in *Installation) readProvider(spec checks.Value) {
 	in.addSettings("feature ", spec.Get("features"))
 }
 
-func (in *Installation) readContainer(container checks.Value, imageField string) {
+func (in *Installation) readContainer(container model.Value, imageField string) {
 	image := container.Get(imageField)
 	in.Build = append(in.Build, image)
 	// A tag such as 4.19 or 20260101 is no release of a controller.
@@ -230,19 +230,19 @@ func (in *Installation) readContainer(container checks.Value, imageField string)
 	for _, variable := range container.Get("env").Items() {
 		name := variable.Get("name").Text()
 		if slices.ContainsFunc(in.Controller.Advisories, func(a *provider.Advisory) bool { return a.Setting == name }) {
-			in.Settings[name] = Setting{variable.Canonical(func(string, checks.Value) bool { return false }), variable}
+			in.Settings[name] = Setting{variable.Canonical(func(string, model.Value) bool { return false }), variable}
 		}
 	}
 }
 
-func (in *Installation) addSettings(prefix string, settings checks.Value) {
+func (in *Installation) addSettings(prefix string, settings model.Value) {
 	for name, v := range settings.Fields() {
 		in.Settings[prefix+name] = Setting{v.Text(), v}
 	}
 }
 
 // addArguments reads "--flag=value" and "--flag value" alike. Words before the first flag have no name.
-func (in *Installation) addArguments(arguments []checks.Value) {
+func (in *Installation) addArguments(arguments []model.Value) {
 	flag := ""
 	for _, argument := range arguments {
 		value := argument.Text()

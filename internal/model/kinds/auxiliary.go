@@ -3,7 +3,7 @@ package kinds
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // auxiliaryGroups hold nothing but auxiliary kinds.
@@ -29,7 +29,7 @@ var auxiliaryKinds = []struct{ suffix, purpose string }{
 
 // Purpose says what an auxiliary kind is for, such as "a health check". It is empty for
 // all other kinds.
-func Purpose(gk checks.GroupKind) string {
+func Purpose(gk model.GroupKind) string {
 	if !InAPI(gk.Group) {
 		return ""
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
@@ -37,16 +37,16 @@ func MayEmbed(text []byte) bool {
 
 // Embeds reports whether an object carries the manifest of a pool, control plane, cluster,
 // class or template, as a value or as text. A reference to one has no spec, and does not count.
-func Embeds(o *checks.Object) bool { return len(Embedded(o)) > 0 }
+func Embeds(o *model.Object) bool { return len(Embedded(o)) > 0 }
 
 // blueprints are the forms from which Weave GitOps writes a pull request. No controller applies them.
-var blueprints = []checks.GroupKind{
+var blueprints = []model.GroupKind{
 	{Group: "capi.weave.works", Kind: "CAPITemplate"},
 	{Group: "templates.weave.works", Kind: "GitOpsTemplate"},
 }
 
 // Embedded lists those manifests. A name that is filled in later is left empty.
-func Embedded(o *checks.Object) []Link {
+func Embedded(o *model.Object) []Link {
 	if o.Kind == "CustomResourceDefinition" || slices.Contains(blueprints, o.GroupKind()) {
 		return nil
 	}
@@ -66,7 +66,7 @@ func Embedded(o *checks.Object) []Link {
 
 // DecodeData decodes a value in the field data. It is not ok unless the object is a Secret
 // and the value is base64, which an encrypted one is not.
-func DecodeData(o *checks.Object, value checks.Value) (text string, ok bool) {
+func DecodeData(o *model.Object, value model.Value) (text string, ok bool) {
 	if o.Kind != "Secret" {
 		return "", false
 	}
@@ -74,7 +74,7 @@ func DecodeData(o *checks.Object, value checks.Value) (text string, ok bool) {
 	return string(decoded), err == nil
 }
 
-func appendManifests(out []Link, v checks.Value) []Link {
+func appendManifests(out []Link, v model.Value) []Link {
 	if v.IsScalar() {
 		return append(out, ManifestsInText(v.Text())...)
 	}
@@ -97,7 +97,7 @@ func manifestLink(apiVersion, kind, name string) Link {
 	if !literalName.MatchString(name) {
 		name = ""
 	}
-	return Link{Group: checks.GroupOf(apiVersion), Kind: kind, Name: name}
+	return Link{Group: model.GroupOf(apiVersion), Kind: kind, Name: name}
 }
 
 // Embedded text is often a template, so it is searched and not parsed.
@@ -198,7 +198,7 @@ func (m *mapping) manifests() []Link {
 }
 
 func isMachineManifest(apiVersion, kind string) bool {
-	switch RoleOf(checks.GroupKind{Group: checks.GroupOf(apiVersion), Kind: kind}) {
+	switch RoleOf(model.GroupKind{Group: model.GroupOf(apiVersion), Kind: kind}) {
 	case Unrelated, Auxiliary, Unclassified, NodeManager:
 		return false
 	}

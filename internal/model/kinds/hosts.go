@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // AgentProvider is the API group of AgentMachines. Unlike those of other infrastructure
@@ -13,16 +13,16 @@ const AgentProvider = "capi-provider.agent-install.openshift.io"
 
 // hostProviders has the kinds that stand for a physical server, with the providers that put
 // machines on them. The kinds of a provider begin with its name.
-var hostProviders = map[checks.GroupKind][]string{
+var hostProviders = map[model.GroupKind][]string{
 	{Group: "metal3.io", Kind: "BareMetalHost"}:          {"Metal3", "Agent"},
 	{Group: "agent-install.openshift.io", Kind: "Agent"}: {"Agent"},
 }
 
 // IsHost reports whether objects of a kind stand for the servers of a bare-metal provider.
-func IsHost(gk checks.GroupKind) bool { return len(hostProviders[gk]) > 0 }
+func IsHost(gk model.GroupKind) bool { return len(hostProviders[gk]) > 0 }
 
 // usesHosts reports whether an object belongs or refers to a provider that puts machines on hosts of a kind.
-func usesHosts(o *checks.Object, host checks.GroupKind) bool {
+func usesHosts(o *model.Object, host model.GroupKind) bool {
 	if !InAPI(o.Group()) {
 		return false
 	}

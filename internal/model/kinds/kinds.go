@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // API groups.
@@ -51,7 +51,7 @@ const (
 )
 
 // RoleOf classifies a kind. The contracts of Cluster API fix how a provider's kinds end.
-func RoleOf(gk checks.GroupKind) Role {
+func RoleOf(gk model.GroupKind) Role {
 	if !InAPI(gk.Group) {
 		return foreignRole(gk)
 	}
@@ -66,7 +66,7 @@ func RoleOf(gk checks.GroupKind) Role {
 
 // RoleOfPart is the role that the name of a kind shows, in any API group. It is for kinds that
 // are known to be a provider's, as those of a Part are.
-func RoleOfPart(gk checks.GroupKind) Role {
+func RoleOfPart(gk model.GroupKind) Role {
 	switch role, listed := coreRoles[gk]; {
 	case listed:
 		return role
@@ -84,7 +84,7 @@ func RoleOfPart(gk checks.GroupKind) Role {
 	return Unclassified
 }
 
-var coreRoles = map[checks.GroupKind]Role{
+var coreRoles = map[model.GroupKind]Role{
 	{Group: ClusterAPI, Kind: "Cluster"}:              Cluster,
 	{Group: ClusterAPI, Kind: "ClusterClass"}:         Class,
 	{Group: ClusterAPI, Kind: "MachineDeployment"}:    Pool,
@@ -102,30 +102,30 @@ func InAPI(group string) bool {
 }
 
 // Describes reports whether a kind is in an API group that describes clusters or machines.
-func Describes(gk checks.GroupKind) bool {
+func Describes(gk model.GroupKind) bool {
 	return InAPI(gk.Group) && auxiliaryGroups[gk.Group] == ""
 }
 
 // IsTemplate reports whether machines or clusters are created from objects of the kind.
-func IsTemplate(gk checks.GroupKind) bool { return RoleOf(gk) == Template }
+func IsTemplate(gk model.GroupKind) bool { return RoleOf(gk) == Template }
 
 // HasVerdict reports whether the rules answer for objects of the kind themselves: pools,
 // control planes and clusters.
-func HasVerdict(gk checks.GroupKind) bool {
+func HasVerdict(gk model.GroupKind) bool {
 	return slices.Contains([]Role{Cluster, ControlPlane, Pool}, RoleOf(gk))
 }
 
 // OwnsMachines reports whether Machines are deleted with an object of the kind.
-func OwnsMachines(gk checks.GroupKind) bool { return HasVerdict(gk) || RoleOf(gk) == Machine }
+func OwnsMachines(gk model.GroupKind) bool { return HasVerdict(gk) || RoleOf(gk) == Machine }
 
 // MachineRelated reports whether an object is machine-related by its kind or its content.
 // Others become so when a pool, or a unit that is not rendered, refers to them.
-func MachineRelated(o *checks.Object) bool {
+func MachineRelated(o *model.Object) bool {
 	return InAPI(o.Group()) || RoleOf(o.GroupKind()) == Product || Embeds(o)
 }
 
 // ShapesMachines is MachineRelated without the auxiliary kinds, and with those of the setting machineKinds.
-func ShapesMachines(o *checks.Object, machineKinds []Link) bool {
+func ShapesMachines(o *model.Object, machineKinds []Link) bool {
 	if RoleOf(o.GroupKind()) == Auxiliary {
 		return false
 	}
@@ -135,10 +135,10 @@ func ShapesMachines(o *checks.Object, machineKinds []Link) bool {
 // MayDescribe is for a selector, which may name the group, the kind or both.
 func MayDescribe(group, kind string) bool {
 	if group != "" {
-		return Describes(checks.GroupKind{Group: group})
+		return Describes(model.GroupKind{Group: group})
 	}
 	for _, candidate := range []string{ClusterAPI, HyperShift} {
-		switch RoleOf(checks.GroupKind{Group: candidate, Kind: kind}) {
+		switch RoleOf(model.GroupKind{Group: candidate, Kind: kind}) {
 		case Unclassified, Auxiliary:
 		default:
 			return true

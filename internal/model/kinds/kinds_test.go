@@ -6,14 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func object(t *testing.T, text string) *checks.Object {
+func object(t *testing.T, text string) *model.Object {
 	t.Helper()
 	var document yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &document))
-	return checks.NewObject(document.Content[0], checks.Origin{})
+	return model.NewObject(document.Content[0], model.Origin{})
 }
 
 func TestRoleOf(t *testing.T) {
@@ -46,7 +46,7 @@ func TestRoleOf(t *testing.T) {
 		{"postgresql.cnpg.io", "Cluster", Unrelated},
 		{"multicluster.x-k8s.io", "ServiceExport", Unrelated},
 	} {
-		require.Equal(t, c.want, RoleOf(checks.GroupKind{Group: c.group, Kind: c.kind}), "%s.%s", c.kind, c.group)
+		require.Equal(t, c.want, RoleOf(model.GroupKind{Group: c.group, Kind: c.kind}), "%s.%s", c.kind, c.group)
 	}
 }
 

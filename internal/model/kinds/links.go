@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Link names the objects that a configuration reads. An empty field matches anything, so a
@@ -13,18 +13,18 @@ import (
 type Link struct{ Group, Kind, Name string }
 
 // HasKind reports whether the link may name objects of a kind.
-func (l Link) HasKind(gk checks.GroupKind) bool {
+func (l Link) HasKind(gk model.GroupKind) bool {
 	return matches(l.Group, gk.Group) && matches(l.Kind, gk.Kind)
 }
 
 // Names reports whether the link may name an object. The namespace is left aside, since
 // tools disagree on its default.
-func (l Link) Names(ref checks.Reference) bool {
+func (l Link) Names(ref model.Reference) bool {
 	return l.HasKind(ref.GroupKind) && matches(l.Name, ref.Name)
 }
 
 // AnyHasKind reports whether one of the links may name objects of a kind.
-func AnyHasKind(links []Link, gk checks.GroupKind) bool {
+func AnyHasKind(links []Link, gk model.GroupKind) bool {
 	return slices.ContainsFunc(links, func(l Link) bool { return l.HasKind(gk) })
 }
 
@@ -36,15 +36,15 @@ func ParseKind(text string) Link {
 
 // NodeContent lists the ConfigMaps and Secrets whose content HyperShift puts on the nodes of
 // a NodePool or HostedCluster.
-func NodeContent(o *checks.Object) []checks.Reference {
+func NodeContent(o *model.Object) []model.Reference {
 	spec := o.Find("spec")
 	configs := slices.Concat(spec.Find("config").Items(), spec.Find("tuningConfig").Items())
 	configs = append(configs, spec.Find("additionalTrustBundle"), spec.Find("configuration", "proxy", "trustedCA"))
-	var out []checks.Reference
-	for kind, refs := range map[string][]checks.Value{"ConfigMap": configs, "Secret": {spec.Find("sshKey")}} {
+	var out []model.Reference
+	for kind, refs := range map[string][]model.Value{"ConfigMap": configs, "Secret": {spec.Find("sshKey")}} {
 		for _, ref := range refs {
 			if name := ref.Find("name").Text(); name != "" {
-				out = append(out, checks.Reference{GroupKind: checks.GroupKind{Kind: kind}, Namespace: o.Namespace, Name: name})
+				out = append(out, model.Reference{GroupKind: model.GroupKind{Kind: kind}, Namespace: o.Namespace, Name: name})
 			}
 		}
 	}
@@ -53,7 +53,7 @@ func NodeContent(o *checks.Object) []checks.Reference {
 
 // IsNodeConfig reports whether a ConfigMap has the form that a NodePool takes its
 // configuration or tuning from.
-func IsNodeConfig(o *checks.Object) bool {
+func IsNodeConfig(o *model.Object) bool {
 	if o.Kind != "ConfigMap" {
 		return false
 	}
@@ -74,13 +74,13 @@ var orderingFields = []string{"dependsOn", "dependencies", "healthChecks"}
 
 // Links lists what the configuration of a tool that is not rendered refers to, and the kinds
 // that it defines.
-func Links(config checks.Value) []Link {
+func Links(config model.Value) []Link {
 	return slices.Concat(definedKinds(config), references("", config))
 }
 
 // definedKinds reads a Crossplane Composition or a kro ResourceGraphDefinition.
-func definedKinds(spec checks.Value) []Link {
-	if group := checks.RefKind(spec.Find("compositeTypeRef")).Group; group != "" {
+func definedKinds(spec model.Value) []Link {
+	if group := model.RefKind(spec.Find("compositeTypeRef")).Group; group != "" {
 		return []Link{{Group: group}} // a claim has another kind in the same group
 	}
 	if schema := spec.Find("schema"); schema.Find("kind").Text() != "" {
@@ -89,11 +89,11 @@ func definedKinds(spec checks.Value) []Link {
 	return nil
 }
 
-func references(field string, v checks.Value) []Link {
+func references(field string, v model.Value) []Link {
 	var out []Link
 	kind, name := cmp.Or(v.Find("kind").Text(), linkKinds[field]), v.Find("name").Text()
 	if kind != "" && (name != "" || v.Find("selector").Exists()) {
-		out = append(out, Link{Group: checks.RefKind(v).Group, Kind: kind, Name: name})
+		out = append(out, Link{Group: model.RefKind(v).Group, Kind: kind, Name: name})
 	}
 	for key, inner := range v.Fields() {
 		if !slices.Contains(orderingFields, key) {

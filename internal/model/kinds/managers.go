@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // manager is a controller outside of Cluster API and HyperShift whose objects decide about nodes.
@@ -43,7 +43,7 @@ var managers = []manager{
 	{"the OpenShift Machine API", NodeManager, "machine.openshift.io", nil},
 }
 
-func (m manager) manages(gk checks.GroupKind) bool {
+func (m manager) manages(gk model.GroupKind) bool {
 	if len(m.kinds) > 0 && !slices.Contains(m.kinds, gk.Kind) {
 		return false
 	}
@@ -53,7 +53,7 @@ func (m manager) manages(gk checks.GroupKind) bool {
 	return gk.Group == m.group
 }
 
-func managerOf(gk checks.GroupKind) manager {
+func managerOf(gk model.GroupKind) manager {
 	for _, m := range managers {
 		if m.manages(gk) {
 			return m
@@ -62,7 +62,7 @@ func managerOf(gk checks.GroupKind) manager {
 	return manager{}
 }
 
-func foreignRole(gk checks.GroupKind) Role { return managerOf(gk).role }
+func foreignRole(gk model.GroupKind) Role { return managerOf(gk).role }
 
 // Manager names the controller of a Product or NodeManager kind, and is empty for others.
-func Manager(gk checks.GroupKind) string { return managerOf(gk).name }
+func Manager(gk model.GroupKind) string { return managerOf(gk).name }

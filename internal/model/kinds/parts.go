@@ -7,17 +7,17 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Part is an object that a Cluster, ClusterClass, control plane or pool refers to for its
 // machines. Cluster API accepts any API group there.
 type Part struct {
-	checks.Reference
+	model.Reference
 	// Role follows from the place of the reference.
 	Role Role
 	// At is the reference as it is written.
-	At checks.Value
+	At model.Value
 }
 
 // machineTemplatePaths are where control planes name their machine template. The first that is set counts.
@@ -29,7 +29,7 @@ var machineTemplatePaths = [][]string{
 }
 
 // HasParts reports whether Parts may find any for objects of a kind.
-func HasParts(gk checks.GroupKind) bool {
+func HasParts(gk model.GroupKind) bool {
 	if strings.HasSuffix(gk.Kind, "ControlPlane") {
 		return gk.Group != HyperShift
 	}
@@ -41,7 +41,7 @@ var providerGroups = []string{"infrastructure.", "bootstrap.", "controlplane.", 
 
 // LooksLikePart reports whether a kind is named as only those of providers are. Readers keep such
 // kinds before they have seen a reference to one.
-func LooksLikePart(gk checks.GroupKind) bool {
+func LooksLikePart(gk model.GroupKind) bool {
 	if strings.HasSuffix(gk.Kind, "MachineTemplate") {
 		return true
 	}
@@ -51,7 +51,7 @@ func LooksLikePart(gk checks.GroupKind) bool {
 }
 
 // MayBePart is wider than LooksLikePart: it also holds for the CephCluster of an add-on.
-func MayBePart(gk checks.GroupKind) bool {
+func MayBePart(gk model.GroupKind) bool {
 	suffixes := []string{"Cluster", "ControlPlane", "MachinePool", "ClusterTemplate", "ControlPlaneTemplate", "MachinePoolTemplate", "ConfigTemplate", "BootstrapTemplate"}
 	for _, suffix := range suffixes {
 		if gk.Kind != suffix && strings.HasSuffix(gk.Kind, suffix) {
@@ -67,7 +67,7 @@ func (p Part) OwnGroup() bool { return strings.Contains(p.Group, ".") && !InAPI(
 
 // Parts lists those of an object, which may be nil. They are in its own namespace, whatever the
 // reference says: v1beta2 has no such field.
-func Parts(o *checks.Object) []Part {
+func Parts(o *model.Object) []Part {
 	if o == nil || !HasParts(o.GroupKind()) {
 		return nil
 	}
@@ -99,19 +99,19 @@ type partList struct {
 }
 
 // add skips an incomplete reference, and a second one to the same object.
-func (l *partList) add(role Role, at checks.Value) {
+func (l *partList) add(role Role, at model.Value) {
 	name := at.Find("name").Text()
 	if name == "" {
 		return
 	}
 
-	ref := checks.Reference{GroupKind: checks.RefKind(at), Namespace: l.namespace, Name: name}
+	ref := model.Reference{GroupKind: model.RefKind(at), Namespace: l.namespace, Name: name}
 	if ref.Kind != "" && !Names(l.parts, ref) {
 		l.parts = append(l.parts, Part{Reference: ref, Role: role, At: at})
 	}
 }
 
-func (l *partList) addControlPlane(spec checks.Value) {
+func (l *partList) addControlPlane(spec model.Value) {
 	for _, path := range machineTemplatePaths {
 		if len(l.parts) == 0 {
 			l.add(Template, spec.Find(path...))
@@ -120,8 +120,8 @@ func (l *partList) addControlPlane(spec checks.Value) {
 }
 
 // addClass reads the places of v1beta2 and of v1beta1.
-func (l *partList) addClass(spec checks.Value) {
-	slots := []checks.Value{spec.Find("infrastructure"), spec.Find("controlPlane"), spec.Find("controlPlane", "machineInfrastructure")}
+func (l *partList) addClass(spec model.Value) {
+	slots := []model.Value{spec.Find("infrastructure"), spec.Find("controlPlane"), spec.Find("controlPlane", "machineInfrastructure")}
 	workers := slices.Concat(spec.Find("workers", "machineDeployments").Items(), spec.Find("workers", "machinePools").Items())
 	for _, worker := range workers {
 		slots = append(slots, worker.Find("infrastructure"), worker.Find("bootstrap"))
@@ -135,13 +135,13 @@ func (l *partList) addClass(spec checks.Value) {
 }
 
 // Names reports whether an object is among some parts.
-func Names(parts []Part, ref checks.Reference) bool {
+func Names(parts []Part, ref model.Reference) bool {
 	return slices.ContainsFunc(parts, func(p Part) bool { return p.Reference == ref })
 }
 
 // Referrers lists the objects of some snapshots that may have parts. A snapshot may be nil.
-func Referrers(snapshots ...*checks.Snapshot) []*checks.Object {
-	var out []*checks.Object
+func Referrers(snapshots ...*model.Snapshot) []*model.Object {
+	var out []*model.Object
 	for _, s := range snapshots {
 		if s == nil {
 			continue
@@ -158,14 +158,14 @@ func Referrers(snapshots ...*checks.Snapshot) []*checks.Object {
 // Required is what some objects need in order to keep and make machines: their parts, and the
 // CRDs of those.
 type Required struct {
-	roles map[checks.Reference]Role
+	roles map[model.Reference]Role
 	// byCRD has the parts by the name of their CRD.
-	byCRD map[string][]checks.Reference
+	byCRD map[string][]model.Reference
 }
 
 // NewRequired collects the parts of some objects.
-func NewRequired(objects []*checks.Object) *Required {
-	r := &Required{roles: map[checks.Reference]Role{}, byCRD: map[string][]checks.Reference{}}
+func NewRequired(objects []*model.Object) *Required {
+	r := &Required{roles: map[model.Reference]Role{}, byCRD: map[string][]model.Reference{}}
 	for _, o := range objects {
 		for _, part := range Parts(o) {
 			if r.RoleOf(part.Reference) == Unrelated {
@@ -179,16 +179,16 @@ func NewRequired(objects []*checks.Object) *Required {
 }
 
 // crdName is the name that Cluster API's contract prescribes. Readers drop the spec of most CRDs.
-func crdName(gk checks.GroupKind) string {
+func crdName(gk model.GroupKind) string {
 	plural, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Kind: gk.Kind})
 	return plural.Resource + "." + gk.Group
 }
 
 // RoleOf is Unrelated for an object that is no part.
-func (r *Required) RoleOf(ref checks.Reference) Role { return r.roles[ref] }
+func (r *Required) RoleOf(ref model.Reference) Role { return r.roles[ref] }
 
 // DefinedBy lists the parts whose kind an object defines, if it is a CRD.
-func (r *Required) DefinedBy(ref checks.Reference) []checks.Reference {
+func (r *Required) DefinedBy(ref model.Reference) []model.Reference {
 	if ref.Kind != "CustomResourceDefinition" {
 		return nil
 	}
@@ -196,6 +196,6 @@ func (r *Required) DefinedBy(ref checks.Reference) []checks.Reference {
 }
 
 // Has reports whether an object is a part, or the CRD of one.
-func (r *Required) Has(ref checks.Reference) bool {
+func (r *Required) Has(ref model.Reference) bool {
 	return r.RoleOf(ref) != Unrelated || len(r.DefinedBy(ref)) > 0
 }

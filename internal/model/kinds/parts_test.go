@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -36,10 +36,10 @@ func TestParts(t *testing.T) {
 			text := fmt.Sprintf("{apiVersion: %s/v1beta2, kind: %s, metadata: {name: x, namespace: fleet}, spec: %s}", ClusterAPI, c.kind, c.spec)
 			require.NoError(t, yaml.Unmarshal([]byte(text), &node))
 
-			parts := Parts(checks.NewObject(&node, checks.Origin{}))
+			parts := Parts(model.NewObject(&node, model.Origin{}))
 			require.Len(t, parts, len(c.want))
 			for i, part := range parts {
-				want := checks.Reference{GroupKind: checks.GroupKind{Group: "example.com", Kind: "Rack"}, Namespace: "fleet", Name: []string{"a", "b"}[i]}
+				want := model.Reference{GroupKind: model.GroupKind{Group: "example.com", Kind: "Rack"}, Namespace: "fleet", Name: []string{"a", "b"}[i]}
 				assert.Equal(t, want, part.Reference)
 				assert.Equal(t, c.want[i], part.Role)
 			}

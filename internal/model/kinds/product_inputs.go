@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // InProductGroup reports whether a kind is in the API group of a product, whose clusters may name it.
-func InProductGroup(gk checks.GroupKind) bool {
+func InProductGroup(gk model.GroupKind) bool {
 	return slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && m.group == gk.Group })
 }
 
@@ -17,7 +17,7 @@ var addOnFields = []string{"serviceSpec", "addons"}
 
 // productInputs lists the objects that the cluster or template of a product may name. Products
 // often give a name as a plain string, and imply the kind.
-func productInputs(o *checks.Object) []Link {
+func productInputs(o *model.Object) []Link {
 	var out []Link
 	for key, field := range o.Find("spec").Fields() {
 		if !slices.Contains(addOnFields, key) {
@@ -27,7 +27,7 @@ func productInputs(o *checks.Object) []Link {
 	return out
 }
 
-func namedIn(group, key string, v checks.Value) []Link {
+func namedIn(group, key string, v model.Value) []Link {
 	if v.IsScalar() {
 		return namedBy(group, key, v.Text())
 	}

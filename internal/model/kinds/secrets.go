@@ -5,24 +5,24 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var (
-	secret         = checks.GroupKind{Kind: "Secret"}
-	configMap      = checks.GroupKind{Kind: "ConfigMap"}
-	sealedSecret   = checks.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
-	externalSecret = checks.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
+	secret         = model.GroupKind{Kind: "Secret"}
+	configMap      = model.GroupKind{Kind: "ConfigMap"}
+	sealedSecret   = model.GroupKind{Group: "bitnami.com", Kind: "SealedSecret"}
+	externalSecret = model.GroupKind{Group: "external-secrets.io", Kind: "ExternalSecret"}
 )
 
 // DataHolders are Secrets, ConfigMaps and the kinds that make Secrets.
-var DataHolders = []checks.GroupKind{secret, configMap, sealedSecret, externalSecret}
+var DataHolders = []model.GroupKind{secret, configMap, sealedSecret, externalSecret}
 
 // MakesSecret reports whether a controller turns objects of the kind into a Secret.
-func MakesSecret(gk checks.GroupKind) bool { return gk == sealedSecret || gk == externalSecret }
+func MakesSecret(gk model.GroupKind) bool { return gk == sealedSecret || gk == externalSecret }
 
 // SecretOf names the Secret that a controller makes of an object, or else the object itself.
-func SecretOf(o *checks.Object) checks.Reference {
+func SecretOf(o *model.Object) model.Reference {
 	ref := o.Reference()
 	if MakesSecret(ref.GroupKind) {
 		ref.GroupKind = secret
@@ -32,7 +32,7 @@ func SecretOf(o *checks.Object) checks.Reference {
 }
 
 // SecretOutlives reports whether the Secret stays when the object that makes it is deleted.
-func SecretOutlives(o *checks.Object) bool {
+func SecretOutlives(o *model.Object) bool {
 	policy := o.Find("spec", "target", "creationPolicy").Text()
 	keeps, _ := o.Annotation("sealedsecrets.bitnami.com/skip-set-owner-references")
 	return MakesSecret(o.GroupKind()) && (cmp.Or(policy, "Owner") != "Owner" || keeps == "true")
@@ -47,16 +47,16 @@ var fillerPrefixes = []string{
 
 // DataKeys lists the keys of a Secret or ConfigMap, or of the Secret that an object makes.
 // complete is false if there may be more.
-func DataKeys(o *checks.Object) (keys []string, complete bool) {
-	var maps []checks.Value
+func DataKeys(o *model.Object) (keys []string, complete bool) {
+	var maps []model.Value
 	complete = !isFilledIn(o)
 	switch o.GroupKind() {
 	case externalSecret:
 		keys, complete = externalKeys(o.Find("spec"))
 	case sealedSecret:
-		maps = []checks.Value{o.Find("spec", "encryptedData"), o.Find("spec", "template", "data")}
+		maps = []model.Value{o.Find("spec", "encryptedData"), o.Find("spec", "template", "data")}
 	default:
-		maps = []checks.Value{o.Find("data"), o.Find("stringData"), o.Find("binaryData")}
+		maps = []model.Value{o.Find("data"), o.Find("stringData"), o.Find("binaryData")}
 	}
 
 	for _, data := range maps {
@@ -66,25 +66,25 @@ func DataKeys(o *checks.Object) (keys []string, complete bool) {
 		}
 	}
 
-	if slices.ContainsFunc(keys, checks.HoldsPlaceholder) {
+	if slices.ContainsFunc(keys, model.HoldsPlaceholder) {
 		return keys, false
 	}
 	// An object without any key is there for something else to fill.
 	return keys, complete && len(keys) > 0
 }
 
-func isFilledIn(o *checks.Object) bool {
+func isFilledIn(o *model.Object) bool {
 	for key := range o.Find("metadata", "annotations").Fields() {
 		if slices.ContainsFunc(fillerPrefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
 			return true
 		}
 	}
 	// A variable without a value takes its key along.
-	return len(o.Duplicates) > 0 || slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool { return p.Use == checks.Dropped })
+	return len(o.Duplicates) > 0 || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped })
 }
 
 // externalKeys reads the spec of an ExternalSecret.
-func externalKeys(spec checks.Value) (keys []string, complete bool) {
+func externalKeys(spec model.Value) (keys []string, complete bool) {
 	template := spec.Find("target", "template")
 	for key := range template.Find("data").Fields() {
 		keys = append(keys, key)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The ids of the rules that report conflicts.
@@ -214,7 +214,7 @@ func (s startup) correction(v vocabulary, owner Component, name string) (advice 
 			return "move it to " + string(other), true
 		}
 	}
-	if meant, found := checks.Nearest(name, v.table().namesIn(owner, s.minor)); found {
+	if meant, found := model.Nearest(name, v.table().namesIn(owner, s.minor)); found {
 		return "write " + meant + " if you meant that", true
 	}
 	return "remove it", false

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // Oldest and Newest are the minors of Kubernetes v1 that the tables cover.

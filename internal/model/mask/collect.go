@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Collect finds the secret values of documents, which are usually Kubernetes objects:
@@ -16,7 +16,7 @@ import (
 //   - the credentials of a command that is written as a list;
 //   - topology variables that a ClusterClass patches into a script or a credential;
 //   - in scripts and files, what its place marks as a credential, or looks generated.
-func (s *Secrets) Collect(documents []checks.Value) {
+func (s *Secrets) Collect(documents []model.Value) {
 	c := collector{secrets: s, uses: map[string]variableUse{}, scripts: map[string]bool{}}
 	for _, root := range documents {
 		if root.Find("kind").Text() == "ClusterClass" {
@@ -41,7 +41,7 @@ type variableUse struct {
 	private, open bool
 }
 
-func (c *collector) document(root checks.Value) {
+func (c *collector) document(root model.Value) {
 	kind := root.Find("kind").Text()
 	c.secrets.addPublic(root.Find("metadata", "name").Text(), root.Find("metadata", "namespace").Text())
 	for key, field := range root.Fields() {
@@ -66,7 +66,7 @@ func (c *collector) document(root checks.Value) {
 }
 
 // secretData goes by the keys too, since Secrets also hold regions, versions and images.
-func (c *collector) secretData(data checks.Value) {
+func (c *collector) secretData(data model.Value) {
 	for key, v := range data.Fields() {
 		if !roleOf(key).holdsCredential() || len(v.Text()) > 2*maxSecret {
 			continue
@@ -77,7 +77,7 @@ func (c *collector) secretData(data checks.Value) {
 	}
 }
 
-func (c *collector) walk(v checks.Value, r role) {
+func (c *collector) walk(v model.Value, r role) {
 	switch {
 	case v.IsMap():
 		c.besideCredentialName(v, r)
@@ -106,21 +106,21 @@ func (c *collector) walk(v checks.Value, r role) {
 	}
 }
 
-func itemsOrSelf(v checks.Value) []checks.Value {
+func itemsOrSelf(v model.Value) []model.Value {
 	if v.IsList() {
 		return v.Items()
 	}
-	return []checks.Value{v}
+	return []model.Value{v}
 }
 
-func (c *collector) arguments(items []checks.Value) {
-	for _, found := range secretsInCommand(lists.Map(items, checks.Value.Text)) {
+func (c *collector) arguments(items []model.Value) {
+	for _, found := range secretsInCommand(lists.Map(items, model.Value.Text)) {
 		c.secrets.addCertain(found.value)
 		c.secrets.Add(found.argument)
 	}
 }
 
-func (c *collector) pairValue(pair, value checks.Value, r role) {
+func (c *collector) pairValue(pair, value model.Value, r role) {
 	named := r.asValue()
 	for _, key := range pairNames {
 		named = named.named(pair.Find(key).Text())
@@ -150,7 +150,7 @@ var (
 )
 
 // readPatches notes where the patches of a ClusterClass put its variables.
-func (c *collector) readPatches(patches checks.Value) {
+func (c *collector) readPatches(patches model.Value) {
 	for _, patch := range patches.Items() {
 		for _, definition := range patch.Find("definitions").Items() {
 			for _, op := range definition.Find("jsonPatches").Items() {
@@ -160,7 +160,7 @@ func (c *collector) readPatches(patches checks.Value) {
 	}
 }
 
-func (c *collector) readPatch(op checks.Value) {
+func (c *collector) readPatch(op model.Value) {
 	template := op.Find("valueFrom", "template").Text()
 	target := role{}.named(op.Find("path").Text())
 	private := target.script || target.holdsCredential()
@@ -180,7 +180,7 @@ func (c *collector) readPatch(op checks.Value) {
 	}
 }
 
-func (c *collector) topology(topology checks.Value) {
+func (c *collector) topology(topology model.Value) {
 	c.variables(topology.Find("variables"))
 	c.variables(topology.Find("controlPlane", "variables", "overrides"))
 	for _, pools := range topology.Find("workers").Fields() {
@@ -190,14 +190,14 @@ func (c *collector) topology(topology checks.Value) {
 	}
 }
 
-func (c *collector) variables(list checks.Value) {
+func (c *collector) variables(list model.Value) {
 	for _, variable := range list.Items() {
 		c.variable(variable.Find("name").Text(), variable.Find("value"), variableUse{})
 	}
 }
 
 // defaults takes the default values in the schema of a variable.
-func (c *collector) defaults(path string, schema checks.Value) {
+func (c *collector) defaults(path string, schema model.Value) {
 	c.walk(schema.Find("default"), role{}.named(strings.ReplaceAll(path, ".", "/")))
 	top, _, _ := strings.Cut(path, ".")
 	c.variable(path, schema.Find("default"), c.uses[top])
@@ -208,7 +208,7 @@ func (c *collector) defaults(path string, schema checks.Value) {
 
 // variable takes the parts of a variable that end in a script. One that also sets another
 // field, as an instance type may, stays visible unless it looks generated.
-func (c *collector) variable(path string, v checks.Value, use variableUse) {
+func (c *collector) variable(path string, v model.Value, use variableUse) {
 	own := c.uses[path]
 	use = variableUse{private: use.private || own.private, open: use.open || own.open}
 	for key, field := range v.Fields() {

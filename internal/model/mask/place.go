@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // No pattern finds every credential in free text. This file hides values by where they stand:
@@ -90,7 +90,7 @@ func NamesCredential(key, text string) bool {
 }
 
 // isFileOfCredential reports whether a field is the path in {path: /etc/agent/token, content: x}.
-func isFileOfCredential(key string, object checks.Value) bool {
+func isFileOfCredential(key string, object model.Value) bool {
 	if key != "path" || !object.Find("content").Exists() {
 		return false
 	}
@@ -99,7 +99,7 @@ func isFileOfCredential(key string, object checks.Value) bool {
 
 // besideCredentialName takes the values of a map in which another field names a credential. Where
 // a schema says what the fields mean, that is only the one called "value".
-func (c *collector) besideCredentialName(object checks.Value, r role) {
+func (c *collector) besideCredentialName(object model.Value, r role) {
 	var naming []string
 	for key, field := range object.Fields() {
 		if NamesCredential(key, field.Text()) || isFileOfCredential(key, object) {
@@ -120,7 +120,7 @@ func (c *collector) besideCredentialName(object checks.Value, r role) {
 }
 
 // namedValue takes the texts of a value at any depth, but not those of a reference such as secretKeyRef.
-func (c *collector) namedValue(v checks.Value, r role) {
+func (c *collector) namedValue(v model.Value, r role) {
 	c.secrets.Add(v.Text())
 	for _, item := range v.Items() {
 		c.namedValue(item, r)

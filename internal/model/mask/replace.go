@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // NotShown replaces a value in a message of admission or of an API server.
@@ -80,7 +80,7 @@ var (
 
 // Objects removes the values of objects from a message that foreign code wrote. Any field of
 // a provider may hold a credential, so only those of a few known keys stay.
-func Objects(message string, objects ...*checks.Object) string {
+func Objects(message string, objects ...*model.Object) string {
 	var values []string
 	for _, o := range objects {
 		if o != nil {
@@ -91,7 +91,7 @@ func Objects(message string, objects ...*checks.Object) string {
 	return dump.ReplaceAllString(Replace(message, values, NotShown), NotShown)
 }
 
-func appendValues(values []string, key string, v checks.Value) []string {
+func appendValues(values []string, key string, v model.Value) []string {
 	for key, field := range v.Fields() {
 		values = appendValues(values, key, field)
 	}

@@ -8,16 +8,16 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func collected(t *testing.T, documents ...string) *Secrets {
 	t.Helper()
-	var roots []checks.Value
+	var roots []model.Value
 	for _, text := range documents {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-		roots = append(roots, checks.NewValue(&node))
+		roots = append(roots, model.NewValue(&node))
 	}
 	s := new(Secrets)
 	s.Collect(roots)

@@ -8,13 +8,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Applied is the manifest that was last applied to a stored object, as far as the object tells.
 type Applied struct {
-	// Manifest is in the shape of checks.Value.Plain.
+	// Manifest is in the shape of model.Value.Plain.
 	Manifest any
 	// Doubtful are the paths of fields that differ from the next manifest, and that may be defaults
 	// or the edits of others. Manifest has them as the next one does.
@@ -23,7 +23,7 @@ type Applied struct {
 
 // AppliedTo recovers the manifest of whoever wrote an annotation of a stored object. Where the API
 // server has only normalized a value of next, which may be absent, the result has that value.
-func AppliedTo(stored *checks.Object, annotation string, next checks.Value) Applied {
+func AppliedTo(stored *model.Object, annotation string, next model.Value) Applied {
 	var at owners
 	serverSide := false
 	for _, m := range stored.Find("metadata", "managedFields").Items() {
@@ -50,7 +50,7 @@ func AppliedTo(stored *checks.Object, annotation string, next checks.Value) Appl
 
 // owners are the parts of fieldsV1 sets at one place of an object.
 type owners struct {
-	applier, others []checks.Value
+	applier, others []model.Value
 	// unknown is true where no set tells single fields apart: without managedFields, and inside
 	// a list or map that is owned as a whole.
 	unknown bool
@@ -61,14 +61,14 @@ func (o owners) enter(matches func(member string) bool) owners {
 	if o.unknown {
 		return o
 	}
-	if slices.ContainsFunc(o.applier, checks.Value.Blank) {
+	if slices.ContainsFunc(o.applier, model.Value.Blank) {
 		return owners{unknown: true}
 	}
 	return owners{applier: members(o.applier, matches), others: members(o.others, matches)}
 }
 
-func members(sets []checks.Value, matches func(string) bool) []checks.Value {
-	var out []checks.Value
+func members(sets []model.Value, matches func(string) bool) []model.Value {
+	var out []model.Value
 	for _, set := range sets {
 		for member, below := range set.Fields() {
 			if matches(member) {
@@ -84,7 +84,7 @@ func (o owners) field(key string) owners {
 	return o.enter(func(member string) bool { return member == want })
 }
 
-func (o owners) item(stored checks.Value) owners {
+func (o owners) item(stored model.Value) owners {
 	return o.enter(func(member string) bool { return member == "v:"+asJSON(stored) || identifies(member, stored) })
 }
 
@@ -101,7 +101,7 @@ type recovery struct {
 	doubtful []string
 }
 
-func (r *recovery) value(stored, next checks.Value, at owners) any {
+func (r *recovery) value(stored, next model.Value, at owners) any {
 	switch {
 	case stored.IsMap() && next.IsMap():
 		return r.mapping(stored, next, at)
@@ -117,7 +117,7 @@ func (r *recovery) value(stored, next checks.Value, at owners) any {
 	return plain(stored)
 }
 
-func (r *recovery) mapping(stored, next checks.Value, at owners) map[string]any {
+func (r *recovery) mapping(stored, next model.Value, at owners) map[string]any {
 	out := map[string]any{}
 	for key, wanted := range next.Fields() {
 		if have := stored.Get(key); have.Present() {
@@ -136,7 +136,7 @@ func (r *recovery) mapping(stored, next checks.Value, at owners) map[string]any 
 }
 
 // list leaves out the items that others have added.
-func (r *recovery) list(stored, next checks.Value, at owners) []any {
+func (r *recovery) list(stored, next model.Value, at owners) []any {
 	wanted := next.Items()
 	out := []any{}
 	for _, have := range stored.Items() {
@@ -153,7 +153,7 @@ func (r *recovery) list(stored, next checks.Value, at owners) []any {
 }
 
 // dropped reports whether the API server may have left out a field that was applied.
-func (r *recovery) dropped(wanted checks.Value, at owners) bool {
+func (r *recovery) dropped(wanted model.Value, at owners) bool {
 	if len(at.applier) > 0 {
 		return true
 	}
@@ -168,7 +168,7 @@ func (r *recovery) dropped(wanted checks.Value, at owners) bool {
 }
 
 // wasApplied reports whether a stored field that the next manifest lacks was certainly in the last.
-func (r *recovery) wasApplied(have checks.Value, at owners) bool {
+func (r *recovery) wasApplied(have model.Value, at owners) bool {
 	path := have.Path()
 	switch {
 	case at.foreign(), path == "status":
@@ -183,7 +183,7 @@ func (r *recovery) wasApplied(have checks.Value, at owners) bool {
 }
 
 // sameValue also accepts the canonical form of a quantity or a duration.
-func (r *recovery) sameValue(stored, next checks.Value) bool {
+func (r *recovery) sameValue(stored, next model.Value) bool {
 	if asJSON(stored) == asJSON(next) {
 		return true
 	}
@@ -197,12 +197,12 @@ func (r *recovery) sameValue(stored, next checks.Value) bool {
 	return err == nil && duration.String() == stored.Text()
 }
 
-func plain(v checks.Value) any {
+func plain(v model.Value) any {
 	data, _ := poolspec.Plain(v) // admission reports what JSON cannot hold
 	return data
 }
 
-func asJSON(v checks.Value) string {
+func asJSON(v model.Value) string {
 	text, _ := json.Marshal(plain(v)) // plain data always encodes
 	return string(text)
 }

@@ -11,14 +11,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestAppliedTo(t *testing.T) {
-	parse := func(text string) *checks.Object {
+	parse := func(text string) *model.Object {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-		return checks.NewObject(&node, checks.Origin{})
+		return model.NewObject(&node, model.Origin{})
 	}
 	for name, test := range map[string]struct{ operation, owned, ofOthers, stored, next, want, doubtful string }{
 		"a default":           {owned: `"f:a": {}`, stored: `a: 1, b: 2`, next: `a: 1`, want: `{"a": 1}`},

@@ -1,15 +1,15 @@
 package ownership
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Entry descends into the stored entry of a list in which a field, the key, tells entries apart.
 // Inside a list that is owned as a whole, it is not certain who wrote what.
-func (f Fields) Entry(key string, stored checks.Value) Fields {
+func (f Fields) Entry(key string, stored model.Value) Fields {
 	out := Fields{Certain: f.Certain}
 	for _, r := range f.records {
-		var found checks.Value
+		var found model.Value
 		if r.IsMap() && r.Blank() {
 			found, out.Certain = r, false
 		}

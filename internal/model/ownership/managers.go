@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Role says whether the writes of a field manager are deliveries of manifests.
@@ -61,7 +61,7 @@ const (
 	isDeliveryTool
 )
 
-func claimOf(entry checks.Value) claim {
+func claimOf(entry model.Value) claim {
 	manager := name(entry)
 	applies := entry.Find("operation").Text() == "Apply" || manager == "kubectl-client-side-apply"
 	hasContent := writesSpec(entry) || entry.Find("fieldsV1", "f:data").Present()
@@ -84,7 +84,7 @@ func claimOf(entry checks.Value) claim {
 }
 
 // Managers lists the field managers of a stored object.
-func Managers(stored *checks.Object) []Manager {
+func Managers(stored *model.Object) []Manager {
 	entries := stored.Find("metadata", "managedFields").Items()
 	best := updates
 	for _, entry := range entries {
@@ -94,7 +94,7 @@ func Managers(stored *checks.Object) []Manager {
 	managers := make([]Manager, len(entries))
 	for i, entry := range entries {
 		managers[i] = Manager{
-			Fields: Fields{records: []checks.Value{entry.Find("fieldsV1")}, Certain: true},
+			Fields: Fields{records: []model.Value{entry.Find("fieldsV1")}, Certain: true},
 			Name:   name(entry),
 			Role:   roleOf(entry, best),
 			Time:   entry.Find("time").Time(),
@@ -104,7 +104,7 @@ func Managers(stored *checks.Object) []Manager {
 }
 
 // roleOf takes the best claim that any manager of the object has.
-func roleOf(entry checks.Value, best claim) Role {
+func roleOf(entry model.Value, best claim) Role {
 	switch {
 	case entry.Find("subresource").Text() == "scale", name(entry) == "kubectl-edit", isConsole(name(entry)):
 		return Manual

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestRolesOfManagers(t *testing.T) {
@@ -31,7 +31,7 @@ func TestRolesOfManagers(t *testing.T) {
 			require.NoError(t, yaml.Unmarshal([]byte("metadata: {managedFields: ["+strings.Join(entries, ", ")+"]}"), &node))
 
 			var got []Role
-			for _, m := range Managers(checks.NewObject(&node, checks.Origin{})) {
+			for _, m := range Managers(model.NewObject(&node, model.Origin{})) {
 				got = append(got, m.Role)
 			}
 			assert.Equal(t, want, got, "%s, writing %s", managers, content)

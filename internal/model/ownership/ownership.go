@@ -10,15 +10,15 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Fields is what the applier owns at one place of an object.
 type Fields struct {
 	// records are parts of the last applied manifest, or of fieldsV1 sets.
-	records []checks.Value
+	records []model.Value
 	// Certain is false when the object does not show who applies it. Then whatever any
 	// manager wrote counts as owned, and everything does if no manager is recorded.
 	Certain bool
@@ -30,7 +30,7 @@ var patchingAppliers = []string{"kubectl-client-side-apply", "argocd-controller"
 
 // Of reads the ownership of a stored object. Records of another API version are useless,
 // unless convert, which may be nil, brings the last applied manifest to the object's.
-func Of(stored *checks.Object, convert func(applied, like *checks.Object) *checks.Object) Fields {
+func Of(stored *model.Object, convert func(applied, like *model.Object) *model.Object) Fields {
 	var f Fields
 	if applied := lastApplied(stored); applied != nil {
 		if convert != nil {
@@ -44,10 +44,10 @@ func Of(stored *checks.Object, convert func(applied, like *checks.Object) *check
 	managers := stored.Find("metadata", "managedFields").Items()
 	owners := appliers(managers)
 	if stored.Kind == "Cluster" { // the topology controller applies only its two references
-		owners = lists.Filter(owners, func(m checks.Value) bool { return name(m) != "capi-topology" })
+		owners = lists.Filter(owners, func(m model.Value) bool { return name(m) != "capi-topology" })
 	}
 	if len(f.records) > 0 { // the annotation says the same more precisely
-		owners = lists.Filter(owners, func(m checks.Value) bool { return name(m) != "kubectl-client-side-apply" })
+		owners = lists.Filter(owners, func(m model.Value) bool { return name(m) != "kubectl-client-side-apply" })
 	}
 	if f.Certain = len(owners)+len(f.records) > 0; !f.Certain {
 		owners = lists.Filter(managers, writesSpec)
@@ -61,24 +61,24 @@ func Of(stored *checks.Object, convert func(applied, like *checks.Object) *check
 	return f
 }
 
-func lastApplied(o *checks.Object) *checks.Object {
+func lastApplied(o *model.Object) *model.Object {
 	var node yaml.Node
-	text, _ := o.Annotation(checks.LastApplied)
+	text, _ := o.Annotation(model.LastApplied)
 	if text == "" || docsize.Check([]byte(text)) != nil || yaml.Unmarshal([]byte(text), &node) != nil {
 		return nil
 	}
-	return checks.NewObject(&node, o.Origin)
+	return model.NewObject(&node, o.Origin)
 }
 
-func name(manager checks.Value) string { return manager.Find("manager").Text() }
+func name(manager model.Value) string { return manager.Find("manager").Text() }
 
-func writesSpec(manager checks.Value) bool { return manager.Find("fieldsV1", "f:spec").Present() }
+func writesSpec(manager model.Value) bool { return manager.Find("fieldsV1", "f:spec").Present() }
 
 // appliers selects the managers that deliver manifests. Flux takes over what kubectl
 // wrote, so it removes that too.
-func appliers(managers []checks.Value) []checks.Value {
-	flux := slices.ContainsFunc(managers, func(m checks.Value) bool { return name(m) == "kustomize-controller" })
-	return lists.Filter(managers, func(m checks.Value) bool {
+func appliers(managers []model.Value) []model.Value {
+	flux := slices.ContainsFunc(managers, func(m model.Value) bool { return name(m) == "kustomize-controller" })
+	return lists.Filter(managers, func(m model.Value) bool {
 		if m.Find("subresource").Exists() {
 			return false
 		}
@@ -88,7 +88,7 @@ func appliers(managers []checks.Value) []checks.Value {
 }
 
 // ServerSideManager names the manager that applies the object server-side, "" if none does.
-func ServerSideManager(stored *checks.Object) string {
+func ServerSideManager(stored *model.Object) string {
 	for _, m := range appliers(stored.Find("metadata", "managedFields").Items()) {
 		if m.Find("operation").Text() == "Apply" {
 			return name(m)
@@ -98,12 +98,12 @@ func ServerSideManager(stored *checks.Object) string {
 }
 
 // None owns nothing: every omitted field is retained.
-func None() Fields { return Fields{records: []checks.Value{{}}} }
+func None() Fields { return Fields{records: []model.Value{{}}} }
 
 // Get descends into a field.
 func (f Fields) Get(keys ...string) Fields {
 	for _, key := range keys {
-		f.records = lists.Map(f.records, func(r checks.Value) checks.Value {
+		f.records = lists.Map(f.records, func(r model.Value) model.Value {
 			if field := r.Find(key); field.Present() {
 				return field
 			}
@@ -118,13 +118,13 @@ func (f Fields) Get(keys ...string) Fields {
 
 // Owned reports whether an apply that omits the field removes it.
 func (f Fields) Owned() bool {
-	return len(f.records) == 0 || slices.ContainsFunc(f.records, checks.Value.Present)
+	return len(f.records) == 0 || slices.ContainsFunc(f.records, model.Value.Present)
 }
 
 // item descends into an entry of a list. keyed is true when the server merges the list by
 // key; otherwise an apply replaces it.
-func (f Fields) item(i int, stored, desired checks.Value) (_ Fields, keyed bool) {
-	f.records = lists.Pick(f.records, func(r checks.Value) (checks.Value, bool) {
+func (f Fields) item(i int, stored, desired model.Value) (_ Fields, keyed bool) {
+	f.records = lists.Pick(f.records, func(r model.Value) (model.Value, bool) {
 		for key, set := range r.Fields() {
 			if identifies(key, stored) && identifies(key, desired) {
 				keyed = true
@@ -138,7 +138,7 @@ func (f Fields) item(i int, stored, desired checks.Value) (_ Fields, keyed bool)
 }
 
 // identifies reports whether a fieldsV1 key such as k:{"name":"a"} names the entry.
-func identifies(key string, entry checks.Value) bool {
+func identifies(key string, entry model.Value) bool {
 	var fields map[string]any
 	if text, ok := strings.CutPrefix(key, "k:"); !ok || json.Unmarshal([]byte(text), &fields) != nil {
 		return false
@@ -153,14 +153,14 @@ func identifies(key string, entry checks.Value) bool {
 
 // Field is a stored field that the manifest omits and the applier never set.
 type Field struct {
-	checks.Value
+	model.Value
 	// InAtomicList is true inside a list that an apply replaces: the field only comes back
 	// if it is a default.
 	InAtomicList bool
 }
 
 // Unowned lists the fields of stored that desired omits and the applier does not own.
-func (f Fields) Unowned(stored, desired checks.Value) []Field {
+func (f Fields) Unowned(stored, desired model.Value) []Field {
 	if len(f.records) == 0 {
 		return nil
 	}

@@ -6,14 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func object(t *testing.T, text string) *checks.Object {
+func object(t *testing.T, text string) *model.Object {
 	t.Helper()
 	var document yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &document))
-	return checks.NewObject(document.Content[0], checks.Origin{})
+	return model.NewObject(document.Content[0], model.Origin{})
 }
 
 func TestRemoves(t *testing.T) {
@@ -21,7 +21,7 @@ func TestRemoves(t *testing.T) {
 		return `managedFields: [{manager: ` + manager + `, operation: ` + operation + `, apiVersion: ` + version + `, fieldsV1: {"f:spec": {"f:replicas": {}}}}]`
 	}
 	applied := func(spec string) string {
-		return `annotations: {` + checks.LastApplied + `: '{"apiVersion": "a/v1", "spec": ` + spec + `}'}`
+		return `annotations: {` + model.LastApplied + `: '{"apiVersion": "a/v1", "spec": ` + spec + `}'}`
 	}
 	manifest := object(t, "{apiVersion: a/v1, spec: {}}")
 	for metadata, want := range map[string]bool{

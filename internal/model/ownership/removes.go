@@ -1,11 +1,11 @@
 package ownership
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // Removes reports whether applying a manifest that omits a field certainly removes it. A field
 // of a stored object may never have been in the manifest. If both were exported from a
 // cluster, they are two versions of a manifest.
-func Removes(old, manifest *checks.Object, keys ...string) bool {
+func Removes(old, manifest *model.Object, keys ...string) bool {
 	if !Stored(old) || Stored(manifest) {
 		return true
 	}
@@ -14,4 +14,4 @@ func Removes(old, manifest *checks.Object, keys ...string) bool {
 }
 
 // Stored reports whether an object was read from a cluster. The object may be nil.
-func Stored(o *checks.Object) bool { return o != nil && o.Find("metadata", "resourceVersion").Exists() }
+func Stored(o *model.Object) bool { return o != nil && o.Find("metadata", "resourceVersion").Exists() }

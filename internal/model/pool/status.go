@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ID identifies a pool, or a Cluster that has yet to get one.
@@ -22,7 +22,7 @@ type ID struct {
 }
 
 // IDOf identifies an object.
-func IDOf(o *checks.Object) ID {
+func IDOf(o *model.Object) ID {
 	return ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Context: o.Origin.Context}
 }
 
@@ -95,7 +95,7 @@ type Cause struct {
 func (c Cause) String() string { return strings.TrimSuffix(c.Object+": "+c.Text, ": ") }
 
 // New makes the record of an assessed pool.
-func New(o *checks.Object, cluster, state string, a health.Assessment) Status {
+func New(o *model.Object, cluster, state string, a health.Assessment) Status {
 	s := Status{
 		ID: IDOf(o), Cluster: cluster, State: state,
 		Health: cmp.Or(a.Health, health.Unknown), Since: a.Since, Due: a.Due, Summary: a.Summary,

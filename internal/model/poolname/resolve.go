@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Pool is what a name can say about a pool.
@@ -19,7 +19,7 @@ type Pool struct {
 }
 
 // Of describes the object of a pool in a cluster.
-func Of(o *checks.Object, cluster string) Pool {
+func Of(o *model.Object, cluster string) Pool {
 	deployment, _ := o.Label("topology.cluster.x-k8s.io/deployment-name")
 	pool, _ := o.Label("topology.cluster.x-k8s.io/pool-name")
 	return Pool{Kind: o.Kind, Namespace: o.Namespace, Cluster: cluster, Name: o.Name, Entry: cmp.Or(deployment, pool)}

@@ -2,10 +2,10 @@
 // version. It reads fields as Kubernetes does, and its answers keep their positions.
 package poolspec
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 const nodePool = "NodePool"
 
-func annotation(holder checks.Value, key string) checks.Value {
+func annotation(holder model.Value, key string) model.Value {
 	return holder.Find("metadata", "annotations", key)
 }

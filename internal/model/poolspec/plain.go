@@ -1,10 +1,10 @@
 package poolspec
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// Plain decodes a value as the API server gets it. checks.Value.Plain, on which stored digests
+// Plain decodes a value as the API server gets it. model.Value.Plain, on which stored digests
 // rest, takes y and n for strings.
-func Plain(v checks.Value) (any, error) {
+func Plain(v model.Value) (any, error) {
 	switch {
 	case v.IsMap():
 		return plainMap(v)
@@ -18,7 +18,7 @@ func Plain(v checks.Value) (any, error) {
 	return v.Plain()
 }
 
-func plainMap(v checks.Value) (_ any, err error) {
+func plainMap(v model.Value) (_ any, err error) {
 	fields := map[string]any{}
 	for key, field := range v.Fields() {
 		if fields[key], err = Plain(field); err != nil {
@@ -28,7 +28,7 @@ func plainMap(v checks.Value) (_ any, err error) {
 	return fields, nil
 }
 
-func plainList(items []checks.Value) (_ any, err error) {
+func plainList(items []model.Value) (_ any, err error) {
 	list := make([]any, len(items))
 	for i, item := range items {
 		if list[i], err = Plain(item); err != nil {

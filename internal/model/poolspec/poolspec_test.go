@@ -11,14 +11,14 @@ import (
 	"go.yaml.in/yaml/v3"
 	kubernetes "sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func object(t *testing.T, fields string) *checks.Object {
+func object(t *testing.T, fields string) *model.Object {
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte("{"+fields+"}"), &node))
-	return checks.NewObject(&node, checks.Origin{})
+	return model.NewObject(&node, model.Origin{})
 }
 
 func TestScalarsAreReadAsKubernetesReadsThem(t *testing.T) {

@@ -4,12 +4,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Bool reads a boolean as Kubernetes does. Its YAML 1.1 has more words for one than
-// checks.Value.Bool knows, unless they are quoted.
-func Bool(v checks.Value) (value, ok bool) {
+// model.Value.Bool knows, unless they are quoted.
+func Bool(v model.Value) (value, ok bool) {
 	switch v.Text() {
 	case "true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON", "y", "Y":
 		unquoted := v.Ambiguous()
@@ -21,19 +21,19 @@ func Bool(v checks.Value) (value, ok bool) {
 }
 
 // IsTrue reports whether a field is the boolean true.
-func IsTrue(v checks.Value) bool {
+func IsTrue(v model.Value) bool {
 	value, _ := Bool(v)
 	return value
 }
 
 // IsFalse reports whether a field is the boolean false. An absent field is not.
-func IsFalse(v checks.Value) bool {
+func IsFalse(v model.Value) bool {
 	value, ok := Bool(v)
 	return ok && !value
 }
 
 // Text is a scalar as the API server returns it: "true" for yes, and "8" for 010.
-func Text(v checks.Value) string {
+func Text(v model.Value) string {
 	if value, ok := Bool(v); ok {
 		return strconv.FormatBool(value)
 	}
@@ -49,7 +49,7 @@ func Encrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
 // OpaqueText reports whether a later step replaces the text: a variable, a SOPS ciphertext,
 // an Argo CD Vault placeholder, or the checksum in a snapshot.
 func OpaqueText(text string) bool {
-	if checks.HoldsPlaceholder(text) || Encrypted(text) {
+	if model.HoldsPlaceholder(text) || Encrypted(text) {
 		return true
 	}
 	return strings.Contains(text, "<path:") || strings.HasPrefix(text, "rollout-pin.dev/left-out")

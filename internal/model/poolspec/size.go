@@ -3,7 +3,7 @@ package poolspec
 import (
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The annotations that hand the size of a Cluster API pool to an autoscaler.
@@ -16,18 +16,18 @@ const (
 // Size is what a pool says about its number of machines. Each field may be absent or encrypted.
 type Size struct {
 	// Replicas has a path even if it is absent.
-	Replicas checks.Value
+	Replicas model.Value
 	// Min and Max are the limits of the cluster autoscaler. Number reads them.
-	Min, Max checks.Value
+	Min, Max model.Value
 	// ManagedBy names another controller that sets the replicas.
-	ManagedBy checks.Value
+	ManagedBy model.Value
 }
 
 // SizeOf reads the size of a pool, a control plane or a MachineSet.
-func SizeOf(pool *checks.Object) Size { return SizeIn(pool.Value) }
+func SizeOf(pool *model.Object) Size { return SizeIn(pool.Value) }
 
 // SizeIn is SizeOf for an object, or for an entry of a topology.
-func SizeIn(holder checks.Value) Size {
+func SizeIn(holder model.Value) Size {
 	size := Size{
 		Min:       annotation(holder, AutoscalerMin),
 		Max:       annotation(holder, AutoscalerMax),
@@ -71,7 +71,7 @@ func (s Size) ScaledToZero() bool { return Text(s.Replicas) == "0" }
 func (s Size) Encrypted() bool { return Encrypted(s.Replicas.Text()) }
 
 // Number reads an integer, also from an annotation, which is a string. It is nil for anything else.
-func Number(v checks.Value) *int {
+func Number(v model.Value) *int {
 	if !v.Exists() {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/intstr"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -23,7 +23,7 @@ type Setting struct {
 	// Text is empty if the field is not set.
 	Text string
 	// At is absent for a generated object.
-	At checks.Value
+	At model.Value
 }
 
 // IsZero reports whether a limit is set to no machines, whatever the size of the pool.
@@ -67,7 +67,7 @@ func (s Strategy) Unavailable(size int) int {
 
 // StrategyOf reads the strategy of a pool. A layer is its spec, or its entry in a topology or
 // class. The first layer with a strategy counts whole, as in the topology controller.
-func StrategyOf(kind string, layers ...checks.Value) Strategy {
+func StrategyOf(kind string, layers ...model.Value) Strategy {
 	for _, layer := range layers {
 		if strategy := readStrategy(kind, "", writtenSpec{layer}); strategy != (Strategy{}) {
 			return strategy
@@ -80,7 +80,7 @@ func StrategyOf(kind string, layers ...checks.Value) Strategy {
 }
 
 // OwnStrategy is the strategy in a pool's own spec.
-func OwnStrategy(pool *checks.Object) Strategy {
+func OwnStrategy(pool *model.Object) Strategy {
 	return readStrategy(pool.Kind, pool.APIVersion, writtenSpec{pool.Find("spec")})
 }
 
@@ -158,7 +158,7 @@ type spec interface {
 	setting(parent []string, keys ...string) Setting
 }
 
-type writtenSpec struct{ value checks.Value }
+type writtenSpec struct{ value model.Value }
 
 func (s writtenSpec) setting(parent []string, keys ...string) Setting {
 	field := s.value.Find(parent...).Find(keys...)

@@ -5,7 +5,7 @@ import (
 
 	goversion "github.com/hashicorp/go-version"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 

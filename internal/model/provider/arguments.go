@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Configuration says where some kinds keep the arguments of Kubernetes' components.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // NewMachine is what a machine is made from, as the rows of obstacles.yaml read it.

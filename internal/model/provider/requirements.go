@@ -11,7 +11,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Reader returns a part of an object by its path, nil if it is absent.
@@ -123,7 +123,7 @@ func ContentReferences(kind string, read Reader) []ContentReference {
 }
 
 // ContentReferencesOf is ContentReferences for a manifest.
-func ContentReferencesOf(o *checks.Object) []ContentReference {
+func ContentReferencesOf(o *model.Object) []ContentReference {
 	return ContentReferences(o.Kind, func(path ...string) any {
 		data, _ := o.Find(path...).Plain() // admission reports what cannot be read
 		return data
@@ -131,8 +131,8 @@ func ContentReferencesOf(o *checks.Object) []ContentReference {
 }
 
 // Holder names the Secret or ConfigMap for a pool in a namespace.
-func (r ContentReference) Holder(namespace string) checks.Reference {
-	return checks.Reference{GroupKind: checks.GroupKind{Kind: r.Kind}, Namespace: cmp.Or(r.Namespace, namespace), Name: r.Name}
+func (r ContentReference) Holder(namespace string) model.Reference {
+	return model.Reference{GroupKind: model.GroupKind{Kind: r.Kind}, Namespace: cmp.Or(r.Namespace, namespace), Name: r.Name}
 }
 
 // SurgeOf describes the rollout of a control plane.

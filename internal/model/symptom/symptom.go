@@ -5,8 +5,8 @@ package symptom
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ExplainedBy has, for a rule about a result, the rules that name its cause.
@@ -28,14 +28,14 @@ var sameFact = []string{"output/provider-id-format", "pool/domains-unused"}
 
 // Symptom is a finding that is held back while a report shows one of its causes.
 type Symptom struct {
-	Finding checks.Finding
-	Causes  []checks.Finding
+	Finding model.Finding
+	Causes  []model.Finding
 }
 
 // Split takes the symptoms out of the findings of one module.
-func Split(findings []checks.Finding) (shown []checks.Finding, held []Symptom) {
+func Split(findings []model.Finding) (shown []model.Finding, held []Symptom) {
 	for _, f := range findings {
-		causes := lists.Filter(findings, func(cause checks.Finding) bool { return explains(cause, f) })
+		causes := lists.Filter(findings, func(cause model.Finding) bool { return explains(cause, f) })
 		if len(causes) == 0 {
 			shown = append(shown, f)
 		} else {
@@ -46,18 +46,18 @@ func Split(findings []checks.Finding) (shown []checks.Finding, held []Symptom) {
 }
 
 // Behind finds the symptoms that Split took out, by running their rules again.
-func Behind[T any](shown []checks.Finding, rules []checks.Rule[T], in T) []Symptom {
+func Behind[T any](shown []model.Finding, rules []model.Rule[T], in T) []Symptom {
 	if !slices.ContainsFunc(shown, isCause) {
 		return nil
 	}
 
-	rules = lists.Filter(rules, func(r checks.Rule[T]) bool { return ExplainedBy[r.ID] != nil })
-	others := lists.Filter(shown, func(f checks.Finding) bool { return ExplainedBy[f.Rule] == nil })
-	_, held := Split(slices.Concat(others, checks.Run(rules, in).Findings))
+	rules = lists.Filter(rules, func(r model.Rule[T]) bool { return ExplainedBy[r.ID] != nil })
+	others := lists.Filter(shown, func(f model.Finding) bool { return ExplainedBy[f.Rule] == nil })
+	_, held := Split(slices.Concat(others, model.Run(rules, in).Findings))
 	return held
 }
 
-func isCause(f checks.Finding) bool {
+func isCause(f model.Finding) bool {
 	for _, causes := range ExplainedBy {
 		if slices.Contains(causes, f.Rule) {
 			return true
@@ -67,7 +67,7 @@ func isCause(f checks.Finding) bool {
 }
 
 // explains is false for a milder finding, or a run would pass because it has more findings.
-func explains(cause, f checks.Finding) bool {
+func explains(cause, f model.Finding) bool {
 	if !slices.Contains(ExplainedBy[f.Rule], cause.Rule) {
 		return false
 	}
@@ -79,9 +79,9 @@ func explains(cause, f checks.Finding) bool {
 
 // Released is the finding once all its causes are accepted. It may show a second mistake, but is
 // only an info: a suppression of the first must go on passing.
-func (s Symptom) Released() checks.Finding {
+func (s Symptom) Released() model.Finding {
 	f := s.Finding
-	f.Severity = checks.Info
+	f.Severity = model.Info
 	f.Message += " (this may follow from an accepted finding)"
 	return f
 }

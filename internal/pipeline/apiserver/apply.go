@@ -5,43 +5,43 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Change is the desired state of one management cluster, and its base.
 type Change struct {
-	Desired *checks.Snapshot
+	Desired *model.Snapshot
 	// Base is nil when nothing exists yet.
-	Base *checks.Snapshot
+	Base *model.Snapshot
 	// Selects limits the objects that are validated; nil means all.
-	Selects func(*checks.Object) bool
+	Selects func(*model.Object) bool
 	// Renamed reports whether a changed object is created under a new name instead of
 	// being updated. It may be nil.
-	Renamed func(*checks.Object) bool
+	Renamed func(*model.Object) bool
 	// ServerSide reports whether an object is sent with server-side apply. It may be nil.
-	ServerSide func(*checks.Object) bool
+	ServerSide func(*model.Object) bool
 }
 
-func (c Change) renames(o *checks.Object) bool { return c.Renamed != nil && c.Renamed(o) }
+func (c Change) renames(o *model.Object) bool { return c.Renamed != nil && c.Renamed(o) }
 
 // Outcome holds both sides as the API server would store them.
 type Outcome struct {
-	Desired, Base *checks.Snapshot
+	Desired, Base *model.Snapshot
 	// Rejected has the object, field and reason of every refusal.
-	Rejected []checks.Finding
+	Rejected []model.Finding
 	// Given are the CRDs that the user says the server has, beside those of the two sides.
-	Given []*checks.Object
+	Given []*model.Object
 	// WithoutSchema are the kinds of providers of which an object is new or edited, and that have no CRD.
 	WithoutSchema []string
 	// Result holds warnings and what could not be evaluated.
-	Result checks.Result
+	Result model.Result
 }
 
 // Definitions lists the CRDs of the change: those being applied, then those of the base.
-func (c Change) Definitions() []*checks.Object {
+func (c Change) Definitions() []*model.Object {
 	if c.Base == nil {
 		return c.Desired.List(crd.Kind, "")
 	}
@@ -49,12 +49,12 @@ func (c Change) Definitions() []*checks.Object {
 }
 
 // Kinds lists the desired kinds whose schema matters.
-func (c Change) Kinds() []checks.GroupKind { return lists.Filter(c.Desired.Kinds(), crd.Relevant) }
+func (c Change) Kinds() []model.GroupKind { return lists.Filter(c.Desired.Kinds(), crd.Relevant) }
 
 // manifests lists the objects to validate.
-func (c Change) manifests() []*checks.Object {
-	all := lists.Concat(c.Kinds(), func(gk checks.GroupKind) []*checks.Object { return c.Desired.List(gk, "") })
-	return lists.Filter(all, func(o *checks.Object) bool { return len(o.Duplicates) == 0 && (c.Selects == nil || c.Selects(o)) })
+func (c Change) manifests() []*model.Object {
+	all := lists.Concat(c.Kinds(), func(gk model.GroupKind) []*model.Object { return c.Desired.List(gk, "") })
+	return lists.Filter(all, func(o *model.Object) bool { return len(o.Duplicates) == 0 && (c.Selects == nil || c.Selects(o)) })
 }
 
 // Apply computes the outcome of a change. It does no I/O.
@@ -62,9 +62,9 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 	var out Outcome
 	if c.Base != nil {
 		// No server took a v1beta2 manifest with old references, so the cluster has them converted.
-		out.Base = transform(c.Base, func(o *checks.Object) *checks.Object { return schemas.For(o).Default(crd.WithCurrentReferences(o)) })
+		out.Base = transform(c.Base, func(o *model.Object) *model.Object { return schemas.For(o).Default(crd.WithCurrentReferences(o)) })
 	}
-	out.Desired = transform(c.Desired, func(o *checks.Object) *checks.Object {
+	out.Desired = transform(c.Desired, func(o *model.Object) *model.Object {
 		old := counterpart(c.Base, o)
 		if old == o {
 			return counterpart(out.Base, o)
@@ -84,14 +84,14 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 		}
 	}
 	for _, d := range schemas.Invalid {
-		out.Result.NotEvaluated = append(out.Result.NotEvaluated, checks.NotEvaluated{
+		out.Result.NotEvaluated = append(out.Result.NotEvaluated, model.NotEvaluated{
 			ID: "schema", Object: d.Ref(), Because: fmt.Sprintf("CRD %s was not used: %v", d.Name, d.Err), How: "correct it, or pass a valid copy with --crds",
 		})
 	}
 	return out
 }
 
-func (out *Outcome) validate(c Change, manifest *checks.Object, schema *crd.Schema) {
+func (out *Outcome) validate(c Change, manifest *model.Object, schema *crd.Schema) {
 	o, old := counterpart(out.Desired, manifest), counterpart(out.Base, manifest)
 	if o == old {
 		return
@@ -112,7 +112,7 @@ func (out *Outcome) validate(c Change, manifest *checks.Object, schema *crd.Sche
 }
 
 // editsProviderObject reports whether a manifest adds an object that only a CRD describes, or changes its spec.
-func (out *Outcome) editsProviderObject(manifest *checks.Object) bool {
+func (out *Outcome) editsProviderObject(manifest *model.Object) bool {
 	if out.Base == nil || hasGoType(manifest) || manifest.Group() == hyperShiftGroup {
 		return false
 	}
@@ -127,12 +127,12 @@ func (out *Outcome) editsProviderObject(manifest *checks.Object) bool {
 
 const hyperShiftGroup = "hypershift.openshift.io"
 
-func hasGoType(o *checks.Object) bool {
+func hasGoType(o *model.Object) bool {
 	return o.Group() == clusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 }
 
 // reportUnknownFields is about the fields that the change adds, and that the cluster's CRD lacks.
-func (out *Outcome) reportUnknownFields(o, old *checks.Object, schema *crd.Schema, serverSide bool) {
+func (out *Outcome) reportUnknownFields(o, old *model.Object, schema *crd.Schema, serverSide bool) {
 	// Another rule compares Cluster API's own kinds with their Go types.
 	if hasGoType(o) && !serverSide {
 		return
@@ -147,22 +147,22 @@ func (out *Outcome) reportUnknownFields(o, old *checks.Object, schema *crd.Schem
 		case serverSide:
 			out.reject(o, []crd.Violation{{Field: path, Message: "the CRD has no field " + path + ", so server-side apply fails"}})
 		default:
-			out.Result.Findings = append(out.Result.Findings, checks.Finding{
-				Rule: "admission/unknown-field", Severity: checks.Warning, Object: o.Ref(), Subject: path, Field: path, Position: o.At(o.Follow(path)),
+			out.Result.Findings = append(out.Result.Findings, model.Finding{
+				Rule: "admission/unknown-field", Severity: model.Warning, Object: o.Ref(), Subject: path, Field: path, Position: o.At(o.Follow(path)),
 				Message: "the CRD has no field " + path + ": the API server rejects the object, or drops the field if the client does not ask for strict validation",
 			})
 		}
 	}
 }
 
-func (out *Outcome) reject(o *checks.Object, violations []crd.Violation) {
+func (out *Outcome) reject(o *model.Object, violations []crd.Violation) {
 	for _, v := range violations {
-		out.Rejected = append(out.Rejected, checks.Finding{Object: o.Ref(), Field: v.Field, Message: v.Message})
+		out.Rejected = append(out.Rejected, model.Finding{Object: o.Ref(), Field: v.Field, Message: v.Message})
 	}
 }
 
 // counterpart finds the object of the same name in a snapshot, which may be nil.
-func counterpart(s *checks.Snapshot, o *checks.Object) *checks.Object {
+func counterpart(s *model.Snapshot, o *model.Object) *model.Object {
 	if s == nil {
 		return nil
 	}
@@ -172,8 +172,8 @@ func counterpart(s *checks.Snapshot, o *checks.Object) *checks.Object {
 
 // transform maps the relevant objects of a snapshot. Duplicates are mapped too, so that
 // equal ones stay equal.
-func transform(s *checks.Snapshot, f func(*checks.Object) *checks.Object) *checks.Snapshot {
-	var changed []*checks.Object
+func transform(s *model.Snapshot, f func(*model.Object) *model.Object) *model.Snapshot {
+	var changed []*model.Object
 	copies := s.Copies()
 	for _, gk := range lists.Filter(s.Kinds(), crd.Relevant) {
 		for _, o := range s.List(gk, "") {
@@ -182,7 +182,7 @@ func transform(s *checks.Snapshot, f func(*checks.Object) *checks.Object) *check
 			}
 			all := copies[o.Reference()]
 			if all == nil {
-				all = []*checks.Object{o}
+				all = []*model.Object{o}
 			}
 			if mapped := lists.Map(all, f); !slices.Equal(all, mapped) {
 				changed = append(changed, mapped...)

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const definition = `
@@ -39,11 +39,11 @@ spec:
               tags: {type: object, additionalProperties: {type: string}}
 `
 
-func parse(t *testing.T, text string) *checks.Snapshot {
+func parse(t *testing.T, text string) *model.Snapshot {
 	t.Helper()
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-	return checks.NewBuilder().Snapshot().With(checks.NewObject(&node, checks.Origin{File: "pool.yaml"}))
+	return model.NewBuilder().Snapshot().With(model.NewObject(&node, model.Origin{File: "pool.yaml"}))
 }
 
 func applyEdit(t *testing.T, storedMetadata, before, after string) Outcome {
@@ -68,20 +68,20 @@ func TestRejections(t *testing.T) {
 		{"", "token: hunter2", "[spec.token]"},
 	} {
 		out := applyEdit(t, "", c.before, c.after)
-		assert.Equal(t, c.fields, fmt.Sprint(lists.Map(out.Rejected, func(f checks.Finding) string { return f.Field })), c)
+		assert.Equal(t, c.fields, fmt.Sprint(lists.Map(out.Rejected, func(f model.Finding) string { return f.Field })), c)
 		assert.NotContains(t, fmt.Sprint(out.Rejected), "hunter2")
 	}
 }
 
 func TestDefaultsAndUnknownFields(t *testing.T) {
 	out := applyEdit(t, "", "", "zome: a")
-	for _, side := range []*checks.Snapshot{out.Base, out.Desired} {
+	for _, side := range []*model.Snapshot{out.Base, out.Desired} {
 		disk := side.All()[0].Get("spec", "disk")
 		assert.Equal(t, new(20), disk.Count())
 		assert.Equal(t, 4, disk.Line())
 	}
 	require.Len(t, out.Result.Findings, 1)
-	assert.Equal(t, checks.Position{File: "pool.yaml", Line: 4, Column: 14}, out.Result.Findings[0].Position)
+	assert.Equal(t, model.Position{File: "pool.yaml", Line: 4, Column: 14}, out.Result.Findings[0].Position)
 }
 
 func TestOmittedField(t *testing.T) {
@@ -117,7 +117,7 @@ func TestDryRunSkipsAnObjectThatIsCreatedUnderANewName(t *testing.T) {
 	const pool = "apiVersion: infrastructure.cluster.x-k8s.io/v1\nkind: AcmeMachinePool\nmetadata: {name: a}\nspec: {zone: %s}\n"
 	change := Change{
 		Desired: parse(t, fmt.Sprintf(pool, "b")), Base: parse(t, fmt.Sprintf(pool, "a")),
-		Renamed: func(*checks.Object) bool { return true },
+		Renamed: func(*model.Object) bool { return true },
 	}
 	out := Apply(change, crd.NewCatalog(parse(t, definition).All()))
 	require.NoError(t, new(Client).DryRun(t.Context(), change, &out))

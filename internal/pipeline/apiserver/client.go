@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/klog/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -49,7 +49,7 @@ func (t dryRunOnly) RoundTrip(req *http.Request) (*http.Response, error) {
 
 // apply sends a manifest the way its stored object was applied, so that the server removes
 // the same omitted fields.
-func (c *Client) apply(ctx context.Context, manifest, stored *checks.Object) (*unstructured.Unstructured, error) {
+func (c *Client) apply(ctx context.Context, manifest, stored *model.Object) (*unstructured.Unstructured, error) {
 	ctx = klog.NewContext(ctx, klog.Logger{}) // a verbose client logs bodies, which may hold secrets
 	mapping, err := c.mapper.RESTMapping(schema.GroupKind(manifest.GroupKind()), manifest.Version())
 	if err != nil {
@@ -67,7 +67,7 @@ func (c *Client) apply(ctx context.Context, manifest, stored *checks.Object) (*u
 	var manager, applied string
 	if stored != nil {
 		manager = ownership.ServerSideManager(stored)
-		applied, _ = stored.Annotation(checks.LastApplied)
+		applied, _ = stored.Annotation(model.LastApplied)
 	}
 	options := metav1.PatchOptions{DryRun: []string{metav1.DryRunAll}, FieldManager: cmp.Or(manager, "rollout-pin"), FieldValidation: metav1.FieldValidationStrict}
 	if stored == nil || manager != "" {
@@ -91,19 +91,19 @@ func (c *Client) apply(ctx context.Context, manifest, stored *checks.Object) (*u
 	}
 	patch, err := jsonmergepatch.CreateThreeWayJSONMergePatch(original, body, current)
 	if err != nil {
-		return nil, errors.New("cannot compute a patch: annotation " + checks.LastApplied + " is damaged")
+		return nil, errors.New("cannot compute a patch: annotation " + model.LastApplied + " is damaged")
 	}
 	return resource.Patch(ctx, manifest.Name, types.MergePatchType, patch, options)
 }
 
 // ownedSpec stands in for the previous manifest of an applier that keeps it elsewhere, as
 // Helm does. It is nil when the applier is not known.
-func ownedSpec(manifest, stored *checks.Object) ([]byte, error) {
+func ownedSpec(manifest, stored *model.Object) ([]byte, error) {
 	owned := ownership.Of(stored, nil)
 	if !owned.Certain || !mergeable(manifest, stored) {
 		return nil, nil
 	}
-	var others []checks.Value
+	var others []model.Value
 	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
 		others = append(others, f.Value)
 	}
@@ -115,7 +115,7 @@ func ownedSpec(manifest, stored *checks.Object) ([]byte, error) {
 }
 
 // requestBody drops the metadata that an exported object carries and only the server sets.
-func requestBody(manifest *checks.Object, namespace string) ([]byte, error) {
+func requestBody(manifest *model.Object, namespace string) ([]byte, error) {
 	data, ok := crd.Unstructured(manifest)
 	if !ok {
 		return nil, errors.New("the manifest cannot be converted to JSON")

@@ -11,11 +11,11 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -27,7 +27,7 @@ type answer struct {
 	skipped    string
 	violations []crd.Violation
 	// stored is the accepted object after mutation, nil when it was not accepted.
-	stored *checks.Object
+	stored *model.Object
 }
 
 // DryRun sends the changed objects to the API server. Its answers replace what Apply
@@ -36,14 +36,14 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 	changed := lists.Filter(change.manifests(), out.changes)
 	changed = slices.DeleteFunc(changed, change.renames) // the server would judge an update
 	answers, errs := make([]answer, len(changed)), make([]error, len(changed))
-	parallel.Each(parallelRequests, changed, func(i int, o *checks.Object) {
+	parallel.Each(parallelRequests, changed, func(i int, o *model.Object) {
 		answers[i], errs[i] = c.ask(ctx, o, counterpart(change.Base, o))
 	})
 	// The first in input order, whichever request was quickest.
 	if i := slices.IndexFunc(errs, func(err error) bool { return err != nil }); i >= 0 {
 		return fmt.Errorf("%s %s/%s: %w", changed[i].Kind, changed[i].Namespace, changed[i].Name, errs[i])
 	}
-	var mutated []*checks.Object
+	var mutated []*model.Object
 	for i, o := range changed {
 		a := answers[i]
 		if len(a.violations) > 0 {
@@ -52,12 +52,12 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 			}
 		}
 		if a.skipped != "" {
-			out.Result.NotEvaluated = append(out.Result.NotEvaluated, checks.NotEvaluated{
+			out.Result.NotEvaluated = append(out.Result.NotEvaluated, model.NotEvaluated{
 				ID: "server-dry-run", Object: o.Ref(), Because: "the dry run is inconclusive: " + a.skipped, How: "resolve that and run again; the offline checks still apply",
 			})
 			continue
 		}
-		out.Rejected = slices.DeleteFunc(out.Rejected, func(f checks.Finding) bool { return f.Object.Reference() == o.Reference() })
+		out.Rejected = slices.DeleteFunc(out.Rejected, func(f model.Finding) bool { return f.Object.Reference() == o.Reference() })
 		out.reject(o, a.violations)
 		// The rules run the webhooks of Cluster API's core kinds themselves. And without a
 		// known applier the dry run keeps fields that the real apply may remove.
@@ -70,7 +70,7 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 }
 
 // changes reports whether applying a manifest may alter its stored object.
-func (out *Outcome) changes(manifest *checks.Object) bool {
+func (out *Outcome) changes(manifest *model.Object) bool {
 	o, old := counterpart(out.Desired, manifest), counterpart(out.Base, manifest)
 	if old == nil || !crd.Equal(o.Find("spec"), old.Find("spec")) {
 		return true
@@ -94,9 +94,9 @@ func (out *Outcome) changes(manifest *checks.Object) bool {
 
 // dependency finds another changed object that the admission of o depends on. A dry run
 // stores nothing, so the server judges o against the old one.
-func dependency(o *checks.Object, changed []*checks.Object) *checks.Object {
+func dependency(o *model.Object, changed []*model.Object) *model.Object {
 	for _, other := range changed {
-		if checks.ClassOf(o) == other.Reference() || checks.ClassOf(other) == o.Reference() {
+		if model.ClassOf(o) == other.Reference() || model.ClassOf(other) == o.Reference() {
 			return other
 		}
 	}
@@ -107,7 +107,7 @@ func dependency(o *checks.Object, changed []*checks.Object) *checks.Object {
 // admission policies, and decoding errors.
 var denial = regexp.MustCompile(`denied (the )?request|failed to create typed patch object|strict decoding error|cannot be handled as`)
 
-func (c *Client) ask(ctx context.Context, manifest, stored *checks.Object) (answer, error) {
+func (c *Client) ask(ctx context.Context, manifest, stored *model.Object) (answer, error) {
 	if manifest.Name == "" || manifest.Find("sops").Exists() || crd.Opaque(manifest, "metadata") {
 		return answer{skipped: "the manifest has placeholders or encrypted values"}, nil
 	}
@@ -132,7 +132,7 @@ func (c *Client) ask(ctx context.Context, manifest, stored *checks.Object) (answ
 	return answer{}, errors.New(mask.Objects(err.Error(), manifest, stored))
 }
 
-func violations(err error, manifest, stored *checks.Object) []crd.Violation {
+func violations(err error, manifest, stored *model.Object) []crd.Violation {
 	var out []crd.Violation
 	add := func(field, message string) {
 		out = append(out, crd.Violation{Field: crd.Locate(manifest, field), Message: mask.Objects(message, manifest, stored) + " (server dry run)"})

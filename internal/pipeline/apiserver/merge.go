@@ -3,7 +3,7 @@ package apiserver
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -13,13 +13,13 @@ const clusterGroup = "cluster.x-k8s.io"
 
 // mergeable reports whether stored fields can survive the apply. A base of manifests holds
 // only fields that the applier owns.
-func mergeable(manifest, stored *checks.Object) bool {
+func mergeable(manifest, stored *model.Object) bool {
 	options, _ := manifest.Annotation("argocd.argoproj.io/sync-options")
 	return stored != nil && !stored.Rendered() && stored.APIVersion == manifest.APIVersion && !strings.Contains(options, "Replace=true")
 }
 
 // merge adds to a manifest the stored fields that the applier does not own.
-func merge(manifest, stored *checks.Object, owned ownership.Fields) *checks.Object {
+func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
 	retained := map[string]bool{}
 	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
 		if !f.InAtomicList && !derived(manifest, f.Path()) {
@@ -39,14 +39,14 @@ func merge(manifest, stored *checks.Object, owned ownership.Fields) *checks.Obje
 
 // derived reports fields that Cluster API's webhooks and controllers fill in. The rules run
 // that code themselves and need to see that the manifest omits them.
-func derived(o *checks.Object, path string) bool {
+func derived(o *model.Object, path string) bool {
 	if o.Group() != clusterGroup {
 		return false
 	}
 	return path == "spec.replicas" || o.Kind == "Cluster" && (!strings.HasPrefix(path, "spec.topology.") || strings.Contains(path, ".variables"))
 }
 
-func retain(into any, stored checks.Value, retained map[string]bool) {
+func retain(into any, stored model.Value, retained map[string]bool) {
 	switch into := into.(type) {
 	case map[string]any:
 		for key, field := range stored.Fields() {

@@ -17,11 +17,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -48,7 +48,7 @@ type Outcome struct {
 	*target.Entry
 	Action Action
 	// Desired are the manifests as they are applied, and Old those of the base.
-	Desired, Old []*checks.Object
+	Desired, Old []*model.Object
 	// Why explains Keep, MayDelete, Delete and Recreate.
 	Why string
 	// WithContainer is true if the object goes because its Namespace or CRD does.
@@ -90,27 +90,27 @@ func (o *Outcome) escalate(f fate) {
 }
 
 // anyObject has no settings of its own. It serves to ask what a unit does by default.
-func anyObject() *checks.Object { return new(checks.Object) }
+func anyObject() *model.Object { return new(model.Object) }
 
 // hasController reports whether a unit, which may be nil, has a definition such as a Kustomization
 // or an Application. Any other is just files, which somebody applies in an unknown way.
 func hasController(u *target.Unit) bool { return u != nil && u.Definition != nil }
 
 // definedBy reports whether a unit, which may be nil, has a definition of a kind.
-func definedBy(u *target.Unit, gk checks.GroupKind) bool {
+func definedBy(u *target.Unit, gk model.GroupKind) bool {
 	return hasController(u) && u.Definition.GroupKind() == gk
 }
 
 // Options say what the base is.
 type Options struct {
 	// Stored, if set, is the state of the cluster. It wins over the objects of base units.
-	Stored *checks.Snapshot
+	Stored *model.Snapshot
 	// Live is true if Stored is what the cluster has now, and no earlier change is pending.
 	Live bool
 	// Unowned is the action for an object without a known controller that only the base has.
 	Unowned Action
 	// Unseen are the objects of the base of which only the names are known, from an inventory.
-	Unseen map[checks.Reference]bool
+	Unseen map[model.Reference]bool
 }
 
 // All decides about every entry.
@@ -126,12 +126,12 @@ func All(c *target.Comparison, options Options) []*Outcome {
 }
 
 func (options Options) decide(o *Outcome) {
-	object := func(m target.Member) *checks.Object { return m.Object.Object }
+	object := func(m target.Member) *model.Object { return m.Object.Object }
 	o.Desired = lists.Map(o.Head, object)
 	o.Old = lists.Map(o.Base, object)
 	if options.Stored != nil {
 		if stored, ok := options.Stored.Get(o.GroupKind, o.Namespace, o.Name); ok {
-			o.Old = []*checks.Object{stored}
+			o.Old = []*model.Object{stored}
 		}
 	}
 
@@ -194,7 +194,7 @@ func (options Options) update(o *Outcome) {
 	}
 }
 
-func copyOf(o *checks.Object) *checks.Object {
+func copyOf(o *model.Object) *model.Object {
 	same := *o
 	return &same
 }

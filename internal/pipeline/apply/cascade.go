@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -12,13 +12,13 @@ import (
 // deletions indexes the deleted objects that take others with them.
 type deletions struct {
 	namespaces  map[string][]*Outcome
-	kinds       map[checks.GroupKind][]*Outcome
+	kinds       map[model.GroupKind][]*Outcome
 	definitions map[definition]*Outcome
 }
 
 // definition names a Flux or Argo CD object by the unit that delivers it.
 type definition struct {
-	checks.Reference
+	model.Reference
 	owner *target.Unit
 }
 
@@ -28,7 +28,7 @@ type definition struct {
 func cascade(outcomes []*Outcome, base []*target.Unit) {
 	d := deletions{
 		namespaces:  map[string][]*Outcome{},
-		kinds:       map[checks.GroupKind][]*Outcome{},
+		kinds:       map[model.GroupKind][]*Outcome{},
 		definitions: map[definition]*Outcome{},
 	}
 	for _, o := range outcomes {
@@ -67,7 +67,7 @@ func (d deletions) addContainer(o *Outcome) {
 		d.namespaces[o.Name] = append(d.namespaces[o.Name], o)
 	case o.GroupKind == manifest.CRD:
 		spec := o.Old[0].Find("spec")
-		gk := checks.GroupKind{Group: spec.Find("group").Text(), Kind: spec.Find("names", "kind").Text()}
+		gk := model.GroupKind{Group: spec.Find("group").Text(), Kind: spec.Find("names", "kind").Text()}
 		d.kinds[gk] = append(d.kinds[gk], o)
 	}
 }

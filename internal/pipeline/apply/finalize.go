@@ -3,14 +3,14 @@ package apply
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // goesWithUnit reports whether deleting a unit's definition deletes one of its objects, or may.
-func goesWithUnit(u *target.Unit, o *checks.Object) bool {
+func goesWithUnit(u *target.Unit, o *model.Object) bool {
 	switch u.Definition.GroupKind() {
 	case manifest.Kustomization:
 		return kustomizationFinalizes(u) && !fluxKeeps(o)

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -43,14 +43,14 @@ func hasUnrenderedPart(u *target.Unit) bool {
 
 // hidesName reports whether a unit delivers an object of a kind under a name
 // that depends on a missing or encrypted value.
-func hidesName(u *target.Unit, gk checks.GroupKind) bool {
+func hidesName(u *target.Unit, gk model.GroupKind) bool {
 	names := func(field string) bool { return field == "metadata.name" || field == "metadata.namespace" }
 	for _, o := range u.Objects {
 		if o.GroupKind() != gk {
 			continue
 		}
 		for _, p := range o.Placeholders {
-			if p.Use >= checks.Open && names(p.Field) {
+			if p.Use >= model.Open && names(p.Field) {
 				return true
 			}
 		}

@@ -7,13 +7,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The repositories of these tests have one layout. The unit u is defined in the folder units, and
@@ -38,7 +38,7 @@ var (
 
 var file = pipelinetest.File
 
-func unit(gk checks.GroupKind, metadata, spec string) string {
+func unit(gk model.GroupKind, metadata, spec string) string {
 	return folders + file("units/u.yaml", pipelinetest.Object(gk, metadata, spec))
 }
 
@@ -77,7 +77,7 @@ func appSetOf(elements, spec string) string {
 }
 
 // delivered is a file that u delivers, with any of the tools.
-func delivered(gk checks.GroupKind, metadata, spec string) string {
+func delivered(gk model.GroupKind, metadata, spec string) string {
 	return file("pools/templates/"+gk.Kind+".yaml", pipelinetest.Object(gk, metadata, spec))
 }
 
@@ -160,7 +160,7 @@ func unowned(action apply.Action) fact {
 // stored puts the objects of some files into the cluster.
 func stored(files string) fact {
 	return func(t *testing.T, _ *target.Comparison, options *apply.Options) {
-		cluster := checks.NewBuilder()
+		cluster := model.NewBuilder()
 		for _, u := range pipelinetest.Units(t, pipelinetest.Options(), files) {
 			for _, o := range u.Objects {
 				cluster.Add(o.Object)

@@ -9,10 +9,10 @@ import (
 	"go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // plainJQ matches the jq expressions that are only a path. Rules with others are not
@@ -44,7 +44,7 @@ func pointer(text string) []string {
 	return lists.Map(strings.Split(strings.TrimPrefix(text, "/"), "/"), strings.NewReplacer("~1", "/", "~0", "~").Replace)
 }
 
-func fluxSelects(selector checks.Value, o *checks.Object) bool {
+func fluxSelects(selector model.Value, o *model.Object) bool {
 	for field, value := range map[string]string{"group": o.Group(), "version": o.Version(), "kind": o.Kind, "name": o.Name, "namespace": o.Namespace} {
 		if matches, _ := regexp.MatchString("^(?:"+cmp.Or(selector.Find(field).Text(), ".*")+")$", value); !matches {
 			return false
@@ -62,7 +62,7 @@ func fluxSelects(selector checks.Value, o *checks.Object) bool {
 	return true
 }
 
-func argoSelects(rule checks.Value, o *checks.Object) bool {
+func argoSelects(rule model.Value, o *model.Object) bool {
 	switch {
 	case !doublestar.MatchUnvalidated(rule.Find("group").Text(), o.Group()):
 		return false
@@ -76,7 +76,7 @@ func argoSelects(rule checks.Value, o *checks.Object) bool {
 }
 
 // restore gives fields the values that the old object has. A field that it lacks is applied.
-func restore(o, old *checks.Object, fields [][]string) *checks.Object {
+func restore(o, old *model.Object, fields [][]string) *model.Object {
 	fields = lists.Filter(fields, func(field []string) bool { return len(field) > 0 && manifest.Get(old.Value, field).Present() })
 	if len(fields) == 0 {
 		return o

@@ -1,7 +1,7 @@
 package apply
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -49,6 +49,6 @@ func startsPruning(u *target.Unit) bool {
 }
 
 // accompaniesPools is true even for a MachineHealthCheck, whose pool may have left git.
-func accompaniesPools(o *checks.Object) bool {
+func accompaniesPools(o *model.Object) bool {
 	return kinds.Describes(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product
 }

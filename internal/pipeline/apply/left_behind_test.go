@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -40,7 +40,7 @@ func TestPruningStartsWhereMachinesMayBeLeftBehind(t *testing.T) {
 	}
 	texts{
 		"a Cluster":                         {over(delivered(manifest.Cluster, "name: a", "")), starts},
-		"the cluster of a product":          {over(delivered(checks.GroupKind{Group: "anywhere.eks.amazonaws.com", Kind: "Cluster"}, "name: a", "")), starts},
+		"the cluster of a product":          {over(delivered(model.GroupKind{Group: "anywhere.eks.amazonaws.com", Kind: "Cluster"}, "name: a", "")), starts},
 		"a pool that only the base has":     {edit(off+old, on), starts},
 		"a pool that only the head has":     {edit(off, on+old), starts},
 		"a part that is not rendered":       {over(addOn, inHead("u", missingPart)), starts},

@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -46,7 +46,7 @@ func (o *Outcome) compareOpaque(againstCluster bool) {
 }
 
 // mayHoldStandIn is false for a size that is left empty: the rules must see that it is dropped.
-func mayHoldStandIn(o *checks.Object, keys []string) bool {
+func mayHoldStandIn(o *model.Object, keys []string) bool {
 	value := manifest.Get(o.Value, keys)
 	if render.IsReplicas(keys) {
 		return value.Exists()
@@ -102,7 +102,7 @@ func awaitsLookup(field render.Opaque, keys []string) bool {
 
 // withStoredFields gives fields the value that they have in the cluster, or none. What a chart
 // writes when `lookup` finds nothing says nothing about what it will write.
-func withStoredFields(o, stored *checks.Object, fields [][]string) *checks.Object {
+func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object {
 	if len(fields) == 0 {
 		return o
 	}
@@ -120,7 +120,7 @@ func withStoredFields(o, stored *checks.Object, fields [][]string) *checks.Objec
 
 // comparablePart cuts a path at the first field that one side lacks, or at a list whose items
 // cannot be paired.
-func comparablePart(now, old checks.Value, field []string) []string {
+func comparablePart(now, old model.Value, field []string) []string {
 	for i, key := range field {
 		if now.IsList() && len(now.Items()) != len(old.Items()) {
 			return field[:i]
@@ -137,7 +137,7 @@ func comparablePart(now, old checks.Value, field []string) []string {
 func isGuard(field render.Opaque) bool { return field.Guard }
 
 // visiblyChanged reports whether the rules see a change of a field, and so judge it.
-func visiblyChanged(now, old checks.Value, keys []string) bool {
+func visiblyChanged(now, old model.Value, keys []string) bool {
 	for _, key := range keys {
 		now = manifest.Get(now, []string{key})
 		old = manifest.Get(old, []string{key})

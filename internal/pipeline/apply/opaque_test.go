@@ -3,8 +3,8 @@ package apply_test
 import (
 	"testing"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -88,7 +88,7 @@ func TestAStandInIsNoDifference(t *testing.T) {
 func TestARandomFieldIsUnstable(t *testing.T) {
 	random := render.Opaque{Field: "spec.image", Random: true}
 	label := render.Opaque{Field: "metadata.labels.run", Random: true}
-	with := func(gk checks.GroupKind, fields ...render.Opaque) change {
+	with := func(gk model.GroupKind, fields ...render.Opaque) change {
 		return edit(pruning, pruning+delivered(gk, "name: a", ""), inHead("u", hides(fields...)))
 	}
 	texts{

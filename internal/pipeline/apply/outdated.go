@@ -3,7 +3,7 @@ package apply
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -47,7 +47,7 @@ func sourceOf(u *target.Unit) [3]string {
 }
 
 // prunedOutdated is what a unit does to an object if it syncs the new files under its old definition.
-func prunedOutdated(was *target.Unit, o *checks.Object) Action {
+func prunedOutdated(was *target.Unit, o *model.Object) Action {
 	if !was.Dropped[o.Reference()] {
 		return Unchanged
 	}
@@ -56,7 +56,7 @@ func prunedOutdated(was *target.Unit, o *checks.Object) Action {
 
 // mayPruneEarly reports whether the old definition may prune an object that the change means to keep.
 // For a removed unit, only certain pruning counts.
-func mayPruneEarly(was *target.Unit, o *checks.Object) bool {
+func mayPruneEarly(was *target.Unit, o *model.Object) bool {
 	action := prunedOutdated(was, o)
 	if was.Peer == nil {
 		return action == Delete

@@ -6,16 +6,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var gpu = checks.Reference{GroupKind: pipelinetest.Pool, Namespace: "team", Name: "gpu"}
+var gpu = model.Reference{GroupKind: pipelinetest.Pool, Namespace: "team", Name: "gpu"}
 
 func poolIn(dir, name string) string {
 	return "-- " + dir + "/" + name + ".yaml --\n" + pipelinetest.Object(pipelinetest.Pool, "name: "+name+", namespace: team", "replicas: 1")

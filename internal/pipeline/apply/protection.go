@@ -3,8 +3,8 @@ package apply
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -24,7 +24,7 @@ const (
 )
 
 // protectionOf takes an Application, and the option Prune or Delete.
-func protectionOf(u *target.Unit, o *checks.Object, option string) protection {
+func protectionOf(u *target.Unit, o *model.Object, option string) protection {
 	switch {
 	case u.Definition.GroupKind() != manifest.Application, syncOption(u, o, option) != "false":
 		return unprotected

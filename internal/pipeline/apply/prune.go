@@ -1,7 +1,7 @@
 package apply
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -14,7 +14,7 @@ var (
 )
 
 // prune decides about an object that a remaining unit no longer renders.
-func prune(u *target.Unit, o *checks.Object) fate {
+func prune(u *target.Unit, o *model.Object) fate {
 	f := pruned
 	switch u.Definition.GroupKind() {
 	case manifest.Kustomization:
@@ -29,7 +29,7 @@ func prune(u *target.Unit, o *checks.Object) fate {
 	return fate{f.action, u.String() + " no longer delivers it" + f.why}
 }
 
-func pruneByKustomization(u *target.Unit, o *checks.Object) fate {
+func pruneByKustomization(u *target.Unit, o *model.Object) fate {
 	setting := u.Definition.Find("spec", "prune")
 	switch {
 	case !setting.Exists():
@@ -40,7 +40,7 @@ func pruneByKustomization(u *target.Unit, o *checks.Object) fate {
 	return pruned
 }
 
-func pruneByHelm(o *checks.Object) fate {
+func pruneByHelm(o *model.Object) fate {
 	if helmKeeps(o) {
 		return notPruned
 	}
@@ -61,7 +61,7 @@ func pruneByApplicationSet(u *target.Unit) fate {
 	return notPruned
 }
 
-func pruneByApplication(u *target.Unit, o *checks.Object) fate {
+func pruneByApplication(u *target.Unit, o *model.Object) fate {
 	manual := syncsManually(u) || syncOption(u, o, "Prune") == "confirm"
 	if !manual && !prunesAutomatically(u) {
 		return notPruned

@@ -3,8 +3,8 @@ package apply_test
 import (
 	"testing"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -155,9 +155,9 @@ func TestTheOwnerDecidesWhetherARemovedUnitIsDeleted(t *testing.T) {
 }
 
 func TestAnIncompleteSideMakesADeletionUncertain(t *testing.T) {
-	unseen := func(gk checks.GroupKind, namespace, name string) fact {
+	unseen := func(gk model.GroupKind, namespace, name string) fact {
 		return func(_ *testing.T, _ *target.Comparison, options *apply.Options) {
-			options.Unseen = map[checks.Reference]bool{{GroupKind: gk, Namespace: namespace, Name: name}: true}
+			options.Unseen = map[model.Reference]bool{{GroupKind: gk, Namespace: namespace, Name: name}: true}
 		}
 	}
 	unseenPool, unseenUnit := unseen(pipelinetest.Pool, "team", "a"), unseen(manifest.Kustomization, "default", "u")
@@ -189,17 +189,17 @@ func TestAnIncompleteSideMakesADeletionUncertain(t *testing.T) {
 func TestAnObjectOfTheClusterMayHaveAHiddenName(t *testing.T) {
 	const perhaps = "unless it is the MachineDeployment whose name is not known"
 	other := delivered(pipelinetest.Pool, "name: b, namespace: team", "")
-	variable := func(field string, use checks.Use) fact {
-		return inHead("u", func(u *target.Unit) { u.Objects[0].Placeholders = []checks.Placeholder{{Field: field, Use: use}} })
+	variable := func(field string, use model.Use) fact {
+		return inHead("u", func(u *target.Unit) { u.Objects[0].Placeholders = []model.Placeholder{{Field: field, Use: use}} })
 	}
 	encrypted := func(field string) fact { return inHead("u", hides(render.Opaque{Field: field})) }
 	replaced := func(facts ...fact) change { return edit(pruning+old, pruning+other, facts...) }
 	actions{
-		"a name has a variable without a value": {replaced(observed, variable("metadata.name", checks.Open)), apply.MayDelete, perhaps},
-		"a namespace has one":                   {replaced(observed, variable("metadata.namespace", checks.Named)), apply.MayDelete, perhaps},
+		"a name has a variable without a value": {replaced(observed, variable("metadata.name", model.Open)), apply.MayDelete, perhaps},
+		"a namespace has one":                   {replaced(observed, variable("metadata.namespace", model.Named)), apply.MayDelete, perhaps},
 		"a name is encrypted":                   {replaced(observed, encrypted("metadata.name")), apply.MayDelete, perhaps},
-		"the variable has a value":              {replaced(observed, variable("metadata.name", checks.Given)), apply.Delete, prunes},
-		"the variable is in another field":      {replaced(observed, variable("spec.image", checks.Open)), apply.Delete, prunes},
+		"the variable has a value":              {replaced(observed, variable("metadata.name", model.Given)), apply.Delete, prunes},
+		"the variable is in another field":      {replaced(observed, variable("spec.image", model.Open)), apply.Delete, prunes},
 		"another field is encrypted":            {replaced(observed, encrypted("spec.image")), apply.Delete, prunes},
 		"the name is that of another kind":      {edit(pruning+old, pruning+addOn, observed, encrypted("metadata.name")), apply.Delete, prunes},
 		"a revision hides the same names":       {replaced(encrypted("metadata.name")), apply.Delete, prunes},
@@ -209,7 +209,7 @@ func TestAnObjectOfTheClusterMayHaveAHiddenName(t *testing.T) {
 
 func TestTheStricterOfTwoDefinitionsDecides(t *testing.T) {
 	const early = "can sync the new files before it gets its new definition"
-	dropped := inBase("u", func(u *target.Unit) { u.Dropped = map[checks.Reference]bool{u.Objects[0].Reference(): true} })
+	dropped := inBase("u", func(u *target.Unit) { u.Dropped = map[model.Reference]bool{u.Objects[0].Reference(): true} })
 	actions{
 		"only the old one prunes":                {edit(pruning+old, notPruning, dropped), apply.MayDelete, early},
 		"both prune":                             {edit(pruning+old, pruning, dropped), apply.Delete, prunes},

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
@@ -43,7 +43,7 @@ func TestARefusedUpdateCountsAsForcedUnderUninstall(t *testing.T) {
 func TestAnEditThatMayBeRefusedEndangersTheRelease(t *testing.T) {
 	const infrastructure = "infrastructure.cluster.x-k8s.io"
 	object := func(group, kind, metadata, spec string) string {
-		text := delivered(checks.GroupKind{Group: group, Kind: kind}, "name: b, "+metadata, spec)
+		text := delivered(model.GroupKind{Group: group, Kind: kind}, "name: b, "+metadata, spec)
 		return strings.Replace(text, "/v1\n", "/v1beta2\n", 1)
 	}
 	edits := func(rest, group, kind, field string) change {

@@ -1,7 +1,7 @@
 package apply
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 )
 
@@ -11,13 +11,13 @@ func (options Options) remove(o *Outcome) {
 		o.escalate(options.fateOf(m.Unit, o.Old[0]))
 	}
 	if o.Action == Keep {
-		o.Desired = []*checks.Object{o.keptManifest()}
+		o.Desired = []*model.Object{o.keptManifest()}
 	}
 }
 
 // keptManifest is the state of an object that stays in the cluster. If its file remains and can
 // be applied as it is, something unknown may deliver it now, so an edit of that file counts.
-func (o *Outcome) keptManifest() *checks.Object {
+func (o *Outcome) keptManifest() *model.Object {
 	old := o.Old[0]
 	if o.Dormant == nil {
 		return copyOf(old)
@@ -31,7 +31,7 @@ func (o *Outcome) keptManifest() *checks.Object {
 }
 
 // fateOf decides about an object that a unit of the base delivered and no longer does.
-func (options Options) fateOf(was *target.Unit, o *checks.Object) fate {
+func (options Options) fateOf(was *target.Unit, o *model.Object) fate {
 	f := options.fateOnceSynced(was, o)
 	if f.action == Keep && mayPruneEarly(was, o) {
 		return fate{MayDelete, outdatedSync(was)}
@@ -48,7 +48,7 @@ func (options Options) fateOf(was *target.Unit, o *checks.Object) fate {
 
 // fateOnceSynced is the fate of an object once every unit has its new definition.
 // The first case that applies decides.
-func (options Options) fateOnceSynced(was *target.Unit, o *checks.Object) fate {
+func (options Options) fateOnceSynced(was *target.Unit, o *model.Object) fate {
 	now := was.Peer
 	switch {
 	case !was.Observed && stopsRendering(was):
@@ -72,7 +72,7 @@ func (options Options) fateWithoutController() fate {
 
 // fateInRemovedUnit decides about an object whose unit has left the repository. It is deleted if
 // the unit's definition is deleted from the cluster, and takes its objects with it.
-func (options Options) fateInRemovedUnit(was *target.Unit, o *checks.Object) fate {
+func (options Options) fateInRemovedUnit(was *target.Unit, o *model.Object) fate {
 	unit := was.String()
 	ofUnit := options.fateOfDefinition(was)
 	if ofUnit.action == Keep {
@@ -121,7 +121,7 @@ func (options Options) removalIsUncertain(was *target.Unit) bool {
 }
 
 // unseenException says what may save an object of a cluster that looks deleted, "" if nothing.
-func (options Options) unseenException(was *target.Unit, o *checks.Object) string {
+func (options Options) unseenException(was *target.Unit, o *model.Object) string {
 	switch {
 	case options.Unseen[o.Reference()]:
 		return "it opts out: the base has only its name"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
@@ -12,7 +12,7 @@ import (
 )
 
 // fluxSetting reports whether a label or annotation of kustomize-controller has a value.
-func fluxSetting(o *checks.Object, key, value string) bool {
+func fluxSetting(o *model.Object, key, value string) bool {
 	key = manifest.Kustomization.Group + "/" + key
 	label, _ := o.Label(key)
 	annotation, _ := o.Annotation(key)
@@ -20,7 +20,7 @@ func fluxSetting(o *checks.Object, key, value string) bool {
 }
 
 // fluxKeeps reports whether an object opts out of deletion by a Kustomization.
-func fluxKeeps(o *checks.Object) bool {
+func fluxKeeps(o *model.Object) bool {
 	unmanaged := fluxSetting(o, "reconcile", "disabled") || fluxSetting(o, "ssa", "Ignore")
 	return unmanaged || fluxSetting(o, "prune", "disabled")
 }
@@ -28,18 +28,18 @@ func fluxKeeps(o *checks.Object) bool {
 const helmResourcePolicy = "helm.sh/resource-policy"
 
 // helmKeeps reports whether an object opts out of deletion by an upgrade, and by Argo CD.
-func helmKeeps(o *checks.Object) bool {
+func helmKeeps(o *model.Object) bool {
 	policy, _ := o.Annotation(helmResourcePolicy)
 	return policy == "keep"
 }
 
 // uninstallKeeps is helmKeeps for an uninstall. Only there does Helm ignore case and spaces.
-func uninstallKeeps(o *checks.Object) bool {
+func uninstallKeeps(o *model.Object) bool {
 	policy, _ := o.Annotation(helmResourcePolicy)
 	return strings.EqualFold(strings.TrimSpace(policy), "keep")
 }
 
-func deliveredBy(m target.Member, gk checks.GroupKind) bool {
+func deliveredBy(m target.Member, gk model.GroupKind) bool {
 	return definedBy(m.Unit, gk)
 }
 
@@ -49,13 +49,13 @@ func byHelmController(u *target.Unit) bool {
 }
 
 // syncOption returns an option of Argo CD from the object, or else from its Application.
-func syncOption(u *target.Unit, o *checks.Object, name string) string {
+func syncOption(u *target.Unit, o *model.Object, name string) string {
 	return optionIn(append(annotatedOptions(o), manifest.Texts(u.Definition.Find("spec", "syncPolicy", "syncOptions"))...), name)
 }
 
 const syncOptionsAnnotation = "argocd.argoproj.io/sync-options"
 
-func annotatedOptions(o *checks.Object) []string {
+func annotatedOptions(o *model.Object) []string {
 	own, _ := o.Annotation(syncOptionsAnnotation)
 	return strings.Split(own, ",")
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -42,7 +42,7 @@ func driftingFields(m target.Member) []string {
 	return fields
 }
 
-func argoFields(rule checks.Value) []string {
+func argoFields(rule model.Value) []string {
 	fields := slices.Concat(manifest.Texts(rule.Find("jsonPointers")), manifest.Texts(rule.Find("jqPathExpressions")))
 	for _, manager := range manifest.Texts(rule.Find("managedFieldsManagers")) {
 		if strings.Contains(manager, "autoscaler") {

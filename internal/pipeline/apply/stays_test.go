@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -20,19 +20,19 @@ func staying(name string) func(*testing.T, change) string {
 func TestTheObjectsOfARemovedUnitStay(t *testing.T) {
 	const running = "stays in the cluster"
 	keeper, deleter := root("prune: false"), root("prune: true")
-	object := func(gk checks.GroupKind, spec string) string {
+	object := func(gk model.GroupKind, spec string) string {
 		return file("other/object.yaml", pipelinetest.Object(gk, "name: other", spec))
 	}
 	// The unit v delivers one object, which u may read.
 	other := func(spec string) string {
 		return file("other/README.md") + file("v.yaml", pipelinetest.Object(manifest.Kustomization, "name: v", "path: other, "+spec))
 	}
-	reads := func(gk checks.GroupKind) fact {
+	reads := func(gk model.GroupKind) fact {
 		return inBase("u", func(u *target.Unit) {
-			u.Reads = []checks.Reference{{GroupKind: gk, Namespace: "default", Name: "other"}}
+			u.Reads = []model.Reference{{GroupKind: gk, Namespace: "default", Name: "other"}}
 		})
 	}
-	git := checks.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}
+	git := model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}
 	values, newValues, readsValues := object(manifest.ConfigMap, "size: 1"), object(manifest.ConfigMap, "size: 2"), reads(manifest.ConfigMap)
 	removedWith := func(rest, before, after string, facts ...fact) change {
 		return edit(rest+notPruning+before, rest+after, facts...)

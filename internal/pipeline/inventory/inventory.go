@@ -9,12 +9,12 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Inventory is what the units of an input have delivered to a cluster.
@@ -24,9 +24,9 @@ type Inventory struct {
 	Units []*render.Unit
 	// Unseen are the objects that an inventory lists and the cluster's state lacks. Units hold
 	// them with nothing but their names.
-	Unseen map[checks.Reference]bool
+	Unseen map[model.Reference]bool
 	// Foreign are the pools whose units are outside the input.
-	Foreign []*checks.Object
+	Foreign []*model.Object
 
 	observed map[*render.Unit]bool
 }
@@ -36,7 +36,7 @@ func (inv *Inventory) Has(u *render.Unit) bool { return inv.observed[u] }
 
 // Find attributes the objects of a cluster to the units of an input. Complete is true if an
 // object that the cluster's state lacks does not exist.
-func Find(input []*render.Unit, cluster *checks.Snapshot, complete bool) (*Inventory, error) {
+func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Inventory, error) {
 	if !slices.ContainsFunc(input, func(u *render.Unit) bool { return u.Definition != nil }) {
 		return new(Inventory), nil
 	}
@@ -45,9 +45,9 @@ func Find(input []*render.Unit, cluster *checks.Snapshot, complete bool) (*Inven
 		return nil, err
 	}
 	f := &finder{
-		Inventory: &Inventory{Unseen: map[checks.Reference]bool{}, observed: map[*render.Unit]bool{}},
+		Inventory: &Inventory{Unseen: map[model.Reference]bool{}, observed: map[*render.Unit]bool{}},
 		owners:    all, cluster: cluster,
-		delivering: map[checks.Reference][]*render.Unit{}, units: map[*owner]*render.Unit{},
+		delivering: map[model.Reference][]*render.Unit{}, units: map[*owner]*render.Unit{},
 	}
 	referrers := kinds.Referrers(cluster)
 	for _, u := range input {
@@ -73,18 +73,18 @@ func Find(input []*render.Unit, cluster *checks.Snapshot, complete bool) (*Inven
 }
 
 // takesMachinesAlong reports whether deleting an object may delete machines.
-func takesMachinesAlong(ref checks.Reference) bool {
+func takesMachinesAlong(ref model.Reference) bool {
 	switch gk := ref.GroupKind; {
 	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsNamespace(gk):
 		return true
 	case gk == manifest.CRD:
-		return kinds.Describes(checks.GroupKind{Group: kinds.ParseKind(ref.Name).Group})
+		return kinds.Describes(model.GroupKind{Group: kinds.ParseKind(ref.Name).Group})
 	}
 	return slices.Contains([]kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}, kinds.RoleOf(ref.GroupKind))
 }
 
 // matters reports whether the deletion of an object has to be judged.
-func (f *finder) matters(o *checks.Object) bool {
+func (f *finder) matters(o *model.Object) bool {
 	if Generated(o) || o.Find("metadata", "deletionTimestamp").Exists() {
 		return false
 	}
@@ -97,16 +97,16 @@ func (f *finder) matters(o *checks.Object) bool {
 type finder struct {
 	*Inventory
 	owners  *owners
-	cluster *checks.Snapshot
+	cluster *model.Snapshot
 	// delivering has the units of the input by the objects that they render.
-	delivering map[checks.Reference][]*render.Unit
+	delivering map[model.Reference][]*render.Unit
 	// required is what the pools and Clusters of the input and the cluster refer to.
 	required *kinds.Required
 	// units has nil for an owner outside the input.
 	units map[*owner]*render.Unit
 }
 
-func (f *finder) attribute(o *checks.Object) {
+func (f *finder) attribute(o *model.Object) {
 	if !f.matters(o) {
 		return
 	}
@@ -117,7 +117,7 @@ func (f *finder) attribute(o *checks.Object) {
 }
 
 // deliver adds an object to the units that own it, and returns the first.
-func (f *finder) deliver(object *checks.Object) *render.Unit {
+func (f *finder) deliver(object *model.Object) *render.Unit {
 	var first *render.Unit
 	for _, o := range f.owners.of(object) {
 		if !f.rendersStill(o, object.Reference()) && slices.ContainsFunc(o.rendered, mayHideObjects) {
@@ -137,7 +137,7 @@ func (f *finder) deliver(object *checks.Object) *render.Unit {
 	return first
 }
 
-func (f *finder) rendersStill(o *owner, ref checks.Reference) bool {
+func (f *finder) rendersStill(o *owner, ref model.Reference) bool {
 	return slices.ContainsFunc(f.delivering[ref], func(u *render.Unit) bool { return slices.Contains(o.rendered, u) })
 }
 
@@ -199,7 +199,7 @@ func (f *finder) peer(o *owner) *render.Unit {
 	return slices.MaxFunc(o.rendered, func(a, b *render.Unit) int { return f.storedObjects(a) - f.storedObjects(b) })
 }
 
-func sourcePath(definition *checks.Object) string {
+func sourcePath(definition *model.Object) string {
 	spec := definition.Find("spec")
 	return cmp.Or(spec.Find("path").Text(), spec.Find("source", "path").Text())
 }
@@ -215,24 +215,24 @@ func (f *finder) storedObjects(u *render.Unit) int {
 }
 
 // unseen makes an object of a name in an inventory.
-func (f *finder) unseen(ref checks.Reference) *checks.Object {
+func (f *finder) unseen(ref model.Reference) *model.Object {
 	f.Unseen[ref] = true
 	return onlyName(ref)
 }
 
-func onlyName(ref checks.Reference) *checks.Object {
+func onlyName(ref model.Reference) *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.Set(root, []string{"apiVersion"}, manifest.String(path.Join(ref.Group, "v1")))
 	manifest.Set(root, []string{"kind"}, manifest.String(ref.Kind))
 	manifest.Set(root, []string{"metadata", "name"}, manifest.String(ref.Name))
-	o := checks.NewObject(root, checks.Origin{})
+	o := model.NewObject(root, model.Origin{})
 	o.Namespace = ref.Namespace
 	return o
 }
 
 // Undelivered lists the objects that the units have delivered, and that the input lacks.
-func (inv *Inventory) Undelivered(desired *checks.Snapshot) []*checks.Object {
-	var out []*checks.Object
+func (inv *Inventory) Undelivered(desired *model.Snapshot) []*model.Object {
+	var out []*model.Object
 	for _, u := range inv.Units {
 		for _, o := range u.Objects {
 			if _, delivered := desired.Get(o.GroupKind(), o.Namespace, o.Name); !delivered {
@@ -244,7 +244,7 @@ func (inv *Inventory) Undelivered(desired *checks.Snapshot) []*checks.Object {
 }
 
 // NamesUnitOf reports whether the marks on an object may name a unit of a kind.
-func NamesUnitOf(o *checks.Object, gk checks.GroupKind) bool {
+func NamesUnitOf(o *model.Object, gk model.GroupKind) bool {
 	if gk.Group == manifest.Application.Group {
 		return trackedBy(o) != "" || hasLabel(o, trackingLabels)
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -24,7 +24,7 @@ const (
 )
 
 // stored is an object in a cluster.
-func stored(gk checks.GroupKind, metadata, spec string) string {
+func stored(gk model.GroupKind, metadata, spec string) string {
 	return pipelinetest.Object(gk, "resourceVersion: '1', "+metadata, spec)
 }
 
@@ -96,7 +96,7 @@ func TestDeletionsAgainstADump(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			change, err := pipeline.Compare(pipelinetest.Side(t, c.input), pipelinetest.Side(t, "-- dump.yaml --\n"+c.dump), pipeline.Mode{})
 			require.NoError(t, err)
-			outcome := change.Scopes[0].Outcome(checks.Reference{GroupKind: pipelinetest.Pool, Namespace: "team", Name: "gpu"})
+			outcome := change.Scopes[0].Outcome(model.Reference{GroupKind: pipelinetest.Pool, Namespace: "team", Name: "gpu"})
 			require.NotNil(t, outcome)
 			assert.Equal(t, c.want, outcome.Action, outcome.Why)
 		})
@@ -104,7 +104,7 @@ func TestDeletionsAgainstADump(t *testing.T) {
 }
 
 func TestCopiedMarksDeleteNothing(t *testing.T) {
-	set := checks.GroupKind{Group: manifest.ClusterAPI, Kind: "MachineSet"}
+	set := model.GroupKind{Group: manifest.ClusterAPI, Kind: "MachineSet"}
 	dump := stored(set, "name: web-1, namespace: team, labels: {app.kubernetes.io/instance: pools, cluster.x-k8s.io/deployment-name: web}", "replicas: 3")
 	change, err := pipeline.Compare(pipelinetest.Side(t, argo("automated: {prune: true}")), pipelinetest.Side(t, "-- dump.yaml --\n"+dump), pipeline.Mode{})
 	require.NoError(t, err)

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -12,8 +12,8 @@ import (
 // This file reads what Flux, Helm and Argo CD record in a cluster.
 
 // Entries lists the objects that the status of a Flux or Argo CD object names as its own.
-func Entries(o *checks.Object) ([]checks.Reference, error) {
-	var refs []checks.Reference
+func Entries(o *model.Object) ([]model.Reference, error) {
+	var refs []model.Reference
 	for _, entry := range o.Find("status", "inventory", "entries").Items() {
 		// An id is NAMESPACE_NAME_GROUP_KIND. Only the name can contain underscores.
 		id := entry.Find("id").Text()
@@ -22,32 +22,32 @@ func Entries(o *checks.Object) ([]checks.Reference, error) {
 		if n < 4 {
 			return nil, fmt.Errorf("%s %s/%s has the invalid inventory entry %q", o.Kind, o.Namespace, o.Name, id)
 		}
-		gk := checks.GroupKind{Group: parts[n-2], Kind: parts[n-1]}
-		refs = append(refs, checks.Reference{GroupKind: gk, Namespace: parts[0], Name: strings.Join(parts[1:n-2], "_")})
+		gk := model.GroupKind{Group: parts[n-2], Kind: parts[n-1]}
+		refs = append(refs, model.Reference{GroupKind: gk, Namespace: parts[0], Name: strings.Join(parts[1:n-2], "_")})
 	}
 	for _, entry := range o.Find("status", "resources").Items() {
-		gk := checks.GroupKind{Group: entry.Find("group").Text(), Kind: entry.Find("kind").Text()}
+		gk := model.GroupKind{Group: entry.Find("group").Text(), Kind: entry.Find("kind").Text()}
 		if o.GroupKind() == manifest.ApplicationSet {
 			gk = manifest.Application
 		}
 		if !manifest.True(entry.Find("hook")) {
-			refs = append(refs, checks.Reference{GroupKind: gk, Namespace: entry.Find("namespace").Text(), Name: entry.Find("name").Text()})
+			refs = append(refs, model.Reference{GroupKind: gk, Namespace: entry.Find("namespace").Text(), Name: entry.Find("name").Text()})
 		}
 	}
 	return refs, nil
 }
 
 // fluxOwner is the Kustomization or HelmRelease that the labels of an object name.
-func fluxOwner(o *checks.Object, gk checks.GroupKind) (checks.Reference, bool) {
+func fluxOwner(o *model.Object, gk model.GroupKind) (model.Reference, bool) {
 	namespace, _ := o.Label(gk.Group + "/namespace")
 	name, found := o.Label(gk.Group + "/name")
-	return checks.Reference{GroupKind: gk, Namespace: namespace, Name: name}, found
+	return model.Reference{GroupKind: gk, Namespace: namespace, Name: name}, found
 }
 
 // release is a Helm release.
 type release struct{ name, namespace string }
 
-func helmRelease(o *checks.Object) release {
+func helmRelease(o *model.Object) release {
 	name, _ := o.Annotation("meta.helm.sh/release-name")
 	namespace, _ := o.Annotation("meta.helm.sh/release-namespace")
 	return release{name, namespace}
@@ -57,7 +57,7 @@ const trackingID = "argocd.argoproj.io/tracking-id"
 
 // trackedBy is the Application in the tracking annotation, as NAME or NAMESPACE_NAME. It is empty
 // if the annotation is a copy of that of another object.
-func trackedBy(o *checks.Object) string {
+func trackedBy(o *model.Object) string {
 	id, _ := o.Annotation(trackingID)
 	parts := strings.SplitN(id, ":", 3)
 	if len(parts) != 3 || parts[1] != o.Group()+"/"+o.Kind {
@@ -77,13 +77,13 @@ func trackedBy(o *checks.Object) string {
 var trackingLabels = []string{"app.kubernetes.io/instance", "argocd.argoproj.io/instance"}
 
 // generatingSet is the ApplicationSet that owns an Application.
-func generatingSet(o *checks.Object) (checks.Reference, bool) {
+func generatingSet(o *model.Object) (model.Reference, bool) {
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
-		if checks.RefKind(owner) == manifest.ApplicationSet {
-			return checks.Reference{GroupKind: manifest.ApplicationSet, Namespace: o.Namespace, Name: owner.Find("name").Text()}, true
+		if model.RefKind(owner) == manifest.ApplicationSet {
+			return model.Reference{GroupKind: manifest.ApplicationSet, Namespace: o.Namespace, Name: owner.Find("name").Text()}, true
 		}
 	}
-	return checks.Reference{}, false
+	return model.Reference{}, false
 }
 
 // Controllers put these on the objects that they create.
@@ -96,7 +96,7 @@ var (
 
 // Generated reports whether a controller created an object. It may have copied the labels and
 // annotations of a delivered one.
-func Generated(o *checks.Object) bool {
+func Generated(o *model.Object) bool {
 	for _, key := range generatedAnnotations {
 		if _, found := o.Annotation(key); found {
 			return true
@@ -106,14 +106,14 @@ func Generated(o *checks.Object) bool {
 		return true
 	}
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
-		if kinds.RoleOf(checks.RefKind(owner)) == kinds.Machine && !kinds.IsTemplate(o.GroupKind()) {
+		if kinds.RoleOf(model.RefKind(owner)) == kinds.Machine && !kinds.IsTemplate(o.GroupKind()) {
 			return true
 		}
 	}
 	return kinds.RoleOf(o.GroupKind()) == kinds.Machine && hasLabel(o, ofPoolLabels)
 }
 
-func hasLabel(o *checks.Object, keys []string) bool {
+func hasLabel(o *model.Object, keys []string) bool {
 	for _, key := range keys {
 		if _, found := o.Label(key); found {
 			return true

@@ -3,21 +3,21 @@ package inventory
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Kinds are those of the units that record what they delivered.
-var Kinds = []checks.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
+var Kinds = []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
 
 // owner is a unit that the input, the cluster or an inventory names.
 type owner struct {
-	checks.Reference
+	model.Reference
 	// stored is its definition in the cluster, nil if that is not at hand.
-	stored *checks.Object
+	stored *model.Object
 	// hasInventory is true if that definition lists its objects.
 	hasInventory bool
 	// rendered are the units of this name in the input. A repository may have one for each of
@@ -27,19 +27,19 @@ type owner struct {
 
 // owners finds the units that an object of a cluster belongs to.
 type owners struct {
-	byName    map[checks.Reference]*owner
+	byName    map[model.Reference]*owner
 	byRelease map[release][]*owner
 	// byInstance has the Applications by the names under which Argo CD tracks them.
 	byInstance map[string][]*owner
 	// listing has the owners whose inventories list an object, and listed those objects in order.
-	listing map[checks.Reference][]*owner
-	listed  []checks.Reference
+	listing map[model.Reference][]*owner
+	listed  []model.Reference
 }
 
-func findOwners(input []*render.Unit, cluster *checks.Snapshot) (*owners, error) {
+func findOwners(input []*render.Unit, cluster *model.Snapshot) (*owners, error) {
 	all := &owners{
-		byName: map[checks.Reference]*owner{}, byRelease: map[release][]*owner{},
-		byInstance: map[string][]*owner{}, listing: map[checks.Reference][]*owner{},
+		byName: map[model.Reference]*owner{}, byRelease: map[release][]*owner{},
+		byInstance: map[string][]*owner{}, listing: map[model.Reference][]*owner{},
 	}
 	for _, u := range input {
 		if IsOwner(u) {
@@ -66,7 +66,7 @@ func findOwners(input []*render.Unit, cluster *checks.Snapshot) (*owners, error)
 	return all, nil
 }
 
-func (all *owners) add(ref checks.Reference) *owner {
+func (all *owners) add(ref model.Reference) *owner {
 	if known := all.byName[ref]; known != nil {
 		return known
 	}
@@ -80,7 +80,7 @@ func (all *owners) add(ref checks.Reference) *owner {
 	return o
 }
 
-func (all *owners) define(definition *checks.Object) *owner {
+func (all *owners) define(definition *model.Object) *owner {
 	o := all.add(definition.Reference())
 	if o.GroupKind == manifest.HelmRelease {
 		name, namespace := flux.ReleaseName(definition)
@@ -95,9 +95,9 @@ func (all *owners) define(definition *checks.Object) *owner {
 }
 
 // of lists the units that would delete an object if they pruned it.
-func (all *owners) of(object *checks.Object) []*owner {
+func (all *owners) of(object *model.Object) []*owner {
 	candidates := slices.Concat(all.listing[object.Reference()], all.byRelease[helmRelease(object)], all.byInstance[trackedBy(object)])
-	for _, gk := range []checks.GroupKind{manifest.Kustomization, manifest.HelmRelease} {
+	for _, gk := range []model.GroupKind{manifest.Kustomization, manifest.HelmRelease} {
 		if ref, found := fluxOwner(object, gk); found {
 			candidates = append(candidates, all.byName[ref])
 		}
@@ -115,7 +115,7 @@ func (all *owners) of(object *checks.Object) []*owner {
 }
 
 // holds decides where the marks on an object and the inventory of a unit disagree.
-func (all *owners) holds(o *owner, object *checks.Object) bool {
+func (all *owners) holds(o *owner, object *model.Object) bool {
 	forgotten := o.hasInventory && !slices.Contains(all.listing[object.Reference()], o)
 	switch o.GroupKind {
 	case manifest.Kustomization, manifest.HelmRelease:

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -15,15 +15,15 @@ import (
 
 // MayNameUnit reports whether manifests have such marks. Objects from a cluster have them too,
 // but are rarely all that their unit delivers.
-func MayNameUnit(objects []*checks.Object) bool {
-	marked := func(o *checks.Object) bool { return definitionOf(o, nil) != nil }
+func MayNameUnit(objects []*model.Object) bool {
+	marked := func(o *model.Object) bool { return definitionOf(o, nil) != nil }
 	return slices.ContainsFunc(objects, marked) && !slices.ContainsFunc(objects, ownership.Stored)
 }
 
 // Tracked sorts manifests into the units that their marks name, and returns the rest. Definitions
 // come from the cluster; before that is read, it is nil.
-func Tracked(objects []*render.Object, cluster *checks.Snapshot) (units []*render.Unit, rest []*render.Object) {
-	byName := map[checks.Reference]*render.Unit{}
+func Tracked(objects []*render.Object, cluster *model.Snapshot) (units []*render.Unit, rest []*render.Object) {
+	byName := map[model.Reference]*render.Unit{}
 	for _, o := range objects {
 		definition := definitionOf(o.Object, cluster)
 		if definition == nil {
@@ -51,7 +51,7 @@ func Tracked(objects []*render.Object, cluster *checks.Snapshot) (units []*rende
 
 // definitionOf finds the unit that the marks on a manifest name. If the cluster lacks it, it has
 // only its name.
-func definitionOf(o *checks.Object, cluster *checks.Snapshot) *checks.Object {
+func definitionOf(o *model.Object, cluster *model.Snapshot) *model.Object {
 	if ref, labeled := fluxOwner(o, manifest.Kustomization); labeled {
 		if cluster != nil {
 			if stored, ok := cluster.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
@@ -61,14 +61,14 @@ func definitionOf(o *checks.Object, cluster *checks.Snapshot) *checks.Object {
 		return onlyName(ref)
 	}
 	if instance := trackedBy(o); instance != "" {
-		return cmp.Or(application(cluster, instance), onlyName(checks.Reference{GroupKind: manifest.Application, Name: instance}))
+		return cmp.Or(application(cluster, instance), onlyName(model.Reference{GroupKind: manifest.Application, Name: instance}))
 	}
 	for _, key := range trackingLabels {
 		instance, labeled := o.Label(key)
 		switch {
 		case !labeled:
 		case cluster == nil:
-			return onlyName(checks.Reference{GroupKind: manifest.Application, Name: instance})
+			return onlyName(model.Reference{GroupKind: manifest.Application, Name: instance})
 		case application(cluster, instance) != nil: // charts set the same label
 			return application(cluster, instance)
 		}
@@ -77,7 +77,7 @@ func definitionOf(o *checks.Object, cluster *checks.Snapshot) *checks.Object {
 }
 
 // application finds an Application by the name under which Argo CD tracks it.
-func application(cluster *checks.Snapshot, instance string) *checks.Object {
+func application(cluster *model.Snapshot, instance string) *model.Object {
 	if cluster == nil {
 		return nil
 	}

@@ -3,14 +3,14 @@ package target
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 type entryKey struct {
-	checks.Reference
+	model.Reference
 	target Key
 }
 
@@ -21,14 +21,14 @@ type entryIndex struct {
 	all   []*Entry
 	byKey map[entryKey]*Entry
 	// byName ignores targets and namespaces.
-	byName map[checks.Reference][]*Entry
+	byName map[model.Reference][]*Entry
 }
 
 // collect makes the entries of both sides' objects.
 func (c *Comparison) collect() {
 	x := &entryIndex{
 		byKey:  make(map[entryKey]*Entry, len(c.Head)),
-		byName: make(map[checks.Reference][]*Entry, len(c.Head)),
+		byName: make(map[model.Reference][]*Entry, len(c.Head)),
 	}
 	for m := range members(Awake(c.Head)) {
 		e := x.entryFor(m)
@@ -95,8 +95,8 @@ func (x *entryIndex) addDormant(m Member) {
 }
 
 // nameOf is a reference without its namespace.
-func nameOf(m Member) checks.Reference {
-	return checks.Reference{GroupKind: m.GroupKind(), Name: m.Name}
+func nameOf(m Member) model.Reference {
+	return model.Reference{GroupKind: m.GroupKind(), Name: m.Name}
 }
 
 // succeeds reports whether an object that is new in its target is one that the base has

@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // An environment is a folder that stands for a management cluster. No manifest says which folders
@@ -109,7 +109,7 @@ func foldersWithNewCopies(head, base *layout) []string {
 }
 
 // mayBeMistake takes the units that define a name, now and in the base.
-func mayBeMistake(gk checks.GroupKind, now, before []*Unit) bool {
+func mayBeMistake(gk model.GroupKind, now, before []*Unit) bool {
 	switch {
 	case len(before) > 1:
 		return false // environments already repeat this name

@@ -3,7 +3,7 @@ package target
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -18,14 +18,14 @@ import (
 // render.ShowsPools comes before them: it decides whether --unrelated holds.
 
 // PoolTest selects the objects that stand for a pool in a question.
-type PoolTest func(*checks.Object) bool
+type PoolTest func(*model.Object) bool
 
 // OwnsMachines selects the objects with which machines are deleted.
-func OwnsMachines(o *checks.Object) bool { return kinds.OwnsMachines(o.GroupKind()) }
+func OwnsMachines(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) }
 
 // ShapesMachines also selects templates, embedded pools and the kinds of the setting machineKinds.
 func ShapesMachines(machineKinds []kinds.Link) PoolTest {
-	return func(o *checks.Object) bool { return kinds.ShapesMachines(o, machineKinds) }
+	return func(o *model.Object) bool { return kinds.ShapesMachines(o, machineKinds) }
 }
 
 // HoldsPools reports whether the output of a unit has a pool.

@@ -6,9 +6,9 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // An environment that only the base has is renamed if any of its names is new in another folder.
@@ -135,7 +135,7 @@ func possibleRenames(head, base []Member) []*rename {
 	left := countByFolder(departures)
 	arrived := countByFolder(arrivals)
 
-	namesakes := map[checks.Reference][]Member{}
+	namesakes := map[model.Reference][]Member{}
 	for _, m := range arrivals {
 		namesakes[m.Reference()] = append(namesakes[m.Reference()], m)
 	}

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Key identifies a management cluster.
@@ -51,7 +51,7 @@ type Unit struct {
 	Observed bool
 	// Dropped are the objects of a unit of the base that it stops delivering if it gets the files
 	// of the head before its new definition.
-	Dropped map[checks.Reference]bool
+	Dropped map[model.Reference]bool
 
 	newStops []render.Stop
 }
@@ -70,7 +70,7 @@ type Member struct {
 
 // Entry is one name in one target. A side has several members if it defines the name twice.
 type Entry struct {
-	checks.Reference
+	model.Reference
 	Target     Key
 	Head, Base []Member
 	// Dormant is a manifest of this name that the head has but does not deliver.

@@ -10,8 +10,7 @@ import (
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
@@ -22,6 +21,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Application is the unit kind of the application controller.
@@ -39,14 +39,14 @@ func sourcePaths(_ *render.Graph, def *render.Object) []render.SourcePath {
 }
 
 // sourcesOf lists the sources of an Application's spec.
-func sourcesOf(spec checks.Value) []checks.Value {
+func sourcesOf(spec model.Value) []model.Value {
 	if sources := spec.Find("sources").Items(); len(sources) > 0 {
 		return sources
 	}
-	return []checks.Value{cmp.Or(spec.Find("sourceHydrator", "drySource"), spec.Find("source"))}
+	return []model.Value{cmp.Or(spec.Find("sourceHydrator", "drySource"), spec.Find("source"))}
 }
 
-func gitSourceOf(from checks.Value) render.GitSource {
+func gitSourceOf(from model.Value) render.GitSource {
 	return render.GitSource{URL: from.Find("repoURL").Text(), Ref: from.Find("targetRevision").Text(), TagPrefix: from.Find("tagPrefix").Text()}
 }
 
@@ -72,7 +72,7 @@ func planApplication(r *render.Recipe) {
 	r.FillVariables()
 	r.AddStep(func(out *render.Output) {
 		out.DefaultNamespace(namespace)
-		last := map[checks.Reference]*render.Object{}
+		last := map[model.Reference]*render.Object{}
 		for _, o := range out.Objects {
 			last[o.Reference()] = o
 		}
@@ -111,7 +111,7 @@ type sourceBuild struct {
 // all values are at hand, and no text names machines.
 func (r *sourceBuild) isUnrelated() bool {
 	def := r.Definition()
-	onlyValues := func(from checks.Value) bool {
+	onlyValues := func(from model.Value) bool {
 		return from.Find("ref").Exists() && from.Find("path").Text() == "" && from.Find("chart").Text() == ""
 	}
 	switch {
@@ -155,7 +155,7 @@ func (r *sourceBuild) sources() {
 	}
 }
 
-func (r *sourceBuild) source(from checks.Value) {
+func (r *sourceBuild) source(from model.Value) {
 	src, name := gitSourceOf(from), from.Find("path").Text()
 	r.env = newBuildEnv(r.Definition(), from, r.revision)
 	if from.Find("chart").Text() != "" || strings.HasPrefix(src.URL, "oci://") {
@@ -175,7 +175,7 @@ func (r *sourceBuild) source(from checks.Value) {
 }
 
 // sourceFolder plans the folder that a source names, with the tool that Argo CD picks for it.
-func (r *sourceBuild) sourceFolder(s *render.Source, from checks.Value) {
+func (r *sourceBuild) sourceFolder(s *render.Source, from model.Value) {
 	dir, ok := r.Folder(s, from.Find("path").Text())
 	if !ok {
 		return
@@ -201,7 +201,7 @@ func (r *sourceBuild) sourceFolder(s *render.Source, from checks.Value) {
 }
 
 // publishedChart plans a source in a Helm repository or an OCI registry.
-func (r *sourceBuild) publishedChart(from checks.Value) {
+func (r *sourceBuild) publishedChart(from model.Value) {
 	src, name := gitSourceOf(from), from.Find("chart").Text()
 	r.RecordField(from.Find("repoURL"))
 	r.noteVariables(from)
@@ -247,7 +247,7 @@ func (r *sourceBuild) artifactFiles(src render.GitSource) (*render.Source, error
 }
 
 // withoutEmptyOptions drops the options that say nothing, as the application controller does.
-func withoutEmptyOptions(from checks.Value) checks.Value {
+func withoutEmptyOptions(from model.Value) model.Value {
 	// These only modify other options.
 	modifiers := []string{"forceCommonLabels", "forceCommonAnnotations", "commonAnnotationsEnvsubst", "labelWithoutSelector", "labelIncludeTemplates"}
 	var empty []string
@@ -269,11 +269,11 @@ func withoutEmptyOptions(from checks.Value) checks.Value {
 	for _, tool := range empty {
 		manifest.Set(root, []string{tool}, nil)
 	}
-	return checks.NewValue(root)
+	return model.NewValue(root)
 }
 
 // isZero reports whether an option has the zero value of its type.
-func isZero(key string, v checks.Value) bool {
+func isZero(key string, v model.Value) bool {
 	switch {
 	case key == "jsonnet":
 		return len(v.Find("extVars").Items())+len(v.Find("tlas").Items())+len(v.Find("libs").Items()) == 0
@@ -300,7 +300,7 @@ func detectTool(t *revision.Tree, dir string) string {
 }
 
 // overridden merges the override files of a folder into a source.
-func overridden(r *render.Recipe, s *render.Source, dir string, from checks.Value) checks.Value {
+func overridden(r *render.Recipe, s *render.Source, dir string, from model.Value) model.Value {
 	def := r.Definition()
 	for _, suffix := range []string{"", "-" + def.Name, "-" + def.Namespace + "_" + def.Name} {
 		name := path.Join(dir, ".argocd-source"+suffix+".yaml")
@@ -316,7 +316,7 @@ func overridden(r *render.Recipe, s *render.Source, dir string, from checks.Valu
 		patch, _ := manifest.JSON(f.Document())
 		merged, err := jsonpatch.MergePatch(original, patch)
 		if err != nil || f.Err != nil {
-			r.AddGap(render.BrokenGap(cmp.Or(f.Err, manifest.Errorf(checks.Position{File: s.Show(name), Line: 1}, "not a map of source options"))))
+			r.AddGap(render.BrokenGap(cmp.Or(f.Err, manifest.Errorf(model.Position{File: s.Show(name), Line: 1}, "not a map of source options"))))
 			continue
 		}
 		from = r.Graph.Parse(name, merged, 0).Document()
@@ -328,8 +328,8 @@ func overridden(r *render.Recipe, s *render.Source, dir string, from checks.Valu
 // not claimed, so that plain manifests among them still get verdicts.
 func planPlugin(r *render.Recipe, s *render.Source, dir string) {
 	r.Consult(s, lists.Filter(s.Tree.Files(dir), render.Configures)...)
-	r.Consult(s, kustomize.Load(s.Tree, r.Graph.Store(), dir, checks.Value{}).Inputs...)
-	manifest.Leaves(r.Definition().Find("spec"), func(v checks.Value) {
+	r.Consult(s, kustomize.Load(s.Tree, r.Graph.Store(), dir, model.Value{}).Inputs...)
+	manifest.Leaves(r.Definition().Find("spec"), func(v model.Value) {
 		for word := range strings.FieldsSeq(v.Text()) {
 			r.Consult(s, lists.Filter([]string{path.Join(dir, word), s.Path(word)}, s.Tree.IsFile)...)
 		}

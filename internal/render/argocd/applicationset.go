@@ -5,11 +5,11 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ApplicationSet is the unit kind of the ApplicationSet controller.
@@ -45,7 +45,7 @@ func planApplicationSet(r *render.Recipe) {
 			for _, o := range g.Parse("application.json", a.JSON, 0).Objects {
 				// The template has the same shape as the Application, so it gives the positions.
 				o.Origin.File, o.Namespace = file, def.Namespace
-				o.Sources = append(lists.Map(a.Files, func(name string) checks.Source { return checks.Source{File: name} }), checks.Source{File: file, Value: spec.Find("template")})
+				o.Sources = append(lists.Map(a.Files, func(name string) model.Source { return model.Source{File: name} }), model.Source{File: file, Value: spec.Find("template")})
 				out.Objects = append(out.Objects, &render.Object{Object: o, Globbing: globbing[a.Name]})
 			}
 		}
@@ -118,7 +118,7 @@ const controllerPrefix = "applicationsetcontroller."
 
 // controllerParams returns the settings of the ApplicationSet controller, if they are in the input.
 func controllerParams(r *render.Recipe) (params map[string]string, found bool) {
-	ref := checks.Reference{GroupKind: manifest.ConfigMap, Namespace: r.Definition().Namespace, Name: "argocd-cmd-params-cm"}
+	ref := model.Reference{GroupKind: manifest.ConfigMap, Namespace: r.Definition().Namespace, Name: "argocd-cmd-params-cm"}
 	objects := r.Find(ref)
 	if len(objects) != 1 {
 		return nil, false
@@ -140,8 +140,8 @@ func honorsOwnPolicy(r *render.Recipe) bool {
 
 func isTrue(setting string) bool { return strings.EqualFold(setting, "true") }
 
-func usesClusters(v checks.Value) bool {
-	return slices.ContainsFunc(v.Find("generators").Items(), func(generator checks.Value) bool {
+func usesClusters(v model.Value) bool {
+	return slices.ContainsFunc(v.Find("generators").Items(), func(generator model.Value) bool {
 		return generator.Find("clusters").Present() || usesClusters(generator.Find("matrix")) || usesClusters(generator.Find("merge"))
 	})
 }

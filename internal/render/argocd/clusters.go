@@ -3,11 +3,11 @@ package argocd
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // findClusters reads the cluster Secrets in the input, and the objects from which controllers make them.
@@ -30,7 +30,7 @@ func (set *applicationSet) findClusters() {
 }
 
 // computesMetadata reports whether labels or annotations come from a secret store.
-func computesMetadata(maker *checks.Object) bool {
+func computesMetadata(maker *model.Object) bool {
 	template := manifest.SecretTemplate(maker)
 	for _, from := range template.Find("templateFrom").Items() {
 		if target := from.Find("target").Text(); target == "Labels" || target == "Annotations" {
@@ -42,7 +42,7 @@ func computesMetadata(maker *checks.Object) bool {
 
 // clusterIn reads a cluster Secret, or what makes one. The name of the Secret stands in for a
 // field that cannot be read.
-func clusterIn(o *checks.Object) appset.Cluster {
+func clusterIn(o *model.Object) appset.Cluster {
 	cluster := appset.Cluster{
 		Name:        secretField(o, "name"),
 		Server:      secretField(o, "server"),
@@ -61,7 +61,7 @@ func clusterIn(o *checks.Object) appset.Cluster {
 	return cluster
 }
 
-func secretField(o *checks.Object, key string) string {
+func secretField(o *model.Object, key string) string {
 	standIn := manifest.SecretOf(o).Name
 	if o.GroupKind() == manifest.Secret {
 		value := manifest.Data(o)[key]
@@ -83,7 +83,7 @@ func secretField(o *checks.Object, key string) string {
 
 // MayNameAnotherCluster reports whether two versions of a SealedSecret or ExternalSecret that makes
 // a cluster Secret take a name or server that cannot be read from different sources.
-func MayNameAnotherCluster(old, now *checks.Object) bool {
+func MayNameAnotherCluster(old, now *model.Object) bool {
 	if !manifest.MakesSecret(now.GroupKind()) || !render.IsClusterSecret(now) {
 		return false
 	}
@@ -91,7 +91,7 @@ func MayNameAnotherCluster(old, now *checks.Object) bool {
 }
 
 // hiddenSource stands for what gives a key of the Secret its value. It is empty if that can be read.
-func hiddenSource(maker *checks.Object, key string) string {
+func hiddenSource(maker *model.Object, key string) string {
 	spec := maker.Find("spec")
 	template := manifest.SecretTemplate(maker)
 	written := template.Find("data", key).Text()

@@ -9,13 +9,13 @@ import (
 
 	"github.com/gobwas/glob"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-func planDirectory(r *render.Recipe, s *render.Source, dir string, options checks.Value) {
+func planDirectory(r *render.Recipe, s *render.Source, dir string, options model.Value) {
 	if resolved, err := s.Tree.Resolve(dir); err == nil {
 		dir = resolved
 	}
@@ -39,7 +39,7 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options check
 		// Imports may lead anywhere, so all Jsonnet of the repository counts.
 		r.Read(s, lists.Filter(s.Tree.Files(s.Root), func(name string) bool { return strings.HasSuffix(name, "sonnet") })...)
 		r.Read(s, jsonnetData(s, dir)...)
-		r.AddGap(render.Gap{Position: checks.Position{File: s.Show(jsonnet), Line: 1}, Reason: "Jsonnet is not evaluated", How: render.RenderIt, MayBeUnrelated: true})
+		r.AddGap(render.Gap{Position: model.Position{File: s.Show(jsonnet), Line: 1}, Reason: "Jsonnet is not evaluated", How: render.RenderIt, MayBeUnrelated: true})
 	}
 	r.AddStep(func(out *render.Output) {
 		part := new(render.Output)
@@ -54,7 +54,7 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options check
 }
 
 // takesFile applies the options of a directory source to a path inside it.
-func takesFile(options checks.Value, name string) bool {
+func takesFile(options model.Value, name string) bool {
 	include, exclude := options.Find("include").Text(), options.Find("exclude").Text()
 	isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name))
 	switch {

@@ -7,7 +7,7 @@ import (
 
 	"helm.sh/helm/v4/pkg/strvals"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
@@ -16,7 +16,7 @@ import (
 )
 
 // planHelm plans a Helm source of an Application. Dir is the chart's folder in its git source.
-func (r *sourceBuild) planHelm(from checks.Value, rel *chart.Release, dir string) {
+func (r *sourceBuild) planHelm(from model.Value, rel *chart.Release, dir string) {
 	def, options := r.Definition(), from.Find("helm")
 	rel.Name = cmp.Or(options.Find("releaseName").Text(), def.Name)
 	rel.Namespace = cmp.Or(options.Find("namespace").Text(), def.Find("spec", "destination", "namespace").Text())
@@ -80,7 +80,7 @@ func hiddenFile(name, parameter, token string) helmFile {
 
 // readValuesFiles reads the files that a Helm source names. It returns a token for those
 // that are remote, or encrypted as a whole.
-func (r *sourceBuild) readValuesFiles(from checks.Value, rel *chart.Release, dir string) (files []helmFile, hidden string) {
+func (r *sourceBuild) readValuesFiles(from model.Value, rel *chart.Release, dir string) (files []helmFile, hidden string) {
 	options := from.Find("helm")
 	for _, entry := range append(options.Find("valueFiles").Items(), options.Find("fileParameters").Items()...) {
 		name, parameter := cmp.Or(entry.Find("path").Text(), entry.Text()), entry.Find("name").Text()
@@ -160,7 +160,7 @@ func (r *sourceBuild) resolvePath(s *render.Source, dir, name string) (*render.S
 }
 
 // mergeValues merges values files, inline values, parameters and file parameters, in that order.
-func (r *sourceBuild) mergeValues(options checks.Value, env buildEnv, files []helmFile) (chart.Values, error) {
+func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []helmFile) (chart.Values, error) {
 	def := r.Definition()
 	var layers, parameters []render.File
 	for _, f := range files {

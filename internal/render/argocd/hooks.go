@@ -3,7 +3,7 @@ package argocd
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 )
 
@@ -26,7 +26,7 @@ const (
 
 // SyncRoleOf reads the hook annotations as Argo CD does, in any kind of source. It cannot tell
 // an install from an upgrade, and uses Helm's annotation only where its own names no phase.
-func SyncRoleOf(o *checks.Object) SyncRole {
+func SyncRoleOf(o *model.Object) SyncRole {
 	own, ofHelm := o.Find("metadata", "annotations", hookKey), o.Find("metadata", "annotations", chart.HookKey)
 	types, events := chart.HookTypes(own.Text()), chart.HookTypes(ofHelm.Text())
 	skip := slices.Contains(types, "Skip")

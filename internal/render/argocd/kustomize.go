@@ -6,16 +6,16 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // planKustomize applies an Application's options as `kustomize edit` would.
-func (r *sourceBuild) planKustomize(s *render.Source, dir string, options checks.Value) {
+func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.Value) {
 	k := kustomization.Overlay{Base: r.Graph.Store().File(s.Tree, kustomize.File(s.Tree, dir)).Document()}
 	k.Common(options, s.Tree, dir)
 	k.Replace("namespace", options.Find("namespace"))
@@ -45,12 +45,12 @@ func (r *sourceBuild) planKustomize(s *render.Source, dir string, options checks
 var imageText = regexp.MustCompile(`^(?:([^=]*)=)?(.*?)(?::([^:/@]*))?(?:@(.*))?$`)
 
 // imageOverride parses [name=]image[:tag][@digest].
-func imageOverride(text string) checks.Value {
+func imageOverride(text string) model.Value {
 	var image kustomization.Overlay
 	if m := imageText.FindStringSubmatch(text); m != nil {
 		for field, value := range map[string]string{"name": cmp.Or(m[1], m[2]), "newName": m[2], "newTag": m[3], "digest": m[4]} {
 			image.Set(manifest.String(value), field)
 		}
 	}
-	return cmp.Or(image.Value(), checks.NewValue(manifest.String(text)))
+	return cmp.Or(image.Value(), model.NewValue(manifest.String(text)))
 }

@@ -8,8 +8,7 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
@@ -18,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // maxCandidates limits the sources that are tried for one ApplicationSet.
@@ -149,7 +149,7 @@ func (set *applicationSet) candidates() (found []candidate, ok bool) {
 	return found, true
 }
 
-func (set *applicationSet) candidate(app *render.Object, from checks.Value, settings string) candidate {
+func (set *applicationSet) candidate(app *render.Object, from model.Value, settings string) candidate {
 	build := &sourceBuild{Recipe: set.Trial(app), revision: someRevision, clusters: set.clusters}
 	build.Record(render.InApproval, app.Name, app.Find("spec", "destination", "namespace").Text())
 	build.RecordField(from)
@@ -162,8 +162,8 @@ func (set *applicationSet) candidate(app *render.Object, from checks.Value, sett
 
 // possibleSources returns a source once for each folder that its path can match. It is not
 // ok if outside data decides in another way which files are read.
-func (set *applicationSet) possibleSources(app *render.Object, from checks.Value) (sources []checks.Value, ok bool) {
-	for _, selects := range []checks.Value{
+func (set *applicationSet) possibleSources(app *render.Object, from model.Value) (sources []model.Value, ok bool) {
+	for _, selects := range []model.Value{
 		from.Find("repoURL"), from.Find("targetRevision"), from.Find("chart"), from.Find("plugin"), from.Find("directory"), from.Find("kustomize", "components"),
 	} {
 		if appset.IsOpaque(manifest.Canonical(selects)) {
@@ -173,7 +173,7 @@ func (set *applicationSet) possibleSources(app *render.Object, from checks.Value
 	name := from.Find("path").Text()
 	onlyValues := name == "" && from.Find("ref").Exists()
 	if onlyValues || from.Find("chart").Text() != "" {
-		return []checks.Value{from}, true
+		return []model.Value{from}, true
 	}
 	probe := name
 	if appset.IsOpaque(name) {
@@ -184,7 +184,7 @@ func (set *applicationSet) possibleSources(app *render.Object, from checks.Value
 	set.Include(reader)
 	if err != nil {
 		// Without a fixed folder, nothing shows whether the source is this repository.
-		return []checks.Value{from}, probe != "."
+		return []model.Value{from}, probe != "."
 	}
 	for _, dir := range set.possibleFolders(s, name) {
 		if slices.ContainsFunc(s.Tree.Files(dir), func(file string) bool { return strings.HasPrefix(path.Base(file), ".argocd-source-") }) {
@@ -192,7 +192,7 @@ func (set *applicationSet) possibleSources(app *render.Object, from checks.Value
 		}
 		root := from.Node()
 		manifest.Set(root, []string{"path"}, manifest.String(strings.TrimPrefix(dir+"/", s.Root+"/")))
-		sources = append(sources, checks.NewValue(root))
+		sources = append(sources, model.NewValue(root))
 	}
 	return sources, true
 }

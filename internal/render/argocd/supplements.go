@@ -1,10 +1,10 @@
 package argocd
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // supplementSet covers what the generators of an ApplicationSet read.
@@ -33,7 +33,7 @@ func metadataOfClusters(secrets []*render.Object) string {
 	var parts []string
 	for _, secret := range secrets {
 		metadata := secret.Find("metadata")
-		parts = append(parts, secret.Name+secret.Public(metadata.Find("labels"))+secret.Public(metadata.Find("annotations"), checks.LastApplied))
+		parts = append(parts, secret.Name+secret.Public(metadata.Find("labels"))+secret.Public(metadata.Find("annotations"), model.LastApplied))
 	}
 	return manifest.Hash(lists.Set(parts)...)
 }

@@ -4,7 +4,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -18,7 +18,7 @@ const (
 // buildEnv holds the build variables of a source.
 type buildEnv map[string]string
 
-func newBuildEnv(app *render.Object, from checks.Value, revision string) buildEnv {
+func newBuildEnv(app *render.Object, from model.Value, revision string) buildEnv {
 	spec := app.Find("spec")
 	return buildEnv{
 		"$":                                 "$",
@@ -39,7 +39,7 @@ func (env buildEnv) expand(text string) string {
 }
 
 // noteVariables records the build variables that a source uses.
-func (r *sourceBuild) noteVariables(from checks.Value) {
+func (r *sourceBuild) noteVariables(from model.Value) {
 	if from.Mentions("ARGOCD_APP_") {
 		r.Record(render.InDigest, r.env.expand(manifest.Canonical(from)))
 	}
@@ -76,7 +76,7 @@ func (r *sourceBuild) markVariant(variant *sourceBuild, mark func() render.Opaqu
 	variant.sources()
 	r.AddStep(func(out *render.Output) {
 		other := variant.RunSteps()
-		objects := make([]*checks.Object, len(other.Objects))
+		objects := make([]*model.Object, len(other.Objects))
 		for i, o := range other.Objects {
 			objects[i] = o.Object
 		}

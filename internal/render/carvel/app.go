@@ -5,11 +5,11 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Content is what an App of kapp-controller fetches. A higher one includes the lower ones.
@@ -26,11 +26,11 @@ const (
 )
 
 // Fetches says what an App fetches.
-func Fetches(g *render.Graph, app *checks.Object) Content {
+func Fetches(g *render.Graph, app *model.Object) Content {
 	return fetches(g, app, map[string]bool{})
 }
 
-func fetches(g *render.Graph, app *checks.Object, visited map[string]bool) Content {
+func fetches(g *render.Graph, app *model.Object, visited map[string]bool) Content {
 	content := AddOns
 	for _, source := range app.Find("spec", "fetch").Items() {
 		if inline := source.Find("inline"); inline.Exists() {
@@ -58,7 +58,7 @@ func fetches(g *render.Graph, app *checks.Object, visited map[string]bool) Conte
 	return content
 }
 
-func contentOfInline(inline checks.Value) Content {
+func contentOfInline(inline model.Value) Content {
 	for _, text := range inline.Find("paths").Fields() {
 		if len(kinds.ManifestsInText(text.Text())) > 0 {
 			return Pools
@@ -95,7 +95,7 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 }
 
 // fetchedPaths lists the files and folders of the revision that an App takes from one of its sources.
-func fetchedPaths(g *render.Graph, app *checks.Object, source checks.Value) []string {
+func fetchedPaths(g *render.Graph, app *model.Object, source model.Value) []string {
 	git := source.Find("git")
 	if !git.Exists() {
 		return nil
@@ -109,7 +109,7 @@ func fetchedPaths(g *render.Graph, app *checks.Object, source checks.Value) []st
 }
 
 // templatedPaths are the parts of a source that the templating steps take.
-func templatedPaths(app *checks.Object, source checks.Value) []string {
+func templatedPaths(app *model.Object, source model.Value) []string {
 	whole := []string{"."}
 	steps := app.Find("spec", "template").Items()
 	isAtRoot := len(app.Find("spec", "fetch").Items()) == 1 && !source.Find("path").Exists()

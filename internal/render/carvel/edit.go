@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
@@ -16,7 +16,7 @@ type Edit struct {
 	File       string
 	Base, Head *render.Graph
 	// IsTaken reports whether a unit takes a ConfigMap or Secret of the file, and so accounts for it.
-	IsTaken func(checks.Reference) bool
+	IsTaken func(model.Reference) bool
 }
 
 // Reaches says how the edit may reach a machine through ytt. It is empty if it does not.
@@ -100,7 +100,7 @@ func (p *Project) judge(s, other *source) string {
 	}
 
 	// The rules judge the fields that no code touches. An App without a name is no unit.
-	isNameless := func(app *checks.Object) bool { return app.Name == "" }
+	isNameless := func(app *model.Object) bool { return app.Name == "" }
 	isJudged := s.onlyFillsFields() && !slices.ContainsFunc(p.appsWithPools(s), isNameless)
 	switch {
 	case s.sameText(other), isJudged && s.sameCode(other), !p.newTemplate(s).writesMachines:

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Project is what a revision holds for ytt. Each part is found when first needed.
@@ -76,7 +76,7 @@ func (p *Project) sourceOf(name string) *source {
 
 // entry names an entry of a ConfigMap or Secret.
 type entry struct {
-	object checks.Reference
+	object model.Reference
 	key    string
 }
 

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file says what one template writes, and which files it uses.
@@ -40,7 +40,7 @@ func (p *Project) writesMachines(s *source) bool {
 }
 
 // configuresNodePools reports whether a document may be a ConfigMap with a MachineConfig or the like.
-func (p *Project) configuresNodePools(s *source, gk checks.GroupKind) bool {
+func (p *Project) configuresNodePools(s *source, gk model.GroupKind) bool {
 	return gk == manifest.ConfigMap && p.machineKinds()["NodePool"] && strings.Contains(s.text, ".openshift.io/v")
 }
 
@@ -50,22 +50,22 @@ const unknownKind = "?"
 // unknownGroup is that of a fragment without an apiVersion, or with a computed one.
 const unknownGroup = "?"
 
-func (s *source) documentKinds() []checks.GroupKind {
+func (s *source) documentKinds() []model.GroupKind {
 	if s.isValues() {
 		return nil
 	}
 	return s.kindsInText()
 }
 
-func (s *source) kindsInText() []checks.GroupKind {
-	var found []checks.GroupKind
+func (s *source) kindsInText() []model.GroupKind {
+	var found []model.GroupKind
 	group := unknownGroup
 	var names []string
 	for _, l := range append(slices.Clip(s.lines), line{text: "---"}) {
 		switch match := typeField.FindStringSubmatch(l.text); {
 		case l.startsDocument(), l.code == "end" && len(names) > 0:
 			for _, kind := range names {
-				found = append(found, checks.GroupKind{Group: group, Kind: kind})
+				found = append(found, model.GroupKind{Group: group, Kind: kind})
 			}
 			group = unknownGroup
 			names = nil
@@ -75,13 +75,13 @@ func (s *source) kindsInText() []checks.GroupKind {
 		case match[1] == "kind":
 			names = append(names, match[2])
 		default:
-			group = checks.GroupOf(match[2])
+			group = model.GroupOf(match[2])
 		}
 	}
 	return found
 }
 
-func isMachineKind(gk checks.GroupKind) bool {
+func isMachineKind(gk model.GroupKind) bool {
 	role := kinds.RoleOf(gk)
 	return role == kinds.Product || kinds.InAPI(gk.Group) && role != kinds.Auxiliary
 }
@@ -114,7 +114,7 @@ func (p *Project) findMachineKinds() map[string]bool {
 	found := map[string]bool{}
 	for _, name := range p.manifests {
 		f := p.g.Manifests(name)
-		all := lists.Map(f.Objects, (*checks.Object).GroupKind)
+		all := lists.Map(f.Objects, (*model.Object).GroupKind)
 		if f.Ytt || f.Relevant { // a template may not parse, or have no name
 			all = append(all, p.sourceOf(name).documentKinds()...)
 		}
@@ -125,11 +125,11 @@ func (p *Project) findMachineKinds() map[string]bool {
 	return found
 }
 
-func (p *Project) appsWithPools(s *source) []*checks.Object {
+func (p *Project) appsWithPools(s *source) []*model.Object {
 	if !strings.Contains(s.text, manifest.KappApp.Group) {
 		return nil
 	}
-	return lists.Filter(p.g.Parse(s.file, []byte(s.text), 0).Objects, func(o *checks.Object) bool {
+	return lists.Filter(p.g.Parse(s.file, []byte(s.text), 0).Objects, func(o *model.Object) bool {
 		return o.GroupKind() == manifest.KappApp && Fetches(p.g, o) == Pools
 	})
 }

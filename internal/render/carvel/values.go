@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Nothing records which values ytt gets with which templates. So any values may reach any template,
@@ -114,7 +114,7 @@ func (p *Project) valuesIn(s *source) values {
 
 var topLevelKey = regexp.MustCompile(`(?m)^([\w-]+):`)
 
-func (v values) add(at keyPath, field checks.Value) {
+func (v values) add(at keyPath, field model.Value) {
 	if at == "sops" {
 		return
 	}

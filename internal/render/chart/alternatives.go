@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -61,7 +61,7 @@ func (u *unknownMarker) poolOf(d partial.Document) *render.Object {
 
 func hasOnlyRole(d partial.Document, role kinds.Role) bool {
 	all := kindsOf(d)
-	other := func(gk checks.GroupKind) bool { return kinds.RoleOf(gk) != role }
+	other := func(gk model.GroupKind) bool { return kinds.RoleOf(gk) != role }
 	return len(all) > 0 && !slices.ContainsFunc(all, other) && !slices.ContainsFunc(d.Kinds, isComputed)
 }
 

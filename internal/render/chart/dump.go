@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
@@ -48,7 +48,7 @@ func (d *dump) read(f render.File) error {
 		}
 		if !valid {
 			// The parser's message may quote a value.
-			return manifest.Errorf(checks.Position{File: f.Name, Line: line}, "not a Kubernetes object, or too large: use the output of `kubectl get -o yaml`")
+			return manifest.Errorf(model.Position{File: f.Name, Line: line}, "not a Kubernetes object, or too large: use the output of `kubectl get -o yaml`")
 		}
 		line += bytes.Count(text, []byte("\n")) + 1
 	}

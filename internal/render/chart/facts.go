@@ -6,14 +6,14 @@ import (
 	"strings"
 	"unsafe"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
@@ -112,8 +112,8 @@ func NamesMachines(text string) bool {
 }
 
 // SpecNamesMachines is NamesMachines for the definition of a unit, whose values may hold manifests as text or as maps.
-func SpecNamesMachines(spec checks.Value) (found bool) {
-	manifest.Leaves(spec, func(v checks.Value) { found = found || NamesMachines(": "+v.Text()) })
+func SpecNamesMachines(spec model.Value) (found bool) {
+	manifest.Leaves(spec, func(v model.Value) { found = found || NamesMachines(": "+v.Text()) })
 	return found
 }
 
@@ -152,7 +152,7 @@ func anyTextOfArchive(data []byte, matches func(text string) bool) bool {
 }
 
 // isVendored reports whether the folder of a chart holds one of its dependencies.
-func isVendored(g *render.Graph, t *revision.Tree, dir string, dependency checks.Value) bool {
+func isVendored(g *render.Graph, t *revision.Tree, dir string, dependency model.Value) bool {
 	name := dependency.Find("name").Text()
 	if t.IsFile(path.Join(dir, "charts", name+"-"+dependency.Find("version").Text()+".tgz")) {
 		return true

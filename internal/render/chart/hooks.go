@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // HookKey is the annotation that makes an object a hook of Helm.
@@ -28,7 +28,7 @@ func containsAny(list []string, wanted ...string) bool {
 }
 
 // keeps reports whether an object of a chart's output reaches the controller that applies it.
-func (rel *Release) keeps(o *checks.Object) bool {
+func (rel *Release) keeps(o *model.Object) bool {
 	annotation, isHook := o.Annotation(HookKey)
 	if !isHook {
 		return true
@@ -47,7 +47,7 @@ func (rel *Release) keeps(o *checks.Object) bool {
 }
 
 // IsHelmHook reports whether Helm leaves an object out of the manifest of its release.
-func IsHelmHook(o *checks.Object) bool {
+func IsHelmHook(o *model.Object) bool {
 	_, isHook := o.Annotation(HookKey)
 	return isHook
 }

@@ -9,12 +9,12 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // What a chart looks up shows only when it is rendered, so the answers enter the digest of its
@@ -87,8 +87,8 @@ func answer(r *render.Recipe, call partial.Call) partial.Answer {
 	if get := clusterOf(g).Get; !stored.Known && get != nil && r.Destination() == "" {
 		stored = get(call)
 	}
-	kind := checks.GroupKind{Group: checks.GroupOf(call.APIVersion), Kind: call.Kind}
-	delivered := r.DeliveredObject(checks.Reference{GroupKind: kind, Namespace: call.Namespace, Name: call.Name})
+	kind := model.GroupKind{Group: model.GroupOf(call.APIVersion), Kind: call.Kind}
+	delivered := r.DeliveredObject(model.Reference{GroupKind: kind, Namespace: call.Namespace, Name: call.Name})
 	switch {
 	case delivered == nil:
 		return stored
@@ -117,7 +117,7 @@ func answer(r *render.Recipe, call partial.Call) partial.Answer {
 }
 
 func isSecret(call partial.Call) bool {
-	return checks.GroupOf(call.APIVersion) == "" && strings.EqualFold(call.Kind, manifest.Secret.Kind)
+	return model.GroupOf(call.APIVersion) == "" && strings.EqualFold(call.Kind, manifest.Secret.Kind)
 }
 
 type dumpKey string

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
@@ -53,7 +53,7 @@ func TestWhatAnswersALookup(t *testing.T) {
 		"nothing is found under Argo CD":     {applied(pool(`a: {{ dig `+size+` "none" (lookup "v1" "ConfigMap" "default" "facts") }}`), ""), "", live, "none"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			options := withCluster(render.Cluster{Get: tc.get, ParserFor: func(checks.GroupKind) manifest.Parser { return pipelinetest.Options().Parse }})
+			options := withCluster(render.Cluster{Get: tc.get, ParserFor: func(model.GroupKind) manifest.Parser { return pipelinetest.Options().Parse }})
 			all := renderInput(t, options, render.Input{Tree: pipelinetest.Tree(tc.files), Lookup: []render.File{{Text: []byte(tc.dump)}}})
 			u := all[len(all)-1]
 			require.Len(t, u.Objects, 1, "%v", u.Gaps)

@@ -5,7 +5,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -26,8 +26,8 @@ func (c *Chart) NamesKind(g *render.Graph, kind string) bool {
 }
 
 // SpecNamesKind is NamesKind for the definition of a unit.
-func SpecNamesKind(spec checks.Value, kind string) (found bool) {
-	manifest.Leaves(spec, func(v checks.Value) { found = found || NamesKind(v.Text(), kind) })
+func SpecNamesKind(spec model.Value, kind string) (found bool) {
+	manifest.Leaves(spec, func(v model.Value) { found = found || NamesKind(v.Text(), kind) })
 	return found
 }
 

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file says what a document can be that depends on unknown inputs.
@@ -59,7 +59,7 @@ func reachOf(d partial.Document) reach {
 }
 
 func reachOfType(apiVersion, kind partial.Scalar) reach {
-	gk := checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text}
+	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
 	probable := reachOfKind(gk)
 	switch {
 	case !apiVersion.Computed && !kind.Computed:
@@ -78,7 +78,7 @@ func reachOfType(apiVersion, kind partial.Scalar) reach {
 
 // isUnrelatedAPI reports whether no kind of an API is machine-related or a unit.
 func isUnrelatedAPI(apiVersion string) bool {
-	return !kinds.HasMachineKinds(checks.GroupOf(apiVersion)) && !manifest.Mentioned(apiVersion).Has(manifest.Definitions)
+	return !kinds.HasMachineKinds(model.GroupOf(apiVersion)) && !manifest.Mentioned(apiVersion).Has(manifest.Definitions)
 }
 
 // isConfigKind reports whether a name leaves open what a kind is: bootstrap providers and many
@@ -90,7 +90,7 @@ func mayBeRelatedKind(kind string) bool {
 	return !render.BuiltInKind(kind) && (kinds.MayBeMachineKind(kind) || manifest.MayBeUnitKind(kind))
 }
 
-func reachOfKind(gk checks.GroupKind) reach {
+func reachOfKind(gk model.GroupKind) reach {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Template, manifest.ContentOf(gk) == manifest.Definitions:
 		return reachesIfEdited
@@ -119,10 +119,10 @@ func typeCauses(d partial.Document) (causes partial.Causes) {
 }
 
 // kindsOf lists the kinds that the branches of a document give it.
-func kindsOf(d partial.Document) (all []checks.GroupKind) {
+func kindsOf(d partial.Document) (all []model.GroupKind) {
 	for _, apiVersion := range d.APIVersions {
 		for _, kind := range d.Kinds {
-			all = append(all, checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text})
+			all = append(all, model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text})
 		}
 	}
 	return all
@@ -145,7 +145,7 @@ func linksOf(d partial.Document) (links []kinds.Link) {
 }
 
 func linksOfType(apiVersion, kind partial.Scalar, name string) (links []kinds.Link) {
-	gk := checks.GroupKind{Group: checks.GroupOf(apiVersion.Text), Kind: kind.Text}
+	gk := model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text}
 	if kind.Computed && !apiVersion.Computed {
 		if gk.Group == "" {
 			links = append(links, kinds.Link{Kind: manifest.ConfigMap.Kind, Name: name}, kinds.Link{Kind: manifest.Secret.Kind, Name: name})

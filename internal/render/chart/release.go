@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Release is a chart with what one unit renders it with.
@@ -43,7 +43,7 @@ type Release struct {
 	// Substituted are secrets among the values that are masked as variables already.
 	Substituted []string
 	// PostRender, if set, edits the objects. PostRenderers are the texts that say how.
-	PostRender    func([]*checks.Object) ([]*checks.Object, error)
+	PostRender    func([]*model.Object) ([]*model.Object, error)
 	PostRenderers []string
 	// VersionMark, if set, says how the controller changes the build metadata of the chart's version, if it does.
 	VersionMark func(*helm.Chart) (mark render.Opaque, changes bool)
@@ -129,7 +129,7 @@ func releaseGap(r *render.Recipe, rel *Release, err error) render.Gap {
 			gap.Err = tree.ErrLimit
 		}
 		if rel.Source == nil {
-			gap.Position, gap.Reason = checks.Position{}, failed.Error()
+			gap.Position, gap.Reason = model.Position{}, failed.Error()
 		}
 	} else if invalid, ok := errors.AsType[*manifest.Error](err); ok {
 		gap = render.BrokenGap(invalid)
@@ -250,7 +250,7 @@ func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
 		if found {
 			files = append(files, render.File{Name: name, Text: text})
 		} else if !rel.OptionalDefaults {
-			return nil, manifest.Errorf(checks.Position{}, "the values file %s does not exist", name)
+			return nil, manifest.Errorf(model.Position{}, "the values file %s does not exist", name)
 		}
 	}
 	if files == nil {
@@ -260,8 +260,8 @@ func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
 }
 
 // parseRelease reads one text of every template and runs the post-renderers.
-func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text func(helm.Manifest) []byte) ([]*checks.Object, error) {
-	var objects []*checks.Object
+func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text func(helm.Manifest) []byte) ([]*model.Object, error) {
+	var objects []*model.Object
 	for _, m := range rendered.Manifests {
 		f := parseOutput(r.Graph, m.Template, text(m))
 		if f.Err != nil {
@@ -276,7 +276,7 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 				continue
 			}
 			if len(o.Duplicates) > 0 {
-				o = checks.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin)
+				o = model.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin)
 			}
 			own := *o
 			own.Origin.Template = m.Template

@@ -12,14 +12,14 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file turns what depends on hidden values, on `lookup` and on capabilities into opaque
@@ -175,7 +175,7 @@ func (u *unknownMarker) object(o *render.Object, d partial.Document) {
 	// The rules parse a version unless it is a variable.
 	for _, keys := range standIns {
 		if v := manifest.Get(o.Value, keys); keys[len(keys)-1] == "version" {
-			o.Placeholders = append(slices.Clip(o.Placeholders), checks.Placeholder{Use: checks.Open, Text: notKnown, Field: v.Path(), Position: o.At(v)})
+			o.Placeholders = append(slices.Clip(o.Placeholders), model.Placeholder{Use: model.Open, Text: notKnown, Field: v.Path(), Position: o.At(v)})
 		}
 	}
 }
@@ -277,7 +277,7 @@ func (u *unknownMarker) missing(template string, d partial.Document, content par
 		gap.Digest = manifest.Hash(content.Token, content.Layout)
 	}
 	if u.rel.Source != nil {
-		gap.Position = checks.Position{File: template, Line: 1}
+		gap.Position = model.Position{File: template, Line: 1}
 	}
 	what, reach := "an object", reachOf(d)
 	if len(d.Kinds) > 0 && !d.Kinds[0].Computed {
@@ -305,7 +305,7 @@ func (u *unknownMarker) missing(template string, d partial.Document, content par
 	u.out.Gaps = append(u.out.Gaps, gap)
 }
 
-// fieldName writes a path as checks.Value does. The whole document counts as its spec.
+// fieldName writes a path as model.Value does. The whole document counts as its spec.
 func fieldName(keys []string) string {
 	var name strings.Builder
 	for _, key := range keys {

@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // knowledge says of each opaque field of a unit what stands in its place.
@@ -183,7 +183,7 @@ func TestWhereADocumentThatIsNotRenderedIsReported(t *testing.T) {
 	options.Remote = pipelinetest.Published(t, map[string]string{"pool": template})
 	published := file("flux.yaml",
 		pipelinetest.Object(manifest.HelmRelease, "name: u", "chart: {spec: {chart: pool, sourceRef: {kind: HelmRepository, name: charts}}}, "+hiddenValues),
-		pipelinetest.Object(checks.GroupKind{Group: manifest.FluxSource, Kind: "HelmRepository"}, "name: charts", "url: 'https://charts.example.com'"))
+		pipelinetest.Object(model.GroupKind{Group: manifest.FluxSource, Kind: "HelmRepository"}, "name: charts", "url: 'https://charts.example.com'"))
 	for name, tc := range map[string]struct{ files, want string }{
 		"at the template of a local chart":     {released(template, hiddenValues), "pool/templates/all.yaml"},
 		"at the definition of a published one": {published, "flux.yaml"},

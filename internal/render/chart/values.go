@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -83,7 +83,7 @@ func withPlaceholders(v any, path []string) (paths [][]string) {
 			paths = append(paths, withPlaceholders(item, append(path, strconv.Itoa(i)))...)
 		}
 	case string:
-		if checks.HoldsPlaceholder(v) {
+		if model.HoldsPlaceholder(v) {
 			return [][]string{path}
 		}
 	}
@@ -97,7 +97,7 @@ func assumeOpaque(def *render.Object, options *helm.Release) {
 		at := manifest.Get(def.Value, keys)
 		start := slices.IndexFunc(keys, func(key string) bool { return key == "values" || key == "valuesObject" })
 		switch {
-		case start < 0, render.WhyHidden(at.Text()) != "", checks.HoldsPlaceholder(at.Text()):
+		case start < 0, render.WhyHidden(at.Text()) != "", model.HoldsPlaceholder(at.Text()):
 		case start+1 < len(keys) && at.Present() && !at.IsMap():
 			options.Assumed = append(options.Assumed, keys[start+1:])
 		case at.IsScalar(): // the values are one text
@@ -112,8 +112,8 @@ func assumeOpaque(def *render.Object, options *helm.Release) {
 func IsSOPSField(path string) bool { return strings.HasPrefix(path, sopsKey+".") }
 
 // Mentioned classifies the objects that values may carry into a chart's output.
-func Mentioned(v checks.Value) (c manifest.Content) {
-	manifest.Leaves(v, func(leaf checks.Value) {
+func Mentioned(v model.Value) (c manifest.Content) {
+	manifest.Leaves(v, func(leaf model.Value) {
 		if text := leaf.Text(); strings.ContainsAny(text, "/CS") {
 			c |= manifest.Mentioned(text)
 		}
@@ -140,7 +140,7 @@ func MergeFiles(files []render.File) (Values, error) {
 			if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
 				line, _ = strconv.Atoi(m[1]) // the pattern has only digits
 			}
-			return nil, manifest.Errorf(checks.Position{File: f.Name, Line: line}, "not valid YAML, or not a map of values")
+			return nil, manifest.Errorf(model.Position{File: f.Name, Line: line}, "not valid YAML, or not a map of values")
 		}
 		merged = helm.MergeValues(merged, parsed)
 	}

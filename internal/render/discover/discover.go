@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -63,7 +63,7 @@ type Layout struct {
 	// Parsed are the files that were read as manifests, whatever they hold.
 	Parsed []string
 	// Stats count the files that were read and skipped.
-	Stats checks.ReadStats
+	Stats model.ReadStats
 }
 
 // Find walks a revision, and parses its manifests.
@@ -180,7 +180,7 @@ type walker struct {
 	found []Candidate
 	// links are followed last, so that a file is known by its own name if it has one.
 	links []string
-	stats checks.ReadStats
+	stats model.ReadStats
 }
 
 func (w *walker) first(name string) bool {

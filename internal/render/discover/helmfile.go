@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -42,7 +42,7 @@ func IsHelmfile(t *revision.Tree, store *manifest.Store, name string) bool {
 	return helmfileText.Match(text)
 }
 
-func listsReleases(document checks.Value) bool {
+func listsReleases(document model.Value) bool {
 	for key := range document.Fields() {
 		if !slices.Contains(helmfileKeys, key) {
 			return false
@@ -54,7 +54,7 @@ func listsReleases(document checks.Value) bool {
 			return true
 		}
 	}
-	return len(document.Find("helmfiles").Items()) > 0 || slices.ContainsFunc(document.Find("bases").Items(), checks.Value.IsScalar)
+	return len(document.Find("helmfiles").Items()) > 0 || slices.ContainsFunc(document.Find("bases").Items(), model.Value.IsScalar)
 }
 
 // InHelmfileFolder reports whether a file is one of the helmfiles in a folder, which are one unit.

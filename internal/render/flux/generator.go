@@ -9,11 +9,11 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const externalArtifact = "ExternalArtifact"
@@ -22,8 +22,8 @@ var errRearranged = errors.New("an ArtifactGenerator assembles its source in a w
 
 // artifactCopy is one copy operation of an ArtifactGenerator.
 type artifactCopy struct {
-	operation checks.Value
-	source    checks.Reference
+	operation model.Value
+	source    model.Reference
 	// pattern selects files and folders of the source. Folder is its fixed part.
 	pattern, folder string
 	// settings are all that the generator says about the operation.
@@ -33,7 +33,7 @@ type artifactCopy struct {
 }
 
 // artifactCopies lists the operations that make an ExternalArtifact, if its generator is in the input.
-func artifactCopies(r *render.Recipe, ref checks.Reference) []artifactCopy {
+func artifactCopies(r *render.Recipe, ref model.Reference) []artifactCopy {
 	if ref.Kind != externalArtifact {
 		return nil
 	}

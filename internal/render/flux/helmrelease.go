@@ -11,8 +11,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -20,10 +19,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ReleaseName returns the name and namespace of the Helm release that a HelmRelease makes.
-func ReleaseName(o *checks.Object) (name, namespace string) {
+func ReleaseName(o *model.Object) (name, namespace string) {
 	namespace = o.Find("spec", "targetNamespace").Text()
 	name = cmp.Or(o.Find("spec", "releaseName").Text(), strings.TrimPrefix(namespace+"-", "-")+o.Name)
 	if len(name) > 53 {
@@ -59,11 +59,11 @@ func planHelmRelease(r *render.Recipe) {
 	rel.Upgrade, rel.IncludeCRDs = true, true
 	rel.SkipSchema = manifest.True(spec.Find("upgrade", "disableSchemaValidation"))
 	r.Record(render.InCacheKey, fmt.Sprint(rel.SkipSchema))
-	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p checks.Placeholder) bool { return p.Use >= checks.Open })
+	rel.Incomplete = len(def.Opaque) > 0 || slices.ContainsFunc(def.Placeholders, func(p model.Placeholder) bool { return p.Use >= model.Open })
 	rel.VersionMark = rel.versionMark
 	renderers := spec.Find("postRenderers").Items()
-	rel.PostRenderers = lists.Map(renderers, func(v checks.Value) string { return manifest.Canonical(v) })
-	rel.PostRender = func(objects []*checks.Object) ([]*checks.Object, error) { return postRenderAll(r, objects, renderers) }
+	rel.PostRenderers = lists.Map(renderers, func(v model.Value) string { return manifest.Canonical(v) })
+	rel.PostRender = func(objects []*model.Object) ([]*model.Object, error) { return postRenderAll(r, objects, renderers) }
 
 	hidden := planValues(r, &rel.Release, spec)
 	if err := rel.findChart(spec); err != nil {
@@ -104,7 +104,7 @@ func (rel *helmRelease) namesKind(kind string) bool {
 	return chart.SpecNamesKind(rel.r.Definition().Find("spec"), kind) || rel.Chart.NamesKind(rel.r.Graph, kind)
 }
 
-func (rel *helmRelease) findChart(spec checks.Value) error {
+func (rel *helmRelease) findChart(spec model.Value) error {
 	chartSpec := spec.Find("chart", "spec")
 	if hasInlineOCI(spec) {
 		rel.inlineOCI(chartSpec)
@@ -114,7 +114,7 @@ func (rel *helmRelease) findChart(spec checks.Value) error {
 }
 
 // chartOfSource follows spec.chartRef or the spec of a HelmChart, which are parts of owner.
-func (rel *helmRelease) chartOfSource(owner *render.Object, spec, chartSpec checks.Value) error {
+func (rel *helmRelease) chartOfSource(owner *render.Object, spec, chartSpec model.Value) error {
 	r := rel.r
 	ref := sourceRef(owner, cmp.Or(spec.Find("chartRef"), chartSpec.Find("sourceRef")))
 	rel.fromOCI = ref.Kind == "OCIRepository"
@@ -156,7 +156,7 @@ func (rel *helmRelease) chartOfSource(owner *render.Object, spec, chartSpec chec
 
 // ReleaseOfTemplate starts the release that another controller makes of a chartSpec or chartRef.
 // It has no chart if the source is not known.
-func ReleaseOfTemplate(r *render.Recipe, template *render.Object, spec checks.Value) chart.Release {
+func ReleaseOfTemplate(r *render.Recipe, template *render.Object, spec model.Value) chart.Release {
 	if !spec.Find("chartSpec").Exists() && !spec.Find("chartRef").Exists() {
 		return chart.Release{}
 	}
@@ -170,7 +170,7 @@ func ReleaseOfTemplate(r *render.Recipe, template *render.Object, spec checks.Va
 }
 
 // unbuiltSources finds a source that no unit delivers in the files of those that do not build.
-func unbuiltSources(r *render.Recipe, ref checks.Reference, delivered render.Found) []*render.Object {
+func unbuiltSources(r *render.Recipe, ref model.Reference, delivered render.Found) []*render.Object {
 	// One without a URL is a patch that the build did not get to.
 	hasURL := func(o *render.Object) bool { return o != nil && o.Find("spec", "url").Exists() }
 	if hasURL(delivered.Object) || slices.ContainsFunc(delivered.Delivered, hasURL) {
@@ -180,7 +180,7 @@ func unbuiltSources(r *render.Recipe, ref checks.Reference, delivered render.Fou
 }
 
 // setDefaults reads which files replace the chart's values.yaml.
-func (rel *helmRelease) setDefaults(spec, chartSpec checks.Value) {
+func (rel *helmRelease) setDefaults(spec, chartSpec model.Value) {
 	rel.DefaultFiles = manifest.Texts(chartSpec.Find("valuesFiles"))
 	rel.OptionalDefaults = manifest.True(chartSpec.Find("ignoreMissingValuesFiles"))
 	if file := chartSpec.Find("valuesFile").Text(); file != "" {
@@ -196,7 +196,7 @@ func (rel *helmRelease) setDefaults(spec, chartSpec checks.Value) {
 }
 
 // chartInSource finds a chart in a GitRepository or Bucket.
-func (rel *helmRelease) chartInSource(ref checks.Reference, chartSpec checks.Value) error {
+func (rel *helmRelease) chartInSource(ref model.Reference, chartSpec model.Value) error {
 	r, name := rel.r, chartSpec.Find("chart").Text()
 	rel.perRevision = chartSpec.Find("reconcileStrategy").Text() == "Revision"
 	r.Record(render.InApproval, fmt.Sprint(rel.perRevision))
@@ -214,7 +214,7 @@ func (rel *helmRelease) chartInSource(ref checks.Reference, chartSpec checks.Val
 }
 
 // chartInRepository finds a published chart. It returns the URL, "" if that is not known.
-func (rel *helmRelease) chartInRepository(ref checks.Reference, source render.Found, chartSpec checks.Value) (url string) {
+func (rel *helmRelease) chartInRepository(ref model.Reference, source render.Found, chartSpec model.Value) (url string) {
 	r, version := rel.r, cmp.Or(chartSpec.Find("version").Text(), "*")
 	var oci *fetch.Artifact
 	if repository := source.Object; repository != nil {

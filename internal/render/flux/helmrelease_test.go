@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
@@ -108,7 +108,7 @@ func TestWhatFluxAddsToTheVersionOfAChart(t *testing.T) {
 		Artifact: func(context.Context, fetch.Artifact) ([]byte, error) { return archive, nil },
 	}
 	hook := func(held *render.LiveChart) *render.Live {
-		return &render.Live{Chart: func(_, _ *checks.Object) (*render.LiveChart, error) { return held, nil }}
+		return &render.Live{Chart: func(_, _ *model.Object) (*render.LiveChart, error) { return held, nil }}
 	}
 	withFiles := strings.Replace(helmRelease(""), "chart: pool", "chart: pool, valuesFiles: [a.yaml]", 1) + repository
 	oci := file("flux.yaml", pipelinetest.Object(manifest.HelmRelease, "name: u", "chartRef: {kind: OCIRepository, name: pool}"), source("OCIRepository", "pool", "url: 'oci://registry.example.com/pool'"))

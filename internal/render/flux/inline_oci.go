@@ -3,7 +3,7 @@ package flux
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -11,18 +11,18 @@ import (
 )
 
 // hasInlineOCI reports whether spec.chart of a HelmRelease is the template of an OCIRepository.
-func hasInlineOCI(spec checks.Value) bool {
+func hasInlineOCI(spec model.Value) bool {
 	return spec.Find("chart", "kind").Text() == "OCIRepository"
 }
 
-func knownReleaseFields(spec checks.Value) []string {
+func knownReleaseFields(spec model.Value) []string {
 	if hasInlineOCI(spec) {
 		return inlineOCIReleaseFields
 	}
 	return helmReleaseFields
 }
 
-func (rel *helmRelease) inlineOCI(source checks.Value) {
+func (rel *helmRelease) inlineOCI(source model.Value) {
 	r := rel.r
 	url := source.Find("url").Text()
 	selected, _ := revisionOf(source)
@@ -40,7 +40,7 @@ func supplementRelease(r *render.Recipe, supplements map[string]string) {
 	supplementSources(r, supplements)
 
 	def := r.Definition()
-	fields := []checks.Value{def.Find("spec", "chart", "kind")}
+	fields := []model.Value{def.Find("spec", "chart", "kind")}
 	for key, field := range def.Find("spec", "chart", "spec").Fields() {
 		if !slices.Contains(helmChartFields, key) {
 			fields = append(fields, field)

@@ -6,11 +6,11 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Instance is the unit kind of the Flux Operator.
@@ -38,7 +38,7 @@ func planInstance(r *render.Recipe) {
 		objects := syncObjects(def)
 		if patches := lists.Filter(spec.Find("kustomize", "patches").Items(), patchesSync); len(patches) > 0 {
 			var options kustomization.Overlay
-			options.Extend("patches", lists.Map(patches, checks.Value.Node))
+			options.Extend("patches", lists.Map(patches, model.Value.Node))
 			var err *manifest.Error
 			objects, err = postRender(r, objects, options.Value())
 			if err != nil {
@@ -50,22 +50,22 @@ func planInstance(r *render.Recipe) {
 		at := def.At(sync)
 		for _, o := range objects {
 			o = manifest.Edited(o, func(root *yaml.Node) { moveTo(root, at) })
-			o.Origin = checks.Origin{File: at.File}
+			o.Origin = model.Origin{File: at.File}
 			out.Objects = append(out.Objects, &render.Object{Object: o})
 		}
 	})
 }
 
 // patchesSync reports whether a patch may apply to the source or the Kustomization.
-func patchesSync(patch checks.Value) bool {
+func patchesSync(patch model.Value) bool {
 	return patch.Find("target").Exists() || strings.Contains(patch.Find("patch").Text(), ".toolkit.fluxcd.io/v")
 }
 
 // syncObjects makes the objects that the operator generates from spec.sync.
-func syncObjects(instance *render.Object) []*checks.Object {
+func syncObjects(instance *render.Object) []*model.Object {
 	sync := instance.Find("spec", "sync")
 	name, kind := cmp.Or(sync.Find("name").Text(), instance.Namespace), cmp.Or(sync.Find("kind").Text(), "GitRepository")
-	object := func(group, kind string, fields [][2]string) *checks.Object {
+	object := func(group, kind string, fields [][2]string) *model.Object {
 		var o kustomization.Overlay
 		for _, field := range append([][2]string{{"apiVersion", group + "/v1"}, {"kind", kind}, {"metadata.name", name}, {"metadata.namespace", instance.Namespace}}, fields...) {
 			o.Set(manifest.String(field[1]), strings.Split(field[0], ".")...)
@@ -73,7 +73,7 @@ func syncObjects(instance *render.Object) []*checks.Object {
 		if group == manifest.Kustomization.Group {
 			o.Set(&yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true"}, "spec", "prune")
 		}
-		return checks.NewObject(o.Node(), checks.Origin{})
+		return model.NewObject(o.Node(), model.Origin{})
 	}
 	url, ref := "spec.url", "spec.ref.name"
 	switch kind {
@@ -82,7 +82,7 @@ func syncObjects(instance *render.Object) []*checks.Object {
 	case "Bucket":
 		url, ref = "spec.endpoint", "spec.bucketName"
 	}
-	return []*checks.Object{
+	return []*model.Object{
 		object(manifest.FluxSource, kind, [][2]string{{"spec.interval", "1m0s"}, {url, sync.Find("url").Text()}, {ref, sync.Find("ref").Text()}}),
 		object(manifest.Kustomization.Group, manifest.Kustomization.Kind, [][2]string{
 			{"spec.interval", "10m0s"}, {"spec.path", sync.Find("path").Text()}, {"spec.sourceRef.kind", kind}, {"spec.sourceRef.name", name},
@@ -91,7 +91,7 @@ func syncObjects(instance *render.Object) []*checks.Object {
 }
 
 // moveTo gives a generated tree the position of what it is generated from.
-func moveTo(n *yaml.Node, at checks.Position) {
+func moveTo(n *yaml.Node, at model.Position) {
 	n.Line, n.Column = at.Line, at.Column
 	for _, child := range n.Content {
 		moveTo(child, at)

@@ -5,13 +5,13 @@ package flux
 import (
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Kustomization is the unit kind of kustomize-controller.
@@ -69,7 +69,7 @@ func planKustomization(r *render.Recipe) {
 }
 
 // addPatches adds the patches and images of a Kustomization or of a post-renderer.
-func addPatches(k *kustomization.Overlay, from checks.Value, t *revision.Tree, dir string) {
+func addPatches(k *kustomization.Overlay, from model.Value, t *revision.Tree, dir string) {
 	k.Common(from, t, dir)
 	k.Images(from.Find("images").Items())
 	k.Extend("patchesStrategicMerge", lists.Map(from.Find("patchesStrategicMerge").Items(), inlinePatch))
@@ -82,12 +82,12 @@ func addPatches(k *kustomization.Overlay, from checks.Value, t *revision.Tree, d
 	k.Extend("patchesJson6902", patches)
 }
 
-func inlinePatch(v checks.Value) *yaml.Node {
+func inlinePatch(v model.Value) *yaml.Node {
 	text, _ := manifest.JSON(v) // kustomize refuses the empty patch
 	return manifest.String(string(text) + "\n")
 }
 
-func commonMetadata(r *render.Recipe, metadata checks.Value) {
+func commonMetadata(r *render.Recipe, metadata model.Value) {
 	if metadata.Blank() {
 		return
 	}

@@ -6,20 +6,20 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // templateKey carries an object's template through a post-renderer.
 var templateKey = []string{"metadata", "annotations", "rollout-pin.dev/template"}
 
 // postRenderAll runs the post-renderers of a HelmRelease.
-func postRenderAll(r *render.Recipe, objects []*checks.Object, renderers []checks.Value) ([]*checks.Object, error) {
+func postRenderAll(r *render.Recipe, objects []*model.Object, renderers []model.Value) ([]*model.Object, error) {
 	for _, renderer := range renderers {
 		var err *manifest.Error
 		objects, err = postRender(r, objects, renderer.Find("kustomize"))
@@ -32,7 +32,7 @@ func postRenderAll(r *render.Recipe, objects []*checks.Object, renderers []check
 }
 
 // postRender applies the patches and images of one post-renderer.
-func postRender(r *render.Recipe, objects []*checks.Object, spec checks.Value) ([]*checks.Object, *manifest.Error) {
+func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]*model.Object, *manifest.Error) {
 	if len(objects) == 0 {
 		return nil, nil
 	}
@@ -47,15 +47,15 @@ func postRender(r *render.Recipe, objects []*checks.Object, spec checks.Value) (
 	}
 	kept := kustomization.Overlay{Base: spec}
 	for _, field := range []string{"patches", "patchesStrategicMerge"} {
-		patches := lists.Filter(spec.Find(field).Items(), func(patch checks.Value) bool { return mayMatch(r, patch) })
-		kept.SetList(field, lists.Map(patches, checks.Value.Node))
+		patches := lists.Filter(spec.Find(field).Items(), func(patch model.Value) bool { return mayMatch(r, patch) })
+		kept.SetList(field, lists.Map(patches, model.Value.Node))
 	}
 	t := revision.FromFiles(map[string][]byte{"chart.yaml": text})
 	var k kustomization.Overlay
 	k.Extend("resources", []*yaml.Node{manifest.String("chart.yaml")})
 	addPatches(&k, kept.Value(), t, ".")
 	built, err := kustomize.Load(t, &manifest.Store{Parse: r.Graph.Parse}, ".", k.Value()).YAML()
-	var out []*checks.Object
+	var out []*model.Object
 	for _, o := range r.Graph.Parse("", built, 0).Objects {
 		out = append(out, unmarked(o, objects[0].Origin.Template))
 	}
@@ -63,7 +63,7 @@ func postRender(r *render.Recipe, objects []*checks.Object, spec checks.Value) (
 }
 
 // mayMatch is false for a patch of a kind that the parser drops: it would find no target.
-func mayMatch(r *render.Recipe, patch checks.Value) bool {
+func mayMatch(r *render.Recipe, patch model.Value) bool {
 	if patch.Find("target").Exists() {
 		return true
 	}
@@ -73,11 +73,11 @@ func mayMatch(r *render.Recipe, patch checks.Value) bool {
 }
 
 // unmarked moves templateKey back into the origin of an object.
-func unmarked(o *checks.Object, fallback string) *checks.Object {
+func unmarked(o *model.Object, fallback string) *model.Object {
 	template, mark := cmp.Or(o.Find(templateKey...).Text(), fallback), templateKey
 	if len(maps.Collect(o.Find(mark[:2]...).Fields())) == 1 && o.Find(mark...).Exists() {
 		mark = mark[:2]
 	}
-	o.Origin = checks.Origin{File: template, Template: template}
+	o.Origin = model.Origin{File: template, Template: template}
 	return manifest.Edited(o, func(root *yaml.Node) { manifest.Set(root, mark, nil) })
 }

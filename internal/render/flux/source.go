@@ -12,22 +12,22 @@ import (
 	"github.com/fluxcd/pkg/sourceignore"
 	"github.com/fluxcd/pkg/sourceignore/gitignore"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-func sourceRef(def *render.Object, ref checks.Value) checks.Reference {
-	return checks.Reference{
-		GroupKind: checks.GroupKind{Group: manifest.FluxSource, Kind: cmp.Or(ref.Find("kind").Text(), "GitRepository")},
+func sourceRef(def *render.Object, ref model.Value) model.Reference {
+	return model.Reference{
+		GroupKind: model.GroupKind{Group: manifest.FluxSource, Kind: cmp.Or(ref.Find("kind").Text(), "GitRepository")},
 		Namespace: cmp.Or(ref.Find("namespace").Text(), def.Namespace), Name: cmp.Or(ref.Find("name").Text(), "flux-system"),
 	}
 }
 
 // revisionOf reads spec.ref of a GitRepository or OCIRepository, in Flux's order of precedence.
-func revisionOf(spec checks.Value) (ref string, branch bool) {
+func revisionOf(spec model.Value) (ref string, branch bool) {
 	for _, field := range []string{"commit", "digest", "name", "semver", "tag"} {
 		switch ref := spec.Find("ref", field).Text(); {
 		case ref == "":
@@ -41,10 +41,10 @@ func revisionOf(spec checks.Value) (ref string, branch bool) {
 }
 
 // openSource finds the files that source-controller would publish for a source.
-func openSource(r *render.Recipe, ref checks.Reference, probe string) (*render.Source, error) {
+func openSource(r *render.Recipe, ref model.Reference, probe string) (*render.Source, error) {
 	g, found := r.Graph, r.LookUp(ref)
 	object := cmp.Or(found.Object, new(render.Object)).Object
-	src, spec := render.GitSource{Name: ref.Name}, checks.Value{}
+	src, spec := render.GitSource{Name: ref.Name}, model.Value{}
 	if object != nil {
 		spec = object.Find("spec")
 		src.URL = cmp.Or(spec.Find("url").Text(), spec.Find("bucketName").Text())
@@ -164,6 +164,6 @@ func supplementSources(r *render.Recipe, supplements map[string]string) {
 	}
 }
 
-func layerSelectionOf(spec checks.Value) render.LayerSelection {
+func layerSelectionOf(spec model.Value) render.LayerSelection {
 	return render.LayerSelection{TagFilter: spec.Find("ref", "semverFilter").Text(), MediaType: spec.Find("layerSelector", "mediaType").Text()}
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -86,7 +86,7 @@ func TestAHookTakesTheFilesThatFluxHolds(t *testing.T) {
 		"those of another source": {pipelinetest.Tree(file("pools/a.yaml", pool("there"))), "there", "GitRepository/fleet:pools/a.yaml"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			live := &render.Live{Artifact: func(checks.Reference, *checks.Object) (*revision.Tree, error) { return tc.artifact, nil }}
+			live := &render.Live{Artifact: func(model.Reference, *model.Object) (*revision.Tree, error) { return tc.artifact, nil }}
 			u := unitIn(t, pipelinetest.Options(), render.Input{Tree: here, Live: live}, "")
 			require.Equal(t, []string{tc.object}, delivered(u))
 			assert.Equal(t, tc.file, u.Objects[0].Origin.File)

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestDefaultPatternsEqualFlux(t *testing.T) {
@@ -39,7 +39,7 @@ func TestWhichFieldOfARefWins(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var root yaml.Node
 			require.NoError(t, yaml.Unmarshal([]byte("ref: {"+tc.ref+"}"), &root))
-			ref, branch := revisionOf(checks.NewValue(root.Content[0]))
+			ref, branch := revisionOf(model.NewValue(root.Content[0]))
 			assert.Equal(t, tc.want, ref)
 			assert.Equal(t, tc.branch, branch)
 		})

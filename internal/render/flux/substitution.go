@@ -12,12 +12,12 @@ import (
 	"github.com/fluxcd/pkg/envsubst/parse"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Rendering substitutes value by value, and leaves what it cannot fill in. Flux substitutes in the
@@ -45,7 +45,7 @@ func (p *postBuild) refuseInvalidNames(r *render.Recipe, s *render.Source) {
 }
 
 // try returns what stops Flux in one object. It quotes no text, which may hold a secret.
-func (p *postBuild) try(o *checks.Object) []render.Stop {
+func (p *postBuild) try(o *model.Object) []render.Stop {
 	if !o.Mentions("${") || variables.Disabled(o) {
 		return nil
 	}
@@ -73,11 +73,11 @@ func (p *postBuild) try(o *checks.Object) []render.Stop {
 }
 
 // syntaxErrors has a stop for each line that does not parse, or else one for the object.
-func (p *postBuild) syntaxErrors(o *checks.Object) []render.Stop {
+func (p *postBuild) syntaxErrors(o *model.Object) []render.Stop {
 	const problem = "a ${ starts no valid variable"
 
 	var stops []render.Stop
-	manifest.Leaves(o.Value, func(field checks.Value) {
+	manifest.Leaves(o.Value, func(field model.Value) {
 		if parses(field.Text()) {
 			return
 		}
@@ -96,7 +96,7 @@ func (p *postBuild) syntaxErrors(o *checks.Object) []render.Stop {
 	return stops
 }
 
-func (p *postBuild) failure(o *checks.Object, field checks.Value, problem, how string) render.Stop {
+func (p *postBuild) failure(o *model.Object, field model.Value, problem, how string) render.Stop {
 	stop := render.Stop{
 		Position: o.At(field), Kind: render.BadSubstitution, Subject: o.Kind + " " + o.Name, How: how,
 		Reason: "Flux cannot substitute variables in " + o.Kind + " " + o.Name + ": " + problem,
@@ -108,7 +108,7 @@ func (p *postBuild) failure(o *checks.Object, field checks.Value, problem, how s
 }
 
 // serialized is empty for what kustomize has refused already.
-func serialized(v checks.Value) string {
+func serialized(v model.Value) string {
 	asJSON, _ := manifest.JSON(v)
 	text, _ := yaml.JSONToYAML(asJSON)
 	return string(text)
@@ -120,7 +120,7 @@ func parses(text string) bool {
 }
 
 // unsetVariables has a stop for each variable without a default that no source can have.
-func (p *postBuild) unsetVariables(o *checks.Object, text string) []render.Stop {
+func (p *postBuild) unsetVariables(o *model.Object, text string) []render.Stop {
 	if p.unknown.Token != "" {
 		return nil
 	}
@@ -129,8 +129,8 @@ func (p *postBuild) unsetVariables(o *checks.Object, text string) []render.Stop 
 		return nil
 	}
 
-	firstUse := map[string]checks.Value{}
-	manifest.Leaves(o.Value, func(field checks.Value) {
+	firstUse := map[string]model.Value{}
+	manifest.Leaves(o.Value, func(field model.Value) {
 		for _, name := range requiredVariables(field.Text()) {
 			firstUse[name] = cmp.Or(firstUse[name], field)
 		}

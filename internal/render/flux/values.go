@@ -14,7 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
@@ -38,7 +38,7 @@ type valuesFrom struct {
 }
 
 // planValues plans the values of a HelmRelease. It returns a token for those that are hidden.
-func planValues(r *render.Recipe, rel *chart.Release, spec checks.Value) (hidden string) {
+func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (hidden string) {
 	v := &valuesFrom{r: r, rel: rel, objects: valuesClient{data: map[string]map[string]string{}}, overridesFrom: -1}
 	var all []meta.ValuesReference
 	v.invalid = manifest.Decode(spec.Find("valuesFrom"), &all)
@@ -63,7 +63,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 	if from.TargetPath != "" { // the text is one value
 		lookUp = v.r.LookUp
 	}
-	found := lookUp(checks.Reference{GroupKind: checks.GroupKind{Kind: from.Kind}, Namespace: v.r.Definition().Namespace, Name: from.Name}, key)
+	found := lookUp(model.Reference{GroupKind: model.GroupKind{Kind: from.Kind}, Namespace: v.r.Definition().Namespace, Name: from.Name}, key)
 	if found.Absent && from.Optional {
 		return
 	}
@@ -117,7 +117,7 @@ func (v *valuesFrom) addHidden(from meta.ValuesReference, token string) {
 // addSensitive notes the values in an entry of a Secret.
 func (v *valuesFrom) addSensitive(text string) {
 	v.rel.Sensitive = append(v.rel.Sensitive, strings.TrimSpace(text))
-	manifest.Leaves(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf checks.Value) {
+	manifest.Leaves(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf model.Value) {
 		if render.WhyHidden(leaf.Text()) == "" && !chart.IsSOPSField(leaf.Path()) {
 			v.rel.Sensitive = append(v.rel.Sensitive, leaf.Text())
 		}
@@ -125,7 +125,7 @@ func (v *valuesFrom) addSensitive(text string) {
 }
 
 // merge merges some of the references and the inline values with Flux's library.
-func (v *valuesFrom) merge(spec checks.Value, refs []meta.ValuesReference) (chart.Values, error) {
+func (v *valuesFrom) merge(spec model.Value, refs []meta.ValuesReference) (chart.Values, error) {
 	def := v.r.Definition()
 	var inline chart.Values
 	if v.invalid != nil || manifest.Decode(spec.Find("values"), &inline) != nil {
@@ -153,7 +153,7 @@ func invalidValuesFile(r *render.Recipe, text string) *manifest.Error {
 	g := r.Graph
 	for _, name := range r.ProviderInputs() {
 		if content, _ := g.Tree.ReadFile(name); text != "" && string(content) == text {
-			return cmp.Or(g.Store().File(g.Tree, name).Err, manifest.Errorf(checks.Position{File: name, Line: 1}, "not a map of values"))
+			return cmp.Or(g.Store().File(g.Tree, name).Err, manifest.Errorf(model.Position{File: name, Line: 1}, "not a map of values"))
 		}
 	}
 	return nil

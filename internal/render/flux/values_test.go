@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -54,8 +54,8 @@ func TestAHookSkipsOnlyAnOptionalSourceThatIsAbsent(t *testing.T) {
 	for optional, want := range map[string]bool{"optional: true": true, "optional: false": false} {
 		t.Run(optional, func(t *testing.T) {
 			live := &render.Live{
-				Get:   func(checks.Reference) (*checks.Object, error) { return nil, nil },
-				Chart: func(_, _ *checks.Object) (*render.LiveChart, error) { return nil, nil },
+				Get:   func(model.Reference) (*model.Object, error) { return nil, nil },
+				Chart: func(_, _ *model.Object) (*render.LiveChart, error) { return nil, nil },
 			}
 			u := unitIn(t, withPoolChart(t), render.Input{Live: live}, helmRelease("valuesFrom: [{kind: Secret, name: b, "+optional+"}]")+repository)
 			assert.Equal(t, want, len(u.Gaps) == 0)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/variables"
@@ -35,14 +35,14 @@ const (
 )
 
 // planPostBuild finds the variables. It returns nil for a Kustomization without postBuild.
-func planPostBuild(r *render.Recipe, spec checks.Value) *postBuild {
+func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 	if !spec.Exists() {
 		return nil
 	}
 	def := r.Definition()
 	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, hidden: map[string]render.Opaque{}, given: r.Graph.Variables}
 	for _, from := range spec.Find("substituteFrom").Items() {
-		ref := checks.Reference{GroupKind: checks.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
+		ref := model.Reference{GroupKind: model.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
 		switch complete := p.read(ref, r.LookUp(ref)); {
 		case complete:
 		case manifest.True(from.Find("optional")):
@@ -88,7 +88,7 @@ func (p *postBuild) step(g *render.Graph) func(*render.Output) {
 }
 
 // read takes the variables of a ConfigMap or Secret, and reports whether those are all that it has.
-func (p *postBuild) read(ref checks.Reference, found render.Found) bool {
+func (p *postBuild) read(ref model.Reference, found render.Found) bool {
 	complete := found.Absent || found.Object != nil
 	if o := found.Object; o != nil {
 		for name, value := range manifest.Data(o.Object) {
@@ -124,7 +124,7 @@ func (p *postBuild) set(name, value string, from *render.Object, field string) {
 	for _, used := range from.Placeholders {
 		if used.Field == field {
 			p.secret[name] = p.secret[name] || used.Secret
-			if used.Use >= checks.Open {
+			if used.Use >= model.Open {
 				delete(p.values, name)
 			}
 		}
@@ -141,7 +141,7 @@ func (p *postBuild) annotate(g *render.Graph, o *render.Object) {
 		if hidden.Token != "" {
 			// Where a value is at hand, the comparison itself shows that the text changed.
 			text := used.Text
-			if used.Use < checks.Open {
+			if used.Use < model.Open {
 				text = ""
 			}
 			o.Opaque = append(o.Opaque, render.Opaque{

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -89,7 +89,7 @@ func TestADefaultIsAGuessOnlyIfASourceIsMissing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := unitOf(t, substituting(fromA)+tc.objects+file("pools/a.yaml", sized("${size:=small}"))).Objects[0]
-			assert.Equal(t, tc.want, slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool { return p.Use == checks.Default }))
+			assert.Equal(t, tc.want, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Default }))
 		})
 	}
 }

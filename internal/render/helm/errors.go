@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -28,7 +28,7 @@ var (
 
 // NewFault reports a problem of a file of a chart.
 func NewFault(file, problem string) *manifest.Error {
-	return &manifest.Error{Position: checks.Position{File: file}, Problem: problem, Err: ErrChart}
+	return &manifest.Error{Position: model.Position{File: file}, Problem: problem, Err: ErrChart}
 }
 
 // AsFault finds the fault of a chart in the chain of an error.
@@ -99,7 +99,7 @@ func loadError(dir string, err error) *manifest.Error {
 		return NewFault(path.Join(dir, "Chart.yaml"), err.Error())
 	}
 	line, _ := strconv.Atoi(m[2])
-	return &manifest.Error{Position: checks.Position{File: path.Join(dir, m[1]), Line: line}, Problem: yamlProblem(m[3]), Err: ErrChart}
+	return &manifest.Error{Position: model.Position{File: path.Join(dir, m[1]), Line: line}, Problem: yamlProblem(m[3]), Err: ErrChart}
 }
 
 // yamlProblem strips the converter's prefixes, and the values that it quotes.

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -122,12 +122,12 @@ func TestRandomFunctionsAreFixedAndHaveAVariant(t *testing.T) {
 func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 	const helpers = "{{/*\n\n*/}}\n{{- define \"h\" -}}\n{{ .Values.a.b }}\n{{- end }}"
 	for action, want := range map[string]manifest.Error{
-		`required "set a" .Values.a`: {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "set a", Err: ErrMissingValues},
-		`include "h" .`:              {Position: checks.Position{File: "c/templates/_h.tpl", Line: 5}, Problem: ".Values.a.b: nil pointer evaluating interface {}.b", Err: ErrMissingValues},
-		`tpl "{{ .Values.a.b }}" .`:  {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "nil pointer evaluating interface {}.b", Err: ErrMissingValues},
-		`env "HOME"`:                 {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: `function "env" not defined`, Err: ErrChart},
-		`end`:                        {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "unexpected {{end}}", Err: ErrChart},
-		`div 1 0`:                    {Position: checks.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "div 1 0: error calling div: runtime error: integer divide by zero", Err: ErrChart},
+		`required "set a" .Values.a`: {Position: model.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "set a", Err: ErrMissingValues},
+		`include "h" .`:              {Position: model.Position{File: "c/templates/_h.tpl", Line: 5}, Problem: ".Values.a.b: nil pointer evaluating interface {}.b", Err: ErrMissingValues},
+		`tpl "{{ .Values.a.b }}" .`:  {Position: model.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "nil pointer evaluating interface {}.b", Err: ErrMissingValues},
+		`env "HOME"`:                 {Position: model.Position{File: "c/templates/a.yaml", Line: 3}, Problem: `function "env" not defined`, Err: ErrChart},
+		`end`:                        {Position: model.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "unexpected {{end}}", Err: ErrChart},
+		`div 1 0`:                    {Position: model.Position{File: "c/templates/a.yaml", Line: 3}, Problem: "div 1 0: error calling div: runtime error: integer divide by zero", Err: ErrChart},
 	} {
 		assert.Equal(t, want, *renderError(t, files{"templates/_h.tpl": helpers, "templates/a.yaml": "a: {{ 1 -}}\n\n{{ " + action + " }}"}, Release{}))
 	}
@@ -153,7 +153,7 @@ func TestSchemaIsCheckedWithoutRemoteReferences(t *testing.T) {
 	defer server.Close()
 	f := files{"values.schema.json": fmt.Sprintf(`{"required": ["a"], "properties": {"a": {"$ref": "%s/s.json#/x"}}}`, server.URL)}
 	assert.Equal(t, &manifest.Error{
-		Position: checks.Position{File: "c/values.schema.json"}, Err: ErrMissingValues,
+		Position: model.Position{File: "c/values.schema.json"}, Err: ErrMissingValues,
 		Problem: "the values do not match the schema: top level: missing property 'a'",
 	}, renderError(t, f, Release{}))
 	_, err := load(t, f).Render(t.Context(), Release{SkipSchema: true})

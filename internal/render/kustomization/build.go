@@ -8,23 +8,23 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Options say what a controller changes about a build.
 type Options struct {
 	// Root, if present, replaces the folder's kustomization.
-	Root checks.Value
+	Root model.Value
 	// Patches are those of the definition that went into Root.
-	Patches []checks.Value
+	Patches []model.Value
 	// ByFlux is true for kustomize-controller, which runs neither plugins nor Helm.
 	ByFlux bool
 	// TryVariables, if set, is given the built objects of all kinds that may have a placeholder.
-	TryVariables func(*checks.Object) []render.Stop
+	TryVariables func(*model.Object) []render.Stop
 }
 
 // folderBuild is the planned build of a folder.
@@ -83,7 +83,7 @@ func (b *folderBuild) run(out *render.Output) {
 		}
 	}
 	g := b.recipe.Graph
-	var patches []checks.Source
+	var patches []model.Source
 	for _, patch := range b.options.Patches {
 		text := patch.Get("patch")
 		patches = append(patches, kustomize.InlinePatch(g.Tree, g.Store(), b.recipe.Definition().At(text), text.Text())...)

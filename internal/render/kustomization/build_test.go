@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -77,7 +77,7 @@ func TestHelmCharts(t *testing.T) {
 }
 
 func TestImageOverridesMergeByName(t *testing.T) {
-	parse := func(text string) checks.Value {
+	parse := func(text string) model.Value {
 		return pipelinetest.Options().Parse("a.yaml", []byte(text), 0).Document()
 	}
 	for name, tc := range map[string]struct{ override, want string }{
@@ -86,7 +86,7 @@ func TestImageOverridesMergeByName(t *testing.T) {
 		"another image is added last": {"{name: db, newTag: two}", "[{name: web, newName: old, newTag: one}, {name: db, newTag: two}]"},
 	} {
 		k := kustomization.Overlay{Base: parse("images: [{name: web, newName: old, newTag: one}]")}
-		k.Images([]checks.Value{parse(tc.override)})
+		k.Images([]model.Value{parse(tc.override)})
 		assert.Equal(t, manifest.Canonical(parse("images: "+tc.want)), manifest.Canonical(k.Value()), name)
 	}
 }

@@ -7,16 +7,16 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Overlay is a kustomization to which a controller adds fields.
 type Overlay struct {
 	// Base is the kustomization of the folder, if it has one.
-	Base checks.Value
+	Base model.Value
 	// root is nil until something is added.
 	Root *yaml.Node
 }
@@ -33,7 +33,7 @@ func (o *Overlay) Set(value *yaml.Node, keys ...string) {
 func (o *Overlay) SetList(field string, items []*yaml.Node) { o.Set(sequence(items), field) }
 
 // Replace sets a field to a text, unless that is empty.
-func (o *Overlay) Replace(field string, v checks.Value) {
+func (o *Overlay) Replace(field string, v model.Value) {
 	if v.Text() != "" {
 		o.Set(manifest.String(v.Text()), field)
 	}
@@ -47,11 +47,11 @@ func (o *Overlay) Extend(field string, items []*yaml.Node) {
 }
 
 // Images merges image overrides into the entries of the same name.
-func (o *Overlay) Images(overrides []checks.Value) {
+func (o *Overlay) Images(overrides []model.Value) {
 	existing := o.Base.Get("images").Items()
 	merged := nodes(existing)
 	for _, image := range overrides {
-		i := slices.IndexFunc(existing, func(v checks.Value) bool { return v.Get("name").Text() == image.Get("name").Text() })
+		i := slices.IndexFunc(existing, func(v model.Value) bool { return v.Get("name").Text() == image.Get("name").Text() })
 		if i < 0 {
 			existing, merged = append(existing, image), append(merged, image.Node())
 			continue
@@ -71,7 +71,7 @@ func (o *Overlay) Images(overrides []checks.Value) {
 }
 
 // Common adds the fields that Flux and Argo CD have under the same names.
-func (o *Overlay) Common(from checks.Value, t *revision.Tree, dir string) {
+func (o *Overlay) Common(from model.Value, t *revision.Tree, dir string) {
 	o.Replace("namePrefix", from.Find("namePrefix"))
 	o.Replace("nameSuffix", from.Find("nameSuffix"))
 	o.Extend("patches", nodes(from.Find("patches").Items()))
@@ -81,9 +81,9 @@ func (o *Overlay) Common(from checks.Value, t *revision.Tree, dir string) {
 }
 
 // Value is the result. It is not present if nothing was added.
-func (o *Overlay) Value() checks.Value { return checks.NewValue(o.Root) }
+func (o *Overlay) Value() model.Value { return model.NewValue(o.Root) }
 
-func nodes(values []checks.Value) []*yaml.Node { return lists.Map(values, checks.Value.Node) }
+func nodes(values []model.Value) []*yaml.Node { return lists.Map(values, model.Value.Node) }
 
 func sequence(items []*yaml.Node) *yaml.Node {
 	return &yaml.Node{Kind: yaml.SequenceNode, Content: items}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
@@ -72,7 +72,7 @@ func poolsAtHand(g *render.Graph, o kustomize.Omission, depth int) bool {
 }
 
 func loadBase(g *render.Graph, t *revision.Tree, base *kustomize.RemoteBase) *kustomize.Plan {
-	return kustomize.Load(t, g.Store(), (&render.Source{Root: "."}).Path(base.Dir), checks.Value{})
+	return kustomize.Load(t, g.Store(), (&render.Source{Root: "."}).Path(base.Dir), model.Value{})
 }
 
 // remotePatches plans the patches that a kustomization names by their URLs.

@@ -15,15 +15,15 @@ import (
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/openapi"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Result is the output of a build.
 type Result struct {
 	// Objects are those that matter, each with the documents that it was made from.
-	Objects []*checks.Object
+	Objects []*model.Object
 	Skipped []manifest.Skipped
 }
 
@@ -33,7 +33,7 @@ func (r *Result) add(f *manifest.File) {
 }
 
 // Build builds the kustomization. Patches lists further documents that objects may be made from.
-func (p *Plan) Build(patches []checks.Source) (Result, *manifest.Error) {
+func (p *Plan) Build(patches []model.Source) (Result, *manifest.Error) {
 	if p.Err != nil {
 		return Result{}, p.Err
 	}
@@ -51,13 +51,13 @@ func (p *Plan) Build(patches []checks.Source) (Result, *manifest.Error) {
 	}
 
 	for _, secret := range p.encrypted {
-		out.Objects = slices.DeleteFunc(out.Objects, func(o *checks.Object) bool { return o.Reference() == secret.Reference() })
+		out.Objects = slices.DeleteFunc(out.Objects, func(o *model.Object) bool { return o.Reference() == secret.Reference() })
 		out.Objects = append(out.Objects, secret)
 	}
 	return out, nil
 }
 
-func buildEach(parts []*Plan, patches []checks.Source) (Result, *manifest.Error) {
+func buildEach(parts []*Plan, patches []model.Source) (Result, *manifest.Error) {
 	var out Result
 	for _, part := range parts {
 		text, err := part.run(true)
@@ -106,8 +106,8 @@ func (p *Plan) batches() []*Plan {
 	var out []*Plan
 	root := p.root.value.Node()
 	for batch := range slices.Chunk(resources, batchSize) {
-		manifest.Set(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(batch, checks.Value.Node)})
-		part := Load(p.tree, p.store, path.Dir(p.root.file), checks.NewValue(root))
+		manifest.Set(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(batch, model.Value.Node)})
+		part := Load(p.tree, p.store, path.Dir(p.root.file), model.NewValue(root))
 		part.KeepVariables = p.KeepVariables
 		out = append(out, part)
 	}
@@ -124,7 +124,7 @@ func (l *layer) independent(root bool) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(l.field("patches").Items(), func(patch checks.Value) bool { return !patch.Get("target").Exists() })
+	return !slices.ContainsFunc(l.field("patches").Items(), func(patch model.Value) bool { return !patch.Get("target").Exists() })
 }
 
 // globals guards kustomize's process-wide state: its OpenAPI schema, and os.Stderr, to

@@ -6,9 +6,9 @@ import (
 
 	"sigs.k8s.io/kustomize/api/types"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // concatenate skips kustomize where it would only join files: its time grows with the
@@ -46,17 +46,17 @@ func passesUnchanged(f *manifest.File) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(f.Other, checks.Value.Exists)
+	return !slices.ContainsFunc(f.Other, model.Value.Exists)
 }
 
 // hasDistinctNames reports whether every object has a name of its own.
 func (r *Result) hasDistinctNames() bool {
-	names := lists.Map(r.Objects, (*checks.Object).Reference)
+	names := lists.Map(r.Objects, (*model.Object).Reference)
 	for _, o := range r.Skipped {
 		names = append(names, o.Reference)
 	}
 
-	seen := make(map[checks.Reference]bool, len(names))
+	seen := make(map[model.Reference]bool, len(names))
 	for _, ref := range names {
 		if ref.Namespace == "default" || manifest.ClusterScoped(ref.GroupKind) {
 			ref.Namespace = ""

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -50,10 +50,10 @@ func (p *Plan) explain(err error) *manifest.Error {
 		problem += " (" + strings.TrimSpace(m[1]+" "+strings.TrimSuffix(m[2], ".")+m[3]) + ")"
 	}
 	// The error names the folders on the way to the kustomization that failed.
-	at := checks.Position{File: path.Dir(p.root.file)}
+	at := model.Position{File: path.Dir(p.root.file)}
 	for _, l := range p.layers {
 		if p.tree.IsFile(l.file) && (l == p.root || strings.Contains(err.Error(), "'/"+path.Dir(l.file)+"'")) {
-			at = checks.Position{File: l.file, Line: 1}
+			at = model.Position{File: l.file, Line: 1}
 		}
 	}
 	return &manifest.Error{Position: at, Err: err, Problem: problem + "; run `kustomize build` for its full message, which may hold secrets"}

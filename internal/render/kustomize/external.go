@@ -8,14 +8,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Chart is an entry of helmCharts. Its paths start at the root of the revision.
 type Chart struct {
-	Spec checks.Value
+	Spec model.Value
 	// Dir is the chart's folder, "" if it has to be downloaded.
 	Dir       string
 	Namespace string
@@ -27,7 +27,7 @@ type Chart struct {
 // RemoteBase is a folder of another git repository.
 type RemoteBase struct{ URL, Dir, Ref string }
 
-func (p *Plan) chart(l *layer, item checks.Value) {
+func (p *Plan) chart(l *layer, item model.Value) {
 	name := item.Get("name").Text() + item.Get("chartName").Text()
 	home := cmp.Or(l.field("helmGlobals").Get("chartHome").Text(), "charts")
 	if version := item.Get("version").Text(); version != "" && item.Get("repo").Exists() {
@@ -44,9 +44,9 @@ func (p *Plan) chart(l *layer, item checks.Value) {
 	files := paths("", item)
 	o := Omission{
 		Reason: "its chart " + name + " cannot be rendered: a values file is remote or missing, or it uses helmChartInflationGenerator or nameTemplate", Name: name,
-		Digest: manifest.Canonical(item) + p.contents(l, append(files, checks.NewValue(manifest.String(path.Join(home, name))))),
+		Digest: manifest.Canonical(item) + p.contents(l, append(files, model.NewValue(manifest.String(path.Join(home, name))))),
 	}
-	if item.Get("name").Exists() && !item.Get("nameTemplate").Exists() && !slices.ContainsFunc(files, func(file checks.Value) bool { return p.locate(l, file.Text()) == "" }) {
+	if item.Get("name").Exists() && !item.Get("nameTemplate").Exists() && !slices.ContainsFunc(files, func(file model.Value) bool { return p.locate(l, file.Text()) == "" }) {
 		o.Chart = c
 	}
 	p.omit(l, item, o)
@@ -102,11 +102,11 @@ func (p *Plan) Mount(o Omission, component *Plan) {
 
 // GeneratorFile is an entry of files or envs in a configMapGenerator.
 type GeneratorFile struct {
-	checks.Position
+	model.Position
 	URL string
 
 	in             *layer
-	generator, ref checks.Value
+	generator, ref model.Value
 	// key is empty for an env file.
 	key     string
 	standIn string
@@ -123,12 +123,12 @@ func (p *Plan) SupplyGeneratorFile(f GeneratorFile, text []byte) {
 }
 
 // replace makes kustomize read a local name instead of a URL.
-func (l *layer) replace(ref checks.Value, name string) {
+func (l *layer) replace(ref model.Value, name string) {
 	if l.downloaded == nil {
-		l.downloaded = map[checks.Value]string{}
+		l.downloaded = map[model.Value]string{}
 	}
 	l.downloaded[ref] = name
-	l.dropped = slices.DeleteFunc(l.dropped, func(dropped checks.Value) bool { return dropped == ref })
+	l.dropped = slices.DeleteFunc(l.dropped, func(dropped model.Value) bool { return dropped == ref })
 }
 
 // addFile puts a file beside a kustomization, and returns its name.
@@ -146,16 +146,16 @@ var isFileURL = regexp.MustCompile(`^https?://`).MatchString
 
 // RemotePatch is a file that a kustomization names by its URL, and cannot be built without.
 type RemotePatch struct {
-	checks.Position
+	model.Position
 	URL string
 
 	in  *layer
-	ref checks.Value
+	ref model.Value
 }
 
 // holds reports whether a value is part of the kustomization itself, and not of the
 // configuration of a plugin in it.
-func (l *layer) holds(ref checks.Value) bool { return slices.Contains(paths("", l.value), ref) }
+func (l *layer) holds(ref model.Value) bool { return slices.Contains(paths("", l.value), ref) }
 
 // SupplyPatches gets all RemotePatches, so that the plan can be built. If one is not available,
 // the text of get's error becomes that of Err.

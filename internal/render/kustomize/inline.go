@@ -8,7 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/types"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -37,7 +37,7 @@ func (p *Plan) inlineBases(l *layer) *layer {
 	}
 	root := l.value.Node()
 	manifest.Set(root, []string{"resources"}, resources)
-	return &layer{value: checks.NewValue(root)}
+	return &layer{value: model.NewValue(root)}
 }
 
 // plainBase lists the files of a base that only names files. It is empty for any other resource.

@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // YAML takes no shortcut, so it is the reference.
@@ -39,13 +39,13 @@ func TestObjectsAreWhatKustomizePrints(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			store := pipelinetest.Store()
-			plan := kustomize.Load(pipelinetest.Tree(tc.files), store, "app", checks.Value{})
+			plan := kustomize.Load(pipelinetest.Tree(tc.files), store, "app", model.Value{})
 			got, err := plan.Build(nil)
 			text, refused := plan.YAML()
 			require.Equal(t, tc.fails, refused != nil)
 			require.Equal(t, tc.fails, err != nil)
 			require.Equal(t, tc.fails, len(got.Objects) == 0)
-			canonical := func(o *checks.Object) string { return manifest.Canonical(o.Value) }
+			canonical := func(o *model.Object) string { return manifest.Canonical(o.Value) }
 			require.Equal(t, lists.Map(store.Parse("app", text, 0).Objects, canonical), lists.Map(got.Objects, canonical))
 		})
 	}

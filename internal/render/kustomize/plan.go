@@ -12,10 +12,10 @@ import (
 
 	"sigs.k8s.io/kustomize/api/konfig"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Plan is a kustomization with everything that it reads.
@@ -50,7 +50,7 @@ type Plan struct {
 	// mounts are the plans of remote components, by the made-up folders of their repositories.
 	mounts map[string]*Plan
 	// encrypted are the Secrets that the KSOPS plugin would decrypt.
-	encrypted []*checks.Object
+	encrypted []*model.Object
 	// awaitsPatches is true if Err is only about RemotePatches.
 	awaitsPatches bool
 	// transforms is false if the build only concatenates its resources.
@@ -61,7 +61,7 @@ type Plan struct {
 
 // Omission is a remote resource, a plugin, a chart or a missing file.
 type Omission struct {
-	checks.Position
+	model.Position
 	Reason string
 	// Name is the URL, chart or path.
 	Name string
@@ -84,24 +84,24 @@ type Omission struct {
 	Wrapped *Wrapped
 
 	in   *layer
-	item checks.Value
+	item model.Value
 }
 
 // layer is one kustomization.
 type layer struct {
 	file   string
-	value  checks.Value
+	value  model.Value
 	parent *layer
 	// generated is true if value is not the text of the file.
 	generated bool
 	// dropped are the list items that kustomize must not see.
-	dropped []checks.Value
+	dropped []model.Value
 	// supplied are further resources, which stand in for dropped ones.
 	supplied []string
 	// downloaded are the names under which kustomize reads remote patches, components and generator files.
-	downloaded map[checks.Value]string
+	downloaded map[model.Value]string
 	// literals stand in for generator files that are missing or remote.
-	literals map[checks.Value][]string
+	literals map[model.Value][]string
 	// patches are the inputs that change resources.
 	patches []string
 }
@@ -129,7 +129,7 @@ func File(t *revision.Tree, dir string) string {
 }
 
 // Load plans the build of dir. If root is present, it replaces dir's kustomization file.
-func Load(t *revision.Tree, store *manifest.Store, dir string, root checks.Value) *Plan {
+func Load(t *revision.Tree, store *manifest.Store, dir string, root model.Value) *Plan {
 	p := &Plan{tree: t, store: store, read: map[string]bool{}}
 	if resolved, err := t.Resolve(dir); err == nil {
 		dir = resolved
@@ -145,7 +145,7 @@ func Load(t *revision.Tree, store *manifest.Store, dir string, root checks.Value
 	return p
 }
 
-func (p *Plan) fail(at checks.Position, problem string) {
+func (p *Plan) fail(at model.Position, problem string) {
 	p.Err = cmp.Or(p.Err, &manifest.Error{Position: at, Problem: problem})
 }
 
@@ -169,7 +169,7 @@ func (p *Plan) parse(name string) *manifest.File {
 	return f
 }
 
-func (p *Plan) enter(dir string, parent *layer, replacement checks.Value) *layer {
+func (p *Plan) enter(dir string, parent *layer, replacement model.Value) *layer {
 	l := &layer{file: File(p.tree, dir), parent: parent}
 	if l.file != "" {
 		f := p.parse(l.file)
@@ -180,18 +180,18 @@ func (p *Plan) enter(dir string, parent *layer, replacement checks.Value) *layer
 	}
 	for up := parent; up != nil; up = up.parent {
 		if up.file == l.file {
-			p.fail(checks.Position{File: l.file}, "kustomize cannot render it: kustomizations name each other")
+			p.fail(model.Position{File: l.file}, "kustomize cannot render it: kustomizations name each other")
 			p.Cyclic = true
 			return l
 		}
 	}
 	switch p.layers = append(p.layers, l); {
 	case l.file == "":
-		p.fail(checks.Position{File: dir}, "kustomize cannot render it: there is no kustomization file")
+		p.fail(model.Position{File: dir}, "kustomize cannot render it: there is no kustomization file")
 	case len(p.layers) > maxLayers:
-		p.fail(checks.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations", maxLayers))
+		p.fail(model.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations", maxLayers))
 	case len(p.layers) > maxLayersPerFile*(len(p.read)+1):
-		p.fail(checks.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations for each of its files: its bases include each other too often", maxLayersPerFile))
+		p.fail(model.Position{File: l.file}, fmt.Sprintf("the build includes more than %d kustomizations for each of its files: its bases include each other too often", maxLayersPerFile))
 	default:
 		p.follow(l)
 	}
@@ -214,11 +214,11 @@ func (p *Plan) digest(o Omission) string {
 }
 
 // field finds a key in any case, as kustomize's JSON decoder does.
-func (l *layer) field(name string) checks.Value {
+func (l *layer) field(name string) model.Value {
 	for key, v := range l.value.Fields() {
 		if strings.EqualFold(key, name) {
 			return v
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }

@@ -7,14 +7,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func load(text string) *kustomize.Plan {
-	return kustomize.Load(pipelinetest.Tree(text), pipelinetest.Store(), "app", checks.Value{})
+	return kustomize.Load(pipelinetest.Tree(text), pipelinetest.Store(), "app", model.Value{})
 }
 
 var base = "-- base/kustomization.yaml --\nresources: [pool.yaml]\n-- base/pool.yaml --\n" +

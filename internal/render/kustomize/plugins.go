@@ -8,19 +8,19 @@ import (
 
 	"sigs.k8s.io/kustomize/api/konfig"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Entry is an item of a list in a kustomization.
 type Entry struct {
-	checks.Position
+	model.Position
 	// Name is its path, its text or the name of its chart.
 	Name string
 }
 
-func entryOf(l *layer, item checks.Value) Entry {
+func entryOf(l *layer, item model.Value) Entry {
 	return Entry{Position: manifest.At(l.file, item), Name: cmp.Or(item.Find("name").Text(), item.Text())}
 }
 
@@ -66,7 +66,7 @@ func (p *Plan) configurations(l *layer, entry string) []*manifest.File {
 	case p.tree.IsFile(name):
 		return []*manifest.File{p.store.File(p.tree, name)}
 	case p.tree.IsDir(name):
-		resources := Load(p.tree, p.store, name, checks.Value{}).resources
+		resources := Load(p.tree, p.store, name, model.Value{}).resources
 		return lists.Map(resources, func(file string) *manifest.File { return p.store.File(p.tree, file) })
 	}
 	return nil

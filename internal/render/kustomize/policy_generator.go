@@ -9,7 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -48,7 +48,7 @@ func (p *Plan) wrappedBy(l *layer, file string) *Wrapped {
 		if errors.Is(err, io.EOF) {
 			return out
 		}
-		if err != nil || generator.Kind != "PolicyGenerator" || checks.GroupOf(generator.APIVersion) != "policy.open-cluster-management.io" {
+		if err != nil || generator.Kind != "PolicyGenerator" || model.GroupOf(generator.APIVersion) != "policy.open-cluster-management.io" {
 			return nil
 		}
 		for _, policy := range generator.Policies {
@@ -70,7 +70,7 @@ func (p *Plan) wrap(into *Wrapped, name string, patched bool) (ok bool) {
 	if File(p.tree, name) != "" {
 		// The folder may hold the generator itself, so its plan must not look into plugins.
 		built := &Plan{tree: p.tree, store: p.store, read: map[string]bool{}, wrapped: true}
-		built.enter(name, nil, checks.Value{})
+		built.enter(name, nil, model.Value{})
 		if built.Err != nil || len(built.Omitted)+len(built.RemotePatches) > 0 {
 			return false
 		}
@@ -94,12 +94,12 @@ func mayHoldMachines(text []byte) bool {
 var valuesKind = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)
 
 // add takes the objects of a file. A ConfigMap or Secret that is not among them may have any name.
-func (w *Wrapped) add(objects []*checks.Object, text []byte, renamed bool) {
+func (w *Wrapped) add(objects []*model.Object, text []byte, renamed bool) {
 	unnamed := len(valuesKind.FindAll(text, -1))
 	for _, o := range objects {
 		ref := manifest.SecretOf(o)
 		w.Objects = append(w.Objects, kinds.Link{Group: ref.Group, Kind: ref.Kind, Name: ref.Name})
-		if !renamed && slices.Contains([]checks.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
+		if !renamed && slices.Contains([]model.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
 			unnamed--
 		}
 	}

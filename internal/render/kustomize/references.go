@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // remote matches what kustomize would download.
@@ -49,7 +49,7 @@ func (p *Plan) follow(l *layer) {
 		}
 		p.transforms = true
 		before := len(p.Inputs)
-		var each func(*layer, checks.Value)
+		var each func(*layer, model.Value)
 		switch {
 		case oneOf(key, "components"):
 			each = p.resource
@@ -76,14 +76,14 @@ func (p *Plan) follow(l *layer) {
 }
 
 // paths finds the values that name files below a key.
-func paths(key string, v checks.Value) []checks.Value {
+func paths(key string, v model.Value) []model.Value {
 	if oneOf(key, "commonLabels", "commonAnnotations", "labels", "annotations", "valuesInline", "fieldSpecs") {
 		return nil // these keys are the user's, or name fields
 	}
 	if text := v.Text(); text != "" && !strings.Contains(text, "\n") && oneOf(key, pathFields...) {
-		return []checks.Value{v}
+		return []model.Value{v}
 	}
-	out := lists.Concat(v.Items(), func(item checks.Value) []checks.Value { return paths(key, item) })
+	out := lists.Concat(v.Items(), func(item model.Value) []model.Value { return paths(key, item) })
 	for key, field := range v.Fields() {
 		out = append(out, paths(key, field)...)
 	}
@@ -106,13 +106,13 @@ func (p *Plan) locate(l *layer, ref string) string {
 		return ""
 	}
 	if p.tree.IsFile(name) && !revision.Within(name, dir) && !p.tree.Confines(name) {
-		p.fail(checks.Position{File: l.file}, "kustomize cannot render it: a file lies outside of the kustomization that names it")
+		p.fail(model.Position{File: l.file}, "kustomize cannot render it: a file lies outside of the kustomization that names it")
 		return ""
 	}
 	return name
 }
 
-func (p *Plan) omit(l *layer, item checks.Value, o Omission) {
+func (p *Plan) omit(l *layer, item model.Value, o Omission) {
 	o.Position, o.in, o.item = manifest.At(l.file, item), l, item
 	p.Omitted, l.dropped = append(p.Omitted, o), append(l.dropped, item)
 }
@@ -123,7 +123,7 @@ func NotFetched(url string) string {
 	return "the remote resource " + fetch.NormalizeURL(url) + " is not downloaded"
 }
 
-func (p *Plan) resource(l *layer, item checks.Value) {
+func (p *Plan) resource(l *layer, item model.Value) {
 	switch name := p.locate(l, item.Text()); {
 	case isRemote(item.Text()):
 		o := Omission{Reason: NotFetched(item.Text()), Name: item.Text(), Base: parseRemoteBase(item.Text())}
@@ -136,7 +136,7 @@ func (p *Plan) resource(l *layer, item checks.Value) {
 	case name == "" || !p.tree.Exists(name):
 		p.omit(l, item, Omission{Reason: "it names a file or directory that does not exist: " + item.Text(), Name: item.Text(), Missing: true})
 	case p.tree.IsDir(name):
-		p.enter(name, l, checks.Value{})
+		p.enter(name, l, model.Value{})
 	case p.parse(name).Encrypted:
 		p.omit(l, item, Omission{Reason: "SOPS encrypted all of " + path.Base(name) + ", including its kind", Name: name, Digest: p.tree.ID(name)})
 	default:
@@ -145,7 +145,7 @@ func (p *Plan) resource(l *layer, item checks.Value) {
 }
 
 // files records patches and other configuration. Kustomize reports those that are missing.
-func (p *Plan) files(l *layer, in string, refs []checks.Value) {
+func (p *Plan) files(l *layer, in string, refs []model.Value) {
 	for _, ref := range refs {
 		_, file := splitKey(ref.Text())
 		if in == l.file && isFileURL(ref.Text()) && l.holds(ref) {
@@ -164,7 +164,7 @@ func (p *Plan) files(l *layer, in string, refs []checks.Value) {
 // revision. The rest of the value identifies the file.
 const Unavailable = "rollout-pin.dev/unavailable:"
 
-func (p *Plan) generator(l *layer, item checks.Value) {
+func (p *Plan) generator(l *layer, item model.Value) {
 	p.Content |= manifest.Values
 	for field, v := range item.Fields() {
 		for _, ref := range paths(field, v) {
@@ -178,7 +178,7 @@ func (p *Plan) generator(l *layer, item checks.Value) {
 				key = UnknownKeys + id
 			}
 			if l.literals == nil {
-				l.literals = map[checks.Value][]string{}
+				l.literals = map[model.Value][]string{}
 			}
 			standIn := key + "=" + Unavailable + id
 			l.dropped, l.literals[item] = append(l.dropped, ref), append(l.literals[item], standIn)
@@ -197,7 +197,7 @@ func (p *Plan) generator(l *layer, item checks.Value) {
 // UnknownKeys begins the key that stands for all keys of an unavailable env file.
 const UnknownKeys = "rollout-pin.unknown-keys."
 
-func (p *Plan) plugin(l *layer, item checks.Value) {
+func (p *Plan) plugin(l *layer, item model.Value) {
 	name, f := p.locate(l, item.Text()), new(manifest.File)
 	switch {
 	case strings.Contains(item.Text(), "\n"):
@@ -205,19 +205,19 @@ func (p *Plan) plugin(l *layer, item checks.Value) {
 	case name != "" && p.tree.IsFile(name):
 		f = p.parse(name)
 	}
-	refs := lists.Concat(f.Other, func(v checks.Value) []checks.Value { return paths("", v) })
+	refs := lists.Concat(f.Other, func(v model.Value) []model.Value { return paths("", v) })
 	all := func(key, value string) bool {
 		return f.Err == nil && len(f.Other) > 0 && len(f.Other) == f.Stats.Documents &&
-			!slices.ContainsFunc(f.Other, func(v checks.Value) bool { return v.Get(key).Text() != value })
+			!slices.ContainsFunc(f.Other, func(v model.Value) bool { return v.Get(key).Text() != value })
 	}
 	switch {
-	case all("apiVersion", "builtin") && !slices.ContainsFunc(f.Other, func(v checks.Value) bool { return strings.HasPrefix(v.Get("kind").Text(), "Helm") }):
+	case all("apiVersion", "builtin") && !slices.ContainsFunc(f.Other, func(v model.Value) bool { return strings.HasPrefix(v.Get("kind").Text(), "Helm") }):
 		p.Content |= manifest.Values
 		l.patches = append(l.patches, name)
 		p.files(l, cmp.Or(name, l.file), refs)
-	case all("kind", "ksops") && !slices.ContainsFunc(refs, func(ref checks.Value) bool { return !p.onlySecrets(p.locate(l, ref.Text())) }):
+	case all("kind", "ksops") && !slices.ContainsFunc(refs, func(ref model.Value) bool { return !p.onlySecrets(p.locate(l, ref.Text())) }):
 		l.dropped = append(l.dropped, item)
-		for _, o := range lists.Concat(refs, func(ref checks.Value) []*checks.Object { return p.parse(p.locate(l, ref.Text())).Objects }) {
+		for _, o := range lists.Concat(refs, func(ref model.Value) []*model.Object { return p.parse(p.locate(l, ref.Text())).Objects }) {
 			secret := *o
 			for up := l; up != nil; up = up.parent {
 				secret.Namespace = cmp.Or(up.field("namespace").Text(), secret.Namespace)
@@ -245,14 +245,14 @@ func (p *Plan) onlySecrets(name string) bool {
 }
 
 // contents records files and folders that an omitted part would read, and returns their ids.
-func (p *Plan) contents(l *layer, refs []checks.Value) string {
+func (p *Plan) contents(l *layer, refs []model.Value) string {
 	var ids []string
 	for _, ref := range refs {
 		if name := p.locate(l, ref.Text()); name != "" {
 			included := &Plan{tree: p.tree, store: p.store, read: map[string]bool{}, layers: slices.Clip(p.layers)}
 			if File(p.tree, name) != "" && !p.read[File(p.tree, name)] {
 				included.read = maps.Clone(p.read)
-				included.enter(name, l, checks.Value{})
+				included.enter(name, l, model.Value{})
 			}
 			for _, file := range append(p.tree.Files(name), included.Inputs...) {
 				p.input(file)

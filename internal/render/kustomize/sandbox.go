@@ -12,9 +12,9 @@ import (
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // sandbox shows kustomize the inputs of a plan, with the root of the revision at "/".
@@ -125,17 +125,17 @@ func (l *layer) text() ([]byte, error) {
 	}
 	root := l.filter(l.value)
 	if len(l.supplied) > 0 {
-		resources := append(manifest.Texts(checks.NewValue(root).Find("resources")), l.supplied...)
+		resources := append(manifest.Texts(model.NewValue(root).Find("resources")), l.supplied...)
 		manifest.Set(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(resources, manifest.String)})
 	}
 	if len(l.field("resources").Items()) <= len(l.dropped) && !l.field("buildMetadata").Exists() {
 		// Kustomize refuses a kustomization in which nothing is left.
 		manifest.Set(root, []string{"metadata", "name"}, manifest.String("empty"))
 	}
-	return manifest.JSON(checks.NewValue(root))
+	return manifest.JSON(model.NewValue(root))
 }
 
-func (l *layer) filter(v checks.Value) *yaml.Node {
+func (l *layer) filter(v model.Value) *yaml.Node {
 	if name, ok := l.downloaded[v]; ok {
 		return manifest.String(name)
 	}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // documents lists the files of resources, then those of patches from the bases outward.
@@ -22,15 +22,15 @@ func (p *Plan) documents() []string {
 }
 
 // sources are the documents that built objects can be traced to, in the order of their use.
-func (p *Plan) sources() []checks.Source {
-	var out []checks.Source
+func (p *Plan) sources() []model.Source {
+	var out []model.Source
 	for _, name := range p.documents() {
 		f := p.store.File(p.tree, name)
 		for _, o := range f.Objects {
-			out = append(out, checks.Source{File: name, Value: o.Value})
+			out = append(out, model.Source{File: name, Value: o.Value})
 		}
 		for _, v := range f.Other {
-			out = append(out, checks.Source{File: name, Value: v})
+			out = append(out, model.Source{File: name, Value: v})
 			for _, field := range []string{"patches", "patchesStrategicMerge", "patchesJson6902"} {
 				for _, patch := range v.Find(field).Items() {
 					patch = cmp.Or(patch.Find("patch"), patch)
@@ -43,7 +43,7 @@ func (p *Plan) sources() []checks.Source {
 }
 
 // InlinePatch parses a block scalar where it stands, so that its positions are the file's.
-func InlinePatch(t *revision.Tree, store *manifest.Store, at checks.Position, patch string) []checks.Source {
+func InlinePatch(t *revision.Tree, store *manifest.Store, at model.Position, patch string) []model.Source {
 	if at.Line == 0 || !strings.Contains(patch, "\n") {
 		return nil
 	}
@@ -54,15 +54,15 @@ func InlinePatch(t *revision.Tree, store *manifest.Store, at checks.Position, pa
 		return nil
 	}
 	f := store.Parse(at.File, bytes.Join(lines[at.Line:end], nil), at.Line+1)
-	values := append(lists.Map(f.Objects, func(o *checks.Object) checks.Value { return o.Value }), f.Other...)
-	return lists.Map(values, func(v checks.Value) checks.Source { return checks.Source{File: at.File, Value: v} })
+	values := append(lists.Map(f.Objects, func(o *model.Object) model.Value { return o.Value }), f.Other...)
+	return lists.Map(values, func(v model.Value) model.Source { return model.Source{File: at.File, Value: v} })
 }
 
 // sourcesOf finds the documents of an object. One whose name a patch replaced comes from
 // the only document of its kind, if there is just one.
-func sourcesOf(o *checks.Object, all []checks.Source) []checks.Source {
-	found := checks.SourcesOf(o, all)
-	ofKind := func(s checks.Source) bool { return s.Find("kind").Text() == o.Kind }
+func sourcesOf(o *model.Object, all []model.Source) []model.Source {
+	found := model.SourcesOf(o, all)
+	ofKind := func(s model.Source) bool { return s.Find("kind").Text() == o.Kind }
 	if slices.ContainsFunc(found, ofKind) {
 		return found
 	}

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -34,8 +34,8 @@ func (p *Plan) TargetsPools() bool {
 	return false
 }
 
-func selectsPools(selector, edit checks.Value) bool {
-	gk := checks.GroupKind{Group: selector.Find("group").Text(), Kind: selector.Find("kind").Text()}
+func selectsPools(selector, edit model.Value) bool {
+	gk := model.GroupKind{Group: selector.Find("group").Text(), Kind: selector.Find("kind").Text()}
 	switch {
 	case gk.Group != "":
 		return kinds.InAPI(gk.Group) && kinds.RoleOf(gk) != kinds.Auxiliary

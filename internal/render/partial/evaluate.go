@@ -9,7 +9,7 @@ import (
 	"text/template"
 	"text/template/parse"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -230,7 +230,7 @@ func (f *File) line(n parse.Node) int {
 }
 
 func (e *Evaluator) errorf(format string, args ...any) *manifest.Error {
-	return manifest.Errorf(checks.Position{File: e.file.path, Line: e.file.line(e.node)}, format, args...)
+	return manifest.Errorf(model.Position{File: e.file.path, Line: e.file.line(e.node)}, format, args...)
 }
 
 func (e *Evaluator) list(dot any, list *parse.ListNode) error { return e.nodes(dot, list.Nodes) }

@@ -14,7 +14,7 @@ import (
 	"text/template"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -39,7 +39,7 @@ const elementBytes = 16
 var ErrRefused = errors.New("the template is refused")
 
 func limitError(file, format string, args ...any) *manifest.Error {
-	return &manifest.Error{Position: checks.Position{File: file}, Problem: fmt.Sprintf(format, args...), Err: ErrRefused}
+	return &manifest.Error{Position: model.Position{File: file}, Problem: fmt.Sprintf(format, args...), Err: ErrRefused}
 }
 
 type position struct {

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -28,7 +28,7 @@ func TestPlainTemplate(t *testing.T) {
 	}
 	require.NoError(t, execute(2))
 	assert.Equal(t, "{1\n 0 1", out.String())
-	assert.Equal(t, &manifest.Error{Position: checks.Position{File: "a.tpl", Line: 2}, Problem: "the output exceeds the limit of 48 MiB", Err: ErrRefused}, execute(999999))
+	assert.Equal(t, &manifest.Error{Position: model.Position{File: "a.tpl", Line: 2}, Problem: "the output exceeds the limit of 48 MiB", Err: ErrRefused}, execute(999999))
 }
 
 func TestCheckYAML(t *testing.T) {

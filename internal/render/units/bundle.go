@@ -5,8 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
@@ -14,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // unrenderedBundle plans a Rancher Fleet bundle with a chart.
@@ -50,7 +50,7 @@ func filesAround(g *render.Graph, file string) []string {
 	dir := path.Dir(file)
 	config := g.Store().File(g.Tree, file).Document()
 	files := lists.Filter(g.Tree.Files(dir), render.Configures)
-	manifest.Leaves(config, func(v checks.Value) {
+	manifest.Leaves(config, func(v model.Value) {
 		if strings.HasPrefix(v.Text(), "../") {
 			files = append(files, lists.Filter(g.Tree.Files(path.Join(dir, v.Text())), render.Configures)...)
 		}
@@ -70,12 +70,12 @@ func namedByBundle(g *render.Graph, file string) []string {
 func localChart(r *render.Recipe, file string, files []string) *chart.Chart {
 	g := r.Graph
 	config := g.Store().File(g.Tree, file).Document()
-	options := []checks.Value{config.Find("helm", "repo")}
+	options := []model.Value{config.Find("helm", "repo")}
 	for _, customization := range config.Find("targetCustomizations").Items() {
 		options = append(options, customization.Find("helm", "chart"), customization.Find("helm", "repo"))
 	}
 	dir := path.Join(path.Dir(file), config.Find("helm", "chart").Text())
-	if slices.ContainsFunc(options, func(v checks.Value) bool { return v.Text() != "" }) || !g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
+	if slices.ContainsFunc(options, func(v model.Value) bool { return v.Text() != "" }) || !g.Tree.IsFile(path.Join(dir, discover.ChartFile)) {
 		return nil
 	}
 	if slices.ContainsFunc(files, kustomize.IsFile) {
@@ -108,7 +108,7 @@ func configuringTexts(g *render.Graph, files []string) []string {
 }
 
 // hidesValues reports whether values come from the cluster, from Fleet's templates or from ciphertext.
-func hidesValues(config checks.Value, texts []string) bool {
+func hidesValues(config model.Value, texts []string) bool {
 	if strings.Contains(manifest.Canonical(config), `"valuesFrom":`) {
 		return true
 	}

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/flux"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // k0rdent turns a ClusterDeployment into a HelmRelease of the same name, with the chart of its
@@ -87,9 +87,9 @@ type chartOrigin struct{ remedy, assumption string }
 func findTemplateChart(r *render.Recipe, rel *chart.Release) (origin chartOrigin) {
 	def := r.Definition()
 	name := def.Find("spec", "template").Text()
-	templates := r.Find(checks.Reference{GroupKind: manifest.ClusterTemplate, Namespace: def.Namespace, Name: name})
+	templates := r.Find(model.Reference{GroupKind: manifest.ClusterTemplate, Namespace: def.Namespace, Name: name})
 	if len(templates) == 0 {
-		templates = r.Find(checks.Reference{GroupKind: manifest.ClusterTemplate, Namespace: kcmNamespace, Name: name})
+		templates = r.Find(model.Reference{GroupKind: manifest.ClusterTemplate, Namespace: kcmNamespace, Name: name})
 		origin.assumption = "ClusterTemplate " + name + " is a copy of that in " + kcmNamespace
 	}
 

@@ -4,7 +4,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -37,7 +37,7 @@ func kustomizeFolder(r *render.Recipe, file string) {
 }
 
 func symlink(r *render.Recipe, file string) {
-	r.AddGap(render.Gap{Position: checks.Position{File: file}, Reason: "a symlink that points outside the folder is not followed", How: "add its target with another -f"})
+	r.AddGap(render.Gap{Position: model.Position{File: file}, Reason: "a symlink that points outside the folder is not followed", How: "add its target with another -f"})
 }
 
 func templateFile(r *render.Recipe, file string) {

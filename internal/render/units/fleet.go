@@ -8,13 +8,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // How Rancher Fleet delivers is not modeled. This file makes gaps of everything that decides it.
@@ -144,7 +144,7 @@ func gitRepo(r *render.Recipe) {
 	settings := def.Public(spec, slices.Concat(harmlessInGitRepo, []string{"paths", "bundles"})...)
 	entries := slices.Concat(spec.Find("paths").Items(), spec.Find("bundles").Items())
 	if len(entries) == 0 {
-		entries = []checks.Value{{}}
+		entries = []model.Value{{}}
 	}
 	for _, entry := range entries {
 		name := cmp.Or(entry.Find("base").Text(), entry.Text(), ".")

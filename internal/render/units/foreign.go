@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // foreign plans a definition of another delivery tool.
@@ -48,11 +48,11 @@ func foreignInputs(def *render.Object) []kinds.Link {
 }
 
 // lookUpNames takes every name in a part of the definition for that of a ConfigMap and of a Secret.
-func lookUpNames(ownNamespace string, v checks.Value, lookUp func(checks.Reference, ...string) render.Found) {
+func lookUpNames(ownNamespace string, v model.Value, lookUp func(model.Reference, ...string) render.Found) {
 	if name := v.Find("name").Text(); name != "" {
 		namespace := cmp.Or(v.Find("namespace").Text(), ownNamespace)
-		lookUp(checks.Reference{GroupKind: manifest.ConfigMap, Namespace: namespace, Name: name})
-		lookUp(checks.Reference{GroupKind: manifest.Secret, Namespace: namespace, Name: name})
+		lookUp(model.Reference{GroupKind: manifest.ConfigMap, Namespace: namespace, Name: name})
+		lookUp(model.Reference{GroupKind: manifest.Secret, Namespace: namespace, Name: name})
 	}
 	for _, field := range v.Fields() {
 		lookUpNames(ownNamespace, field, lookUp)

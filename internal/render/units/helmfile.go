@@ -4,10 +4,10 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // helmfile plans a helmfile, or a folder of them. It is not rendered, and changes with the files that it reaches.

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"path"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/carvel"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // harmlessInKappApp say when and with which rights kapp-controller applies, and not what.
@@ -49,7 +49,7 @@ func kappApp(r *render.Recipe) {
 }
 
 // lookUpAppInputs leaves out the credentials of sources and clusters.
-func lookUpAppInputs(r *render.Recipe, spec checks.Value) {
+func lookUpAppInputs(r *render.Recipe, spec model.Value) {
 	namespace := r.Definition().Namespace
 	for _, source := range spec.Find("fetch").Items() {
 		lookUpNames(namespace, source.Find("inline", "pathsFrom"), r.LookUp)
@@ -75,11 +75,11 @@ func takesMachines(r *render.Recipe) bool {
 }
 
 // valuesFilesOfApp lists the fetched files that an App names as values.
-func valuesFilesOfApp(g *render.Graph, app *checks.Object) []string {
+func valuesFilesOfApp(g *render.Graph, app *model.Object) []string {
 	var names []string
 	for _, step := range app.Find("spec", "template").Items() {
 		for _, tool := range step.Fields() {
-			names = append(names, lists.Map(tool.Find("valuesFrom").Items(), func(from checks.Value) string { return from.Find("path").Text() })...)
+			names = append(names, lists.Map(tool.Find("valuesFrom").Items(), func(from model.Value) string { return from.Find("path").Text() })...)
 		}
 	}
 

@@ -3,7 +3,7 @@
 package units
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
@@ -13,7 +13,7 @@ import (
 )
 
 // definitions are the kinds of objects that define a unit with a planner of its own.
-var definitions = map[checks.GroupKind]render.Kind{
+var definitions = map[model.GroupKind]render.Kind{
 	manifest.Kustomization:     flux.Kustomization,
 	manifest.HelmRelease:       flux.HelmRelease,
 	manifest.FluxInstance:      flux.Instance,
@@ -40,7 +40,7 @@ var layout = map[discover.Kind]func(r *render.Recipe, file string){
 type Planner struct{}
 
 // Kind implements render.Planner.
-func (Planner) Kind(gk checks.GroupKind) render.Kind {
+func (Planner) Kind(gk model.GroupKind) render.Kind {
 	if kind, ok := definitions[gk]; ok {
 		return kind
 	}

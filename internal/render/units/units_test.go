@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var workers = pipelinetest.Workers("replicas: 1")
@@ -28,7 +28,7 @@ func TestUnitsOfTheLayout(t *testing.T) {
 	})
 }
 
-var resourceSet = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSet"}
+var resourceSet = model.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSet"}
 
 func TestADefinitionOfAnUnsupportedTool(t *testing.T) {
 	files := "-- a.yaml --\n" + pipelinetest.Object(resourceSet, "name: u", "interval: 1m, size: small, from: [{name: settings}]") +
@@ -46,7 +46,7 @@ func TestADefinitionOfAnUnsupportedTool(t *testing.T) {
 }
 
 func TestAWrapperGivesTheUnitsThatItCarries(t *testing.T) {
-	work := checks.GroupKind{Group: "work.open-cluster-management.io", Kind: "ManifestWork"}
+	work := model.GroupKind{Group: "work.open-cluster-management.io", Kind: "ManifestWork"}
 	const carried = "{apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: inner, namespace: flux}, spec: {path: ./pools}}"
 	files := "-- a.yaml --\n" + pipelinetest.Object(work, "name: outer", "workload: {manifests: ["+carried+"]}") + "-- pools/a.yaml --\n" + workers
 	inner := pipelinetest.Unit(t, pipelinetest.Options(), files, "inner")

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -30,7 +30,7 @@ func wrapper(r *render.Recipe) {
 }
 
 // unwrap adds a manifest inside the definition, with what is known of its positions and variables.
-func unwrap(r *render.Recipe, v checks.Value, out *render.Output) {
+func unwrap(r *render.Recipe, v model.Value, out *render.Output) {
 	def := r.Definition()
 	text, err := manifest.JSON(v)
 	if err != nil {
@@ -41,10 +41,10 @@ func unwrap(r *render.Recipe, v checks.Value, out *render.Output) {
 	for _, o := range r.Graph.Parse("manifest.json", text, 0).Objects {
 		o.Origin.File, o.Origin.Template = def.Origin.File, def.Origin.Template
 		for _, source := range def.Sources {
-			o.Sources = append(o.Sources, checks.Source{File: source.File, Value: source.Value.Follow(v.Path())})
+			o.Sources = append(o.Sources, model.Source{File: source.File, Value: source.Value.Follow(v.Path())})
 		}
 		if len(def.Sources) == 0 {
-			o.Sources = []checks.Source{{File: def.Origin.File, Value: v}}
+			o.Sources = []model.Source{{File: def.Origin.File, Value: v}}
 		}
 		for _, p := range def.Placeholders {
 			if field, inside := strings.CutPrefix(p.Field, prefix); inside {

@@ -21,7 +21,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -31,7 +31,7 @@ type Keys map[string]value
 
 // value is what a file sets a key to. A template that does not parse has only text.
 type value struct {
-	parsed checks.Value
+	parsed model.Value
 	text   string
 }
 

@@ -14,8 +14,8 @@ import (
 	"go.yaml.in/yaml/v3"
 	kubeyaml "sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // Scope is what is known about the variables of an object.
@@ -48,7 +48,7 @@ var (
 
 // Fill returns the object with values in place of its placeholders. Those without a value
 // stay, except in names and replica counts, where they would only cause errors.
-func (s Scope) Fill(o *checks.Object) *checks.Object {
+func (s Scope) Fill(o *model.Object) *model.Object {
 	if !o.Mentions("$") || o.Repeated() || s.Flux == nil && (o.Kind == "Secret" || !o.Mentions("${")) {
 		return o
 	}
@@ -60,14 +60,14 @@ func (s Scope) Fill(o *checks.Object) *checks.Object {
 	if f.walk(root, "", ""); !f.edited {
 		return o
 	}
-	out := checks.NewObject(root, o.Origin)
+	out := model.NewObject(root, o.Origin)
 	out.APIVersion, out.Kind = cmp.Or(out.APIVersion, o.APIVersion), cmp.Or(out.Kind, o.Kind)
 	out.Placeholders, out.Sources = f.found, o.Sources
 	return out
 }
 
 // Disabled reports whether an object opts out of substitution.
-func Disabled(o *checks.Object) bool {
+func Disabled(o *model.Object) bool {
 	label, _ := o.Label(switchKey)
 	annotation, _ := o.Annotation(switchKey)
 	return label == "disabled" || annotation == "disabled"
@@ -75,26 +75,26 @@ func Disabled(o *checks.Object) bool {
 
 // value prefers what Flux is known to substitute: a given value holds for both sides of a
 // comparison, and would hide a change.
-func (s Scope) value(name string) (value string, use checks.Use, ok bool) {
+func (s Scope) value(name string) (value string, use model.Use, ok bool) {
 	given, isGiven := s.Given[name]
 	value, ok = s.Flux[name]
 	switch {
 	case isGiven && ok && !s.Assumed && given != value:
-		return value, checks.Kept, true
+		return value, model.Kept, true
 	case isGiven:
-		return given, checks.Given, true
+		return given, model.Given, true
 	case !ok && !s.Complete:
-		use = checks.Default
+		use = model.Default
 	case s.Assumed:
-		use = checks.Assumed
+		use = model.Assumed
 	}
 	return value, use, ok
 }
 
 type filler struct {
 	Scope
-	object *checks.Object
-	found  []checks.Placeholder
+	object *model.Object
+	found  []model.Placeholder
 	edited bool
 }
 
@@ -124,7 +124,7 @@ func (f *filler) applies(text string) bool {
 	if n := strings.Count(text, "$"); n == 0 || strings.Count(text, "${") > maxPlaceholders {
 		return false
 	}
-	return f.Flux != nil || checks.HoldsPlaceholder(text) && (len(f.Given) > 0 || word.MatchString(text))
+	return f.Flux != nil || model.HoldsPlaceholder(text) && (len(f.Given) > 0 || word.MatchString(text))
 }
 
 func (f *filler) scalar(n *yaml.Node, field, key string) {
@@ -138,7 +138,7 @@ func (f *filler) scalar(n *yaml.Node, field, key string) {
 		serialized, _ := kubeyaml.Marshal(map[string]string{"v": template}) // a string always can be
 		template, plain = strings.TrimPrefix(string(serialized), "v: "), true
 	}
-	use := checks.Placeholder{Text: n.Value, Field: field, Position: f.object.Origin.At(n.Line, n.Column)}
+	use := model.Placeholder{Text: n.Value, Field: field, Position: f.object.Origin.At(n.Line, n.Column)}
 	if len(f.object.Sources) > 0 {
 		use.Position = f.object.At(f.object.Follow(field))
 	}
@@ -149,10 +149,10 @@ func (f *filler) scalar(n *yaml.Node, field, key string) {
 	switch {
 	case open && key == "replicas":
 		*n = yaml.Node{}
-		mark(used, checks.Dropped)
+		mark(used, model.Dropped)
 	case open && (slices.Contains([]string{"name", "namespace", "clusterName", "class"}, key) || strings.Contains(field, "abels")):
-		replace(n, placeholder.ReplaceAllStringFunc(text, func(s string) string { return checks.NameOf(placeholder.FindStringSubmatch(s)[1]) }), plain)
-		mark(used, checks.Named)
+		replace(n, placeholder.ReplaceAllStringFunc(text, func(s string) string { return model.NameOf(placeholder.FindStringSubmatch(s)[1]) }), plain)
+		mark(used, model.Named)
 	default:
 		replace(n, text, plain)
 	}
@@ -164,13 +164,13 @@ func (f *filler) scalar(n *yaml.Node, field, key string) {
 
 // eval substitutes the variables that have a value or a default, and leaves the others:
 // one that is unknown must not hide the change of another in the same text.
-func (f *filler) eval(template string, use checks.Placeholder) (text string, used []checks.Placeholder, open bool, err error) {
+func (f *filler) eval(template string, use model.Placeholder) (text string, used []model.Placeholder, open bool, err error) {
 	for unset := map[string]bool{}; ; {
 		used = nil
 		text, err = envsubst.Eval(template, func(name string) (string, bool) {
 			value, how, ok := f.value(name)
 			if unset[name] {
-				value, how, ok = "${"+name+"}", checks.Open, true
+				value, how, ok = "${"+name+"}", model.Open, true
 			}
 			use.Name, use.Use, use.Secret = name, how, f.Secret != nil && f.Secret(name, value)
 			used = append(used, use)
@@ -183,9 +183,9 @@ func (f *filler) eval(template string, use checks.Placeholder) (text string, use
 	}
 }
 
-func mark(used []checks.Placeholder, use checks.Use) {
+func mark(used []model.Placeholder, use model.Use) {
 	for i := range used {
-		if used[i].Use == checks.Open {
+		if used[i].Use == model.Open {
 			used[i].Use = use
 		}
 	}
@@ -206,7 +206,7 @@ func replace(n *yaml.Node, text string, plain bool) {
 		n.Tag, n.Value, n.Style = "!!null", "", 0
 		return
 	}
-	parsed, err := (&tree.Preparer{Bounds: tree.Usual}).Tree(doc.Content[0])
+	parsed, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(doc.Content[0])
 	if err == nil {
 		read := parsed.Node(0)
 		moveTo(read, n.Line, n.Column)

@@ -9,14 +9,14 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 	kubeyaml "sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-func object(t *testing.T, text string) *checks.Object {
+func object(t *testing.T, text string) *model.Object {
 	root, err := yaml.Parse(text)
 	require.NoError(t, err)
-	return checks.NewObject(root.YNode(), checks.Origin{})
+	return model.NewObject(root.YNode(), model.Origin{})
 }
 
 // Flux serializes a whole object, substitutes, and parses the result. Going value by value
@@ -45,5 +45,5 @@ func TestFillEqualsSubstitutionInTheWholeDocument(t *testing.T) {
 func TestUnknownVariableHidesNoOther(t *testing.T) {
 	o := Scope{Flux: map[string]string{"tag": "v2"}}.Fill(object(t, "kind: Pool\nimage: ${registry}/node:${tag}"))
 	require.Equal(t, "${registry}/node:v2", o.Get("image").Text())
-	require.Equal(t, checks.Open, o.Placeholders[0].Use)
+	require.Equal(t, model.Open, o.Placeholders[0].Use)
 }

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // argoHeader matches a literal apiVersion of the Argo projects with the literal kind below it.
@@ -18,7 +18,7 @@ func withoutOtherArgoKinds(text string) string {
 	}
 	return argoHeader.ReplaceAllStringFunc(text, func(header string) string {
 		kind := argoHeader.FindStringSubmatch(header)[1]
-		if DefinesUnit(checks.GroupKind{Group: Application.Group, Kind: kind}) || strings.HasSuffix(kind, "List") {
+		if DefinesUnit(model.GroupKind{Group: Application.Group, Kind: kind}) || strings.HasSuffix(kind, "List") {
 			return header
 		}
 		return "kind: " + kind

@@ -7,21 +7,21 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // File is a parsed YAML or JSON file.
 type File struct {
 	// Objects are those of the kinds that matter. They have no default namespace yet.
-	Objects []*checks.Object
+	Objects []*model.Object
 	// Other are the documents that are no Kubernetes objects, such as values and JSON
 	// patches, and the configuration of kustomize.
-	Other []checks.Value
+	Other []model.Value
 	// Complete lists the kinds and namespaces that a typed list holds in full.
-	Complete []checks.Reference
+	Complete []model.Reference
 	Content  Content
-	Stats    checks.ReadStats
+	Stats    model.ReadStats
 	// Err is the first syntax error. Relevant is true if a document with an error
 	// mentions a kind that matters, and Unsafe if no other parser may see the file.
 	Err              *Error
@@ -55,16 +55,16 @@ func (s *Store) File(t *revision.Tree, name string) *File {
 	return s.files.Get([2]string{name, t.ID(name)}, func() *File {
 		text, err := t.ReadFile(name)
 		if err != nil {
-			return &File{Err: Errorf(checks.Position{File: name}, "%v", errors.Unwrap(err)), Relevant: true}
+			return &File{Err: Errorf(model.Position{File: name}, "%v", errors.Unwrap(err)), Relevant: true}
 		}
 		return s.Parse(name, text, 1)
 	})
 }
 
 // Document returns the first document of a file that is not a Kubernetes object.
-func (f *File) Document() checks.Value {
+func (f *File) Document() model.Value {
 	if len(f.Other) == 0 {
-		return checks.Value{}
+		return model.Value{}
 	}
 	return LastKeyWins(f.Other[0])
 }
@@ -72,14 +72,14 @@ func (f *File) Document() checks.Value {
 // Error is a fault at a place in the input, in a manifest, a kustomization or a chart. Its text
 // never quotes a value.
 type Error struct {
-	checks.Position
+	model.Position
 	Problem string
 	// Err is the cause, for errors.Is. Its text may hold secrets and is not shown.
 	Err error
 }
 
 // Errorf makes an Error.
-func Errorf(at checks.Position, format string, args ...any) *Error {
+func Errorf(at model.Position, format string, args ...any) *Error {
 	return &Error{Position: at, Problem: fmt.Sprintf(format, args...)}
 }
 
@@ -106,6 +106,6 @@ func (e *Error) Error() string {
 func (e *Error) Unwrap() error { return e.Err }
 
 // At is the position of a value in a file.
-func At(file string, v checks.Value) checks.Position {
-	return checks.Position{File: file, Line: v.Line(), Column: v.Column()}
+func At(file string, v model.Value) model.Position {
+	return model.Position{File: file, Line: v.Line(), Column: v.Column()}
 }

@@ -6,37 +6,37 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/words"
 )
 
 // Kinds that the pipeline looks at.
 var (
-	Kustomization     = checks.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
-	HelmRelease       = checks.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
-	Application       = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
-	ApplicationSet    = checks.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
-	FluxInstance      = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
-	GitRepo           = checks.GroupKind{Group: "fleet.cattle.io", Kind: "GitRepo"}
-	KappApp           = checks.GroupKind{Group: "kappctrl.k14s.io", Kind: "App"}
-	ArtifactGenerator = checks.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
-	ClusterDeployment = checks.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterDeployment"}
-	ClusterTemplate   = checks.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterTemplate"}
-	ConfigMap         = checks.GroupKind{Kind: "ConfigMap"}
-	Secret            = checks.GroupKind{Kind: "Secret"}
-	Namespace         = checks.GroupKind{Kind: "Namespace"}
-	Project           = checks.GroupKind{Group: "project.openshift.io", Kind: "Project"}
-	CRD               = checks.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
-	Cluster           = checks.GroupKind{Group: ClusterAPI, Kind: "Cluster"}
-	ClusterClass      = checks.GroupKind{Group: ClusterAPI, Kind: "ClusterClass"}
-	HostedCluster     = checks.GroupKind{Group: HyperShift, Kind: "HostedCluster"}
-	NodePool          = checks.GroupKind{Group: HyperShift, Kind: "NodePool"}
+	Kustomization     = model.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
+	HelmRelease       = model.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
+	Application       = model.GroupKind{Group: "argoproj.io", Kind: "Application"}
+	ApplicationSet    = model.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
+	FluxInstance      = model.GroupKind{Group: "fluxcd.controlplane.io", Kind: "FluxInstance"}
+	GitRepo           = model.GroupKind{Group: "fleet.cattle.io", Kind: "GitRepo"}
+	KappApp           = model.GroupKind{Group: "kappctrl.k14s.io", Kind: "App"}
+	ArtifactGenerator = model.GroupKind{Group: "source.extensions.fluxcd.io", Kind: "ArtifactGenerator"}
+	ClusterDeployment = model.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterDeployment"}
+	ClusterTemplate   = model.GroupKind{Group: "k0rdent.mirantis.com", Kind: "ClusterTemplate"}
+	ConfigMap         = model.GroupKind{Kind: "ConfigMap"}
+	Secret            = model.GroupKind{Kind: "Secret"}
+	Namespace         = model.GroupKind{Kind: "Namespace"}
+	Project           = model.GroupKind{Group: "project.openshift.io", Kind: "Project"}
+	CRD               = model.GroupKind{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}
+	Cluster           = model.GroupKind{Group: ClusterAPI, Kind: "Cluster"}
+	ClusterClass      = model.GroupKind{Group: ClusterAPI, Kind: "ClusterClass"}
+	HostedCluster     = model.GroupKind{Group: HyperShift, Kind: "HostedCluster"}
+	NodePool          = model.GroupKind{Group: HyperShift, Kind: "NodePool"}
 )
 
 // Release is the kind that stands for an entry of the setting releases. No file holds one.
-var Release = checks.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"}
+var Release = model.GroupKind{Group: "settings.rollout-pin.dev", Kind: "Release"}
 
 // API groups.
 const (
@@ -49,7 +49,7 @@ const (
 const ApprovalLabel = "rollout-pin.dev/approval"
 
 // unitKinds deliver other objects. Only the first six can be rendered.
-var unitKinds = []checks.GroupKind{
+var unitKinds = []model.GroupKind{
 	Kustomization, HelmRelease, Application, ApplicationSet, FluxInstance, ClusterDeployment, GitRepo, KappApp,
 	{Group: "application.giantswarm.io", Kind: "App"},
 	{Group: "fleet.cattle.io", Kind: "HelmOp"},
@@ -59,13 +59,13 @@ var unitKinds = []checks.GroupKind{
 }
 
 // DefinesUnit reports whether objects of the kind deliver other objects.
-func DefinesUnit(gk checks.GroupKind) bool {
+func DefinesUnit(gk model.GroupKind) bool {
 	return slices.Contains(unitKinds, gk) || IsWrapper(gk) || gk == Release
 }
 
 // IsUnit reports whether an object is a unit. A wrapper is one only around objects of
 // Cluster API or HyperShift, or around units, their sources or their values.
-func IsUnit(o *checks.Object) bool {
+func IsUnit(o *model.Object) bool {
 	if IsWrapper(o.GroupKind()) {
 		carried, ok := Unwrap(o)
 		return !ok || len(carried) > 0
@@ -74,27 +74,27 @@ func IsUnit(o *checks.Object) bool {
 }
 
 // IsNamespace reports whether deleting an object of the kind deletes the namespace of its name.
-func IsNamespace(gk checks.GroupKind) bool { return gk == Namespace || gk == Project }
+func IsNamespace(gk model.GroupKind) bool { return gk == Namespace || gk == Project }
 
 // MakesSecret reports whether a controller turns objects of the kind into a Secret.
-func MakesSecret(gk checks.GroupKind) bool { return kinds.MakesSecret(gk) }
+func MakesSecret(gk model.GroupKind) bool { return kinds.MakesSecret(gk) }
 
 // SecretOf names the Secret that a controller makes of an object, or else the object itself.
-func SecretOf(o *checks.Object) checks.Reference { return kinds.SecretOf(o) }
+func SecretOf(o *model.Object) model.Reference { return kinds.SecretOf(o) }
 
 // SecretTemplate is the part of a SealedSecret or ExternalSecret that has the shape of its Secret.
-func SecretTemplate(o *checks.Object) checks.Value {
+func SecretTemplate(o *model.Object) model.Value {
 	return cmp.Or(o.Find("spec", "target", "template"), o.Find("spec", "template"))
 }
 
 // SecretMetadata has the labels and annotations of a Secret, or of the one that a controller makes
 // of an object. It is absent for any other object.
-func SecretMetadata(o *checks.Object) checks.Value {
+func SecretMetadata(o *model.Object) model.Value {
 	switch gk := o.GroupKind(); {
 	case gk == Secret:
 		return o.Find("metadata")
 	case !MakesSecret(gk):
-		return checks.Value{}
+		return model.Value{}
 	case gk.Kind == "ExternalSecret" && !SecretTemplate(o).Exists():
 		return o.Find("metadata") // the operator copies them
 	}
@@ -121,7 +121,7 @@ const (
 func (c Content) Has(sorts Content) bool { return c&sorts != 0 }
 
 // ContentOf classifies a kind.
-func ContentOf(gk checks.GroupKind) Content {
+func ContentOf(gk model.GroupKind) Content {
 	switch {
 	case DefinesUnit(gk), gk.Group == FluxSource, gk == ArtifactGenerator:
 		return Definitions
@@ -140,7 +140,7 @@ func ContentOf(gk checks.GroupKind) Content {
 var kindField = regexp.MustCompile(`kind["']?:\s*["']?(\w*)`)
 
 // definitionAPIs are in the apiVersion of every unit and source.
-var definitionAPIs = words.New(append(lists.Map(unitKinds, func(gk checks.GroupKind) string { return gk.Group + "/v" }), FluxSource, ArtifactGenerator.Group)...)
+var definitionAPIs = words.New(append(lists.Map(unitKinds, func(gk model.GroupKind) string { return gk.Group + "/v" }), FluxSource, ArtifactGenerator.Group)...)
 
 // Mentioned classifies text that is not YAML, such as a template, by the names in it.
 func Mentioned(text string) Content {
@@ -163,5 +163,5 @@ func Mentioned(text string) Content {
 
 // MayBeUnitKind reports whether a kind of that name defines a unit in some API group.
 func MayBeUnitKind(kind string) bool {
-	return slices.ContainsFunc(unitKinds, func(gk checks.GroupKind) bool { return gk.Kind == kind })
+	return slices.ContainsFunc(unitKinds, func(gk model.GroupKind) bool { return gk.Kind == kind })
 }

@@ -6,14 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func object(t *testing.T, text string) *checks.Object {
+func object(t *testing.T, text string) *model.Object {
 	t.Helper()
 	var document yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &document))
-	return checks.NewObject(document.Content[0], checks.Origin{})
+	return model.NewObject(document.Content[0], model.Origin{})
 }
 
 func TestEqual(t *testing.T) {
@@ -44,6 +44,6 @@ func TestUsersOfATemplateOfAProviderSubgroup(t *testing.T) {
 	class := object(t, `{apiVersion: cluster.x-k8s.io/v1beta2, kind: ClusterClass, metadata: {name: c},
 		spec: {infrastructure: {templateRef: {apiVersion: `+group+`/v1beta2, kind: VSphereClusterTemplate, name: t}}}}`)
 	cluster := object(t, `{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: a}, spec: {topology: {classRef: {name: c}}}}`)
-	template := checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: "VSphereClusterTemplate"}, Name: "t"}
-	require.True(t, NewDependencies([]*checks.Object{class, cluster}).Users(template)[cluster.Reference()])
+	template := model.Reference{GroupKind: model.GroupKind{Group: group, Kind: "VSphereClusterTemplate"}, Name: "t"}
+	require.True(t, NewDependencies([]*model.Object{class, cluster}).Users(template)[cluster.Reference()])
 }

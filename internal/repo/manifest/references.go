@@ -3,13 +3,13 @@ package manifest
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 // References lists the objects on which the machines of o depend directly.
-func References(o *checks.Object) []checks.Reference {
-	var out []checks.Reference
+func References(o *model.Object) []model.Reference {
+	var out []model.Reference
 	describes := kinds.Describes(o.GroupKind())
 	for _, part := range kinds.Parts(o) {
 		if part.OwnGroup() || !describes { // the others are found below
@@ -20,13 +20,13 @@ func References(o *checks.Object) []checks.Reference {
 		return out
 	}
 
-	add := func(gk checks.GroupKind, name checks.Value) {
+	add := func(gk model.GroupKind, name model.Value) {
 		if name.Text() != "" {
-			out = append(out, checks.Reference{GroupKind: gk, Namespace: o.Namespace, Name: name.Text()})
+			out = append(out, model.Reference{GroupKind: gk, Namespace: o.Namespace, Name: name.Text()})
 		}
 	}
-	var walk func(checks.Value)
-	walk = func(v checks.Value) {
+	var walk func(model.Value)
+	walk = func(v model.Value) {
 		switch {
 		case v.IsScalar():
 			return
@@ -34,8 +34,8 @@ func References(o *checks.Object) []checks.Reference {
 			// HyperShift's references do not say their kind.
 			add(ConfigMap, v.Find("name"))
 			add(Secret, v.Find("name"))
-		case v.Find("kind").Exists() && kinds.Describes(checks.RefKind(v)):
-			add(checks.RefKind(v), v.Find("name"))
+		case v.Find("kind").Exists() && kinds.Describes(model.RefKind(v)):
+			add(model.RefKind(v), v.Find("name"))
 		}
 		for _, field := range v.Fields() {
 			walk(field)
@@ -45,7 +45,7 @@ func References(o *checks.Object) []checks.Reference {
 		}
 	}
 	walk(o.Find("spec"))
-	if class := checks.ClassOf(o); class.Name != "" {
+	if class := model.ClassOf(o); class.Name != "" {
 		out = append(out, class)
 	}
 	if o.GroupKind() == NodePool {
@@ -56,12 +56,12 @@ func References(o *checks.Object) []checks.Reference {
 
 // Dependencies is the graph of references between objects.
 type Dependencies struct {
-	uses, usedBy map[checks.Reference][]checks.Reference
+	uses, usedBy map[model.Reference][]model.Reference
 }
 
 // NewDependencies collects the references of objects.
-func NewDependencies(objects []*checks.Object) *Dependencies {
-	d := &Dependencies{map[checks.Reference][]checks.Reference{}, map[checks.Reference][]checks.Reference{}}
+func NewDependencies(objects []*model.Object) *Dependencies {
+	d := &Dependencies{map[model.Reference][]model.Reference{}, map[model.Reference][]model.Reference{}}
 	for _, o := range objects {
 		for _, to := range References(o) {
 			d.uses[o.Reference()] = append(d.uses[o.Reference()], to)
@@ -72,17 +72,17 @@ func NewDependencies(objects []*checks.Object) *Dependencies {
 }
 
 // Used returns the objects and everything that they depend on.
-func (d *Dependencies) Used(from ...checks.Reference) map[checks.Reference]bool {
+func (d *Dependencies) Used(from ...model.Reference) map[model.Reference]bool {
 	return closure(d.uses, from)
 }
 
 // Users returns the objects and everything that depends on them.
-func (d *Dependencies) Users(from ...checks.Reference) map[checks.Reference]bool {
+func (d *Dependencies) Users(from ...model.Reference) map[model.Reference]bool {
 	return closure(d.usedBy, from)
 }
 
-func closure(edges map[checks.Reference][]checks.Reference, from []checks.Reference) map[checks.Reference]bool {
-	seen := map[checks.Reference]bool{}
+func closure(edges map[model.Reference][]model.Reference, from []model.Reference) map[model.Reference]bool {
+	seen := map[model.Reference]bool{}
 	for queue := slices.Clone(from); len(queue) > 0; queue = queue[1:] {
 		if !seen[queue[0]] {
 			seen[queue[0]] = true

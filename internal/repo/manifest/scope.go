@@ -3,7 +3,7 @@ package manifest
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // withoutNamespace lists kinds that belong to no namespace, by group. A file does not tell
@@ -34,6 +34,6 @@ var withoutNamespace = map[string][]string{
 }
 
 // ClusterScoped reports whether objects of the kind have no namespace.
-func ClusterScoped(gk checks.GroupKind) bool {
+func ClusterScoped(gk model.GroupKind) bool {
 	return slices.Contains(withoutNamespace[gk.Group], gk.Kind)
 }

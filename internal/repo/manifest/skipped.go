@@ -1,17 +1,17 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // Skipped is an object of a kind that no rule reads. It can still stop the build that delivers a pool.
 type Skipped struct {
-	checks.Reference
+	model.Reference
 	RepeatsKey bool
 	// WithVariables is the whole object if it may have a placeholder. Others are not worth their memory.
-	WithVariables *checks.Object
+	WithVariables *model.Object
 }
 
 // Skip records an object that a parser leaves out of a file.
-func Skip(f *File, o *checks.Object) {
+func Skip(f *File, o *model.Object) {
 	skipped := Skipped{Reference: o.Reference(), RepeatsKey: o.Repeated()}
 	if o.Mentions("${") {
 		skipped.WithVariables = o

@@ -11,17 +11,17 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Canonical writes a value so that style and key order do not count, without the named
 // top-level keys.
-func Canonical(v checks.Value, except ...string) string {
+func Canonical(v model.Value, except ...string) string {
 	var booleans []string // yes and on are booleans to Kubernetes and Helm, unless they are quoted
-	text := v.Canonical(func(key string, field checks.Value) bool {
+	text := v.Canonical(func(key string, field model.Value) bool {
 		if len(field.Text()) <= len("yes") && field.Tag() == "!!str" && field.Ambiguous() && !slices.Contains(except, key) {
 			booleans = append(booleans, key)
 		}
@@ -32,7 +32,7 @@ func Canonical(v checks.Value, except ...string) string {
 }
 
 // Equal reports whether two objects have the same content. Either may be nil.
-func Equal(a, b *checks.Object) bool {
+func Equal(a, b *model.Object) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
@@ -50,20 +50,20 @@ func Hash(parts ...string) string {
 }
 
 // True reports whether v is the boolean true.
-func True(v checks.Value) bool { return poolspec.IsTrue(v) }
+func True(v model.Value) bool { return poolspec.IsTrue(v) }
 
 // Texts returns the items of a list of strings.
-func Texts(v checks.Value) []string { return lists.Map(v.Items(), checks.Value.Text) }
+func Texts(v model.Value) []string { return lists.Map(v.Items(), model.Value.Text) }
 
 // Map decodes an object. It is nil if the object cannot be decoded.
-func Map(o *checks.Object) map[string]any {
+func Map(o *model.Object) map[string]any {
 	data, _ := o.Plain()
 	fields, _ := data.(map[string]any)
 	return fields
 }
 
 // JSON encodes a value.
-func JSON(v checks.Value) ([]byte, error) {
+func JSON(v model.Value) ([]byte, error) {
 	data, err := v.Plain()
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func JSON(v checks.Value) ([]byte, error) {
 }
 
 // Decode reads a value into a struct with JSON tags. An absent value changes nothing.
-func Decode[T any](v checks.Value, into *T) error {
+func Decode[T any](v model.Value, into *T) error {
 	if !v.Exists() {
 		return nil
 	}
@@ -84,7 +84,7 @@ func Decode[T any](v checks.Value, into *T) error {
 }
 
 // Leaves calls visit for every scalar below v.
-func Leaves(v checks.Value, visit func(checks.Value)) {
+func Leaves(v model.Value, visit func(model.Value)) {
 	if v.IsScalar() {
 		visit(v)
 	}
@@ -97,11 +97,11 @@ func Leaves(v checks.Value, visit func(checks.Value)) {
 }
 
 // Edited returns a copy of an object after an edit of its tree. Positions stay.
-func Edited(o *checks.Object, edit func(root *yaml.Node)) *checks.Object {
+func Edited(o *model.Object, edit func(root *yaml.Node)) *model.Object {
 	root := o.Node()
 	edit(root)
 	out := *o
-	out.Value = checks.NewValue(root)
+	out.Value = model.NewValue(root)
 	return &out
 }
 
@@ -139,7 +139,7 @@ func Set(n *yaml.Node, keys []string, value *yaml.Node) {
 }
 
 // Get follows a path of keys and list indexes.
-func Get(v checks.Value, keys []string) checks.Value {
+func Get(v model.Value, keys []string) model.Value {
 	for _, key := range keys {
 		if i, err := strconv.Atoi(key); err == nil && i >= 0 && i < len(v.Items()) {
 			v = v.Items()[i]
@@ -171,7 +171,7 @@ func String(text string) *yaml.Node {
 const Ciphertext = "ENC[AES256_GCM,"
 
 // Data returns the entries of a ConfigMap or Secret, decoded. Encrypted values stay as they are.
-func Data(o *checks.Object) map[string]string {
+func Data(o *model.Object) map[string]string {
 	out := map[string]string{}
 	for key, v := range o.Find("data").Fields() {
 		out[key] = v.Written()
@@ -186,7 +186,7 @@ func Data(o *checks.Object) map[string]string {
 }
 
 // LastKeyWins drops all but the last of repeated keys, as tools do that convert YAML to JSON.
-func LastKeyWins(v checks.Value) checks.Value {
+func LastKeyWins(v model.Value) model.Value {
 	if !v.Present() || !v.Repeated() {
 		return v
 	}
@@ -206,5 +206,5 @@ func LastKeyWins(v checks.Value) checks.Value {
 	}
 	root := v.Node()
 	drop(root)
-	return checks.NewValue(root)
+	return model.NewValue(root)
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // carriedNamespaces is what a wrapper does with Namespaces. One whose name is computed stands
@@ -20,7 +20,7 @@ type carriedNamespaces struct {
 
 // DeletedNamespaces lists the Namespaces that the change of a wrapper deletes. Old is nil for a
 // new wrapper, and changed for a deleted one. Ask IsComputed about each name.
-func DeletedNamespaces(old, changed *checks.Object) []string {
+func DeletedNamespaces(old, changed *model.Object) []string {
 	before, after := namespacesOf(old), namespacesOf(changed)
 	var names []string
 	for _, name := range after.forbidden {
@@ -43,13 +43,13 @@ func IsComputed(name string) bool {
 	return name == "" || strings.ContainsAny(name, "{$*") || strings.Contains(name, "ENC[")
 }
 
-func namespacesOf(o *checks.Object) carriedNamespaces {
+func namespacesOf(o *model.Object) carriedNamespaces {
 	var found carriedNamespaces
 	switch {
 	case o == nil:
 	case o.Group() != ocmPolicy:
 		for _, v := range valuesAt(o.Value, strings.Split(wrappers[o.GroupKind()].manifests, ".")) {
-			if IsNamespace(checks.RefKind(v)) {
+			if IsNamespace(model.RefKind(v)) {
 				found.deliver(v.Find("metadata", "name").Text(), prunes(o))
 			}
 		}
@@ -72,9 +72,9 @@ func (n *carriedNamespaces) deliver(name string, pruned bool) {
 }
 
 // configurationSpecs are those of a ConfigurationPolicy, or of the ones in a Policy.
-func configurationSpecs(policy *checks.Object) []checks.Value {
+func configurationSpecs(policy *model.Object) []model.Value {
 	if policy.Kind == "ConfigurationPolicy" {
-		return []checks.Value{policy.Find("spec")}
+		return []model.Value{policy.Find("spec")}
 	}
 	return valuesAt(policy.Value, []string{"spec", "policy-templates", "*", "objectDefinition", "spec"})
 }
@@ -82,13 +82,13 @@ func configurationSpecs(policy *checks.Object) []checks.Value {
 var namespaceKind = regexp.MustCompile(`(?m)^[ -]*kind: *["']?(?:Namespace|Project)["']? *$`)
 
 // addConfiguration takes a ConfigurationPolicy. One that only informs deletes nothing.
-func (n *carriedNamespaces) addConfiguration(spec checks.Value, enforced bool) {
+func (n *carriedNamespaces) addConfiguration(spec model.Value, enforced bool) {
 	pruned := enforced && policyPrunes(spec)
 	for _, template := range spec.Find("object-templates").Items() {
 		definition := template.Find("objectDefinition")
 		name := definition.Find("metadata", "name").Text()
 		switch {
-		case !IsNamespace(checks.RefKind(definition)):
+		case !IsNamespace(model.RefKind(definition)):
 		case !strings.EqualFold(template.Find("complianceType").Text(), "mustnothave"):
 			n.deliver(name, pruned)
 		case enforced && name == "": // a selector chooses them
@@ -108,12 +108,12 @@ func (n *carriedNamespaces) addConfiguration(spec checks.Value, enforced bool) {
 	}
 }
 
-func policyPrunes(spec checks.Value) bool {
+func policyPrunes(spec model.Value) bool {
 	return cmp.Or(spec.Find("pruneObjectBehavior").Text(), "None") != "None"
 }
 
 // prunes reports whether a wrapper may delete an object that it stops delivering.
-func prunes(o *checks.Object) bool {
+func prunes(o *model.Object) bool {
 	spec := o.Find("spec")
 	switch o.Group() {
 	case ocmPolicy:

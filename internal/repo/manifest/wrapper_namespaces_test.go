@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestWhichNamespacesAWrapperDeletes(t *testing.T) {
@@ -60,12 +60,12 @@ func TestWhichNamespacesAWrapperDeletes(t *testing.T) {
 }
 
 // parsedWrapper is nil for an empty text.
-func parsedWrapper(t *testing.T, text string) *checks.Object {
+func parsedWrapper(t *testing.T, text string) *model.Object {
 	t.Helper()
 	if text == "" {
 		return nil
 	}
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-	return checks.NewObject(&node, checks.Origin{})
+	return model.NewObject(&node, model.Origin{})
 }

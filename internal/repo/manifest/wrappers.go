@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // wrapper is a kind that carries the manifests which it delivers inside itself.
@@ -13,7 +13,7 @@ type wrapper struct {
 	// whose manifests are only patterns for others.
 	manifests string
 	// destination names the cluster that gets them, "" for the wrapper's own.
-	destination func(*checks.Object) string
+	destination func(*model.Object) string
 }
 
 const (
@@ -22,7 +22,7 @@ const (
 	hive      = "hive.openshift.io"
 )
 
-var wrappers = map[checks.GroupKind]wrapper{
+var wrappers = map[model.GroupKind]wrapper{
 	{Group: ocmWork, Kind: "ManifestWork"}:           {"spec.workload.manifests.*", clusterOfNamespace},
 	{Group: ocmWork, Kind: "ManifestWorkReplicaSet"}: {"spec.manifestWorkTemplate.workload.manifests.*", selectedClusters},
 	{Group: ocmPolicy, Kind: "Policy"}:               {"spec.policy-templates.*.objectDefinition.spec.object-templates.*.objectDefinition", selectedClusters},
@@ -37,16 +37,16 @@ var wrappers = map[checks.GroupKind]wrapper{
 	{Group: "kro.run", Kind: "ResourceGraphDefinition"}:         {},
 }
 
-func clusterOfNamespace(o *checks.Object) string {
+func clusterOfNamespace(o *model.Object) string {
 	if o.Namespace == "local-cluster" { // the hub's name for itself
 		return ""
 	}
 	return "managed cluster " + o.Namespace
 }
 
-func selectedClusters(o *checks.Object) string { return "clusters of " + o.Kind + " " + o.Name }
+func selectedClusters(o *model.Object) string { return "clusters of " + o.Kind + " " + o.Name }
 
-func clusterOfProviderConfig(o *checks.Object) string {
+func clusterOfProviderConfig(o *model.Object) string {
 	if name := o.Find("spec", "providerConfigRef", "name").Text(); cmp.Or(name, "default") != "default" {
 		return "ProviderConfig " + name
 	}
@@ -54,14 +54,14 @@ func clusterOfProviderConfig(o *checks.Object) string {
 }
 
 // IsWrapper reports whether objects of the kind carry the manifests that they deliver.
-func IsWrapper(gk checks.GroupKind) bool {
+func IsWrapper(gk model.GroupKind) bool {
 	_, found := wrappers[gk]
 	return found
 }
 
 // Unwrap lists the units, sources and values that a wrapper delivers. It is not ok if the wrapper
 // holds objects of Cluster API or HyperShift, or units that only its controller can complete.
-func Unwrap(o *checks.Object) (carried []checks.Value, ok bool) {
+func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 	spec, w := o.Find("spec"), wrappers[o.GroupKind()]
 	if Mentioned(Canonical(spec)).Has(Clusters) {
 		return nil, false
@@ -82,7 +82,7 @@ func Unwrap(o *checks.Object) (carried []checks.Value, ok bool) {
 
 // WrapperDestination names the cluster that gets what Unwrap lists. It is "" for the wrapper's own
 // cluster, and for any other object.
-func WrapperDestination(o *checks.Object) string {
+func WrapperDestination(o *model.Object) string {
 	w := wrappers[o.GroupKind()]
 	if w.destination == nil {
 		return ""
@@ -93,22 +93,22 @@ func WrapperDestination(o *checks.Object) string {
 	return w.destination(o)
 }
 
-func contentOfValue(v checks.Value) Content {
-	return ContentOf(checks.GroupKind{Group: checks.GroupOf(v.Find("apiVersion").Text()), Kind: v.Find("kind").Text()})
+func contentOfValue(v model.Value) Content {
+	return ContentOf(model.GroupKind{Group: model.GroupOf(v.Find("apiVersion").Text()), Kind: v.Find("kind").Text()})
 }
 
 // isUnitOrSource is false for a manifest without a spec, with which a policy tests a status.
-func isUnitOrSource(v checks.Value) bool {
+func isUnitOrSource(v model.Value) bool {
 	return contentOfValue(v) == Definitions && v.Find("spec").Exists()
 }
 
 // hasTemplatedUnit reports whether a policy has a unit or source with a template in it, or
 // in a text that is a template as a whole.
-func hasTemplatedUnit(v checks.Value) bool {
+func hasTemplatedUnit(v model.Value) bool {
 	if raw := v.Find("object-templates-raw").Text(); strings.Contains(raw, "spec:") && Mentioned(raw).Has(Definitions) {
 		return true
 	}
-	if isUnitOrSource(v) && !IsWrapper(checks.RefKind(v)) {
+	if isUnitOrSource(v) && !IsWrapper(model.RefKind(v)) {
 		return strings.Contains(Canonical(v), "{{")
 	}
 	for _, field := range v.Fields() {
@@ -124,18 +124,18 @@ func hasTemplatedUnit(v checks.Value) bool {
 	return false
 }
 
-func valuesAt(v checks.Value, path []string) []checks.Value {
+func valuesAt(v model.Value, path []string) []model.Value {
 	switch {
 	case !v.Exists():
 		return nil
 	case v.Find("complianceType").Text() == "mustnothave": // the policy removes the object
 		return nil
 	case len(path) == 0:
-		return []checks.Value{v}
+		return []model.Value{v}
 	case path[0] != "*":
 		return valuesAt(v.Find(path[0]), path[1:])
 	}
-	var out []checks.Value
+	var out []model.Value
 	for _, item := range v.Items() {
 		out = append(out, valuesAt(item, path[1:])...)
 	}

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -84,7 +84,7 @@ func rollingPools(ran request, a answer) []rollout.Rollout {
 }
 
 // groupOfPlainPool restores what the JSON leaves out. A pool of a topology has no group.
-func groupOfPlainPool(pool rollout.Rollout, objects []*checks.Object) string {
+func groupOfPlainPool(pool rollout.Rollout, objects []*model.Object) string {
 	if pool.Pool != "" {
 		return ""
 	}
@@ -104,7 +104,7 @@ func groupOfPlainPool(pool rollout.Rollout, objects []*checks.Object) string {
 }
 
 // loadSide reads the files that a command line gives to a flag.
-func loadSide(ctx context.Context, ran request, flag string) (*checks.Snapshot, error) {
+func loadSide(ctx context.Context, ran request, flag string) (*model.Snapshot, error) {
 	options := source.Options{Recursive: true, Namespace: "default"}
 	for i, arg := range ran.Args {
 		if arg == flag {

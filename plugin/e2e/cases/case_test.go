@@ -16,7 +16,7 @@ import (
 
 	"github.com/dlclark/regexp2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // testCase is a case.json.

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/validation"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -29,7 +29,7 @@ func TestSnapshotFitsClientSideApply(t *testing.T) {
 	for _, text := range configMaps {
 		applied, err := yaml.YAMLToJSON([]byte(text))
 		require.NoError(t, err)
-		require.NoError(t, validation.ValidateAnnotationsSize(map[string]string{checks.LastApplied: string(applied)}))
+		require.NoError(t, validation.ValidateAnnotationsSize(map[string]string{model.LastApplied: string(applied)}))
 	}
 	assert.Zero(t, program.RunPiped(t, written.Stdout, "check -f - --base shop.yaml").Code)
 

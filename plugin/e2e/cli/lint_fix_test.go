@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -23,7 +23,7 @@ import (
 // scale set for a new version too, so that switching them off would end upgrades.
 // What else can be repaired is.
 func TestAFixThatWorsensIsNotWritten(t *testing.T) {
-	i := slices.IndexFunc(catalog.Rules(), func(m checks.Meta) bool { return m.ID == "module/azure-features" })
+	i := slices.IndexFunc(catalog.Rules(), func(m model.Meta) bool { return m.ID == "module/azure-features" })
 	files := catalog.Rules()[i].Fails.Files
 	require.Contains(t, files, "  sensitive = true\n")
 	files = strings.Replace(files, "  sensitive = true\n", "", 1)
@@ -61,7 +61,7 @@ func TestAFixThatWorsensIsNotWritten(t *testing.T) {
 // TestFixesOfOneModuleDoNotHangOnAnother: what two modules share is repaired for
 // both, and what only one of them has does not keep the other as it is.
 func TestFixesOfOneModuleDoNotHangOnAnother(t *testing.T) {
-	i := slices.IndexFunc(catalog.Rules(), func(m checks.Meta) bool { return m.ID == "module/azure-features" })
+	i := slices.IndexFunc(catalog.Rules(), func(m model.Meta) bool { return m.ID == "module/azure-features" })
 	files := strings.Replace(catalog.Rules()[i].Fails.Files, "  sensitive = true\n", "", 1)
 	dir := t.TempDir()
 	fixture.Unpack(t, dir, strings.ReplaceAll(files, "-- module/", "-- good/"))

@@ -87,7 +87,7 @@ func flatten(public []*types.Package, all map[string]*types.Package) *types.Pack
 			listed := object.Exported() && slices.Contains(public, pkg)
 			switch o := object.(type) {
 			case *types.TypeName:
-				*o = *types.NewTypeName(o.Pos(), flat, qualified, o.Type()) // in place, as its type points at it
+				*o = *types.NewTypeName(o.Pos(), flat, qualified, declaredType(o)) // in place, as its type points at it
 			case *types.Func:
 				signature := o.Signature()
 				if qualified == "Flat./plugin/report.CheckOf" { // no program can make the evaluation that it takes
@@ -105,6 +105,19 @@ func flatten(public []*types.Package, all map[string]*types.Package) *types.Pack
 		}
 	}
 	return flat
+}
+
+// declaredType resolves a generic alias to the generic type behind it. Apidiff would compare
+// an instance with that type, and report a break.
+func declaredType(name *types.TypeName) types.Type {
+	alias, isAlias := name.Type().(*types.Alias)
+	if !isAlias || alias.TypeParams().Len() == 0 {
+		return name.Type()
+	}
+	if named, isNamed := types.Unalias(alias).(*types.Named); isNamed {
+		return named.Origin()
+	}
+	return name.Type()
 }
 
 // flatName is a name that flatten gave, with what apidiff puts before the receiver of a method.

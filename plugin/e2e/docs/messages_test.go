@@ -17,9 +17,9 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
@@ -97,7 +97,7 @@ func docsRepository(t *testing.T) string {
 	fixture.Unpack(t, dir, string(tree))
 	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join("../../..", "gitops", "flux"))))
 	rules := catalog.Rules()
-	i := slices.IndexFunc(rules, func(m checks.Meta) bool { return m.ID == "pool/bootstrap-rolls" })
+	i := slices.IndexFunc(rules, func(m model.Meta) bool { return m.ID == "pool/bootstrap-rolls" })
 	require.GreaterOrEqual(t, i, 0)
 	fixture.Unpack(t, filepath.Join(dir, "modules"), strings.ReplaceAll(rules[i].Passes.Files, "-- module/", "-- aws-pool/"))
 	require.NoError(t, os.CopyFS(filepath.Join(dir, "hypershift"), os.DirFS("../../../examples/nodepool")))

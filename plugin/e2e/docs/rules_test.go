@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sarifschema"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -30,7 +30,7 @@ func TestCatalogIsWellFormed(t *testing.T) {
 		assert.Regexp(t, ruleID, m.ID)
 		assert.False(t, seen[m.ID], "%s is there twice", m.ID)
 		seen[m.ID] = true
-		assert.Contains(t, []checks.Severity{checks.Error, checks.Warning, checks.Info}, m.Severity, m.ID)
+		assert.Contains(t, []model.Severity{model.Error, model.Warning, model.Info}, m.Severity, m.ID)
 		for what, text := range map[string]string{
 			"title": m.Title, "why": m.Why, "fix": m.Fix, "source": m.Source,
 			"failing example": m.Fails.Args, "passing example": m.Passes.Args,
@@ -86,7 +86,7 @@ func TestExamplesAsSARIF(t *testing.T) {
 // runExample runs an example in a directory of its own, away from clusters,
 // and returns what it printed. A file named "stdin" becomes standard input.
 // Without -o in its arguments the output is JSON.
-func runExample(t *testing.T, e checks.Example) (out []byte, isJSON bool) {
+func runExample(t *testing.T, e model.Example) (out []byte, isJSON bool) {
 	t.Helper()
 	args, err := fixture.SplitArgs(e.Args)
 	require.NoError(t, err)

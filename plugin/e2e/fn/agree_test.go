@@ -19,9 +19,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
@@ -215,9 +215,9 @@ func commandFindings(t *testing.T, args []string) (found []string, evaluated boo
 		return nil, false
 	}
 	var doc struct {
-		Findings []checks.Finding
-		Items    []struct{ Findings []checks.Finding }
-		Pools    []struct{ Findings []checks.Finding }
+		Findings []model.Finding
+		Items    []struct{ Findings []model.Finding }
+		Pools    []struct{ Findings []model.Finding }
 	}
 	require.NoError(t, json.Unmarshal([]byte(got.Stdout), &doc))
 	for _, pool := range slices.Concat(doc.Items, doc.Pools) {
@@ -225,7 +225,7 @@ func commandFindings(t *testing.T, args []string) (found []string, evaluated boo
 	}
 	found = []string{}
 	for _, f := range doc.Findings {
-		var o checks.ObjectRef
+		var o model.ObjectRef
 		if f.Object != nil {
 			o = *f.Object
 		}
@@ -315,7 +315,7 @@ func TestFunctionReportsEveryRule(t *testing.T) {
 }
 
 // functionExamples replace the failing examples that a ResourceList cannot express.
-var functionExamples = map[string]checks.Example{
+var functionExamples = map[string]model.Example{
 	"render/version-lowered":    versionedChange("4", "3", "b"),
 	"render/missing-bump":       versionedChange("3", "3", "b"),
 	"render/needless-bump":      versionedChange("3", "4", "a"),
@@ -329,14 +329,14 @@ func versionedObject(version, value string) string {
 	return "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: node\n  annotations: {" + render.DefaultVersionKey + ": '" + version + "'}\ndata: {a: " + value + "}\n"
 }
 
-func versionedChange(before, after, value string) checks.Example {
-	return checks.Example{
+func versionedChange(before, after, value string) model.Example {
+	return model.Example{
 		Args:  "render-version diff --base base.yaml --head head.yaml",
 		Files: "-- base.yaml --\n" + versionedObject(before, "a") + "-- head.yaml --\n" + versionedObject(after, value),
 	}
 }
 
-func pinnedBuild(pinned string) checks.Example {
+func pinnedBuild(pinned string) model.Example {
 	example := versionedChange("3", "3", "a")
 	example.Files += "-- " + config.FileName + " --\nrenderPin:\n  apiVersion: " + config.APIVersion + "\n  kind: RenderPin\n  metadata: {name: x}\n" +
 		"  spec: {versionFrom: {value: 7}, cases: [{name: all}]}\n" + pinned

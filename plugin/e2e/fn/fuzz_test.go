@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -32,7 +32,7 @@ func FuzzFunction(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
 		code, out, errOut := call(text)
-		require.NotContains(t, errOut, checks.InternalError)
+		require.NotContains(t, errOut, model.InternalError)
 		if code == program.ExitFailed {
 			require.NotEmpty(t, errOut)
 			require.Empty(t, out, "half a list would be taken for a whole one")
@@ -48,7 +48,7 @@ func FuzzFunction(f *testing.F) {
 	})
 }
 
-func items(t *testing.T, text []byte) []checks.Value {
+func items(t *testing.T, text []byte) []model.Value {
 	t.Helper()
 	docs, err := source.ParseDocuments("x", text, source.Limits{})
 	require.NoError(t, err, "%s", text)

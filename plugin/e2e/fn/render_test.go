@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -116,7 +116,7 @@ func renderFinding(rule, name, message string) []string {
 func renderFindingsOfCommand(t *testing.T, args string) (found []string, code int) {
 	t.Helper()
 	got := program.Run(t, strings.Fields(args+" -o json")...)
-	var doc struct{ Findings []checks.Finding }
+	var doc struct{ Findings []model.Finding }
 	require.NoError(t, json.Unmarshal([]byte(got.Stdout), &doc), got.Stderr)
 	for _, f := range doc.Findings {
 		name := ""

@@ -12,17 +12,18 @@ import (
 var layers = [][]string{
 	{"cmd", "plugin"},
 	{"plugin/report", "plugin/config", "plugin/internal/hooks", "plugin/internal/live"},
-	{"plugin/source", "plugin/internal/catalog", "internal/demo", "checks/nodepool/secretstate"},
+	{"plugin/source", "plugin/internal/catalog"},
 	{"plugin/internal/gate"},
+	{"checks"},
+	{"internal/e2e"},
 	{"internal/pipeline"},
 	{"internal/render"},
 	{"internal/repo"},
-	{"checks"},
-	{"internal/model", "internal/util", "gitops"},
+	{"internal/model", "internal/util", "internal/demo", "gitops"},
 }
 
-// objectModel is the part of checks that every layer may import. The rest are rules.
-var objectModel = map[string]bool{"checks": true, "checks/tree": true, "checks/lists": true, "checks/version": true}
+// forwarders only keep released names. Our own code imports the packages behind them.
+var forwarders = []string{"checks", "checks/tree", "checks/lists", "checks/version", "checks/topology/nodepools"}
 
 func within(name string, folders ...string) bool {
 	for _, folder := range folders {
@@ -33,11 +34,8 @@ func within(name string, folders ...string) bool {
 	return false
 }
 
-// layerOf is -1 for a package outside the layers, such as test support.
+// layerOf is -1 for a package outside the layers.
 func layerOf(name string) int {
-	if objectModel[name] {
-		return len(layers) - 1
-	}
 	for i := len(layers) - 1; i >= 0; i-- {
 		if within(name, layers[i]...) {
 			return i
@@ -47,22 +45,25 @@ func layerOf(name string) int {
 }
 
 func TestLayers(t *testing.T) {
+	// It reads the tests' input as the commands do, through plugin/source.
+	const exception = "internal/e2e/pipelinetest"
+
 	for _, p := range list(t) {
 		name := strings.TrimPrefix(p.ImportPath, module+"/")
-		if within(name, "internal/e2e", "plugin/e2e", "plugin/source/dumptest") {
+		if name == exception {
 			continue
 		}
+
 		own := layerOf(name)
 		assert.GreaterOrEqual(t, own, 0, "%s is in no layer: move it into a folder of docs/architecture.md", name)
+
 		for _, path := range p.Imports {
 			imported, ours := strings.CutPrefix(path, module+"/")
-			if !ours || objectModel[imported] {
+			if !ours {
 				continue
 			}
 			assert.GreaterOrEqual(t, layerOf(imported), own, "%s imports %s, which is above it", name, imported)
-			if within(name, "internal/pipeline", "internal/render", "internal/repo") {
-				assert.False(t, within(imported, "checks"), "%s imports the rules of %s", name, imported)
-			}
+			assert.NotContains(t, forwarders, imported, "%s imports a package that only forwards", name)
 		}
 	}
 }

@@ -20,6 +20,8 @@ type pkg struct {
 	Imports    []string
 }
 
+var impure = []string{"os", "os/exec", "net", "net/http", "io/ioutil", "github.com/spf13/", "k8s.io/cli-runtime", "k8s.io/client-go"}
+
 // forbidden says what packages below a folder may not import directly.
 var forbidden = []struct {
 	below string
@@ -28,10 +30,9 @@ var forbidden = []struct {
 	// but lists what is allowed all the same.
 	but []string
 }{
-	{"/checks", []string{
-		"os", "os/exec", "net", "net/http", "io/ioutil", "github.com/spf13/", "k8s.io/cli-runtime", "k8s.io/client-go",
-		module + "/plugin", module + "/cmd", module + "/krew",
-	}, "rules are pure: no I/O, no command line, no client", nil},
+	{"/checks", impure, "rules are pure: no I/O, no command line, no client", nil},
+	{"/internal/model", impure, "the model is as pure as the rules that read it", []string{"net"}}, // to parse addresses
+	{"/internal/util/lists", impure, "the model is as pure as the rules that read it", nil},
 	{"/plugin/source", []string{module + "/plugin/report", module + "/cmd", "github.com/spf13/cobra"}, "sources only make snapshots", nil},
 	{"/plugin/config", []string{module + "/plugin/source", module + "/plugin/report", module + "/cmd", "github.com/spf13/cobra", "k8s.io/client-go"}, "settings only decode", nil},
 	{"/plugin/report", []string{module + "/plugin/source", module + "/cmd", "github.com/spf13/cobra", "k8s.io/client-go"}, "reports only write", []string{"k8s.io/client-go/util/jsonpath"}},

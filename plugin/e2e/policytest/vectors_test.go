@@ -15,20 +15,20 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-var clusterKind = checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+var clusterKind = model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
 
 // vector is one Cluster of a case, before and after.
 type vector struct {
 	name     string
-	old, new *checks.Object
+	old, new *model.Object
 	// base is everything that the case observes.
-	base *checks.Snapshot
+	base *model.Snapshot
 }
 
 // vectors reads the Clusters of every run of the cases about `check`.
@@ -58,7 +58,7 @@ func vectors(t *testing.T) []vector {
 	return out
 }
 
-func pair(dir, run string, desired, base *checks.Snapshot) []vector {
+func pair(dir, run string, desired, base *model.Snapshot) []vector {
 	if desired == nil {
 		return nil
 	}
@@ -84,7 +84,7 @@ func values(args []string, flags ...string) []string {
 }
 
 // load reads one side; nil for inputs that are about errors.
-func load(t *testing.T, dir string, names []string, stdin string) *checks.Snapshot {
+func load(t *testing.T, dir string, names []string, stdin string) *model.Snapshot {
 	var files []string
 	for _, name := range names {
 		if name == "-" {
@@ -107,18 +107,18 @@ func load(t *testing.T, dir string, names []string, stdin string) *checks.Snapsh
 // expected is what `check` says by the rules that the policies have: of the two Clusters
 // alone, and with all that the case observes.
 func expected(v vector) (alone, whole []string) {
-	one := func(o *checks.Object) *checks.Snapshot {
+	one := func(o *model.Object) *model.Snapshot {
 		if o == nil {
 			return nil
 		}
-		b := checks.NewBuilder()
+		b := model.NewBuilder()
 		b.Add(o)
 		return b.Snapshot()
 	}
 	return checked(one(v.new), one(v.old)), checked(one(v.new), v.base)
 }
 
-func checked(desired, base *checks.Snapshot) []string {
+func checked(desired, base *model.Snapshot) []string {
 	enforced := map[string]bool{}
 	for _, m := range topology.Enforced(topology.CAEP) {
 		enforced[m.ID] = true
@@ -127,7 +127,7 @@ func checked(desired, base *checks.Snapshot) []string {
 	out := []string{}
 	for _, c := range topology.Changes(in) {
 		for _, f := range topology.NewEvaluator().Evaluate(c).Findings {
-			if enforced[f.Rule] && f.Severity == checks.Error {
+			if enforced[f.Rule] && f.Severity == model.Error {
 				out = append(out, f.Rule+" "+f.Subject)
 			}
 		}
@@ -239,7 +239,7 @@ func (p *plane) hold(t *testing.T, v vector) string {
 }
 
 // store writes the persisted side with its status.
-func (p *plane) store(t *testing.T, o *checks.Object) (*unstructured.Unstructured, bool) {
+func (p *plane) store(t *testing.T, o *model.Object) (*unstructured.Unstructured, bool) {
 	client := p.setup.Resource(clusters).Namespace("default")
 	old, err := policy.Stored(o)
 	require.NoError(t, err)

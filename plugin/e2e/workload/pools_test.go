@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -74,8 +74,8 @@ func sampleDump(t *testing.T) string {
 func answers(t *testing.T, got program.Result) string {
 	t.Helper()
 	var report struct {
-		Findings     []checks.Finding
-		NotEvaluated []checks.NotEvaluated
+		Findings     []model.Finding
+		NotEvaluated []model.NotEvaluated
 		Notes        []string
 	}
 	require.NoError(t, json.Unmarshal([]byte(got.Stdout), &report), got.Stderr)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -17,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
@@ -24,7 +24,7 @@ import (
 
 // section is a group of rules with the commands that run them.
 type section struct {
-	rules []checks.Meta
+	rules []model.Meta
 	runIn []string
 }
 
@@ -33,32 +33,32 @@ type section struct {
 func sections() []section {
 	check, all := []string{"check", "fn"}, []string{"explain", "check", "lint", "fn"}
 	return []section{
-		{checks.Metas(hazards.Rules()), []string{"explain", "fn"}},
-		{checks.Metas(machinepool.Rules()), []string{"lint", "fn", "check"}},
-		{checks.Metas(render.Rules()), []string{"render-version", "fn", "check"}},
-		{checks.Metas(topology.Rules()), check},
-		{checks.Metas(rollout.Rules()), check},
-		{append(checks.Metas(gate.Rules()), gate.Weakened()), check},
-		{checks.Metas(advisory.Rules()), []string{"check", "explain", "fn"}},
+		{model.Metas(hazards.Rules()), []string{"explain", "fn"}},
+		{model.Metas(machinepool.Rules()), []string{"lint", "fn", "check"}},
+		{model.Metas(render.Rules()), []string{"render-version", "fn", "check"}},
+		{model.Metas(topology.Rules()), check},
+		{model.Metas(rollout.Rules()), check},
+		{append(model.Metas(gate.Rules()), gate.Weakened()), check},
+		{model.Metas(advisory.Rules()), []string{"check", "explain", "fn"}},
 		{delivery.Rules(), check},
 		{drain.Rules(), check},
-		{checks.Metas(pools.Rules()), []string{"explain", "fn"}},
-		{checks.Metas(predict.Rules()), check},
-		{checks.Metas(manifest.Rules()), []string{"check", "lint", "fn"}},
-		{checks.ConfigRules(), all},
+		{model.Metas(pools.Rules()), []string{"explain", "fn"}},
+		{model.Metas(predict.Rules()), check},
+		{model.Metas(manifest.Rules()), []string{"check", "lint", "fn"}},
+		{model.ConfigRules(), all},
 		{suppress.Rules(), all},
 	}
 }
 
 // Rules lists the rules of all sections. Nobody may change it.
-func Rules() []checks.Meta { return allRules() }
+func Rules() []model.Meta { return allRules() }
 
-var allRules = sync.OnceValue(func() []checks.Meta {
-	var out []checks.Meta
+var allRules = sync.OnceValue(func() []model.Meta {
+	var out []model.Meta
 	for _, s := range sections() {
 		for _, m := range s.rules {
 			m.RunsIn = slices.Clone(s.runIn)
-			if slices.ContainsFunc(hazards.ManifestRules(), func(r checks.Rule[*nodepool.Pool]) bool { return r.ID == m.ID }) {
+			if slices.ContainsFunc(hazards.ManifestRules(), func(r model.Rule[*nodepool.Pool]) bool { return r.ID == m.ID }) {
 				m.RunsIn = append(m.RunsIn, "check")
 			}
 			if NotInFunction[m.ID] != "" {
@@ -85,11 +85,11 @@ var NotInFunction = map[string]string{
 }
 
 // Named finds a rule by its current or a former id.
-func Named(id string) (checks.Meta, bool) {
+func Named(id string) (model.Meta, bool) {
 	rules := Rules()
-	i := slices.IndexFunc(rules, func(m checks.Meta) bool { return slices.Contains(suppress.RuleIDs(m.ID), id) })
+	i := slices.IndexFunc(rules, func(m model.Meta) bool { return slices.Contains(suppress.RuleIDs(m.ID), id) })
 	if i < 0 {
-		return checks.Meta{}, false
+		return model.Meta{}, false
 	}
 	return rules[i], true
 }

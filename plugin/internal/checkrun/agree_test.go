@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -36,7 +36,7 @@ func TestPlanAndVerdictsAgree(t *testing.T) {
 
 // agree returns how many verdicts were compared.
 func agree(t *testing.T, input, base string) (n int) {
-	load := func(name string) *checks.Snapshot {
+	load := func(name string) *model.Snapshot {
 		s, err := source.Load(context.Background(), source.Options{Filenames: []string{name}, Recursive: true, Namespace: "default", Kinds: Reads})
 		if err != nil {
 			t.Skip(err)
@@ -46,7 +46,7 @@ func agree(t *testing.T, input, base string) (n int) {
 	desired, persisted := load(input), load(base)
 	verdicts, _ := rollout.Evaluate(rollout.Input{
 		New: desired, Base: persisted, Now: time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC), Pins: true,
-		Selects: func(*checks.Object) bool { return true },
+		Selects: func(*model.Object) bool { return true },
 	})
 	settings := topology.Settings{Profile: topology.CAEP, Gates: topology.Gates{topology.PinningGate: true}}
 	e := topology.NewEvaluator()

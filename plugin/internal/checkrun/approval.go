@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -30,7 +30,7 @@ type Approvals struct {
 	DeliveredFrom string
 
 	// desired and base are those elsewhere in the two revisions.
-	desired, base []*checks.Object
+	desired, base []*model.Object
 	// enforceWindows is for hooks: an approval counts only while its window is open.
 	enforceWindows bool
 }
@@ -64,7 +64,7 @@ func (req *Request) noteGate(doc *report.Check, a Approvals, gated evaluate.Gate
 		doc.Notes = append(doc.Notes, "An approval window has not opened yet: the preflight hooks block this change until "+last+".")
 	}
 
-	approvable := func(f *checks.Finding) bool { return f.Suppressed == nil && gate.Approvable(f.Rule) }
+	approvable := func(f *model.Finding) bool { return f.Suppressed == nil && gate.Approvable(f.Rule) }
 	if gated.Unapproved > 0 && slices.ContainsFunc(doc.Findings(), approvable) {
 		doc.Approve = req.approveCommands(a, gated.Pending)
 	}

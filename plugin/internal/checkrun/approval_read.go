@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -77,7 +77,7 @@ func (p Policy) fillLedger(ctx context.Context, ledger *approval.Ledger, inputs 
 
 // addFolder adds the approvals that a folder has in both revisions.
 func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir string) error {
-	opts := source.Options{Filenames: []string{dir}, Recursive: true, Kinds: func(gk checks.GroupKind) bool { return gk == approval.Kind }}
+	opts := source.Options{Filenames: []string{dir}, Recursive: true, Kinds: func(gk model.GroupKind) bool { return gk == approval.Kind }}
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -156,11 +156,11 @@ func filesBelow(dir string, wanted func(name string) bool) []string {
 
 // ApprovalHistory is for Ledger.History. It reads the base's history of dir, and of the
 // folders that hold approvals now. A shallow clone has less of it, which is no error.
-func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, dir string) func() []*checks.Object {
+func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, dir string) func() []*model.Object {
 	if p.baseRef == "" {
 		return nil
 	}
-	return func() []*checks.Object {
+	return func() []*model.Object {
 		// With the whole file as context, each patch holds the file as it was.
 		args := []string{
 			"-c", "log.follow=false", "-c", "diff.suppressBlankEmpty=false", "log", "--format=", "--patch", "--unified=1000000", "--diff-filter=DM", "-Gsubject: ",
@@ -174,7 +174,7 @@ func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, di
 			}
 		}
 		patches, _ := git.Run(ctx, root, args...)
-		var manifests []*checks.Object
+		var manifests []*model.Object
 		for _, text := range oldSides(patches) {
 			manifests = append(manifests, approvalParser()("approval.yaml", text, 0).Objects...)
 		}

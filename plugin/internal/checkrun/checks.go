@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
@@ -42,7 +42,7 @@ func (req *Request) runsOtherChecks() bool {
 
 // otherChecks is what the groups of --checks have found.
 type otherChecks struct {
-	checks.Result
+	model.Result
 	// head is what may suppress these findings, and base the part that the change cannot have added.
 	head, base suppression.Judged
 	// linted are the folders of the pool modules.
@@ -96,7 +96,7 @@ func (r reader) coverRender(ctx context.Context, all *contents, input *wholeInpu
 	}
 
 	// The group reads only the units that change.
-	elsewhere, _, err := input.search(func(o *checks.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) })
+	elsewhere, _, err := input.search(func(o *model.Object) bool { return rendercheck.HasVersion(o.Value) && r.Selects(o) })
 	if elsewhere {
 		entry.NotNeeded()
 	}
@@ -115,18 +115,18 @@ func (o *otherChecks) add(more otherChecks) {
 func (o *otherChecks) addTo(doc *report.Check) {
 	type identity struct {
 		rule, message string
-		object        checks.ObjectRef
-		at            checks.Position
+		object        model.ObjectRef
+		at            model.Position
 	}
-	identify := func(f *checks.Finding) identity {
-		return identity{f.Rule, f.Message, *cmp.Or(f.Object, &checks.ObjectRef{}), f.Position}
+	identify := func(f *model.Finding) identity {
+		return identity{f.Rule, f.Message, *cmp.Or(f.Object, &model.ObjectRef{}), f.Position}
 	}
 
 	told := map[identity]bool{}
 	for _, f := range doc.Findings() {
 		told[identify(f)] = true
 	}
-	fresh := checks.Result{NotEvaluated: o.NotEvaluated}
+	fresh := model.Result{NotEvaluated: o.NotEvaluated}
 	for _, f := range o.Findings {
 		if id := identify(&f); !told[id] {
 			told[id] = true
@@ -167,22 +167,22 @@ func unrenderedChanges(gaps []evaluate.Gap) []unseen {
 
 // Explainer returns the findings of explain about the clusters of some manifests. It reads their
 // state from a dump or, if that is nil, from the live cluster.
-type Explainer func(ctx context.Context, now time.Time, manifests []*checks.Object, dump *checks.Snapshot) (checks.Result, error)
+type Explainer func(ctx context.Context, now time.Time, manifests []*model.Object, dump *model.Snapshot) (model.Result, error)
 
-func (r reader) checkPools(ctx context.Context, all *contents, entry *coverage.Entry) (checks.Result, error) {
+func (r reader) checkPools(ctx context.Context, all *contents, entry *coverage.Entry) (model.Result, error) {
 	manifests := all.manifests()
-	var dump *checks.Snapshot
+	var dump *model.Snapshot
 	if !all.live {
-		dump = cmp.Or(all.plainBase, checks.NewBuilder().Snapshot()).With(lists.Filter(manifests, conditions.HasStatus)...)
+		dump = cmp.Or(all.plainBase, model.NewBuilder().Snapshot()).With(lists.Filter(manifests, conditions.HasStatus)...)
 		if !slices.ContainsFunc(dump.All(), conditions.HasStatus) {
-			entry.Missed(checks.NotEvaluated{
+			entry.Missed(model.NotEvaluated{
 				ID: "explain-check", Because: "the state of pools is not known, since neither side is from a cluster", How: "use --base live, or a dump as --base",
 			})
-			return checks.Result{}, nil
+			return model.Result{}, nil
 		}
 	}
 
-	entry.Examined(len(lists.Filter(manifests, func(o *checks.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })))
+	entry.Examined(len(lists.Filter(manifests, func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })))
 	return r.Explain(ctx, r.Now, manifests, dump)
 }
 

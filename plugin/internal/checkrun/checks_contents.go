@@ -6,13 +6,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	versions "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 )
@@ -29,7 +29,7 @@ type contents struct {
 	// live is true if the base is the cluster, from which nothing is read yet.
 	live bool
 	// plainBase is the base, if that is a dump or plain manifests.
-	plainBase *checks.Snapshot
+	plainBase *model.Snapshot
 	folders   []folder
 	unseen    []unseen
 }
@@ -44,8 +44,8 @@ type objectChange struct {
 // unseen is a part of a change that the groups cannot look at, and how to show it to them.
 type unseen struct{ what, how string }
 
-func (c *contents) manifests() []*checks.Object {
-	return lists.Map(c.objects, func(o objectChange) *checks.Object { return o.head.Object })
+func (c *contents) manifests() []*model.Object {
+	return lists.Map(c.objects, func(o objectChange) *model.Object { return o.head.Object })
 }
 
 func (s Revisions) contents(ctx context.Context, r reader, _ *comparison) (*contents, error) {
@@ -206,13 +206,13 @@ func counterpart(head target.Member, e *target.Entry) *render.Object {
 }
 
 // pairByName gives objects their base in the state of one cluster.
-func pairByName(objects []objectChange, state []*checks.Object) []objectChange {
-	delivered := map[checks.Reference]bool{}
+func pairByName(objects []objectChange, state []*model.Object) []objectChange {
+	delivered := map[model.Reference]bool{}
 	for _, o := range objects {
 		delivered[o.head.Reference()] = true
 	}
 
-	byName := map[checks.Reference]*render.Object{}
+	byName := map[model.Reference]*render.Object{}
 	var removed []*render.Object
 	for _, o := range state {
 		if delivered[o.Reference()] {
@@ -226,6 +226,6 @@ func pairByName(objects []objectChange, state []*checks.Object) []objectChange {
 	})
 }
 
-func mayBeRenamed(o *checks.Object) bool {
+func mayBeRenamed(o *model.Object) bool {
 	return rendercheck.HasVersion(o.Value) || modulelint.HoldsModule(o)
 }

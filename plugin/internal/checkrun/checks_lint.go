@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -41,7 +41,7 @@ func (r reader) checkLint(ctx context.Context, all *contents, entry *coverage.En
 
 	entry.Examined(len(modules))
 	for _, part := range all.unseen {
-		entry.Missed(checks.NotEvaluated{ID: "lint-check", Because: "modules are not linted in " + part.what, How: part.how})
+		entry.Missed(model.NotEvaluated{ID: "lint-check", Because: "modules are not linted in " + part.what, How: part.how})
 	}
 	return out, nil
 }

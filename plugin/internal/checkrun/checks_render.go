@@ -3,12 +3,12 @@ package checkrun
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -23,7 +23,7 @@ type renderChecks struct {
 // checkRender judges the objects that have a render version on either side, and the RenderPins.
 func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.Entry) (otherChecks, error) {
 	objects := all.objects
-	var unread checks.Result
+	var unread model.Result
 	if all.live {
 		stored, err := r.Cluster.Stored(ctx, all.manifests(), render.DefaultVersionKey)
 		if err != nil {
@@ -56,7 +56,7 @@ func (r reader) checkRender(ctx context.Context, all *contents, entry *coverage.
 
 	entry.Examined(out.Subjects + len(out.Findings)) // a finding may be about a removed pin
 	entry.Missed(out.NotEvaluated...)
-	return otherChecks{Result: checks.Result{Findings: out.Findings}, head: out.head, base: out.base}, nil
+	return otherChecks{Result: model.Result{Findings: out.Findings}, head: out.head, base: out.base}, nil
 }
 
 // checkPins gives the charts of pins their dependencies as any other chart gets them.
@@ -79,16 +79,16 @@ func (r reader) checkPins(ctx context.Context, f folder, charts renderer) (rende
 }
 
 // CheckVersions is the gate's render check for plain objects, such as the items of the function.
-func CheckVersions(head, base []*checks.Object) (rendercheck.Result, error) {
-	objects := lists.Map(head, func(o *checks.Object) objectChange { return objectChange{head: &rendering.Object{Object: o}} })
+func CheckVersions(head, base []*model.Object) (rendercheck.Result, error) {
+	objects := lists.Map(head, func(o *model.Object) objectChange { return objectChange{head: &rendering.Object{Object: o}} })
 	found, err := checkVersions(pairByName(objects, base))
 	return found.Result, err
 }
 
 func checkVersions(objects []objectChange) (renderChecks, error) {
 	var out renderChecks
-	heads := checks.NewBuilder()
-	bases := checks.NewBuilder()
+	heads := model.NewBuilder()
+	bases := model.NewBuilder()
 	for _, o := range objects {
 		base := o.base
 		if base == nil {
@@ -117,16 +117,16 @@ func checkVersions(objects []objectChange) (renderChecks, error) {
 		bases.Add(&before)
 	}
 
-	out.head.Snapshots = []*checks.Snapshot{heads.Snapshot()}
-	out.base.Snapshots = []*checks.Snapshot{bases.Snapshot()}
+	out.head.Snapshots = []*model.Snapshot{heads.Snapshot()}
+	out.base.Snapshots = []*model.Snapshot{bases.Snapshot()}
 	return out, nil
 }
 
 // unreadVersions lists the manifests whose applied state is not known.
-func unreadVersions(manifests, refused []*checks.Object) checks.Result {
+func unreadVersions(manifests, refused []*model.Object) model.Result {
 	const grant = "grant the verb get on the kind, or run check --base-ref with --checks render in CI"
 
-	var out checks.Result
+	var out model.Result
 	for _, o := range manifests {
 		if o.GroupKind() == manifest.Secret && rendercheck.HasVersion(o.Value) {
 			out.Merge(rendercheck.NotCompared(o.Ref(), "the render version of a Secret is not compared with the cluster", "run check --base-ref with --checks render in CI"))

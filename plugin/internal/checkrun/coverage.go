@@ -3,11 +3,11 @@ package checkrun
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -15,40 +15,40 @@ import (
 
 // The notes of checks that find no subject.
 var (
-	noPools = checks.NotEvaluated{
+	noPools = model.NotEvaluated{
 		ID: "input", Because: "the input has no Cluster with a topology, no NodePool and no MachinePool", How: "name the manifests with --filename or --kustomize",
 	}
-	noItems = checks.NotEvaluated{
+	noItems = model.NotEvaluated{
 		ID: "input", Because: "the items have no Cluster, pool or control plane", How: "run the function where the pools are built",
 	}
-	nothingDelivered = checks.NotEvaluated{
+	nothingDelivered = model.NotEvaluated{
 		ID: "input", Because: "the revision has no pools", How: "gate the Kustomization or Application that delivers them",
 	}
-	noBase = checks.NotEvaluated{
+	noBase = model.NotEvaluated{
 		ID:      "persisted-is-live",
 		Because: "the function has no base, so rules that compare with the previous state are not evaluated",
 		How:     GiveBase + ", or run check with --base on the built stream",
 	}
-	nothingSelected = checks.NotEvaluated{
+	nothingSelected = model.NotEvaluated{
 		ID: "input", Because: "the filters match no object in the input", How: "check --namespace, --selector and --field-selector",
 	}
-	unusedTemplates = checks.NotEvaluated{
+	unusedTemplates = model.NotEvaluated{
 		ID:      "input",
 		Because: "no Cluster in the input or the base uses these ClusterClasses and templates, so their effect is unknown",
 		How:     "use --base live, or add the folder of the Clusters with --filename",
 	}
-	noForecast = checks.NotEvaluated{
+	noForecast = model.NotEvaluated{
 		ID: "workload-cluster", Because: "no drain is forecast", How: "check the names in --workload",
 	}
-	noVersions = checks.NotEvaluated{
+	noVersions = model.NotEvaluated{
 		ID:      "render-check",
 		Because: "there is no RenderPin, and no object with a render version",
 		How:     "create a pin with `kubectl rollout-pin render-version init`, or take render out of --checks",
 	}
-	noModules = checks.NotEvaluated{
+	noModules = model.NotEvaluated{
 		ID: "lint-check", Because: "there is no pool module to lint", How: "list its folder in the setting modules, or take lint out of --checks",
 	}
-	noStates = checks.NotEvaluated{
+	noStates = model.NotEvaluated{
 		ID: "explain-check", Because: "the input has no pool to explain", How: "name the manifests of the pools, or take explain out of --checks",
 	}
 )
@@ -118,7 +118,7 @@ func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition !
 // coverWithoutVerdicts goes by the objects of the input. A finding shows nothing: it may be about any file.
 func (req *Request) coverWithoutVerdicts(change *pipeline.Change, entry *coverage.Entry) {
 	objects := reportedObjects(change)
-	selected := lists.Map(lists.Filter(objects, req.Selects), (*checks.Object).GroupKind)
+	selected := lists.Map(lists.Filter(objects, req.Selects), (*model.Object).GroupKind)
 	switch {
 	case len(objects) > 0 && len(selected) == 0:
 		entry.Missed(nothingSelected)

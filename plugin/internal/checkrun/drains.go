@@ -7,10 +7,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -36,7 +36,7 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	}
 	if change.Live {
 		open := sync.OnceValues(req.Cluster.Open)
-		in.ReadRules = func(namespace string) ([]*checks.Object, error) {
+		in.ReadRules = func(namespace string) ([]*model.Object, error) {
 			management, err := open()
 			if err != nil {
 				return nil, err
@@ -62,7 +62,7 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	entry.Examined(len(result.Findings) + len(result.Clear))
 	entry.Missed(result.NotEvaluated...)
 
-	doc.Merge(checks.Result{Findings: result.Findings})
+	doc.Merge(model.Result{Findings: result.Findings})
 	doc.AddNotes(result.Clear)
 	doc.AddNotes(result.Undrained)
 	return nil
@@ -76,7 +76,7 @@ func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadclus
 	}
 
 	for _, name := range req.Workloads.Names() {
-		found, others, err := input.search(func(o *checks.Object) bool {
+		found, others, err := input.search(func(o *model.Object) bool {
 			id := clusterOf(o)
 			return name == id.Name || name == id.String()
 		})
@@ -94,7 +94,7 @@ func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadclus
 }
 
 // clusterOf has no name unless the object is a cluster or one of its pools.
-func clusterOf(o *checks.Object) workloadcluster.ID {
+func clusterOf(o *model.Object) workloadcluster.ID {
 	id := workloadcluster.ID{Namespace: o.Namespace}
 	switch gk := o.GroupKind(); {
 	case kinds.RoleOf(gk) == kinds.Cluster:

@@ -11,8 +11,8 @@ import (
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/konfig"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
@@ -48,25 +48,25 @@ func (p *inputProbe) Write(data []byte) (int, error) {
 }
 
 // Empty lists the files and pipes without a manifest.
-func (p *inputProbe) Empty(desired *checks.Snapshot) []checks.Problem {
-	var out []checks.Problem
-	add := func(what string, at checks.Position) {
+func (p *inputProbe) Empty(desired *model.Snapshot) []model.Problem {
+	var out []model.Problem
+	add := func(what string, at model.Position) {
 		out = append(out, noManifests(what, at, "check that the command that renders it succeeded"))
 	}
 	for _, name := range p.names {
 		switch {
 		case name == "-" && blankYAML(p.stdinHead):
-			add("standard input", checks.Position{})
+			add("standard input", model.Position{})
 		case name != "-" && p.emptyFile(name, desired):
-			add(name, checks.Position{File: name, Line: 1, Column: 1})
+			add(name, model.Position{File: name, Line: 1, Column: 1})
 		}
 	}
 	return out
 }
 
 // Foreign lists the files and pipes that have some text but no object, such as the error of a render.
-func (p *inputProbe) Foreign() []checks.NotEvaluated {
-	var out []checks.NotEvaluated
+func (p *inputProbe) Foreign() []model.NotEvaluated {
+	var out []model.NotEvaluated
 	for _, name := range p.names {
 		if needsNoKind(name) {
 			continue
@@ -79,7 +79,7 @@ func (p *inputProbe) Foreign() []checks.NotEvaluated {
 			text = smallFile(name)
 		}
 		if foreignYAML(text) {
-			out = append(out, checks.NotEvaluated{
+			out = append(out, model.NotEvaluated{
 				ID: "empty-input", Because: what + " has no object with an apiVersion and a kind", How: "check that the command that renders it succeeded",
 			})
 		}
@@ -126,12 +126,12 @@ func foreignYAML(data []byte) bool {
 	return false
 }
 
-func noManifests(what string, at checks.Position, how string) checks.Problem {
-	return checks.Problem{Position: at, Evidence: "empty-input", Message: what + " contains no manifests", How: how}
+func noManifests(what string, at model.Position, how string) model.Problem {
+	return model.Problem{Position: at, Evidence: "empty-input", Message: what + " contains no manifests", How: how}
 }
 
 // emptyInputs lists each empty file or pipe, or else the input as a whole if it holds nothing to judge.
-func (r reader) emptyInputs(probe *inputProbe, change *pipeline.Change) []checks.Problem {
+func (r reader) emptyInputs(probe *inputProbe, change *pipeline.Change) []model.Problem {
 	desired := change.Scopes[0].Desired
 	if empty := probe.Empty(desired); len(empty) > 0 {
 		return empty
@@ -140,7 +140,7 @@ func (r reader) emptyInputs(probe *inputProbe, change *pipeline.Change) []checks
 	// Where removals are evaluated, a folder may lose its last manifest.
 	readNothing := desired.Objects() == 0 && desired.Stats().Documents == 0
 	if readNothing && !change.ComparesRevisions() && !change.SelectsFile(r.checksFile) {
-		return []checks.Problem{noManifests("the input", checks.Position{}, "check that the command that renders it succeeded")}
+		return []model.Problem{noManifests("the input", model.Position{}, "check that the command that renders it succeeded")}
 	}
 
 	// A command that only wants verdicts says itself that there is no pool.
@@ -151,7 +151,7 @@ func (r reader) emptyInputs(probe *inputProbe, change *pipeline.Change) []checks
 	if names := r.inputs(); len(names) == 1 && names[0] != "." {
 		what = names[0]
 	}
-	return []checks.Problem{noManifests(what, checks.Position{}, "name the folder of the clusters with --filename")}
+	return []model.Problem{noManifests(what, model.Position{}, "name the folder of the clusters with --filename")}
 }
 
 // checksFile reports whether a group of --checks judges a file.
@@ -163,14 +163,14 @@ func (r reader) checksFile(tree *revision.Tree, name string) bool {
 }
 
 // emptyFile leaves errors to the loader, which has read the file already.
-func (p *inputProbe) emptyFile(name string, desired *checks.Snapshot) bool {
+func (p *inputProbe) emptyFile(name string, desired *model.Snapshot) bool {
 	info, err := os.Stat(name)
 	switch {
 	case err != nil || info.IsDir() || info.Size() >= probeSize:
 		return false
 	case !info.Mode().IsRegular():
 		// A pipe cannot be read again. If it is the only input, the count of documents decides.
-		return len(p.names) > 1 && !slices.ContainsFunc(desired.Every(), func(o *checks.Object) bool { return o.Origin.File == name })
+		return len(p.names) > 1 && !slices.ContainsFunc(desired.Every(), func(o *model.Object) bool { return o.Origin.File == name })
 	}
 	data, err := os.ReadFile(name)
 	return err == nil && blankYAML(data)

@@ -10,12 +10,11 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -23,6 +22,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -47,7 +47,7 @@ type Input struct {
 
 // Reads selects the kinds that can matter to `check`. The reader also keeps objects of
 // any kind that embed a pool.
-func Reads(gk checks.GroupKind) bool {
+func Reads(gk model.GroupKind) bool {
 	switch role := kinds.RoleOf(gk); {
 	case role == kinds.Product, role == kinds.NodeManager, gk == live.InputProviderKind:
 		return true
@@ -60,7 +60,7 @@ func Reads(gk checks.GroupKind) bool {
 }
 
 // PoolKind selects what the rules about MachinePools judge without a pool.
-func PoolKind(gk checks.GroupKind) bool {
+func PoolKind(gk model.GroupKind) bool {
 	return poolmanifest.Reads(gk) && gk.Kind != "Cluster" && gk.Kind != "ClusterClass"
 }
 
@@ -126,7 +126,7 @@ func (r reader) canReadAgain() bool {
 func (r reader) machineKinds() []kinds.Link { return slices.Concat(r.Policy.machineKinds, r.linked) }
 
 // reads selects the kinds that can matter to this run.
-func (r reader) reads(gk checks.GroupKind) bool {
+func (r reader) reads(gk model.GroupKind) bool {
 	switch {
 	case r.everyKind, kinds.LooksLikePart(gk):
 		return true

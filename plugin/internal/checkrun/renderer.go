@@ -10,7 +10,7 @@ import (
 	"golang.org/x/term"
 	"helm.sh/helm/v4/pkg/chart/common"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -87,8 +87,8 @@ func chartCluster(given render.Capabilities) (render.Cluster, error) {
 	return render.Cluster{Given: given, ParserFor: parserFor}, nil
 }
 
-func parserFor(kind checks.GroupKind) manifest.Parser {
-	options, _ := source.Options{Kinds: func(gk checks.GroupKind) bool { return gk == kind }}.Pipeline()
+func parserFor(kind model.GroupKind) manifest.Parser {
+	options, _ := source.Options{Kinds: func(gk model.GroupKind) bool { return gk == kind }}.Pipeline()
 	return options.Parse
 }
 

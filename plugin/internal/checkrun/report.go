@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -31,13 +31,13 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 }
 
 // Unread lists the files that could not be read as not evaluated.
-func Unread(problems []checks.Problem) []checks.NotEvaluated {
-	var out []checks.NotEvaluated
+func Unread(problems []model.Problem) []model.NotEvaluated {
+	var out []model.NotEvaluated
 	for _, p := range problems {
 		if p.Evidence != "" {
 			continue // a kind of a cluster
 		}
-		n := checks.NotEvaluated{ID: "unreadable-file", Because: p.Message, How: p.How}
+		n := model.NotEvaluated{ID: "unreadable-file", Because: p.Message, How: p.How}
 		if at := report.Place(p.Position); at != "" {
 			n.Because = at + ": " + p.Message
 		}

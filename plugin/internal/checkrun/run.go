@@ -6,7 +6,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -25,7 +25,7 @@ type Request struct {
 	Schemas Schemas
 
 	// Selects is the user's selection by namespace, label or field. Nil selects everything.
-	Selects func(*checks.Object) bool
+	Selects func(*model.Object) bool
 	// Selectors are the flags of that selection.
 	Selectors []Selector
 	// Affected adds the Clusters outside the input whose class or templates change.
@@ -76,7 +76,7 @@ func Run(ctx context.Context, req Request) (Result, error) {
 	defer done()
 
 	if req.Selects == nil {
-		req.Selects = func(*checks.Object) bool { return true }
+		req.Selects = func(*model.Object) bool { return true }
 	}
 	result, err := req.run(ctx)
 	return result, req.MaskError(err)

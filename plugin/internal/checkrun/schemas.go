@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
@@ -28,8 +28,8 @@ type apiServer struct {
 	policy  Policy
 
 	// given are the CRDs of --crds and of the setting crds, read once for all management clusters.
-	given   []*checks.Object
-	sources map[*checks.Object]crdSource
+	given   []*model.Object
+	sources map[*model.Object]crdSource
 	loaded  bool
 	// readFromBase are the entries of the setting whose files came from the base revision.
 	readFromBase []string

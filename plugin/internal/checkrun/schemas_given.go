@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -19,7 +19,7 @@ func (a *apiServer) load(ctx context.Context) error {
 		return nil
 	}
 	a.loaded = true
-	a.sources = map[*checks.Object]crdSource{}
+	a.sources = map[*model.Object]crdSource{}
 
 	for _, path := range a.CRDs {
 		if err := a.read(ctx, crdSource{origin: "--crds", path: path}); err != nil {
@@ -105,13 +105,13 @@ func (a *apiServer) read(ctx context.Context, from crdSource) error {
 
 	s, err := source.Load(ctx, source.Options{
 		Filenames: []string{from.path}, Revision: from.revision, Recursive: true,
-		Kinds: func(gk checks.GroupKind) bool { return gk == crd.Kind },
+		Kinds: func(gk model.GroupKind) bool { return gk == crd.Kind },
 	})
 	if err != nil {
 		return fmt.Errorf("%s: %w", from.origin, err)
 	}
 
-	found := lists.Filter(s.Every(crd.Kind), func(d *checks.Object) bool { return crd.Relevant(crd.Defines(d)) })
+	found := lists.Filter(s.Every(crd.Kind), func(d *model.Object) bool { return crd.Relevant(crd.Defines(d)) })
 	if len(found) == 0 {
 		return fmt.Errorf("%s %s holds no CRD of Cluster API, its providers or HyperShift: export them with kubectl get crds -o yaml", from.origin, from.path)
 	}

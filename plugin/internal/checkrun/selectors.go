@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -16,9 +16,9 @@ import (
 // Selector is a flag that narrows a run.
 type Selector struct {
 	Flag, Value string
-	Matches     func(*checks.Object) bool
+	Matches     func(*model.Object) bool
 	// Choices are values of the flag that would match an object.
-	Choices func(*checks.Object) []string
+	Choices func(*model.Object) []string
 }
 
 // checkSelectors finds a selector that matches nothing, and so hides a change. One that matches any
@@ -47,13 +47,13 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		if len(hidden) > 0 && req.Policy.Gates() {
 			return fmt.Errorf("%s, and hides the change of %s from the gate: %s", problem, report.Clean(hidden[0]), how)
 		}
-		rollouts.Missed(checks.NotEvaluated{ID: "input", Because: problem, How: how})
+		rollouts.Missed(model.NotEvaluated{ID: "input", Because: problem, How: how})
 	}
 	return nil
 }
 
 // ofMachines leaves out the changes of health checks, identities and the like.
-func ofMachines(changes []evaluate.Change, objects []*checks.Object) []evaluate.Change {
+func ofMachines(changes []evaluate.Change, objects []*model.Object) []evaluate.Change {
 	auxiliary := map[string]bool{}
 	for _, o := range objects {
 		if kinds.RoleOf(o.GroupKind()) == kinds.Auxiliary {

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -28,9 +28,9 @@ type comparison struct {
 	change    *pipeline.Change
 	approvals Approvals
 	// missing is evidence without which a gate must not pass.
-	missing []checks.Problem
+	missing []model.Problem
 	// foreign are the named inputs that gave no object.
-	foreign []checks.NotEvaluated
+	foreign []model.NotEvaluated
 	// baseUnknown is true if nobody said what exists, not even that nothing does.
 	baseUnknown bool
 	// poolsElsewhere is true if the input serves pools that the comparison leaves out as unchanged.
@@ -79,9 +79,9 @@ func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
 	return second, r, err
 }
 
-func lostInPipe(unread []kinds.Link) checks.Problem {
+func lostInPipe(unread []kinds.Link) model.Problem {
 	names := lists.Map(unread, func(l kinds.Link) string { return strings.TrimPrefix(l.Kind+"."+l.Group, ".") })
-	return checks.Problem{
+	return model.Problem{
 		Evidence: "input",
 		Message:  "a pool, a Cluster or a unit that is not rendered depends on objects of " + lists.Few(names, fewNames) + ", which were not read from the pipe",
 		How:      "name these kinds in the setting machineKinds, or pass files",

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -78,6 +78,6 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 
 func (Items) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
 	if c.baseUnknown { // also where pools are optional
-		doc.Merge(checks.Result{NotEvaluated: []checks.NotEvaluated{noBase}})
+		doc.Merge(model.Result{NotEvaluated: []model.NotEvaluated{noBase}})
 	}
 }

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -57,7 +57,7 @@ func (paths) finish(req *Request, doc *report.Check, _ *comparison, evaluation *
 	}
 
 	if len(evaluation.OnlyInBase) > 0 && !req.Policy.Gates() {
-		names := lists.Map(evaluation.OnlyInBase, func(o *checks.Object) string { return o.Kind + " " + o.Namespace + "/" + o.Name })
+		names := lists.Map(evaluation.OnlyInBase, func(o *model.Object) string { return o.Kind + " " + o.Namespace + "/" + o.Name })
 		fmt.Fprintln(req.Log, "Only in the base: "+lists.Few(names, 1)+". Use --prune to treat such pools as deleted.")
 	}
 }

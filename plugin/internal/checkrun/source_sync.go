@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -59,7 +59,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	s.plan = plan
 	s.conceal = rendering.options.Conceal
 
-	change, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *checks.Snapshot) (*checks.Snapshot, error) {
+	change, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
 		return r.Cluster.Base(ctx, desired, r.machineKinds())
 	})
 	if err != nil {
@@ -76,7 +76,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 // servesPools reports whether a sync delivers what pools are made from, such as classes. Another may deliver the pools.
 func (r reader) servesPools(s *pipeline.Scope) bool {
 	hasNodePools := s.Base != nil && len(s.Base.List(manifest.NodePool, "")) > 0
-	return slices.ContainsFunc(s.Desired.All(), func(o *checks.Object) bool {
+	return slices.ContainsFunc(s.Desired.All(), func(o *model.Object) bool {
 		if hasNodePools && o.GroupKind() == manifest.ConfigMap {
 			return s.Used(o)
 		}

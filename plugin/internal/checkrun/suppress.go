@@ -3,11 +3,11 @@ package checkrun
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -16,7 +16,7 @@ import (
 // suppress applies suppressions as far as the gate trusts them, and hides the secrets of both sides.
 func (req *Request) suppress(doc *report.Check, change *pipeline.Change, gated evaluate.GateResult, others otherChecks) error {
 	judged := suppression.Judged{Clock: req.Now}
-	judged.Covers = func(object *checks.Object) bool {
+	judged.Covers = func(object *model.Object) bool {
 		return req.Selects(object) && slices.ContainsFunc(change.Scopes, func(s *pipeline.Scope) bool { return s.Reports(object) })
 	}
 	for _, s := range change.Scopes {
@@ -45,13 +45,13 @@ func (req *Request) suppress(doc *report.Check, change *pipeline.Change, gated e
 	if trust := req.Policy.trust; trust != nil {
 		warnings = slices.Concat(trust.relaxed, warnings)
 	}
-	doc.Merge(checks.Result{Findings: warnings})
+	doc.Merge(model.Result{Findings: warnings})
 	return nil
 }
 
 // auditSuppressions returns a warning for each suppression of a failing finding that the base does
 // not have. Where the base is binding, it also lifts them.
-func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judged) ([]checks.Finding, error) {
+func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judged) ([]model.Finding, error) {
 	suppressed := lists.Filter(doc.Findings(), req.Policy.audits)
 	if len(suppressed) == 0 || req.Suppressions.WriteBaseline != "" {
 		return nil, nil
@@ -61,7 +61,7 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judg
 	if err != nil {
 		return nil, err
 	}
-	again := lists.Map(suppressed, func(f *checks.Finding) *checks.Finding {
+	again := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
 		open := *f
 		open.Suppressed = nil
 		return &open
@@ -69,7 +69,7 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judg
 	trusted.Apply(again)
 
 	binding := req.Policy.baseIsBinding()
-	var warnings []checks.Finding
+	var warnings []model.Finding
 	for i, f := range suppressed {
 		if again[i].Suppressed != nil {
 			continue
@@ -85,7 +85,7 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.Judg
 }
 
 // audits reports whether a finding is suppressed, and that opens the gate.
-func (p Policy) audits(f *checks.Finding) bool {
+func (p Policy) audits(f *model.Finding) bool {
 	switch {
 	case f.Suppressed == nil:
 		return false
@@ -95,7 +95,7 @@ func (p Policy) audits(f *checks.Finding) bool {
 		return false
 	}
 	// A refused change gets no rollout verdict, so suppressing the refusal opens the gate too.
-	return report.Context{FailOn: p.options.FailOn}.Fails(&checks.Finding{Severity: f.Severity})
+	return report.Context{FailOn: p.options.FailOn}.Fails(&model.Finding{Severity: f.Severity})
 }
 
 // trustedSuppressor knows only the suppressions that the change cannot have added.

@@ -5,11 +5,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -24,7 +24,7 @@ type baseTrust struct {
 	// binding is true if the base's settings and suppressions count instead of the change's.
 	binding bool
 	// relaxed are findings about the settings that the change loosens.
-	relaxed []checks.Finding
+	relaxed []model.Finding
 }
 
 // deferredSetting is read from the base revision. Its flag takes effect at once.
@@ -70,7 +70,7 @@ func (o Options) heldToBase(before, current *config.Loaded) (Options, *baseTrust
 		if !r.relaxed || o.Given[r.flag] {
 			continue
 		}
-		at := cmp.Or(current.Positions[r.setting], checks.Position{File: cmp.Or(current.File, before.File), Line: 1})
+		at := cmp.Or(current.Positions[r.setting], model.Position{File: cmp.Or(current.File, before.File), Line: 1})
 		trust.relaxed = append(trust.relaxed, weakened("the change relaxes the setting "+r.setting, r.setting, at, trust.binding))
 		if trust.binding {
 			r.restore()
@@ -144,7 +144,7 @@ func (o *Options) relaxations(before, current *config.Loaded) []relaxation {
 	}
 }
 
-func weakened(message, subject string, at checks.Position, binding bool) checks.Finding {
+func weakened(message, subject string, at model.Position, binding bool) model.Finding {
 	if binding {
 		message += "; that counts only once the base has it"
 	}

@@ -4,11 +4,11 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	targets "github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -54,11 +54,11 @@ func (req *Request) notesGap(g evaluate.Gap, change *pipeline.Change) bool {
 	return req.Policy.options.RequireComplete && g.Unit.Definition == nil
 }
 
-func gapNote(g evaluate.Gap) checks.NotEvaluated {
+func gapNote(g evaluate.Gap) model.NotEvaluated {
 	if def := g.Unit.Definition; def != nil {
-		return checks.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.How}
+		return model.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.How}
 	}
-	return Unread([]checks.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
+	return Unread([]model.Problem{{Position: g.Position, Message: g.Message, How: g.How}})[0]
 }
 
 // unitEntry describes a unit. One that is only partly rendered counts as changed if the

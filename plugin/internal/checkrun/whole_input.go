@@ -5,12 +5,12 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -22,12 +22,12 @@ type wholeInput struct {
 	// unabridged is the comparison without --changed-only and without downloads, or nil if there is no other.
 	unabridged func() (*pipeline.Change, error)
 	// readings are in the order of their cost. Each is made when it is first needed.
-	readings []func() ([]*checks.Object, error)
+	readings []func() ([]*model.Object, error)
 }
 
 func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput {
 	in := &wholeInput{first: first}
-	in.add(func() ([]*checks.Object, error) { return objectsOf(first.change), nil })
+	in.add(func() ([]*model.Object, error) { return objectsOf(first.change), nil })
 	if first.rereading == readOnce {
 		return in
 	}
@@ -46,12 +46,12 @@ func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput
 	return in
 }
 
-func (in *wholeInput) add(read func() ([]*checks.Object, error)) {
+func (in *wholeInput) add(read func() ([]*model.Object, error)) {
 	in.readings = append(in.readings, sync.OnceValues(read))
 }
 
 func (in *wholeInput) addChange(read func() (*pipeline.Change, error)) {
-	in.add(func() ([]*checks.Object, error) {
+	in.add(func() ([]*model.Object, error) {
 		change, err := read()
 		if err != nil {
 			return nil, err
@@ -82,12 +82,12 @@ func isNotAtHand(u *target.Unit) bool {
 	return u.Selected && slices.ContainsFunc(u.Gaps, func(g render.Gap) bool { return g.Cause == render.Unavailable })
 }
 
-func reportedObjects(change *pipeline.Change) []*checks.Object {
-	return lists.Concat(change.Scopes, func(s *pipeline.Scope) []*checks.Object { return lists.Filter(s.Desired.All(), s.Reports) })
+func reportedObjects(change *pipeline.Change) []*model.Object {
+	return lists.Concat(change.Scopes, func(s *pipeline.Scope) []*model.Object { return lists.Filter(s.Desired.All(), s.Reports) })
 }
 
 // search reports whether any object is wanted. If none is, it returns those that exist.
-func (in *wholeInput) search(wanted func(*checks.Object) bool) (found bool, others []*checks.Object, err error) {
+func (in *wholeInput) search(wanted func(*model.Object) bool) (found bool, others []*model.Object, err error) {
 	for _, read := range in.readings {
 		objects, err := read()
 		if err != nil {
@@ -105,7 +105,7 @@ func (in *wholeInput) search(wanted func(*checks.Object) bool) (found bool, othe
 func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection) *wholeInput {
 	wider := &wholeInput{first: in.first, readings: slices.Clone(in.readings)}
 	if in.first.change.Live {
-		wider.add(func() ([]*checks.Object, error) { return cluster.Names(ctx) })
+		wider.add(func() ([]*model.Object, error) { return cluster.Names(ctx) })
 	}
 	return wider
 }
@@ -124,8 +124,8 @@ func (r reader) compareAll(ctx context.Context) (*pipeline.Change, error) {
 	return again.change, nil
 }
 
-func objectsOf(change *pipeline.Change) []*checks.Object {
-	var objects []*checks.Object
+func objectsOf(change *pipeline.Change) []*model.Object {
+	var objects []*model.Object
 	for _, s := range change.Scopes {
 		objects = append(objects, s.Desired.All()...)
 		if s.Base != nil {
@@ -149,7 +149,7 @@ func advice(name string, existing []string) string {
 		return "correct the flag, or remove it"
 	}
 	text := "the input has " + report.Clean(lists.Few(existing, shown))
-	if near, ok := checks.Nearest(name, existing); ok && len(existing) > shown {
+	if near, ok := model.Nearest(name, existing); ok && len(existing) > shown {
 		text += "; did you mean " + report.Clean(near) + "?"
 	}
 	return text

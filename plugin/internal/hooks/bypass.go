@@ -9,11 +9,11 @@ import (
 
 	"github.com/Masterminds/semver/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -24,7 +24,7 @@ type Bypass struct{ Problem, Fix string }
 // Deliveries tells which live Kustomizations, HelmReleases and Applications reach machines.
 type Deliveries struct {
 	read  Reader
-	pools []*checks.Object
+	pools []*model.Object
 }
 
 // ReadDeliveries lists the pools, whose labels stand in for a missing inventory.
@@ -34,43 +34,43 @@ func ReadDeliveries(ctx context.Context, cluster *source.Cluster) (*Deliveries, 
 }
 
 // ReachesMachines reports whether a unit itself applies machine-related objects to this cluster.
-func (d *Deliveries) ReachesMachines(unit *checks.Object) bool {
+func (d *Deliveries) ReachesMachines(unit *model.Object) bool {
 	if isRemote(unit) {
 		return false
 	}
 	refs, _ := inventory.Entries(unit) // the Job reports an invalid one
-	return slices.ContainsFunc(refs, func(ref checks.Reference) bool { return kinds.Describes(ref.GroupKind) }) ||
+	return slices.ContainsFunc(refs, func(ref model.Reference) bool { return kinds.Describes(ref.GroupKind) }) ||
 		slices.ContainsFunc(d.pools, (&owner{Object: unit}).installed)
 }
 
 // UnitsOf returns a live Kustomization or Application, followed by the units below it.
-func UnitsOf(ctx context.Context, read Reader, root *checks.Object) ([]*checks.Object, error) {
+func UnitsOf(ctx context.Context, read Reader, root *model.Object) ([]*model.Object, error) {
 	follow := isFluxUnit
 	if root.GroupKind() == manifest.Application {
-		follow = func(ref checks.Reference) bool {
+		follow = func(ref model.Reference) bool {
 			return ref.GroupKind == manifest.Application || ref.GroupKind == manifest.ApplicationSet
 		}
 	}
 	owners, err := readOwners(ctx, read, root, follow)
-	return lists.Map(owners, func(o *owner) *checks.Object { return o.Object }), err
+	return lists.Map(owners, func(o *owner) *model.Object { return o.Object }), err
 }
 
 // fluxAudit looks for bypasses of one gate.
 type fluxAudit struct {
 	*Deliveries
-	target *checks.Object
-	runner checks.Reference
-	units  []*checks.Object
+	target *model.Object
+	runner model.Reference
+	units  []*model.Object
 	get    getter
 	found  []Bypass
 }
 
 // FluxBypasses returns the ways around a gate. units are those of the gated Kustomization,
 // and runner runs its Job.
-func (d *Deliveries) FluxBypasses(ctx context.Context, units []*checks.Object, runner checks.Reference) (_ []Bypass, err error) {
+func (d *Deliveries) FluxBypasses(ctx context.Context, units []*model.Object, runner model.Reference) (_ []Bypass, err error) {
 	target := units[0]
 	a := &fluxAudit{Deliveries: d, target: target, runner: runner, units: units}
-	a.get = func(ref checks.Reference) *checks.Object {
+	a.get = func(ref model.Reference) *model.Object {
 		object, failed := d.read(ctx, ref)
 		err = cmp.Or(err, failed)
 		return object
@@ -90,11 +90,11 @@ func (d *Deliveries) FluxBypasses(ctx context.Context, units []*checks.Object, r
 	return a.found, nil
 }
 
-func (a *fluxAudit) add(unit *checks.Object, problem, fix string) {
+func (a *fluxAudit) add(unit *model.Object, problem, fix string) {
 	a.found = append(a.found, Bypass{Problem: describe(unit.Reference()) + " " + problem, Fix: fix})
 }
 
-func (a *fluxAudit) auditSource(unit *checks.Object) {
+func (a *fluxAudit) auditSource(unit *model.Object) {
 	if dependsOn(unit, a.get, a.runner, a.target.Reference(), runnerOf(unit)) {
 		return
 	}
@@ -122,21 +122,21 @@ func (a *fluxAudit) auditSource(unit *checks.Object) {
 
 // auditValues finds values that a unit outside the gate delivers. The Job waits for those
 // of the gated Kustomization, but a nested unit applies its own as soon as they change.
-func (a *fluxAudit) auditValues(unit *checks.Object) {
+func (a *fluxAudit) auditValues(unit *model.Object) {
 	for _, ref := range valueRefs(unit) {
 		values := a.get(ref)
 		if values == nil {
 			continue
 		}
 		from, applied := AppliedBy(values)
-		if applied && !slices.ContainsFunc(a.units, func(u *checks.Object) bool { return u.Reference() == from }) {
+		if applied && !slices.ContainsFunc(a.units, func(u *model.Object) bool { return u.Reference() == from }) {
 			a.add(unit, "takes values from "+describe(ref)+", which "+describe(from)+" applies outside the gate", "move that "+ref.Kind+" into "+describe(a.target.Reference()))
 		}
 	}
 }
 
 // isPinned reports whether a source names one revision. Flux ranks the fields of spec.ref in this order.
-func isPinned(source *checks.Object) bool {
+func isPinned(source *model.Object) bool {
 	field := func(name string) string { return source.Get("spec", "ref", name).Text() }
 	switch {
 	case field("digest") != "" || field("commit") != "":

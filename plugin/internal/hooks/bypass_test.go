@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func TestBypassesOfAHelmRelease(t *testing.T) {
@@ -41,7 +41,7 @@ spec: {ref: {`+c.ref+`}}
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: values, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/name: root, kustomize.toolkit.fluxcd.io/namespace: ns}}`)
-		units := lists.Map([]checks.Reference{KustomizationRef("ns", "clusters"), reference(helmGroup, "HelmRelease", "ns", "pool")}, func(ref checks.Reference) *checks.Object {
+		units := lists.Map([]model.Reference{KustomizationRef("ns", "clusters"), reference(helmGroup, "HelmRelease", "ns", "pool")}, func(ref model.Reference) *model.Object {
 			unit, err := read.Require(t.Context(), ref)
 			require.NoError(t, err)
 			return unit

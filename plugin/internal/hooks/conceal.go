@@ -3,10 +3,10 @@ package hooks
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ConcealReplaced hides the secret values that live objects lose, which a report would
@@ -22,7 +22,7 @@ func (p *Plan) ConcealReplaced(change *pipeline.Change, conceal func(name, value
 	}
 }
 
-func concealReplaced(live, desired *checks.Object, variables []map[string]string, conceal func(name, value string)) {
+func concealReplaced(live, desired *model.Object, variables []map[string]string, conceal func(name, value string)) {
 	for _, used := range desired.Placeholders {
 		if old := live.Follow(used.Field).Text(); used.Secret && old != desired.Follow(used.Field).Text() {
 			conceal("previous "+used.Name, old)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -21,16 +21,16 @@ type Reconciliation struct {
 	Warning string
 
 	read          Reader
-	kustomization *checks.Object
-	source        checks.Reference
+	kustomization *model.Object
+	source        model.Reference
 	// runner is the Kustomization that runs the Job.
-	runner checks.Reference
+	runner model.Reference
 }
 
 // NextReconciliation downloads the revision that the target Kustomization is about to
 // apply. Flux attributes the Job's result to the revision that the preflight
 // Kustomization is reconciling, so the two must be equal. In a manual run preflight is nil.
-func NextReconciliation(ctx context.Context, read Reader, target checks.Reference, preflight *checks.Object) (*Reconciliation, error) {
+func NextReconciliation(ctx context.Context, read Reader, target model.Reference, preflight *model.Object) (*Reconciliation, error) {
 	kustomization, err := read.Require(ctx, target)
 	if err != nil {
 		return nil, err
@@ -42,7 +42,7 @@ func NextReconciliation(ctx context.Context, read Reader, target checks.Referenc
 	}
 	r.Revision = artifactRevision(source)
 	r.runner = KustomizationRef(target.Namespace, RunnerName(target.Name))
-	skip := []checks.Reference{target}
+	skip := []model.Reference{target}
 	if preflight != nil {
 		if err := r.verify(preflight); err != nil {
 			return nil, err
@@ -69,13 +69,13 @@ func NextReconciliation(ctx context.Context, read Reader, target checks.Referenc
 
 // get treats an object that cannot be read as missing, which can only add a warning or a wait.
 func (r *Reconciliation) get(ctx context.Context) getter {
-	return func(ref checks.Reference) *checks.Object {
+	return func(ref model.Reference) *model.Object {
 		object, _ := r.read(ctx, ref)
 		return object
 	}
 }
 
-func (r *Reconciliation) verify(preflight *checks.Object) error {
+func (r *Reconciliation) verify(preflight *model.Object) error {
 	if other := SourceOf(preflight); other != r.source {
 		return fmt.Errorf("%s uses %s; set its sourceRef to %s, or dependsOn does not compare revisions", describe(preflight.Reference()), describe(other), describe(r.source))
 	}
@@ -93,8 +93,8 @@ func movedOn(from, to string) error {
 // spec, variables and values, and for its dependencies. Otherwise a commit that edits
 // those would be checked with their old content. The preflight cannot use dependsOn for
 // this, which deadlocks with a parent that waits for the health of its children.
-func (r *Reconciliation) awaitInputs(ctx context.Context, skip []checks.Reference) error {
-	w := &waiter{Reconciliation: r, blocked: skip, seen: map[checks.Reference]bool{}}
+func (r *Reconciliation) awaitInputs(ctx context.Context, skip []model.Reference) error {
+	w := &waiter{Reconciliation: r, blocked: skip, seen: map[model.Reference]bool{}}
 	err := w.awaitOwner(ctx, r.kustomization)
 	if err != nil {
 		return err
@@ -122,13 +122,13 @@ func (r *Reconciliation) awaitInputs(ctx context.Context, skip []checks.Referenc
 type waiter struct {
 	*Reconciliation
 	// blocked cannot proceed before this check ends.
-	blocked []checks.Reference
-	seen    map[checks.Reference]bool
+	blocked []model.Reference
+	seen    map[model.Reference]bool
 }
 
-func (w *waiter) isBlocked(ref checks.Reference) bool { return slices.Contains(w.blocked, ref) }
+func (w *waiter) isBlocked(ref model.Reference) bool { return slices.Contains(w.blocked, ref) }
 
-func (w *waiter) awaitOwner(ctx context.Context, object *checks.Object) error {
+func (w *waiter) awaitOwner(ctx context.Context, object *model.Object) error {
 	if owner, found := AppliedBy(object); found {
 		return w.await(ctx, owner)
 	}
@@ -136,7 +136,7 @@ func (w *waiter) awaitOwner(ctx context.Context, object *checks.Object) error {
 }
 
 // await returns when a Kustomization and its ancestors have applied the revision.
-func (w *waiter) await(ctx context.Context, ref checks.Reference) error {
+func (w *waiter) await(ctx context.Context, ref model.Reference) error {
 	if w.seen[ref] || w.isBlocked(ref) {
 		return nil
 	}
@@ -177,11 +177,11 @@ func (w *waiter) await(ctx context.Context, ref checks.Reference) error {
 
 // hasApplied reports whether a Kustomization has written the objects of a revision,
 // healthy or not.
-func hasApplied(k *checks.Object, revision string) bool {
+func hasApplied(k *model.Object, revision string) bool {
 	if k.Get("status", "lastAttemptedRevision").Text() != revision {
 		return false
 	}
-	return slices.ContainsFunc(k.Get("status", "conditions").Items(), func(c checks.Value) bool {
+	return slices.ContainsFunc(k.Get("status", "conditions").Items(), func(c model.Value) bool {
 		if c.Get("observedGeneration").Text() != k.Get("metadata", "generation").Text() {
 			return false
 		}

@@ -5,15 +5,15 @@ import (
 	"path"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Approvals returns the objects of the artifact's files below dir that mention an approval.
-func (r *Reconciliation) Approvals(dir string, parse manifest.Parser) ([]*checks.Object, error) {
-	var objects []*checks.Object
+func (r *Reconciliation) Approvals(dir string, parse manifest.Parser) ([]*model.Object, error) {
+	var objects []*model.Object
 	for _, name := range lists.Filter(r.Files.Files(dir), discover.IsManifest) {
 		text, err := r.Files.ReadFile(name)
 		if err != nil || !bytes.Contains(text, []byte(manifest.ApprovalLabel)) {

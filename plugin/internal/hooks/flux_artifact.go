@@ -12,15 +12,15 @@ import (
 	"github.com/opencontainers/go-digest"
 	"github.com/zeebo/blake3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-func artifactRevision(source *checks.Object) string {
+func artifactRevision(source *model.Object) string {
 	return source.Get("status", "artifact", "revision").Text()
 }
 
-func downloadFiles(ctx context.Context, source *checks.Object) (*revision.Tree, error) {
+func downloadFiles(ctx context.Context, source *model.Object) (*revision.Tree, error) {
 	archive, err := downloadArtifact(ctx, source)
 	if err != nil {
 		return nil, err
@@ -36,7 +36,7 @@ func downloadFiles(ctx context.Context, source *checks.Object) (*revision.Tree, 
 }
 
 // downloadArtifact returns the verified archive that a Flux source publishes.
-func downloadArtifact(ctx context.Context, source *checks.Object) ([]byte, error) {
+func downloadArtifact(ctx context.Context, source *model.Object) ([]byte, error) {
 	name, artifact := describe(source.Reference()), source.Get("status", "artifact")
 	if artifact.Get("url").Text() == "" {
 		return nil, fmt.Errorf("%s has no artifact; check its Ready condition", name)

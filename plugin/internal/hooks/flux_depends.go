@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // RunnerName returns the name of the Kustomization that runs the Job for a gated one.
@@ -23,21 +23,21 @@ func RunnerName(target string) string {
 	return strings.TrimRight(target[:validation.LabelValueMaxLength-len(end)], ".") + end
 }
 
-func runnerOf(kustomization *checks.Object) checks.Reference {
+func runnerOf(kustomization *model.Object) model.Reference {
 	return KustomizationRef(kustomization.Namespace, RunnerName(kustomization.Name))
 }
 
 // getter returns an object, or nil.
-type getter func(checks.Reference) *checks.Object
+type getter func(model.Reference) *model.Object
 
 // dependsOn reports whether a Kustomization applies a revision only after one of the gates
 // has. Flux compares revisions between direct dependencies of the same source, so every
 // link of the chain must have that source. A HelmRelease cannot depend on a Kustomization.
-func dependsOn(kustomization *checks.Object, get getter, gates ...checks.Reference) bool {
+func dependsOn(kustomization *model.Object, get getter, gates ...model.Reference) bool {
 	if kustomization.Group() != kustomizeGroup {
 		return false
 	}
-	seen := map[checks.Reference]bool{}
+	seen := map[model.Reference]bool{}
 	for queue := dependencies(kustomization); len(queue) > 0; queue = queue[1:] {
 		ref := queue[0]
 		if seen[ref] {
@@ -57,7 +57,7 @@ func dependsOn(kustomization *checks.Object, get getter, gates ...checks.Referen
 }
 
 // waitAdvice says how to gate a unit that reads the gated source by itself.
-func waitAdvice(unit *checks.Object, runner checks.Reference) string {
+func waitAdvice(unit *model.Object, runner model.Reference) string {
 	if unit.Group() != kustomizeGroup {
 		return "publish the chart and pin its version, or rely on check in CI"
 	}

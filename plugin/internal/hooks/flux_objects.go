@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
@@ -16,26 +16,26 @@ const (
 )
 
 // KustomizationRef refers to a Flux Kustomization.
-func KustomizationRef(namespace, name string) checks.Reference {
+func KustomizationRef(namespace, name string) model.Reference {
 	return reference(kustomizeGroup, "Kustomization", namespace, name)
 }
 
 // SourceOf returns the source of a Kustomization or HelmRelease.
-func SourceOf(o *checks.Object) checks.Reference {
+func SourceOf(o *model.Object) model.Reference {
 	ref := cmp.Or(o.Find("spec", "sourceRef"), o.Find("spec", "chartRef"), o.Find("spec", "chart", "spec", "sourceRef"))
 	return reference(manifest.FluxSource, ref.Find("kind").Text(), cmp.Or(ref.Find("namespace").Text(), o.Namespace), ref.Find("name").Text())
 }
 
 // AppliedBy returns the Kustomization that applied an object.
-func AppliedBy(object *checks.Object) (checks.Reference, bool) {
+func AppliedBy(object *model.Object) (model.Reference, bool) {
 	namespace, _ := object.Label(kustomizeGroup + "/namespace")
 	name, found := object.Label(kustomizeGroup + "/name")
 	return KustomizationRef(namespace, name), found
 }
 
 // dependencies returns the entries of dependsOn that wait for the same revision.
-func dependencies(kustomization *checks.Object) []checks.Reference {
-	var refs []checks.Reference
+func dependencies(kustomization *model.Object) []model.Reference {
+	var refs []model.Reference
 	for _, entry := range kustomization.Get("spec", "dependsOn").Items() {
 		if entry.Get("readyExpr").Text() == "" {
 			refs = append(refs, KustomizationRef(cmp.Or(entry.Get("namespace").Text(), kustomization.Namespace), entry.Get("name").Text()))
@@ -45,25 +45,25 @@ func dependencies(kustomization *checks.Object) []checks.Reference {
 }
 
 // valueRefs returns the ConfigMaps and Secrets of substituteFrom or valuesFrom.
-func valueRefs(owner *checks.Object) []checks.Reference {
-	var refs []checks.Reference
+func valueRefs(owner *model.Object) []model.Reference {
+	var refs []model.Reference
 	for _, ref := range slices.Concat(owner.Get("spec", "postBuild", "substituteFrom").Items(), owner.Get("spec", "valuesFrom").Items()) {
 		refs = append(refs, reference("", ref.Get("kind").Text(), owner.Namespace, ref.Get("name").Text()))
 	}
 	return refs
 }
 
-func isFluxUnit(ref checks.Reference) bool {
+func isFluxUnit(ref model.Reference) bool {
 	return ref.Group == kustomizeGroup || ref.Group == helmGroup
 }
 
 // SecretsOf returns the Secrets that rendering a live Kustomization needs.
-func SecretsOf(ctx context.Context, read Reader, kustomization *checks.Object) ([]checks.Reference, error) {
+func SecretsOf(ctx context.Context, read Reader, kustomization *model.Object) ([]model.Reference, error) {
 	owners, err := readOwners(ctx, read, kustomization, isFluxUnit)
 	return secretRefs(owners), err
 }
 
-func secretRefs(owners []*owner) []checks.Reference {
-	refs := lists.Concat(owners, func(o *owner) []checks.Reference { return valueRefs(o.Object) })
-	return lists.Filter(lists.Distinct(refs), func(ref checks.Reference) bool { return ref.Kind == "Secret" })
+func secretRefs(owners []*owner) []model.Reference {
+	refs := lists.Concat(owners, func(o *owner) []model.Reference { return valueRefs(o.Object) })
+	return lists.Filter(lists.Distinct(refs), func(ref model.Reference) bool { return ref.Kind == "Secret" })
 }

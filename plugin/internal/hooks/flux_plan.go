@@ -6,12 +6,12 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Plan renders the artifact with the live Kustomization. trust is told the URLs of the
@@ -23,7 +23,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, tr
 	}
 	sources := &liveSources{Reconciliation: r, ctx: ctx, trust: trust}
 	graph, err := renderer.Graph(ctx, render.Input{
-		Tree: r.Files, Objects: []*checks.Object{r.kustomization},
+		Tree: r.Files, Objects: []*model.Object{r.kustomization},
 		Live: &render.Live{Get: sources.get, Artifact: sources.artifact, Chart: sources.chart},
 	})
 	if err != nil {
@@ -42,7 +42,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, tr
 	for _, u := range plan.units {
 		plan.unchanged[u.ID] = len(u.Inputs) == 0 && sources.isApplied(u.Definition.Object, desired)
 	}
-	plan.secrets = lists.Pick(secretRefs(owners), func(ref checks.Reference) (*checks.Object, bool) {
+	plan.secrets = lists.Pick(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {
 		secret, _ := sources.get(ref) // the render reports a refusal, if it needs the Secret
 		return secret, secret != nil
 	})
@@ -52,12 +52,12 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, tr
 }
 
 // isApplied reports whether the cluster already has a unit's definition, source and values.
-func (s *liveSources) isApplied(definition *checks.Object, desired *checks.Snapshot) bool {
+func (s *liveSources) isApplied(definition *model.Object, desired *model.Snapshot) bool {
 	source := SourceOf(definition)
 	if source == s.source || !isFluxUnit(definition.Reference()) {
 		return false
 	}
-	return !slices.ContainsFunc(append(valueRefs(definition), definition.Reference(), source), func(ref checks.Reference) bool {
+	return !slices.ContainsFunc(append(valueRefs(definition), definition.Reference(), source), func(ref model.Reference) bool {
 		next, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
 		if !rendered || ref.GroupKind == manifest.Secret && next.Mentions(manifest.Ciphertext) {
 			return false // The render took the live one.
@@ -87,9 +87,9 @@ func (p *Plan) dropIdleReleases() {
 }
 
 // warnings lists the ways around the gate that this setup has.
-func (r *Reconciliation) warnings(units []*render.Unit, desired *checks.Snapshot, live getter) (warnings []string) {
+func (r *Reconciliation) warnings(units []*render.Unit, desired *model.Snapshot, live getter) (warnings []string) {
 	// A dependency counts as the revision defines it.
-	next := func(ref checks.Reference) *checks.Object {
+	next := func(ref model.Reference) *model.Object {
 		if object, rendered := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); rendered {
 			return object
 		}

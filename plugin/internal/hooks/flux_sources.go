@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -18,24 +18,24 @@ type liveSources struct {
 	ctx   context.Context
 	trust func(url string)
 
-	objects cache[*checks.Object]
+	objects cache[*model.Object]
 	trees   cache[*revision.Tree]
 	charts  cache[[]byte]
 }
 
 type cache[T any] struct {
-	results manifest.Memo[checks.Reference, func() (T, error)]
+	results manifest.Memo[model.Reference, func() (T, error)]
 }
 
-func (c *cache[T]) get(ref checks.Reference, load func() (T, error)) (T, error) {
+func (c *cache[T]) get(ref model.Reference, load func() (T, error)) (T, error) {
 	return c.results.Get(ref, func() func() (T, error) {
 		value, err := load()
 		return func() (T, error) { return value, err }
 	})()
 }
 
-func (s *liveSources) get(ref checks.Reference) (*checks.Object, error) {
-	return s.objects.get(ref, func() (*checks.Object, error) {
+func (s *liveSources) get(ref model.Reference) (*model.Object, error) {
+	return s.objects.get(ref, func() (*model.Object, error) {
 		object, err := s.read(s.ctx, ref)
 		if object != nil && ref.Group == manifest.FluxSource {
 			s.trust(object.Get("spec", "url").Text())
@@ -45,7 +45,7 @@ func (s *liveSources) get(ref checks.Reference) (*checks.Object, error) {
 }
 
 // current returns a live source if it is up to date with the given spec, and otherwise nil.
-func (s *liveSources) current(ref checks.Reference, spec checks.Value) (*checks.Object, error) {
+func (s *liveSources) current(ref model.Reference, spec model.Value) (*model.Object, error) {
 	live, err := s.get(ref)
 	if live == nil || !sameSpec(spec, live.Find("spec")) {
 		return nil, err
@@ -57,7 +57,7 @@ func (s *liveSources) current(ref checks.Reference, spec checks.Value) (*checks.
 	return live, nil
 }
 
-func (s *liveSources) artifact(ref checks.Reference, next *checks.Object) (*revision.Tree, error) {
+func (s *liveSources) artifact(ref model.Reference, next *model.Object) (*revision.Tree, error) {
 	if ref == s.source {
 		return s.Files, nil
 	}
@@ -74,7 +74,7 @@ func (s *liveSources) artifact(ref checks.Reference, next *checks.Object) (*revi
 }
 
 // chart returns the artifact of a release's chart, or nil if the release asks for another one.
-func (s *liveSources) chart(release, source *checks.Object) (*render.LiveChart, error) {
+func (s *liveSources) chart(release, source *model.Object) (*render.LiveChart, error) {
 	if source == nil {
 		return nil, nil
 	}
@@ -95,7 +95,7 @@ func (s *liveSources) chart(release, source *checks.Object) (*render.LiveChart, 
 // installedVersion returns the chart version of a release that was last made from a source's
 // present artifact. A feature gate decides whether helm-controller adds the artifact's digest
 // to that version, so it is read and not computed.
-func (s *liveSources) installedVersion(release, source *checks.Object) string {
+func (s *liveSources) installedVersion(release, source *model.Object) string {
 	installed, _ := s.get(release.Reference()) // without it, the version stays unknown
 	if installed == nil {
 		return ""
@@ -118,10 +118,10 @@ var specDefaults = []string{
 }
 
 // sameSpec compares the specs of Flux objects, apart from timing and defaults.
-func sameSpec(a, b checks.Value) bool {
+func sameSpec(a, b model.Value) bool {
 	// A HelmChart is in the namespace of its source, and repeats neither that nor its apiVersion.
 	isChart := a.Find("chart").IsScalar()
-	skip := func(key string, value checks.Value) bool {
+	skip := func(key string, value model.Value) bool {
 		if key == "namespace" || key == "apiVersion" {
 			return isChart
 		}

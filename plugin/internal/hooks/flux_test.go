@@ -16,19 +16,19 @@ import (
 	"github.com/zeebo/blake3"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // readerOf serves the objects of a YAML stream.
 func readerOf(t *testing.T, stream string) Reader {
-	objects := map[checks.Reference]*checks.Object{}
+	objects := map[model.Reference]*model.Object{}
 	for document := range strings.SplitSeq(stream, "\n---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(document), &node))
-		object := checks.NewObject(node.Content[0], checks.Origin{})
+		object := model.NewObject(node.Content[0], model.Origin{})
 		objects[object.Reference()] = object
 	}
-	return func(_ context.Context, ref checks.Reference) (*checks.Object, error) { return objects[ref], nil }
+	return func(_ context.Context, ref model.Reference) (*model.Object, error) { return objects[ref], nil }
 }
 
 const liveFlux = `
@@ -65,7 +65,7 @@ spec: {sourceRef: {kind: GitRepository, name: ` + source + `}, dependsOn: [{name
 }
 
 func TestSameSpec(t *testing.T) {
-	value := func(text string) checks.Value {
+	value := func(text string) model.Value {
 		ref := reference("", "Spec", "", "a")
 		object, _ := readerOf(t, "{apiVersion: v1, kind: Spec, metadata: {name: a}, spec: "+text+"}")(t.Context(), ref)
 		return object.Get("spec")

@@ -5,7 +5,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 )
 
@@ -14,17 +14,17 @@ const topologyOwned = "topology.cluster.x-k8s.io/owned"
 
 // owner is a live Kustomization, HelmRelease, Application or ApplicationSet.
 type owner struct {
-	*checks.Object
+	*model.Object
 	parent    *owner
-	inventory []checks.Reference
+	inventory []model.Reference
 	// idle is true if the sync leaves its objects alone.
 	idle bool
 }
 
 // readOwners returns root and the owners below it that follow selects, parents first.
-func readOwners(ctx context.Context, read Reader, root *checks.Object, follow func(checks.Reference) bool) (owners []*owner, err error) {
+func readOwners(ctx context.Context, read Reader, root *model.Object, follow func(model.Reference) bool) (owners []*owner, err error) {
 	owners = []*owner{{Object: root}}
-	seen := map[checks.Reference]bool{root.Reference(): true}
+	seen := map[model.Reference]bool{root.Reference(): true}
 	for i := 0; i < len(owners); i++ {
 		parent := owners[i]
 		if parent.inventory, err = inventory.Entries(parent.Object); err != nil {
@@ -48,14 +48,14 @@ func readOwners(ctx context.Context, read Reader, root *checks.Object, follow fu
 }
 
 // isRemote reports whether an owner applies its objects to another cluster.
-func isRemote(o *checks.Object) bool {
+func isRemote(o *model.Object) bool {
 	to := cmp.Or(o.Get("spec", "destination", "name").Text(), o.Get("spec", "destination", "server").Text(), "in-cluster")
 	return o.Get("spec", "kubeConfig").Exists() || to != "in-cluster" && !strings.HasPrefix(to, "https://kubernetes.default.svc")
 }
 
 // installed reports whether helm-controller labelled an object as this release's. Older
 // versions keep no inventory. Cluster API copies labels to the objects that it creates.
-func (o *owner) installed(object *checks.Object) bool {
+func (o *owner) installed(object *model.Object) bool {
 	namespace, _ := object.Label(helmGroup + "/namespace")
 	name, _ := object.Label(helmGroup + "/name")
 	_, generated := object.Label(topologyOwned)
@@ -64,7 +64,7 @@ func (o *owner) installed(object *checks.Object) bool {
 
 // lost reports whether an object of the inventory is already being deleted, or was
 // adopted by another Kustomization, in which case Flux does not prune it.
-func (o *owner) lost(object *checks.Object) bool {
+func (o *owner) lost(object *model.Object) bool {
 	current, labelled := AppliedBy(object)
 	return object.Get("metadata", "deletionTimestamp").Exists() || o.Group() == kustomizeGroup && labelled && current != o.Reference()
 }

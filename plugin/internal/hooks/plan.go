@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -25,15 +25,15 @@ type Plan struct {
 	units  []*render.Unit
 	owners []*owner
 	// secrets are the live Secrets that hold variables or values.
-	secrets []*checks.Object
+	secrets []*model.Object
 	// withheld are the Secrets of an Application that no machine reads.
-	withheld []*checks.Object
+	withheld []*model.Object
 	// unchanged are the units whose inputs equal the live ones.
 	unchanged map[render.ID]bool
 }
 
 // Desired returns the rendered objects.
-func (p *Plan) Desired() *checks.Snapshot { return (&pipeline.Side{Extra: p.units}).Snapshot() }
+func (p *Plan) Desired() *model.Snapshot { return (&pipeline.Side{Extra: p.units}).Snapshot() }
 
 // Objects lists everything that the sync applies, except the hooks of Argo CD.
 func (p *Plan) Objects() []*render.Object {
@@ -52,7 +52,7 @@ func (p *Plan) Objects() []*render.Object {
 }
 
 // LiveBase reads the live objects that the rules compare the given ones with.
-type LiveBase func(context.Context, *checks.Snapshot) (*checks.Snapshot, error)
+type LiveBase func(context.Context, *model.Snapshot) (*model.Snapshot, error)
 
 // Compare compares the plan with the cluster.
 func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase LiveBase) (*pipeline.Change, error) {
@@ -69,9 +69,9 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 	if err != nil {
 		return nil, err
 	}
-	live = live.With(lists.Filter(secrets, func(o *checks.Object) bool { return !contains(live, o.Reference()) })...)
+	live = live.With(lists.Filter(secrets, func(o *model.Object) bool { return !contains(live, o.Reference()) })...)
 
-	objects := map[checks.Reference]*checks.Object{}
+	objects := map[model.Reference]*model.Object{}
 	for _, o := range slices.Concat(undelivered, live.All()) {
 		objects[o.Reference()] = o
 	}
@@ -83,19 +83,19 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 
 // undelivered returns the Namespaces, pools, classes, infrastructure and templates in use that the sync may delete, and
 // completes the inventories of HelmReleases.
-func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired *checks.Snapshot) ([]*checks.Object, error) {
+func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired *model.Snapshot) ([]*model.Object, error) {
 	pools, err := live.Prunable(ctx, cluster)
 	if err != nil {
 		return nil, err
 	}
-	var found []*checks.Object
-	removed := map[checks.Reference]bool{}
+	var found []*model.Object
+	removed := map[model.Reference]bool{}
 	required := kinds.NewRequired(kinds.Referrers(desired))
 	for _, o := range p.owners {
 		if o.idle {
 			o.inventory = nil
 		} else if len(o.inventory) == 0 {
-			o.inventory = lists.Map(lists.Filter(pools, o.installed), (*checks.Object).Reference)
+			o.inventory = lists.Map(lists.Filter(pools, o.installed), (*model.Object).Reference)
 		}
 		for _, ref := range o.inventory {
 			removed[ref] = !contains(desired, ref)
@@ -118,19 +118,19 @@ func (p *Plan) undelivered(ctx context.Context, cluster *source.Cluster, desired
 			namespaces[ref.Name] = true
 		}
 	}
-	return append(found, lists.Filter(pools, func(o *checks.Object) bool {
+	return append(found, lists.Filter(pools, func(o *model.Object) bool {
 		return !contains(desired, o.Reference()) && (removed[o.Reference()] || namespaces[o.Namespace])
 	})...), nil
 }
 
 // takesMachinesAlong reports whether deleting an object that is no pool may delete machines.
-func takesMachinesAlong(gk checks.GroupKind) bool {
+func takesMachinesAlong(gk model.GroupKind) bool {
 	roles := []kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}
 	return manifest.IsNamespace(gk) || kinds.IsHost(gk) || slices.Contains(roles, kinds.RoleOf(gk))
 }
 
 // baseUnits turns the inventories into the units of the base side.
-func (p *Plan) baseUnits(objects map[checks.Reference]*checks.Object, desired *checks.Snapshot) []*render.Unit {
+func (p *Plan) baseUnits(objects map[model.Reference]*model.Object, desired *model.Snapshot) []*render.Unit {
 	units := map[*owner]*render.Unit{}
 	return lists.Map(p.owners, func(o *owner) *render.Unit {
 		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], Home: ".", Selected: true}
@@ -155,9 +155,9 @@ func (p *Plan) baseUnits(objects map[checks.Reference]*checks.Object, desired *c
 }
 
 // unmanaged makes a unit of the pools that no inventory lists, which go with their Namespace.
-func unmanaged(undelivered []*checks.Object, live map[checks.Reference]*checks.Object, managed []*render.Unit) []*render.Unit {
+func unmanaged(undelivered []*model.Object, live map[model.Reference]*model.Object, managed []*render.Unit) []*render.Unit {
 	listed := (&pipeline.Side{Extra: managed}).Snapshot()
-	pools := lists.Pick(undelivered, func(o *checks.Object) (*checks.Object, bool) {
+	pools := lists.Pick(undelivered, func(o *model.Object) (*model.Object, bool) {
 		_, generated := o.Label(topologyOwned)
 		return live[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(listed, o.Reference())
 	})
@@ -167,11 +167,11 @@ func unmanaged(undelivered []*checks.Object, live map[checks.Reference]*checks.O
 	return []*render.Unit{render.Plain(pools)}
 }
 
-func unitID(o *checks.Object) render.ID {
+func unitID(o *model.Object) render.ID {
 	return render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 }
 
-func contains(s *checks.Snapshot, ref checks.Reference) bool {
+func contains(s *model.Snapshot, ref model.Reference) bool {
 	_, found := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	return found
 }

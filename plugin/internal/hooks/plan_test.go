@@ -6,13 +6,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 func TestPrunedInfrastructureIsRead(t *testing.T) {
-	group := checks.Reference{GroupKind: checks.GroupKind{Group: "infrastructure.cluster.x-k8s.io", Kind: "AWSMachinePool"}, Namespace: "fleet", Name: "batch"}
+	group := model.Reference{GroupKind: model.GroupKind{Group: "infrastructure.cluster.x-k8s.io", Kind: "AWSMachinePool"}, Namespace: "fleet", Name: "batch"}
 	server := fakekube.New(t)
 	server.Kinds = append(server.Kinds, fakekube.Kind{Group: group.Group, Version: "v1beta2", Resource: "awsmachinepools", Kind: group.Kind})
 	server.Add(t, "{apiVersion: "+group.Group+"/v1beta2, kind: AWSMachinePool, metadata: {name: batch, namespace: fleet}}")
@@ -21,8 +21,8 @@ func TestPrunedInfrastructureIsRead(t *testing.T) {
 	cluster, err := source.NewCluster(flags, "hub")
 	require.NoError(t, err)
 
-	plan := &Plan{owners: []*owner{{inventory: []checks.Reference{group}}}}
-	found, err := plan.undelivered(t.Context(), cluster, checks.NewBuilder().Snapshot())
+	plan := &Plan{owners: []*owner{{inventory: []model.Reference{group}}}}
+	found, err := plan.undelivered(t.Context(), cluster, model.NewBuilder().Snapshot())
 	require.NoError(t, err)
 	require.Len(t, found, 1)
 	require.Equal(t, group, found[0].Reference())

@@ -7,18 +7,18 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Reader gets a live object, or nil if it does not exist.
-type Reader func(context.Context, checks.Reference) (*checks.Object, error)
+type Reader func(context.Context, model.Reference) (*model.Object, error)
 
 // NewReader reads from a cluster. A refused read is an error, never a missing object.
 func NewReader(cluster *source.Cluster) Reader {
-	return func(ctx context.Context, ref checks.Reference) (*checks.Object, error) {
-		return retry(ctx, func() (*checks.Object, error) {
-			reading, err := cluster.FollowAll(ctx, []checks.Reference{ref}, "")
+	return func(ctx context.Context, ref model.Reference) (*model.Object, error) {
+		return retry(ctx, func() (*model.Object, error) {
+			reading, err := cluster.FollowAll(ctx, []model.Reference{ref}, "")
 			if apierrors.IsUnauthorized(err) {
 				return nil, err
 			} else if err != nil {
@@ -35,11 +35,11 @@ func NewReader(cluster *source.Cluster) Reader {
 }
 
 // ForbiddenError is a read that RBAC refused.
-type ForbiddenError struct{ ref checks.Reference }
+type ForbiddenError struct{ ref model.Reference }
 
 func (e *ForbiddenError) Error() string { return "get " + describe(e.ref) + ": forbidden" }
 
-func forbidden(ref checks.Reference) error {
+func forbidden(ref model.Reference) error {
 	command := "preflight init again"
 	if ref.Kind == "Secret" {
 		command += " with --secret " + path.Join(ref.Namespace, ref.Name)
@@ -48,7 +48,7 @@ func forbidden(ref checks.Reference) error {
 }
 
 // Require gets an object that must exist.
-func (read Reader) Require(ctx context.Context, ref checks.Reference) (*checks.Object, error) {
+func (read Reader) Require(ctx context.Context, ref model.Reference) (*model.Object, error) {
 	object, err := read(ctx, ref)
 	if err == nil && object == nil {
 		err = fmt.Errorf("%s not found", describe(ref))
@@ -56,10 +56,10 @@ func (read Reader) Require(ctx context.Context, ref checks.Reference) (*checks.O
 	return object, err
 }
 
-func reference(group, kind, namespace, name string) checks.Reference {
-	return checks.Reference{GroupKind: checks.GroupKind{Group: group, Kind: kind}, Namespace: namespace, Name: name}
+func reference(group, kind, namespace, name string) model.Reference {
+	return model.Reference{GroupKind: model.GroupKind{Group: group, Kind: kind}, Namespace: namespace, Name: name}
 }
 
-func describe(ref checks.Reference) string {
+func describe(ref model.Reference) string {
 	return ref.Kind + " " + path.Join(ref.Namespace, ref.Name)
 }

@@ -8,14 +8,14 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 // prunedSecrets returns the Secrets and ConfigMaps that the sync may delete although machines
 // may read them, and the objects that make such Secrets. Only the latter can be read.
-func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *checks.Snapshot) ([]*checks.Object, error) {
-	var pruned []*checks.Object
+func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *model.Snapshot) ([]*model.Object, error) {
+	var pruned []*model.Object
 	for _, o := range p.owners {
 		for _, ref := range o.inventory {
 			if !slices.Contains(kinds.DataHolders, ref.GroupKind) || contains(desired, ref) {
@@ -35,7 +35,7 @@ func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *checks.S
 }
 
 // readDataHolder gives only the name of an object that the role may not read.
-func readDataHolder(ctx context.Context, read Reader, ref checks.Reference) (*checks.Object, error) {
+func readDataHolder(ctx context.Context, read Reader, ref model.Reference) (*model.Object, error) {
 	if kinds.MakesSecret(ref.GroupKind) {
 		object, err := read(ctx, ref)
 		if _, refused := errors.AsType[*ForbiddenError](err); refused {
@@ -53,7 +53,7 @@ func readDataHolder(ctx context.Context, read Reader, ref checks.Reference) (*ch
 	if err != nil {
 		return nil, err
 	}
-	return checks.NewObject(&root, checks.Origin{}), nil
+	return model.NewObject(&root, model.Origin{}), nil
 }
 
 // maskedValue is what Argo CD has instead of a value. It is valid base64.
@@ -83,15 +83,15 @@ func withoutSecretValues(text string) []byte {
 
 	metadata, _ := kept["metadata"].(map[string]any)
 	annotations, _ := metadata["annotations"].(map[string]any)
-	delete(annotations, checks.LastApplied) // a copy of the manifest
+	delete(annotations, model.LastApplied) // a copy of the manifest
 
 	masked, _ := json.Marshal(kept) // it came from JSON
 	return masked
 }
 
 // machinesMayRead reports whether an object of Cluster API has the name of a Secret or ConfigMap in it.
-func machinesMayRead(objects []*checks.Object, name string) bool {
-	return slices.ContainsFunc(objects, func(o *checks.Object) bool {
+func machinesMayRead(objects []*model.Object, name string) bool {
+	return slices.ContainsFunc(objects, func(o *model.Object) bool {
 		return kinds.InAPI(o.Group()) && o.Group() != kinds.HyperShift && o.Mentions(name)
 	})
 }

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
@@ -17,7 +17,7 @@ func TestSyncKeepsNoValueOfASecret(t *testing.T) {
 		`{"apiVersion": "bootstrap.cluster.x-k8s.io/v1beta2", "kind": "KubeadmConfig", "metadata": {"name": "a"},
 			"spec": {"files": [{"contentFrom": {"secret": {"name": "mirror", "key": "hosts"}}}]}}`,
 		`{"apiVersion": "v1", "kind": "Secret",
-			"metadata": {"name": "mirror", "annotations": {"` + checks.LastApplied + `": "` + value + `"}},
+			"metadata": {"name": "mirror", "annotations": {"` + model.LastApplied + `": "` + value + `"}},
 			"data": {"hosts": "` + value + `"}, "stringData": {"token": {"nested": "` + value + `"}}, "Data": "` + value + `"}`,
 		`{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "unread"}, "data": {"hosts": "` + value + `"}}`,
 	}}

@@ -10,13 +10,13 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	operator "k8s.io/apimachinery/pkg/selection"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -24,14 +24,14 @@ import (
 // Base reads from the cluster what the desired objects are compared with.
 // Without any that could be compared the cluster is not contacted. Objects of machineKinds
 // are compared too, although no rule reads them.
-func (conn *Connection) Base(ctx context.Context, desired *checks.Snapshot, machineKinds []kinds.Link) (*checks.Snapshot, error) {
+func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds []kinds.Link) (*model.Snapshot, error) {
 	var n baseNeeds
 	for _, obj := range desired.All() {
 		n.add(obj)
 	}
 	named, installed := comparedByName(desired, machineKinds), lists.Filter(desired.All(), install.Defines)
 	if len(n.listings())+len(named)+len(installed) == 0 {
-		return checks.NewBuilder().Snapshot(), nil
+		return model.NewBuilder().Snapshot(), nil
 	}
 	c, err := conn.Open()
 	if err != nil {
@@ -40,7 +40,7 @@ func (conn *Connection) Base(ctx context.Context, desired *checks.Snapshot, mach
 	p := NewProgress(conn.log, "reading cluster "+cmp.Or(c.Context, "(no context)"))
 	defer p.Stop()
 	c.Read = p.Add
-	c.Versions = map[checks.GroupKind]string{}
+	c.Versions = map[model.GroupKind]string{}
 	for _, gk := range desired.Kinds() {
 		c.Versions[gk] = desired.List(gk, "")[0].Version()
 	}
@@ -82,9 +82,9 @@ func (conn *Connection) Base(ctx context.Context, desired *checks.Snapshot, mach
 
 // addNamed reads objects by name. No role that we ship can cover a provider's own API group, so
 // a refusal there is optional evidence.
-func addNamed(ctx context.Context, c *source.Cluster, desired *checks.Snapshot, named []checks.Reference, r *source.Reading) error {
+func addNamed(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
 	required := kinds.NewRequired(kinds.Referrers(desired, r.Snapshot()))
-	var usual, ownGroup []checks.Reference
+	var usual, ownGroup []model.Reference
 	for _, ref := range named {
 		if required.RoleOf(ref) == kinds.Unrelated || kinds.InAPI(ref.Group) {
 			usual = append(usual, ref)
@@ -109,8 +109,8 @@ func addNamed(ctx context.Context, c *source.Cluster, desired *checks.Snapshot, 
 
 // comparedByName lists the machine-related objects of kinds that no rule reads. Without
 // their live state, an edit would look like a new object.
-func comparedByName(desired *checks.Snapshot, machineKinds []kinds.Link) []checks.Reference {
-	var out []checks.Reference
+func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.Reference {
+	var out []model.Reference
 	related := kinds.NewInputs(desired.All())
 	for _, object := range desired.All() {
 		switch gk := object.GroupKind(); {
@@ -137,7 +137,7 @@ type baseNeeds struct {
 	deployments []string
 }
 
-func (n *baseNeeds) add(o *checks.Object) {
+func (n *baseNeeds) add(o *model.Object) {
 	switch gk := o.GroupKind(); {
 	case gk == nodepool.NodePoolKind:
 		n.pool(o.Namespace, o.Get("spec", "clusterName").Text())
@@ -152,7 +152,7 @@ func (n *baseNeeds) add(o *checks.Object) {
 		if gk.Kind == "MachineDeployment" {
 			n.deployments = append(n.deployments, o.Name)
 		}
-		n.clusters = append(n.clusters, o.Namespace, checks.ClassOf(o).Namespace)
+		n.clusters = append(n.clusters, o.Namespace, model.ClassOf(o).Namespace)
 	}
 }
 
@@ -222,4 +222,4 @@ func baseListing(r source.Resource, spaces []string, everywhere bool) source.Lis
 }
 
 // InputProviderKind is named by a ResourceSet without its group.
-var InputProviderKind = checks.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSetInputProvider"}
+var InputProviderKind = model.GroupKind{Group: "fluxcd.controlplane.io", Kind: "ResourceSetInputProvider"}

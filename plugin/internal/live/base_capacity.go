@@ -4,18 +4,18 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // addCapacity reads the hosts and IP pools that the pools of the input may take from, and the
 // templates that say so. Only rollout/no-room needs them, so a refusal is no more than its note.
-func addCapacity(ctx context.Context, c *source.Cluster, desired *checks.Snapshot, r *source.Reading) error {
+func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) error {
 	live := r.Snapshot()
 	templates, err := c.FollowAll(ctx, claimingTemplates(desired, live), capacity.Evidence)
 	if err != nil {
@@ -39,8 +39,8 @@ func addCapacity(ctx context.Context, c *source.Cluster, desired *checks.Snapsho
 
 // claimingTemplates lists the unread machine templates and infrastructure clusters that say what
 // the machines of the input take.
-func claimingTemplates(desired, live *checks.Snapshot) []checks.Reference {
-	var out []checks.Reference
+func claimingTemplates(desired, live *model.Snapshot) []model.Reference {
+	var out []model.Reference
 	for _, o := range desired.All() {
 		refs := manifest.References(o)
 		if cluster, ok := live.Get(manifest.Cluster, o.Namespace, clusterNameOf(o)); ok {
@@ -58,7 +58,7 @@ func claimingTemplates(desired, live *checks.Snapshot) []checks.Reference {
 	return lists.Distinct(out)
 }
 
-func clusterNameOf(o *checks.Object) string {
+func clusterNameOf(o *model.Object) string {
 	if name, labelled := o.Label(kinds.ClusterAPI + "/cluster-name"); labelled {
 		return name
 	}
@@ -66,7 +66,7 @@ func clusterNameOf(o *checks.Object) string {
 }
 
 // capacityListings asks for the kinds that some objects need, unless they were listed before.
-func capacityListings(c *source.Cluster, objects []*checks.Object, listed map[string]bool) []source.Listing {
+func capacityListings(c *source.Cluster, objects []*model.Object, listed map[string]bool) []source.Listing {
 	namespaces := map[string][]string{}
 	for _, o := range objects {
 		for _, kind := range capacityKinds(o) {
@@ -88,7 +88,7 @@ func capacityListings(c *source.Cluster, objects []*checks.Object, listed map[st
 
 // capacityKinds names the kinds that the machines of an object may take from. A ClusterClass or a
 // Cluster can name an IP pool in a patch or a variable, so their whole text counts.
-func capacityKinds(o *checks.Object) []string {
+func capacityKinds(o *model.Object) []string {
 	if !kinds.Describes(o.GroupKind()) {
 		return nil
 	}

@@ -5,19 +5,19 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // controllers reads the running side of the objects that install controllers. A refusal
 // is only a warning: roles that were granted for pools do not cover these kinds.
-func (conn *Connection) controllers(ctx context.Context, c *source.Cluster, installed []*checks.Object) ([]*checks.Object, error) {
-	r, err := c.FollowAll(ctx, lists.Map(installed, (*checks.Object).Reference), "controllers")
+func (conn *Connection) controllers(ctx context.Context, c *source.Cluster, installed []*model.Object) ([]*model.Object, error) {
+	r, err := c.FollowAll(ctx, lists.Map(installed, (*model.Object).Reference), "controllers")
 	if err != nil {
 		return nil, err
 	}
@@ -30,8 +30,8 @@ func (conn *Connection) controllers(ctx context.Context, c *source.Cluster, inst
 
 // decidingControllers lists what shows the releases on which the answer depends: that of the
 // core controller for pins, and that of the control plane provider for versions of Kubernetes.
-func decidingControllers(desired *checks.Snapshot) []checks.Reference {
-	var refs []checks.Reference
+func decidingControllers(desired *model.Snapshot) []model.Reference {
+	var refs []model.Reference
 	if slices.ContainsFunc(desired.All(), install.HasPins) {
 		refs = install.DefaultObjects(provider.ControllerLabelled("cluster-api"))
 	}
@@ -42,9 +42,9 @@ func decidingControllers(desired *checks.Snapshot) []checks.Reference {
 }
 
 // withControllers adds those of the objects that exist and may be read.
-func withControllers(ctx context.Context, c *source.Cluster, running []*checks.Object, refs []checks.Reference) ([]*checks.Object, error) {
+func withControllers(ctx context.Context, c *source.Cluster, running []*model.Object, refs []model.Reference) ([]*model.Object, error) {
 	for _, ref := range refs {
-		if slices.ContainsFunc(running, func(o *checks.Object) bool { return o.Reference() == ref }) {
+		if slices.ContainsFunc(running, func(o *model.Object) bool { return o.Reference() == ref }) {
 			continue
 		}
 		o, found, err := c.Follow(ctx, ref)

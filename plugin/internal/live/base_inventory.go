@@ -5,28 +5,28 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // State is the state of a cluster that an input is compared with.
 type State struct {
-	*checks.Snapshot
+	*model.Snapshot
 	// Missing are the refused reads that may hide a deletion.
-	Missing []checks.Problem
+	Missing []model.Problem
 }
 
 // Units lists the units of an input, given what is read of the cluster so far, which may be nil.
-type Units func(cluster *checks.Snapshot) []*render.Unit
+type Units func(cluster *model.Snapshot) []*render.Unit
 
 // State is Base with what the Flux and Argo CD units of the input have delivered and no
 // longer do, and with the definitions that show that.
-func (conn *Connection) State(ctx context.Context, desired *checks.Snapshot, units Units, machineKinds []kinds.Link) (State, error) {
+func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, units Units, machineKinds []kinds.Link) (State, error) {
 	var delivered deliveries
 	var err error
 	if listings := inventoryListings(desired, units(nil)); len(listings) > 0 {
@@ -39,7 +39,7 @@ func (conn *Connection) State(ctx context.Context, desired *checks.Snapshot, uni
 		return State{}, err
 	}
 	// Base reads the API version of the input, so its copies are kept.
-	unread := lists.Filter(slices.Concat(delivered.definitions, delivered.leaving), func(object *checks.Object) bool {
+	unread := lists.Filter(slices.Concat(delivered.definitions, delivered.leaving), func(object *model.Object) bool {
 		_, found := live.Get(object.GroupKind(), object.Namespace, object.Name)
 		return !found
 	})
@@ -49,11 +49,11 @@ func (conn *Connection) State(ctx context.Context, desired *checks.Snapshot, uni
 // deliveries is what a cluster says about its units.
 type deliveries struct {
 	// leaving are the objects that the input no longer delivers, and the pools that may go with them.
-	definitions, leaving []*checks.Object
-	missing              []checks.Problem
+	definitions, leaving []*model.Object
+	missing              []model.Problem
 }
 
-func (conn *Connection) readDeliveries(ctx context.Context, listings []source.Listing, desired *checks.Snapshot, units Units) (deliveries, error) {
+func (conn *Connection) readDeliveries(ctx context.Context, listings []source.Listing, desired *model.Snapshot, units Units) (deliveries, error) {
 	c, err := conn.Open()
 	if err != nil {
 		return deliveries{}, err
@@ -68,9 +68,9 @@ func (conn *Connection) readDeliveries(ctx context.Context, listings []source.Li
 		return deliveries{}, err
 	}
 	// The listing has only the metadata of pools, and of other kinds only their names.
-	leaving := lists.Filter(found.Undelivered(desired), func(o *checks.Object) bool { return !slices.Contains(inventory.Kinds, o.GroupKind()) })
+	leaving := lists.Filter(found.Undelivered(desired), func(o *model.Object) bool { return !slices.Contains(inventory.Kinds, o.GroupKind()) })
 	leaving = append(leaving, takenAlong(leaving, found.Foreign)...)
-	reading, err = c.FollowAll(ctx, lists.Map(leaving, (*checks.Object).Reference), "")
+	reading, err = c.FollowAll(ctx, lists.Map(leaving, (*model.Object).Reference), "")
 	if err != nil {
 		return deliveries{}, err
 	}
@@ -92,9 +92,9 @@ func (conn *Connection) readDeliveries(ctx context.Context, listings []source.Li
 
 // inventoryListings asks for the units of the tools that the input uses, and for the metadata of
 // all pools: the input may have none left in their namespace.
-func inventoryListings(desired *checks.Snapshot, units []*render.Unit) []source.Listing {
+func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.Listing {
 	var groups []string
-	namespaces := lists.Map(desired.All(), func(o *checks.Object) string { return o.Namespace })
+	namespaces := lists.Map(desired.All(), func(o *model.Object) string { return o.Namespace })
 	for _, u := range units {
 		if !inventory.IsOwner(u) {
 			continue
@@ -127,8 +127,8 @@ func inventoryListings(desired *checks.Snapshot, units []*render.Unit) []source.
 }
 
 // takenAlong lists the pools of other units that go with a Namespace or a CRD.
-func takenAlong(undelivered, foreign []*checks.Object) []*checks.Object {
-	var out []*checks.Object
+func takenAlong(undelivered, foreign []*model.Object) []*model.Object {
+	var out []*model.Object
 	for _, o := range undelivered {
 		for _, pool := range foreign {
 			inNamespace := manifest.IsNamespace(o.GroupKind()) && o.Name == pool.Namespace
@@ -143,9 +143,9 @@ func takenAlong(undelivered, foreign []*checks.Object) []*checks.Object {
 
 // mayHideDeletion reports whether a refused listing may hide the deletion of a pool. The marks
 // on a pool name its unit, so the definitions are needed only if the input lacks that unit.
-func mayHideDeletion(refused checks.GroupKind, foreign []*checks.Object) bool {
+func mayHideDeletion(refused model.GroupKind, foreign []*model.Object) bool {
 	if !slices.Contains(inventory.Kinds, refused) {
 		return kinds.HasVerdict(refused)
 	}
-	return slices.ContainsFunc(foreign, func(pool *checks.Object) bool { return inventory.NamesUnitOf(pool, refused) })
+	return slices.ContainsFunc(foreign, func(pool *model.Object) bool { return inventory.NamesUnitOf(pool, refused) })
 }

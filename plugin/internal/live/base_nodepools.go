@@ -4,17 +4,17 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // deployedOfNodePools reads what shows the deployed state of NodePools where their specs do not.
 // A refusal is no problem of the whole base: it makes only those verdicts unknown that need the object.
-func deployedOfNodePools(ctx context.Context, c *source.Cluster, desired *checks.Snapshot, r *source.Reading) ([]*checks.Object, error) {
+func deployedOfNodePools(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) ([]*model.Object, error) {
 	if len(r.Objects(nodepool.NodePoolKind)) == 0 {
 		return nil, nil
 	}
@@ -33,16 +33,16 @@ func deployedOfNodePools(ctx context.Context, c *source.Cluster, desired *checks
 }
 
 // heldTemplates lists the machine templates of the pools that the operator may have left behind their specs.
-func heldTemplates(base *checks.Snapshot) []checks.Reference {
-	var refs []checks.Reference
+func heldTemplates(base *model.Snapshot) []model.Reference {
+	var refs []model.Reference
 	for _, p := range nodepool.NewFleet(base, nodepool.Parameters{}).Pools() {
 		if p.Workload == nil || !mayBeHeld(p) {
 			continue
 		}
 
 		workload := p.Workload.Object
-		kind := checks.RefKind(workload.Follow("spec.template.spec.infrastructureRef"))
-		refs = append(refs, checks.Reference{GroupKind: kind, Namespace: workload.Namespace, Name: p.Workload.Template})
+		kind := model.RefKind(workload.Follow("spec.template.spec.infrastructureRef"))
+		refs = append(refs, model.Reference{GroupKind: kind, Namespace: workload.Namespace, Name: p.Workload.Template})
 	}
 	return refs
 }
@@ -52,12 +52,12 @@ func mayBeHeld(p *nodepool.Pool) bool {
 		return true
 	}
 
-	stops := reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*checks.Snapshot{p.Snapshot}})
+	stops := reconcile.Stops(reconcile.Input{Pool: p.Object, Cluster: p.HostedCluster, Places: []*model.Snapshot{p.Snapshot}})
 	return len(stops) > 0
 }
 
 // planesWithSSHKey lists the control-plane namespaces of the HostedClusters whose SSH key is in the input.
-func planesWithSSHKey(desired, base *checks.Snapshot) []string {
+func planesWithSSHKey(desired, base *model.Snapshot) []string {
 	var planes []string
 	for _, hc := range slices.Concat(base.List(nodepool.HostedClusterKind, ""), desired.List(nodepool.HostedClusterKind, "")) {
 		if _, found := desired.Get(nodepool.SecretKind, hc.Namespace, hc.Follow("spec.sshKey.name").Text()); found {
@@ -68,7 +68,7 @@ func planesWithSSHKey(desired, base *checks.Snapshot) []string {
 }
 
 // sshConfigs reads the control planes' copies of their public keys. The role may list ConfigMaps, but not get one.
-func sshConfigs(ctx context.Context, c *source.Cluster, planes []string) ([]*checks.Object, error) {
+func sshConfigs(ctx context.Context, c *source.Cluster, planes []string) ([]*model.Object, error) {
 	if len(planes) == 0 {
 		return nil, nil
 	}
@@ -79,10 +79,10 @@ func sshConfigs(ctx context.Context, c *source.Cluster, planes []string) ([]*che
 	if err != nil {
 		return nil, err
 	}
-	return lists.Filter(r.Objects(nodepool.ConfigMapKind), func(o *checks.Object) bool { return o.Name == hosted.SSHConfigMap }), nil
+	return lists.Filter(r.Objects(nodepool.ConfigMapKind), func(o *model.Object) bool { return o.Name == hosted.SSHConfigMap }), nil
 }
 
 // holdsSSHKey is false for a hidden key, which would make every check of a folder of Secrets unknown.
-func holdsSSHKey(o *checks.Object) bool {
+func holdsSSHKey(o *model.Object) bool {
 	return o.GroupKind() == nodepool.SecretKind && hosted.ShowsSSHKey(o)
 }

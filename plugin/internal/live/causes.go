@@ -3,14 +3,14 @@ package live
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Cause is the outcome of reading what the state of a pool may depend on.
 type Cause struct {
-	Objects []*checks.Object
+	Objects []*model.Object
 	// Refusal says why the user may not read them. Err is any other failure.
 	Refusal string
 	Err     error
@@ -18,19 +18,19 @@ type Cause struct {
 
 // Causes reads each reference: one object or, without a name, a kind in a namespace.
 // A failure does not end the other reads.
-func Causes(ctx context.Context, c *source.Cluster, refs []checks.Reference) []Cause {
+func Causes(ctx context.Context, c *source.Cluster, refs []model.Reference) []Cause {
 	causes := make([]Cause, len(refs))
-	parallel.Each(readers, refs, func(i int, ref checks.Reference) { causes[i] = readCause(ctx, c, ref) })
+	parallel.Each(readers, refs, func(i int, ref model.Reference) { causes[i] = readCause(ctx, c, ref) })
 	return causes
 }
 
-func readCause(ctx context.Context, c *source.Cluster, ref checks.Reference) Cause {
+func readCause(ctx context.Context, c *source.Cluster, ref model.Reference) Cause {
 	var r *source.Reading
 	var err error
 	if ref.Name == "" {
 		r, err = Kind(ctx, c, ref.GroupKind, ref.Namespace)
 	} else {
-		r, err = c.FollowAll(ctx, []checks.Reference{ref}, "")
+		r, err = c.FollowAll(ctx, []model.Reference{ref}, "")
 	}
 	if err != nil {
 		return Cause{Err: err}

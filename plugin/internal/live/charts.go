@@ -8,11 +8,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/discovery"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // AnswerCharts returns cluster with the live cluster behind .Capabilities and lookup.
@@ -62,7 +62,7 @@ func (l *chartReader) capabilities() (out render.Capabilities) {
 
 func (l *chartReader) get(ctx context.Context, call partial.Call) partial.Answer {
 	c, err := l.connect()
-	isSecret := checks.GroupOf(call.APIVersion) == "" && call.Kind == manifest.Secret.Kind
+	isSecret := model.GroupOf(call.APIVersion) == "" && call.Kind == manifest.Secret.Kind
 	if err != nil || isSecret {
 		return partial.Answer{}
 	}

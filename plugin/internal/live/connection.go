@@ -16,7 +16,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -64,7 +64,7 @@ func Reachable(flags *genericclioptions.ConfigFlags, name string) error {
 	if name == "" {
 		return fmt.Errorf("the kubeconfig has no current context: choose one with --context from %s", strings.Join(names, ", "))
 	}
-	if near, ok := checks.Nearest(name, names); ok {
+	if near, ok := model.Nearest(name, names); ok {
 		return fmt.Errorf("context %q does not exist: did you mean %s?", name, near)
 	}
 	return fmt.Errorf("context %q does not exist: use one of %s", name, strings.Join(names, ", "))

@@ -3,7 +3,7 @@ package live
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
@@ -28,7 +28,7 @@ func SyncStatus(ctx context.Context, c *source.Cluster, fluxSpaces []string) (*s
 }
 
 // Prunable lists the metadata of all clusters, pools and classes. A refusal is an error.
-func Prunable(ctx context.Context, cluster *source.Cluster) ([]*checks.Object, error) {
+func Prunable(ctx context.Context, cluster *source.Cluster) ([]*model.Object, error) {
 	var wanted []source.Listing
 	seen := map[string]bool{}
 	for _, r := range source.CheckResources() {

@@ -10,7 +10,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
@@ -44,7 +44,7 @@ func (conn *Connection) Workloads(values []string, stdin io.Reader) (*workload.R
 }
 
 // DrainRules lists the MachineDrainRules of a namespace. A refusal is a *workloadcluster.UnavailableError.
-func DrainRules(ctx context.Context, c *source.Cluster, namespace string) ([]*checks.Object, error) {
+func DrainRules(ctx context.Context, c *source.Cluster, namespace string) ([]*model.Object, error) {
 	resources := source.CheckResources()
 	i := slices.IndexFunc(resources, func(r source.Resource) bool { return r.GroupKind() == drain.RuleKind })
 	reading, err := c.List(ctx, []source.Listing{{Resource: resources[i], Namespaces: []string{namespace}}})

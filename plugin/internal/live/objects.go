@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -15,13 +15,13 @@ import (
 const readers = 16
 
 // Objects reads those of the objects that exist and may be read.
-func Objects(ctx context.Context, c *source.Cluster, refs []checks.Reference) ([]*checks.Object, error) {
+func Objects(ctx context.Context, c *source.Cluster, refs []model.Reference) ([]*model.Object, error) {
 	return readEach(ctx, refs, c.Follow)
 }
 
 // readEach reads single objects side by side.
-func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, T) (*checks.Object, bool, error)) ([]*checks.Object, error) {
-	found := make([]*checks.Object, len(wanted))
+func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, T) (*model.Object, bool, error)) ([]*model.Object, error) {
+	found := make([]*model.Object, len(wanted))
 	err := parallel.UntilError(ctx, readers, wanted, func(ctx context.Context, i int, w T) error {
 		o, ok, err := get(ctx, w)
 		if ok {
@@ -32,11 +32,11 @@ func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, 
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(found, func(o *checks.Object) bool { return o == nil }), nil
+	return slices.DeleteFunc(found, func(o *model.Object) bool { return o == nil }), nil
 }
 
 // Kind lists one kind in a namespace. The cluster need not serve it.
-func Kind(ctx context.Context, c *source.Cluster, gk checks.GroupKind, namespace string) (*source.Reading, error) {
+func Kind(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace string) (*source.Reading, error) {
 	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
 	return c.List(ctx, []source.Listing{{Resource: resource, Namespaces: []string{namespace}}})
 }
@@ -57,7 +57,7 @@ func AdmissionPolicies(ctx context.Context, c *source.Cluster) (*source.Reading,
 }
 
 // All returns the objects of a resource in all namespaces, or none if it is not installed.
-func All(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*checks.Object, error) {
+func All(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*model.Object, error) {
 	resource.List, resource.Primary, resource.Optional = true, true, true
 	reading, err := c.List(ctx, []source.Listing{{Resource: resource}})
 	if err != nil {
@@ -67,7 +67,7 @@ func All(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*c
 }
 
 // Names lists the metadata of all clusters and pools that the user may see.
-func (conn *Connection) Names(ctx context.Context) ([]*checks.Object, error) {
+func (conn *Connection) Names(ctx context.Context) ([]*model.Object, error) {
 	c, err := conn.Open()
 	if err != nil {
 		return nil, err

@@ -4,16 +4,16 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Payloads reads the Secrets of the deployed, the completed and the effective payload of each
 // pool whole, with the trust bundles.
-func Payloads(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) ([]*checks.Object, error) {
-	return readEach(ctx, wantedPayloads(nodePools), func(ctx context.Context, w wantedPayload) (*checks.Object, bool, error) {
+func Payloads(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) ([]*model.Object, error) {
+	return readEach(ctx, wantedPayloads(nodePools), func(ctx context.Context, w wantedPayload) (*model.Object, bool, error) {
 		return c.Get(ctx, w.Resource, w.namespace, w.name)
 	})
 }

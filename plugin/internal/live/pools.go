@@ -6,11 +6,11 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -19,7 +19,7 @@ import (
 // listed by itself, several with the whole cluster, so that the number of requests does
 // not grow with the number of clusters; but a shard reads no namespace of others.
 // inShard tells the NodePools of a shard, and is nil for the whole fleet.
-func Pools(ctx context.Context, c *source.Cluster, own []string, inShard func(*checks.Object) bool) (*checks.Snapshot, error) {
+func Pools(ctx context.Context, c *source.Cluster, own []string, inShard func(*model.Object) bool) (*model.Snapshot, error) {
 	resources, err := ownerResources(ctx, c)
 	if err != nil {
 		return nil, err
@@ -92,11 +92,11 @@ func ownerResources(ctx context.Context, c *source.Cluster) ([]source.Resource, 
 
 // clusterSpaces are the namespaces of Clusters, with or without those that HyperShift made.
 func clusterSpaces(r *source.Reading, hosted bool) []string {
-	return namespaces(lists.Filter(r.Objects(pools.ClusterKind), func(o *checks.Object) bool { return hosted || !pools.Hosted(o) }))
+	return namespaces(lists.Filter(r.Objects(pools.ClusterKind), func(o *model.Object) bool { return hosted || !pools.Hosted(o) }))
 }
 
-func namespaces(list []*checks.Object) []string {
-	return lists.Map(list, func(o *checks.Object) string { return o.Namespace })
+func namespaces(list []*model.Object) []string {
+	return lists.Map(list, func(o *model.Object) string { return o.Namespace })
 }
 
 func readControlPlanes(ctx context.Context, c *source.Cluster, only, spaces, own []string) (*source.Reading, error) {
@@ -115,7 +115,7 @@ func listings(resources []source.Resource, only, otherwise []string) []source.Li
 }
 
 // controlPlanes are the control-plane namespaces of the NodePools, sorted.
-func controlPlanes(r *source.Reading, inShard func(*checks.Object) bool) []string {
+func controlPlanes(r *source.Reading, inShard func(*model.Object) bool) []string {
 	nodePools := r.Objects(nodepool.NodePoolKind)
 	if inShard != nil {
 		nodePools = lists.Filter(nodePools, inShard)
@@ -124,7 +124,7 @@ func controlPlanes(r *source.Reading, inShard func(*checks.Object) bool) []strin
 }
 
 // PlaneOf is the control-plane namespace of a NodePool.
-func PlaneOf(nodePool *checks.Object) string {
+func PlaneOf(nodePool *model.Object) string {
 	return nodepool.ControlPlaneNamespace(nodePool.Namespace, nodePool.Get("spec", "clusterName").Text())
 }
 

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -41,7 +41,7 @@ func Owners(ctx context.Context, c *source.Cluster, own []string) (*source.Readi
 // WithMachines adds to a reading of Owners the machines of the clusters of some pools: those of a
 // HostedCluster in its control-plane namespace, and others by their label. It is false if
 // a control plane is not in the namespace that its name implies.
-func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nodePools []*checks.Object, clusterPools []*pools.Pool) (*checks.Snapshot, bool, error) {
+func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nodePools []*model.Object, clusterPools []*pools.Pool) (*model.Snapshot, bool, error) {
 	var wanted []source.Listing
 	planes := lists.Set(lists.Map(nodePools, PlaneOf))
 	if len(planes) > 0 {

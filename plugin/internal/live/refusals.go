@@ -3,17 +3,17 @@ package live
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // RefusedKinds says which kinds of a cluster could not be read, and what is
 // missing without them.
-func RefusedKinds(s *checks.Snapshot) []checks.NotEvaluated {
-	kinds := lists.Filter(s.Problems(), func(p checks.Problem) bool { return p.Evidence != "" })
-	return lists.Map(kinds, func(p checks.Problem) checks.NotEvaluated {
-		return checks.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How}
+func RefusedKinds(s *model.Snapshot) []model.NotEvaluated {
+	kinds := lists.Filter(s.Problems(), func(p model.Problem) bool { return p.Evidence != "" })
+	return lists.Map(kinds, func(p model.Problem) model.NotEvaluated {
+		return model.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How}
 	})
 }
 
@@ -26,16 +26,16 @@ func refusable(r source.Resource) source.Resource {
 }
 
 // Refusal finds the refusal to list one of the kinds.
-func Refusal(s *checks.Snapshot, kinds ...checks.GroupKind) (checks.Problem, bool) {
+func Refusal(s *model.Snapshot, kinds ...model.GroupKind) (model.Problem, bool) {
 	for _, p := range s.Problems() {
 		if slices.Contains(kinds, p.Kind) {
 			return p, true
 		}
 	}
-	return checks.Problem{}, false
+	return model.Problem{}, false
 }
 
-func refused(s *checks.Snapshot, gk checks.GroupKind) bool {
+func refused(s *model.Snapshot, gk model.GroupKind) bool {
 	_, ok := Refusal(s, gk)
 	return ok
 }

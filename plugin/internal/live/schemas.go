@@ -3,12 +3,12 @@ package live
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 )
 
 // Definitions reads CRDs from the cluster, as far as the user may.
-func (conn *Connection) Definitions(ctx context.Context, kinds []checks.GroupKind) ([]*checks.Object, error) {
+func (conn *Connection) Definitions(ctx context.Context, kinds []model.GroupKind) ([]*model.Object, error) {
 	if len(kinds) == 0 {
 		return nil, nil
 	}
@@ -16,7 +16,7 @@ func (conn *Connection) Definitions(ctx context.Context, kinds []checks.GroupKin
 	if err != nil {
 		return nil, err
 	}
-	var out []*checks.Object
+	var out []*model.Object
 	for _, gk := range kinds {
 		d, ok, err := cluster.Definition(ctx, gk)
 		if err != nil {

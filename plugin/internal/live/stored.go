@@ -11,24 +11,24 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/client-go/dynamic"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
 // Stored are objects as the API server has them, with the records of who applied what.
 type Stored struct {
-	Objects []*checks.Object
+	Objects []*model.Object
 	// Refused are the manifests whose objects may not be read.
-	Refused []*checks.Object
+	Refused []*model.Object
 }
 
 // Stored reads the object of each manifest whole, in the manifest's API version. Secrets are never
 // read. For a ConfigMap that has the annotation and does not exist, it reads the ConfigMaps of its
 // namespace that have it: a generator gives each new content a new name.
-func (conn *Connection) Stored(ctx context.Context, manifests []*checks.Object, annotation string) (Stored, error) {
-	manifests = lists.Filter(manifests, func(o *checks.Object) bool { return o.GroupKind() != manifest.Secret && o.Name != "" })
+func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, annotation string) (Stored, error) {
+	manifests = lists.Filter(manifests, func(o *model.Object) bool { return o.GroupKind() != manifest.Secret && o.Name != "" })
 	if len(manifests) == 0 {
 		return Stored{}, nil
 	}
@@ -39,7 +39,7 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*checks.Object, 
 
 	found := make([][]unstructured.Unstructured, len(manifests))
 	failures := make([]error, len(manifests))
-	parallel.Each(readers, manifests, func(i int, o *checks.Object) { found[i], failures[i] = c.readStored(ctx, o, annotation) })
+	parallel.Each(readers, manifests, func(i int, o *model.Object) { found[i], failures[i] = c.readStored(ctx, o, annotation) })
 
 	var out Stored
 	for i, o := range manifests {
@@ -53,7 +53,7 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*checks.Object, 
 			if err := root.Encode(item.Object); err != nil {
 				return Stored{}, fmt.Errorf("read %s %s: %w", o.Kind, o.Name, err)
 			}
-			stored := checks.NewObject(&root, checks.Origin{})
+			stored := model.NewObject(&root, model.Origin{})
 			stored.Namespace = o.Namespace // the manifest of a cluster-scoped kind may have got one
 			out.Objects = append(out.Objects, stored)
 		}
@@ -61,7 +61,7 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*checks.Object, 
 	return out, nil
 }
 
-func (c clients) readStored(ctx context.Context, o *checks.Object, annotation string) ([]unstructured.Unstructured, error) {
+func (c clients) readStored(ctx context.Context, o *model.Object, annotation string) ([]unstructured.Unstructured, error) {
 	client, err := c.clientFor(o.APIVersion, o.Kind, o.Namespace)
 	if client == nil {
 		return nil, err

@@ -3,24 +3,24 @@ package live
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // BrokenTrustBundles reads the trust bundles of some pools, and returns those without certificates.
 // Such a bundle fails every reconcile, and no condition shows it.
-func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) (broken []*checks.Object, gaps []checks.NotEvaluated) {
-	var refs []checks.Reference
+func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nodepool.Pool) (broken []*model.Object, gaps []model.NotEvaluated) {
+	var refs []model.Reference
 	for _, p := range nodePools {
 		if p.HostedCluster == nil {
 			continue
 		}
 		if name := payload.NewCluster(p.HostedCluster).TrustBundle(); name != "" {
-			refs = append(refs, checks.Reference{GroupKind: nodepool.ConfigMapKind, Namespace: p.Namespace, Name: name})
+			refs = append(refs, model.Reference{GroupKind: nodepool.ConfigMapKind, Namespace: p.Namespace, Name: name})
 		}
 	}
 	refs = lists.Distinct(refs)
@@ -38,7 +38,7 @@ func BrokenTrustBundles(ctx context.Context, c *source.Cluster, nodePools []*nod
 	}
 
 	if len(unread) > 0 {
-		gaps = append(gaps, checks.NotEvaluated{
+		gaps = append(gaps, model.NotEvaluated{
 			ID:      "trust-bundle",
 			Because: "a trust bundle could not be read, such as ConfigMap " + unread[0] + "; if it is missing or lacks ca-bundle.crt, the operator stops reconciling its pools",
 			How:     "grant get on ConfigMaps, as gitops/rbac/explain.yaml does",

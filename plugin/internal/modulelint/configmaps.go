@@ -8,8 +8,8 @@ import (
 	"path"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // KeySeparator stands for "/" in the key of a ConfigMap, which cannot hold one.
@@ -17,7 +17,7 @@ const KeySeparator = "__"
 
 // ConfigMaps lints each ConfigMap with module files as one module. A build may deliver modules
 // of other kinds too, so those are no error: they are the others, whose Err says why.
-func (l Linter) ConfigMaps(objects []*checks.Object) (pools, others []*Module, err error) {
+func (l Linter) ConfigMaps(objects []*model.Object) (pools, others []*Module, err error) {
 	var all []*Module
 	for _, o := range objects {
 		if o.Kind != "ConfigMap" || o.APIVersion != "v1" {
@@ -49,7 +49,7 @@ func (l Linter) ConfigMaps(objects []*checks.Object) (pools, others []*Module, e
 }
 
 // configMapTree returns the files of a ConfigMap, or nil if none of them is a module file.
-func configMapTree(configMap *checks.Object) (*module.Tree, error) {
+func configMapTree(configMap *model.Object) (*module.Tree, error) {
 	tree := &module.Tree{Name: path.Join("ConfigMap", configMap.Namespace, configMap.Name), Files: map[string][]byte{}}
 	isModule := false
 	var invalid error
@@ -76,10 +76,10 @@ func configMapTree(configMap *checks.Object) (*module.Tree, error) {
 }
 
 // HoldsModule reports whether an object is a ConfigMap with module files.
-func HoldsModule(o *checks.Object) bool { return len(FilesOf(o)) > 0 }
+func HoldsModule(o *model.Object) bool { return len(FilesOf(o)) > 0 }
 
 // FilesOf returns the files of the module in a ConfigMap, if it has one.
-func FilesOf(o *checks.Object) map[string][]byte {
+func FilesOf(o *model.Object) map[string][]byte {
 	if o.Kind != "ConfigMap" {
 		return nil
 	}

@@ -10,13 +10,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -45,13 +45,13 @@ type Module struct {
 	Tree *module.Tree
 	Dir  string
 	// ConfigMap holds the files, if they are not in a folder.
-	ConfigMap *checks.Object
+	ConfigMap *model.Object
 	// input is there until the module was evaluated: the analysis in it is large.
 	input  *machinepool.Input
 	Loaded *module.Module
 	// noPool says why it is a module of another kind.
 	noPool string
-	Result checks.Result
+	Result model.Result
 	Err    error
 	// symptoms are not in Result.
 	symptoms []symptom.Symptom
@@ -231,15 +231,15 @@ func (m *Module) AddTo(doc *report.Lint, told map[string]bool) {
 		unknown += len(n.Rules)
 	}
 	doc.Modules = append(doc.Modules, report.LintModule{Dir: m.Name(), Runtime: string(m.Loaded.Runtime), Unknown: unknown})
-	fresh := slices.DeleteFunc(slices.Clone(m.Result.Findings), func(f checks.Finding) bool { return told[place(f)] })
+	fresh := slices.DeleteFunc(slices.Clone(m.Result.Findings), func(f model.Finding) bool { return told[place(f)] })
 	for _, f := range fresh {
 		told[place(f)] = true
 	}
-	doc.Result.Merge(checks.Result{Findings: fresh, NotEvaluated: m.Result.NotEvaluated})
+	doc.Result.Merge(model.Result{Findings: fresh, NotEvaluated: m.Result.NotEvaluated})
 }
 
 // place identifies a finding about a file.
-func place(f checks.Finding) string {
+func place(f model.Finding) string {
 	return fmt.Sprintf("%s %s %s:%d:%d", f.Rule, f.Subject, f.File, f.Line, f.Column)
 }
 
@@ -261,7 +261,7 @@ func Symptoms(modules []*Module) []symptom.Symptom {
 func (l Linter) allowWarnings(m *Module) {
 	for i := range m.Result.Findings {
 		if f := &m.Result.Findings[i]; l.allows(*f) {
-			f.Severity = checks.Info
+			f.Severity = model.Info
 			f.Message = strings.TrimSuffix(f.Message, ".") + " (allowed by --allow-warning)"
 			f.Fix = nil
 		}
@@ -271,6 +271,6 @@ func (l Linter) allowWarnings(m *Module) {
 	}
 }
 
-func (l Linter) allows(f checks.Finding) bool {
-	return f.Severity == checks.Warning && slices.Contains(l.AllowWarnings, f.Rule)
+func (l Linter) allows(f model.Finding) bool {
+	return f.Severity == model.Warning && slices.Contains(l.AllowWarnings, f.Rule)
 }

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
@@ -24,7 +24,7 @@ type sent struct {
 
 // asSent follows kustomize-controller, which passes an object of a built-in kind through its Go type.
 // That drops some zero values and adds others, so Flux owns fields that no manifest had.
-func asSent(written, stored *checks.Object) (sent, error) {
+func asSent(written, stored *model.Object) (sent, error) {
 	content, err := written.Plain()
 	out := sent{content: content}
 	byFlux := slices.ContainsFunc(ownership.Managers(stored), func(m ownership.Manager) bool { return m.Name == "kustomize-controller" })
@@ -41,7 +41,7 @@ func asSent(written, stored *checks.Object) (sent, error) {
 }
 
 // throughGoType is false for a custom kind, and for content that the type cannot hold.
-func throughGoType(o *checks.Object, content any) (map[string]any, bool) {
+func throughGoType(o *model.Object, content any) (map[string]any, bool) {
 	typed, err := scheme.Scheme.New(schema.FromAPIVersionAndKind(o.APIVersion, o.Kind))
 	if err != nil {
 		return nil, false
@@ -55,7 +55,7 @@ func throughGoType(o *checks.Object, content any) (map[string]any, bool) {
 }
 
 // fillDefaults gives what the Go type has added the value that the API server made of it.
-func (s *sent) fillDefaults(content any, written, stored checks.Value) {
+func (s *sent) fillDefaults(content any, written, stored model.Value) {
 	switch content := content.(type) {
 	case []any:
 		wrote := written.Items()
@@ -76,7 +76,7 @@ func (s *sent) fillDefaults(content any, written, stored checks.Value) {
 	}
 }
 
-func (s *sent) fillField(content map[string]any, key string, written, stored checks.Value) {
+func (s *sent) fillField(content map[string]any, key string, written, stored model.Value) {
 	have := stored.Get(key)
 	switch {
 	case written.Get(key).Present():

@@ -7,12 +7,12 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // deliveryFields are what Flux, Helm and Argo CD add to a manifest when they apply it.
@@ -28,7 +28,7 @@ const fewFields = 3
 var versionKey, _ = render.ParseVersionKey(render.DefaultVersionKey) // a valid constant
 
 // HasVersion reports whether an object has the annotation with a render version.
-func HasVersion(object checks.Value) bool {
+func HasVersion(object model.Value) bool {
 	return object.Find("metadata", "annotations", render.DefaultVersionKey).Present()
 }
 
@@ -63,13 +63,13 @@ func nameOf(o *rendering.Object) render.Output {
 		manifest.Set(root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.String(version))
 	}
 
-	only := render.Case{Renders: []render.Render{{{Root: checks.NewValue(root)}}}}
+	only := render.Case{Renders: []render.Render{{{Root: model.NewValue(root)}}}}
 	return only.Merge(render.Options{Ignore: render.Globs{"/*"}})
 }
 
 // Object judges an object that has a version on either side, as render-version diff does.
 // Of a base from a cluster, only what was applied counts.
-func Object(head, base *rendering.Object) (checks.Result, error) {
+func Object(head, base *rendering.Object) (model.Result, error) {
 	unknown, doubtful := unknownFields(head, base)
 	now := head.Object
 	before := base.Object
@@ -79,17 +79,17 @@ func Object(head, base *rendering.Object) (checks.Result, error) {
 	if againstCluster && now.APIVersion == before.APIVersion {
 		next, err := asSent(now, before)
 		if err != nil {
-			return checks.Result{}, err
+			return model.Result{}, err
 		}
 		if now, err = withContent(now, next.content); err != nil {
-			return checks.Result{}, err
+			return model.Result{}, err
 		}
 
 		applied := ownership.AppliedTo(before, render.DefaultVersionKey, now.Value)
 		doubtful = append(doubtful, next.doubts(applied)...)
 		ignored = deliveryFields
 		if before, err = withContent(before, applied.Manifest); err != nil {
-			return checks.Result{}, err
+			return model.Result{}, err
 		}
 	}
 
@@ -108,9 +108,9 @@ func Object(head, base *rendering.Object) (checks.Result, error) {
 }
 
 // judgeObject runs the rules, unless the output is the same as far as is known and that settles it.
-func judgeObject(c *render.Comparison, doubtful []string) checks.Result {
+func judgeObject(c *render.Comparison, doubtful []string) model.Result {
 	if c.Base == nil || c.Base.Digests.Fingerprint != c.Head.Digests.Fingerprint {
-		return checks.Run(render.Rules(), c)
+		return model.Run(render.Rules(), c)
 	}
 
 	passes := c.Verdict() == render.OK
@@ -120,9 +120,9 @@ func judgeObject(c *render.Comparison, doubtful []string) checks.Result {
 		return NotCompared(c.Object, "the render version is not raised, and it is not known whether the change edits "+lists.Few(lists.Set(doubtful), fewFields),
 			"raise the version if it does; check --base-ref compares manifests without the defaults of a cluster")
 	case passes, inDoubt && c.Verdict() == render.NeedlessBump:
-		return checks.Result{}
+		return model.Result{}
 	}
-	return checks.Run(render.Rules(), c)
+	return model.Run(render.Rules(), c)
 }
 
 // unknownFields lists the fields whose real value a side does not have, and those of them that may differ.
@@ -147,7 +147,7 @@ func unknownFields(head, base *rendering.Object) (unknown, doubtful []string) {
 }
 
 // without blanks those of the fields that an object has.
-func without(o *checks.Object, paths []string) *checks.Object {
+func without(o *model.Object, paths []string) *model.Object {
 	return manifest.Edited(o, func(root *yaml.Node) {
 		for _, field := range paths {
 			if o.Follow(field).Present() {
@@ -158,7 +158,7 @@ func without(o *checks.Object, paths []string) *checks.Object {
 }
 
 // withContent gives an object other content. Its version stays, whoever wrote it.
-func withContent(o *checks.Object, content any) (*checks.Object, error) {
+func withContent(o *model.Object, content any) (*model.Object, error) {
 	var root yaml.Node
 	if err := root.Encode(content); err != nil {
 		return nil, fmt.Errorf("compare %s %s: %w", o.Kind, o.Name, err)
@@ -167,12 +167,12 @@ func withContent(o *checks.Object, content any) (*checks.Object, error) {
 		manifest.Set(&root, []string{"metadata", "annotations", render.DefaultVersionKey}, manifest.String(version))
 	}
 	out := *o
-	out.Value = checks.NewValue(&root)
+	out.Value = model.NewValue(&root)
 	return &out, nil
 }
 
 // outputOf makes an output of one object. What a manifest may leave out is filled in on both sides.
-func outputOf(o *checks.Object, ignored render.Globs) render.Output {
+func outputOf(o *model.Object, ignored render.Globs) render.Output {
 	whole := manifest.Edited(o, func(root *yaml.Node) {
 		manifest.Set(root, []string{"metadata", "namespace"}, manifest.String(o.Namespace))
 	})

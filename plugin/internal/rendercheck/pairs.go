@@ -1,16 +1,16 @@
 package rendercheck
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Pairs is render.Objects, and also covers the objects that move to another API version.
 // Their fields cannot be compared, but their render versions can.
-func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Comparison, missed checks.Result) {
+func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Comparison, missed model.Result) {
 	pairs = render.Objects(base, head, key)
 
-	earlier := map[checks.ObjectRef]render.Content{}
+	earlier := map[model.ObjectRef]render.Content{}
 	for _, doc := range base.Documents {
 		if doc.Object != nil {
 			earlier[inAnyVersion(*doc.Object)] = doc
@@ -46,8 +46,8 @@ func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Com
 	return pairs, missed
 }
 
-func inAnyVersion(o checks.ObjectRef) checks.ObjectRef {
-	o.APIVersion = checks.GroupOf(o.APIVersion)
+func inAnyVersion(o model.ObjectRef) model.ObjectRef {
+	o.APIVersion = model.GroupOf(o.APIVersion)
 	return o
 }
 

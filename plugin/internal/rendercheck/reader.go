@@ -8,11 +8,11 @@ import (
 	"io"
 	"path/filepath"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Reader reads renders and pins of the working tree, or of a git revision.
@@ -122,7 +122,7 @@ func (r Reader) cases(ctx context.Context, dir string, spec render.PinSpec) ([]r
 func (r Reader) Version(ctx context.Context, dir, pin string, from render.VersionFrom) (render.Version, error) {
 	switch {
 	case !from.Value.IsZero():
-		version, err := render.VersionOf(pin, checks.NewValue(&from.Value))
+		version, err := render.VersionOf(pin, model.NewValue(&from.Value))
 		if err != nil {
 			err = fmt.Errorf("%s:%d:%d: spec.versionFrom.value: %w", pin, from.Value.Line, from.Value.Column, err)
 		}
@@ -151,8 +151,8 @@ func (r Reader) fieldVersion(ctx context.Context, name, field string) (render.Ve
 	if err != nil {
 		return render.Version{}, err
 	}
-	fields := lists.Map(docs, func(d render.Document) checks.Value { return path.In(d.Root) })
-	found := lists.Filter(fields, checks.Value.Present)
+	fields := lists.Map(docs, func(d render.Document) model.Value { return path.In(d.Root) })
+	found := lists.Filter(fields, model.Value.Present)
 	if len(found) != 1 {
 		return render.Version{}, fmt.Errorf("%s: %d documents have the field %s; exactly one must", name, len(found), field)
 	}

@@ -11,12 +11,12 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -25,7 +25,7 @@ const Evidence = "render-check"
 
 // Result is that of the render check. What it could not read is in NotEvaluated.
 type Result struct {
-	checks.Result
+	model.Result
 	// Subjects counts the RenderPins and the objects with a render version on either side, changed or not.
 	Subjects int
 }
@@ -37,8 +37,8 @@ func (r *Result) Add(more Result) {
 }
 
 // NotCompared says that a missing bump may go unnoticed.
-func NotCompared(object *checks.ObjectRef, because, how string) checks.Result {
-	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: Evidence, Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
+func NotCompared(object *model.ObjectRef, because, how string) model.Result {
+	return model.Result{NotEvaluated: []model.NotEvaluated{{ID: Evidence, Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
 }
 
 var pinKind = regexp.MustCompile(`(?m)^kind: *["']?` + render.PinKind + `\b`)
@@ -155,7 +155,7 @@ func predecessor(now *loadedPin, base []*loadedPin, head []PinFile) *loadedPin {
 	return moved[0]
 }
 
-func judgePin(ctx context.Context, now *loadedPin, base Base) (checks.Result, error) {
+func judgePin(ctx context.Context, now *loadedPin, base Base) (model.Result, error) {
 	head, err := now.Reader.PinnedSide(ctx, now.Name, now.Pin)
 
 	// Output that a build writes is missing from any checkout. Output that the base had must not go.
@@ -164,12 +164,12 @@ func judgePin(ctx context.Context, now *loadedPin, base Base) (checks.Result, er
 		return NotCompared(nil, fmt.Sprintf("the output that %s pins is unavailable (%v)", now.Name, err), "commit it, or build it before this check"), nil
 	}
 	if err != nil {
-		return checks.Result{}, err
+		return model.Result{}, err
 	}
 
 	c := AgainstPin(now.Name, now.Pin, head)
 	c.Base = base.Side
-	out := checks.Run(render.Rules(), c)
+	out := model.Run(render.Rules(), c)
 	if base.Side == nil && base.Unavailable != nil {
 		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither a usable pin nor a render to compare the output of %s with (%v)", now.Name, base.Unavailable),
 			"raise the version if the change alters the output"))
@@ -178,13 +178,13 @@ func judgePin(ctx context.Context, now *loadedPin, base Base) (checks.Result, er
 }
 
 // judgeRemovedPin passes a pin that goes with its output, or while the output stays the same.
-func judgeRemovedPin(ctx context.Context, now, before *loadedPin) (checks.Result, error) {
+func judgeRemovedPin(ctx context.Context, now, before *loadedPin) (model.Result, error) {
 	const separately = "remove the pin in a change of its own"
 
 	earlier := before.asBase(ctx)
 	base := earlier.Side
 	if base == nil || !now.hasOutput() {
-		return checks.Result{}, nil
+		return model.Result{}, nil
 	}
 
 	reader := now.Reader
@@ -193,16 +193,16 @@ func judgeRemovedPin(ctx context.Context, now, before *loadedPin) (checks.Result
 	if err != nil {
 		err = fmt.Errorf("the change removes the pin in %s, whose output cannot be compared (%w)", now.Name, err)
 		if earlier.committed && !now.hasOtherVersion(ctx, base) {
-			return checks.Result{}, fmt.Errorf("%w: %s", err, separately)
+			return model.Result{}, fmt.Errorf("%w: %s", err, separately)
 		}
 		return NotCompared(nil, err.Error(), separately), nil
 	}
 
 	c := &render.Comparison{Head: head, Base: base, Chart: now.Spec.Chart != nil, Where: before.Place()}
 	if c.HeadAgainst(base).Digests.Fingerprint == base.Digests.Fingerprint {
-		return checks.Result{}, nil
+		return model.Result{}, nil
 	}
-	return checks.Run(render.Rules(), c), nil
+	return model.Run(render.Rules(), c), nil
 }
 
 func (p *loadedPin) hasOtherVersion(ctx context.Context, base *render.Side) bool {

@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
@@ -20,7 +20,7 @@ func validSettings(data []byte, name string) *config.Loaded {
 	kept := &keptSettings{file: name, loaded: new(config.Loaded)}
 	var document yaml.Node
 	if docsize.Check(data) == nil && yaml.Unmarshal(data, &document) == nil && len(document.Content) > 0 {
-		root := checks.NewValue(document.Content[0])
+		root := model.NewValue(document.Content[0])
 		kept.addFields(root.Find("spec"))
 		kept.addFields(root)
 	}
@@ -38,7 +38,7 @@ type keptSettings struct {
 	loaded *config.Loaded
 }
 
-func (k *keptSettings) addFields(settings checks.Value) {
+func (k *keptSettings) addFields(settings model.Value) {
 	for key, value := range settings.Fields() {
 		if key == "kind" || key == "spec" { // they would make an envelope of the settings
 			continue
@@ -49,7 +49,7 @@ func (k *keptSettings) addFields(settings checks.Value) {
 	}
 }
 
-func (k *keptSettings) validItems(key string, list checks.Value) *yaml.Node {
+func (k *keptSettings) validItems(key string, list model.Value) *yaml.Node {
 	valid := &yaml.Node{Kind: yaml.SequenceNode}
 	for _, item := range list.Items() {
 		longer := &yaml.Node{Kind: yaml.SequenceNode, Content: append(slices.Clip(valid.Content), item.Node())}

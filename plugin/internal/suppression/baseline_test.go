@@ -6,13 +6,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestBaselineRoundTrip(t *testing.T) {
 	want := []suppress.BaselineEntry{
-		{Rule: "pin/skew", Object: &checks.ObjectRef{APIVersion: "a/v1", Kind: "Cluster", Name: "c"}, Subject: "MachineDeployment/md", Fingerprint: "ff", Count: 2, Reason: "r", Until: "2027-01-01"},
+		{Rule: "pin/skew", Object: &model.ObjectRef{APIVersion: "a/v1", Kind: "Cluster", Name: "c"}, Subject: "MachineDeployment/md", Fingerprint: "ff", Count: 2, Reason: "r", Until: "2027-01-01"},
 		{Rule: "pool/size", File: "main.tf", Fingerprint: "00"},
 	}
 	data, err := formatBaseline(want)
@@ -21,7 +21,7 @@ func TestBaselineRoundTrip(t *testing.T) {
 	require.NoError(t, err)
 	for i := range got {
 		assert.Equal(t, "b.yaml", got[i].Position.File)
-		got[i].Position = checks.Position{}
+		got[i].Position = model.Position{}
 	}
 	assert.Equal(t, want, got)
 }

@@ -1,16 +1,16 @@
 package suppression
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // SecretsOf finds the secret values of the input: those that its objects hold, and those
 // that rendering met on the way.
-func SecretsOf(variables *source.Variables, snapshots ...*checks.Snapshot) *mask.Secrets {
-	var documents []checks.Value
-	seen := map[*checks.Object]bool{} // the two sides share what did not change
+func SecretsOf(variables *source.Variables, snapshots ...*model.Snapshot) *mask.Secrets {
+	var documents []model.Value
+	seen := map[*model.Object]bool{} // the two sides share what did not change
 	for _, s := range snapshots {
 		if s == nil {
 			continue

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
@@ -38,10 +38,10 @@ type Judged struct {
 	Clock time.Time
 	// Snapshots hold the objects that findings name: first what was judged,
 	// then what it was compared with.
-	Snapshots []*checks.Snapshot
+	Snapshots []*model.Snapshot
 	// Covers tells whether the report speaks about an object of the first
 	// snapshot, as far as flags such as -n or names limit it; nil: about all.
-	Covers func(*checks.Object) bool
+	Covers func(*model.Object) bool
 	// Comments are those in the judged files that accept findings.
 	Comments []suppress.Comment
 	// Symptoms join the report if all their causes are accepted.
@@ -78,7 +78,7 @@ func (o Options) Apply(doc report.Document, j Judged) error {
 
 // releaseSymptoms adds those that no open finding explains. A new baseline accepts every cause.
 func (o Options) releaseSymptoms(doc report.Document, s suppress.Suppressor, symptoms []symptom.Symptom) {
-	var causes []*checks.Finding
+	var causes []*model.Finding
 	for _, held := range symptoms {
 		for i := range held.Causes {
 			causes = append(causes, &held.Causes[i])
@@ -88,7 +88,7 @@ func (o Options) releaseSymptoms(doc report.Document, s suppress.Suppressor, sym
 		s.Apply(causes)
 	}
 
-	isOpen := func(f checks.Finding) bool { return f.Suppressed == nil }
+	isOpen := func(f model.Finding) bool { return f.Suppressed == nil }
 	for _, held := range symptoms {
 		if o.WriteBaseline != "" || !slices.ContainsFunc(held.Causes, isOpen) {
 			doc.Add(held.Released())

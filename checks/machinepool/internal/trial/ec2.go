@@ -9,8 +9,8 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var ec2States = map[State]string{Running: "running", Starting: "pending", Stopping: "stopping", Stopped: "stopped", Terminated: "terminated"}

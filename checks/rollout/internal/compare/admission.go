@@ -6,21 +6,21 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Refusal is one thing that admission says about a written object.
 type Refusal struct {
-	Object *checks.Object
+	Object *model.Object
 	engine.Refusal
 }
 
 // Order is a change that goes through only when one object is applied before
 // another.
 type Order struct {
-	First, Then *checks.Object
+	First, Then *model.Object
 	engine.Refusal
 }
 
@@ -35,8 +35,8 @@ func (w *world) classes(namespace, name string) *engine.Blueprint {
 
 // admitCluster asks admission about a Cluster. Where its class changes as well,
 // the answer may depend on which of them is there first.
-func (m *model) admitCluster(c, old *checks.Object) ([]engine.Refusal, *Order) {
-	if _, blank := checks.Incomparable(old, c); blank || legacy(old, c) || old != nil && (identical(old, c) || Same(old, c)) {
+func (m *assessment) admitCluster(c, old *model.Object) ([]engine.Refusal, *Order) {
+	if _, blank := model.Incomparable(old, c); blank || legacy(old, c) || old != nil && (identical(old, c) || Same(old, c)) {
 		return nil, nil
 	}
 	was, is := m.before.data(old), m.after.data(c)
@@ -60,7 +60,7 @@ func (m *model) admitCluster(c, old *checks.Object) ([]engine.Refusal, *Order) {
 
 // admitClasses asks admission about the classes of the input, with the Clusters
 // that use them after the change and before it.
-func (m *model) admitClasses() {
+func (m *assessment) admitClasses() {
 	on, said := m.Gates["RuntimeSDK"]
 	extensions := on || !said
 	for _, class := range m.New.List(ClassKind, "") {
@@ -68,7 +68,7 @@ func (m *model) admitClasses() {
 		if len(class.Duplicates) > 0 || !m.Selects(class) || old != nil && Same(old, class) {
 			continue
 		}
-		if _, blank := checks.Incomparable(old, class); blank || hasInlineTemplates(class) || old != nil && hasInlineTemplates(old) {
+		if _, blank := model.Incomparable(old, class); blank || hasInlineTemplates(class) || old != nil && hasInlineTemplates(old) {
 			continue
 		}
 		was, is := m.before.data(old), m.after.data(class)
@@ -87,11 +87,11 @@ func (m *model) admitClasses() {
 }
 
 // admitNames holds new objects to what names may be, which no webhook looks at.
-func (m *model) admitNames() {
+func (m *assessment) admitNames() {
 	for _, gk := range m.New.Kinds() {
 		for _, o := range m.New.List(gk, "") {
 			problems := validation.IsDNS1123Subdomain(o.Name)
-			if len(problems) == 0 || !Reads(gk) || !m.Selects(o) || o.Name == "" || checks.HoldsPlaceholder(o.Name) {
+			if len(problems) == 0 || !Reads(gk) || !m.Selects(o) || o.Name == "" || model.HoldsPlaceholder(o.Name) {
 				continue
 			}
 			if _, exists := m.Base.Get(gk, o.Namespace, o.Name); !exists {
@@ -102,7 +102,7 @@ func (m *model) admitNames() {
 }
 
 // admitOthers asks admission about the objects of the input that get no verdict.
-func (m *model) admitOthers() {
+func (m *assessment) admitOthers() {
 	hooks := engine.Hooks()
 	for _, gk := range m.New.Kinds() {
 		hook, ok := hooks[gk.Kind]
@@ -111,7 +111,7 @@ func (m *model) admitOthers() {
 		}
 		for _, o := range m.New.List(gk, "") {
 			old, _ := m.Base.Get(gk, o.Namespace, o.Name)
-			if _, blank := checks.Incomparable(old, o); blank || legacy(old, o) || len(o.Duplicates) > 0 || !m.Selects(o) || old != nil && Same(old, o) {
+			if _, blank := model.Incomparable(old, o); blank || legacy(old, o) || len(o.Duplicates) > 0 || !m.Selects(o) || old != nil && Same(old, o) {
 				continue
 			}
 			refused, err := news(hook, m.before.data(m.updated(old, o)), m.after.data(o))
@@ -126,7 +126,7 @@ func (m *model) admitOthers() {
 }
 
 // updated is the stored object that o replaces in place, or nil if admission sees a creation.
-func (m *model) updated(old, o *checks.Object) *checks.Object {
+func (m *assessment) updated(old, o *model.Object) *model.Object {
 	if m.Renamed != nil && m.Renamed(o) {
 		return nil
 	}
@@ -136,22 +136,22 @@ func (m *model) updated(old, o *checks.Object) *checks.Object {
 // withheld reports whether admission refuses a template that a pool is made from,
 // so that the change of it does not arrive.
 func (t *topology) withheld(made engine.Made) bool {
-	return slices.ContainsFunc(t.model.refusals, func(r Refusal) bool { return t.from(made, r.Object) })
+	return slices.ContainsFunc(t.assessment.refusals, func(r Refusal) bool { return t.from(made, r.Object) })
 }
 
 // from reports whether a pool is made from a template.
-func (t *topology) from(made engine.Made, template *checks.Object) bool {
+func (t *topology) from(made engine.Made, template *model.Object) bool {
 	return t.after.blueprint != nil && slices.Contains(t.after.blueprint.uses, template) && generatedFrom(made, template)
 }
 
-func generatedFrom(made engine.Made, template *checks.Object) bool {
+func generatedFrom(made engine.Made, template *model.Object) bool {
 	return made.From(schema.GroupKind(template.GroupKind()), template.Name)
 }
 
 // users are the Clusters of a class, after the change and before it.
-func (m *model) users(class *checks.Object) (after, before []*checks.Object) {
+func (m *assessment) users(class *model.Object) (after, before []*model.Object) {
 	name := className{class.Namespace, class.Name}
-	uses := func(c *checks.Object) bool { return managed(c) && classOf(c) == name }
+	uses := func(c *model.Object) bool { return managed(c) && classOf(c) == name }
 	for _, c := range m.Base.List(ClusterKind, "") {
 		if uses(c) {
 			before = append(before, c)
@@ -168,8 +168,8 @@ func (m *model) users(class *checks.Object) (after, before []*checks.Object) {
 	return after, before
 }
 
-func data(list []*checks.Object) []engine.Object {
-	return lists.Pick(list, func(o *checks.Object) (engine.Object, bool) {
+func data(list []*model.Object) []engine.Object {
+	return lists.Pick(list, func(o *model.Object) (engine.Object, bool) {
 		d, err := object(o)
 		return d, err == nil
 	})
@@ -177,7 +177,7 @@ func data(list []*checks.Object) []engine.Object {
 
 // refusedClass reports whether admission refuses the change of a class, so that
 // nothing of it reaches its Clusters.
-func (m *model) refusedClass(name className) bool {
+func (m *assessment) refusedClass(name className) bool {
 	return slices.ContainsFunc(m.refusals, func(r Refusal) bool {
 		return r.Object.GroupKind() == ClassKind && name == className{r.Object.Namespace, r.Object.Name}
 	})

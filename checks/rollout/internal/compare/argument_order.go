@@ -7,8 +7,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // OrderRemedy says how to avoid a rollout that only the order of arguments causes. It is
@@ -53,7 +53,7 @@ func (p *pool) generatedOrderRemedy(before, after engine.Made) OrderRemedy {
 }
 
 // refusedOrderRemedy is for the template of a control plane, which cannot be edited.
-func (m *model) refusedOrderRemedy(o *checks.Object) OrderRemedy {
+func (m *assessment) refusedOrderRemedy(o *model.Object) OrderRemedy {
 	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !exists || o.Kind != KubeadmPlaneKind.Kind+"Template" {
 		return ""

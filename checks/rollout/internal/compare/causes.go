@@ -8,10 +8,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // maxEdits bounds how many edits are taken back one by one; of more, each object
@@ -20,7 +20,7 @@ const maxEdits = 40
 
 // source is a part of an object that a topology is made from, with what changed in it.
 type source struct {
-	old, new *checks.Object
+	old, new *model.Object
 	part     []string
 	edits    []edit
 }
@@ -47,7 +47,7 @@ type suspect struct {
 
 func (t *topology) suspects(sources []source) []suspect {
 	var out []suspect
-	after := t.model.after
+	after := t.assessment.after
 	for _, s := range sources {
 		for i, e := range s.edits {
 			if !e.followed && len(out) < maxEdits {
@@ -77,7 +77,7 @@ func (t *topology) classSuspects() []suspect {
 		return nil
 	}
 	b.compared.Do(func() {
-		sources := changedSources(lists.Map(b.uses, func(o *checks.Object) source {
+		sources := changedSources(lists.Map(b.uses, func(o *model.Object) source {
 			return source{old: t.before.find(o.GroupKind(), o.Namespace, o.Name), new: o, part: []string{"spec"}}
 		})...)
 		if len(sources) > 0 && sources[0].new == b.class {
@@ -148,7 +148,7 @@ func (t *topology) undo(s suspect) trial {
 
 // InVersionOf is the old object in the API version of the new one, so that what only moved
 // between versions is no edit.
-func InVersionOf(old, changed *checks.Object) *checks.Object {
+func InVersionOf(old, changed *model.Object) *model.Object {
 	if old.Version() == changed.Version() {
 		return old
 	}
@@ -167,12 +167,12 @@ func InVersionOf(old, changed *checks.Object) *checks.Object {
 }
 
 // rewritten is an object with other content.
-func rewritten(o *checks.Object, data engine.Object) (*checks.Object, error) {
+func rewritten(o *model.Object, data engine.Object) (*model.Object, error) {
 	var node yaml.Node
 	if err := node.Encode(data); err != nil {
 		return nil, err
 	}
-	out := checks.NewObject(&node, o.Origin)
+	out := model.NewObject(&node, o.Origin)
 	out.Namespace = o.Namespace
 	return out, nil
 }
@@ -204,7 +204,7 @@ func (t *topology) causes(p *pool) []Cause {
 }
 
 // side is the object that has the place of an edit.
-func (s source) side(e edit) *checks.Object {
+func (s source) side(e edit) *model.Object {
 	if e.new.Present() {
 		return s.new
 	}
@@ -242,9 +242,9 @@ func (t *topology) cause(s source, e edit) Cause {
 }
 
 // forBootstrap reports whether a patch may write bootstrap content.
-func forBootstrap(patch checks.Value) bool {
+func forBootstrap(patch model.Value) bool {
 	for _, d := range patch.Get("definitions").Items() {
-		group := checks.GroupOf(d.Get("selector", "apiVersion").Text())
+		group := model.GroupOf(d.Get("selector", "apiVersion").Text())
 		if strings.HasPrefix(group, "bootstrap.") || strings.HasPrefix(group, "controlplane.") {
 			return true
 		}
@@ -256,12 +256,12 @@ func quote(s string) string { return `"` + s + `"` }
 
 // item is the innermost entry of a list with the given name that a path is in,
 // wherever the list stands; absent when it is in none.
-func item(o *checks.Object, list, path string) checks.Value {
+func item(o *model.Object, list, path string) model.Value {
 	i := strings.LastIndex(path, list+"[")
 	if i < 0 {
 		i = strings.LastIndex(path, "overrides[")
 		if i < 0 || list != "variables" {
-			return checks.Value{}
+			return model.Value{}
 		}
 	}
 	end := strings.IndexByte(path[i:], ']')
@@ -269,24 +269,24 @@ func item(o *checks.Object, list, path string) checks.Value {
 }
 
 // users are the patches that use a variable.
-func users(class *checks.Object, title, name string) []string {
+func users(class *model.Object, title, name string) []string {
 	in := regexp.MustCompile(`\.` + regexp.QuoteMeta(name) + `\b`)
-	return lists.Pick(class.Get("spec", "patches").Items(), func(patch checks.Value) (string, bool) {
+	return lists.Pick(class.Get("spec", "patches").Items(), func(patch model.Value) (string, bool) {
 		return title + " patch " + quote(patch.Get("name").Text()), mentions(patch, name, in)
 	})
 }
 
-func mentions(v checks.Value, name string, in *regexp.Regexp) bool {
+func mentions(v model.Value, name string, in *regexp.Regexp) bool {
 	for key, field := range v.Fields() {
 		if key == "variable" && strings.HasPrefix(field.Text()+".", name+".") || in.MatchString(field.Text()) || mentions(field, name, in) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(v.Items(), func(item checks.Value) bool { return mentions(item, name, in) })
+	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return mentions(item, name, in) })
 }
 
 // NamedItem is the item of a list with a name, class or position.
-func NamedItem(list checks.Value, name string) checks.Value {
+func NamedItem(list model.Value, name string) model.Value {
 	for _, item := range list.Items() {
 		if item.Get("name").Text() == name || item.Get("class").Text() == name {
 			return item

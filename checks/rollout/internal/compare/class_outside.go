@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // On platforms such as Tanzu and NKP the vendor's ClusterClass is not in git, or leaves its patches to
@@ -42,7 +42,7 @@ func (t *topology) keepsWithoutClass(p *pool) bool {
 		return true
 	}
 	class := classOf(t.new)
-	p.missing = append(p.missing, checks.NotEvaluated{
+	p.missing = append(p.missing, model.NotEvaluated{
 		ID: "class-assumed", Object: t.new.Ref(),
 		Because: "ClusterClass " + class.namespace + "/" + class.name + " is not in the input, and is assumed not to put " + strings.Join(assumed, ", or ") + " into a machine's template",
 		How:     supplyClass(class),
@@ -65,7 +65,7 @@ func (t *topology) keepsUnderExtensions(p *pool) bool {
 	}
 
 	class := classOf(t.new)
-	p.missing = append(p.missing, checks.NotEvaluated{
+	p.missing = append(p.missing, model.NotEvaluated{
 		ID: "tool-assumed", Object: t.new.Ref(),
 		Because: "the external patches of ClusterClass " + class.namespace + "/" + class.name + " are assumed not to put replicas or autoscaler limits into a machine's template",
 		How:     "scale a test cluster that has the extension, and see that its machines stay",

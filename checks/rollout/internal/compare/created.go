@@ -4,7 +4,7 @@ import (
 	"net/netip"
 	"regexp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // label is a name that is valid wherever Cluster API writes it.
@@ -31,7 +31,7 @@ func (t *topology) creation() []byte {
 }
 
 // addresses are those of the networks, as far as they can be read.
-func addresses(v checks.Value, out []checks.Value) []checks.Value {
+func addresses(v model.Value, out []model.Value) []model.Value {
 	if address(v.Text()) {
 		return append(out, v)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
@@ -15,11 +15,11 @@ var parts = [][]string{{"spec", "controlPlaneRef"}, {"spec", "infrastructureRef"
 
 // namedBy are the references of an object that decide about machines. Those of a
 // topology are up to its controller.
-func namedBy(o *checks.Object) []checks.Reference {
+func namedBy(o *model.Object) []model.Reference {
 	if o == nil {
 		return nil
 	}
-	f := follower{base: checks.NewBuilder().Snapshot(), seen: map[checks.Reference]bool{}}
+	f := follower{base: model.NewBuilder().Snapshot(), seen: map[model.Reference]bool{}}
 	_, made := o.Label(OwnedLabel)
 	switch {
 	case made || managed(o) || strings.HasPrefix(o.Group(), "infrastructure."):
@@ -35,14 +35,14 @@ func namedBy(o *checks.Object) []checks.Reference {
 }
 
 // newlyNamed are references that an object did not have before.
-func newlyNamed(old, o *checks.Object) []checks.Reference {
+func newlyNamed(old, o *model.Object) []model.Reference {
 	before := namedBy(old)
-	return slices.DeleteFunc(namedBy(o), func(ref checks.Reference) bool { return slices.Contains(before, ref) })
+	return slices.DeleteFunc(namedBy(o), func(ref model.Reference) bool { return slices.Contains(before, ref) })
 }
 
 // dangling tells what the change refers to and nobody has seen, in one line for all. It
 // may exist all the same, so nothing is refused.
-func (m *model) dangling() []checks.NotEvaluated {
+func (m *assessment) dangling() []model.NotEvaluated {
 	const most = 3
 	var lost []string
 	for _, o := range m.New.All() {
@@ -51,7 +51,7 @@ func (m *model) dangling() []checks.NotEvaluated {
 		}
 		old, _ := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 		for _, ref := range newlyNamed(old, o) {
-			if m.holds(ref) || checks.HoldsPlaceholder(ref.Name) {
+			if m.holds(ref) || model.HoldsPlaceholder(ref.Name) {
 				continue
 			}
 			text := ref.Kind + " " + ref.Name + " (of " + o.Kind + " " + o.Name
@@ -68,7 +68,7 @@ func (m *model) dangling() []checks.NotEvaluated {
 	if more := len(lost) - most; more > 0 {
 		examples += fmt.Sprintf(", and %d more", more)
 	}
-	return []checks.NotEvaluated{{
+	return []model.NotEvaluated{{
 		ID: "reference", Because: "neither the input nor the base contains " + examples + ": it may not exist, and its content was not checked",
 		How: "add its folder with --filename, or use --base live",
 	}}
@@ -76,9 +76,9 @@ func (m *model) dangling() []checks.NotEvaluated {
 
 // holds reports whether a side has an object. Manifests without a namespace may end up
 // in any.
-func (m *model) holds(ref checks.Reference) bool {
-	for _, s := range []*checks.Snapshot{m.New, m.Base} {
-		if slices.ContainsFunc(s.Problems(), func(p checks.Problem) bool { return p.Kind == ref.GroupKind }) {
+func (m *assessment) holds(ref model.Reference) bool {
+	for _, s := range []*model.Snapshot{m.New, m.Base} {
+		if slices.ContainsFunc(s.Problems(), func(p model.Problem) bool { return p.Kind == ref.GroupKind }) {
 			return true // it could not be asked for, which is said
 		}
 		if _, there := s.Get(ref.GroupKind, ref.Namespace, ref.Name); there {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -50,7 +50,7 @@ func (d depends) or(o depends) depends {
 }
 
 // readsOf lists what patches read, given a list of them or any part of one.
-func readsOf(v checks.Value) []patchvars.Read {
+func readsOf(v model.Value) []patchvars.Read {
 	var out []patchvars.Read
 	for key, field := range v.Fields() {
 		switch key {
@@ -73,7 +73,7 @@ func readsOf(v checks.Value) []patchvars.Read {
 	return out
 }
 
-func dependsOn(patches checks.Value) depends {
+func dependsOn(patches model.Value) depends {
 	var out depends
 	for _, r := range readsOf(patches) {
 		out.replicas = out.replicas || slices.ContainsFunc(replicaBuiltins, r.Touches)
@@ -96,7 +96,7 @@ func isDeclared(r patchvars.Read) bool {
 
 // personal reports whether a class may make something else of a new Cluster because of its
 // name or network.
-func personal(spec checks.Value) bool {
+func personal(spec model.Value) bool {
 	for _, r := range readsOf(spec.Get("patches")) {
 		if !isDeclared(r) {
 			return true
@@ -111,9 +111,9 @@ func personal(spec checks.Value) bool {
 }
 
 // namingTemplates make the names of generated objects. Each is preceded by its class, if any.
-func namingTemplates(spec checks.Value) []string {
+func namingTemplates(spec model.Value) []string {
 	out := []string{spec.Get("infrastructureNamingStrategy", "template").Text()}
-	parts := []checks.Value{spec.Get("infrastructure"), spec.Get("controlPlane")}
+	parts := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane")}
 	for _, lane := range lanes {
 		parts = append(parts, spec.Get("workers", lane.list).Items()...)
 	}
@@ -127,7 +127,7 @@ func namingTemplates(spec checks.Value) []string {
 
 // naming is all that decides where names are written, and what they are. If it changes, one
 // twin may get what it had while another does not.
-func naming(spec checks.Value) []any {
+func naming(spec model.Value) []any {
 	var out []any
 	for _, patch := range spec.Get("patches").Items() {
 		if data, err := poolspec.Plain(patch); err == nil && dependsOn(patch).written {
@@ -190,7 +190,7 @@ func (b *blueprint) classLiterals() string {
 // valueFields hold what can reach a template: not the names of pools, classes or references.
 var valueFields = []string{"value", "default", "template"}
 
-func writeValues(out *strings.Builder, v checks.Value, inValue bool) {
+func writeValues(out *strings.Builder, v model.Value, inValue bool) {
 	if inValue && v.IsScalar() {
 		out.WriteString(v.Text() + "\n")
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestDependsOn(t *testing.T) {
@@ -27,6 +27,6 @@ func TestDependsOn(t *testing.T) {
 	} {
 		var doc yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(text), &doc))
-		assert.Equal(t, want, dependsOn(checks.NewValue(doc.Content[0])), text)
+		assert.Equal(t, want, dependsOn(model.NewValue(doc.Content[0])), text)
 	}
 }

@@ -6,5 +6,5 @@
 //   - Pool (view_pool.go) has the verdict about one pool, and the objects that define it.
 //   - MachineSpec (view_machine.go) is what a new machine is made from, before or after the change.
 //
-// The other files make the comparison. newModel in model.go lists its steps.
+// The other files make the comparison. newAssessment in assessment.go lists its steps.
 package compare

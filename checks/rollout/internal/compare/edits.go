@@ -4,23 +4,23 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // edit is one place where two trees differ, as small as it can be told. A side
 // that lacks the place has an absent value.
 type edit struct {
-	old, new checks.Value
+	old, new model.Value
 	// at is the value to point at: the new one, or what holds the place that was
 	// taken away.
-	at checks.Value
+	at model.Value
 	// followed is true for the name of a template that is compared with the one before.
 	followed bool
 }
 
 // value is the side that says where the edit is.
-func (e edit) value() checks.Value {
+func (e edit) value() model.Value {
 	if e.new.Present() {
 		return e.new
 	}
@@ -31,7 +31,7 @@ func (e edit) value() checks.Value {
 // than one thing to tell; the name of a list's item is none.
 func (e edit) narrowed() edit {
 	for e.old.Present() != e.new.Present() {
-		var only checks.Value
+		var only model.Value
 		fields := 0
 		if items := e.value().Items(); len(items) == 1 && items[0].IsMap() {
 			only, fields = items[0], 1
@@ -63,21 +63,21 @@ type merger struct {
 }
 
 // edits lists where two values differ.
-func edits(old, changed checks.Value) ([]edit, error) {
+func edits(old, changed model.Value) ([]edit, error) {
 	m := merger{undo: -1}
 	m.merge(old, changed, changed)
 	return m.edits, m.err
 }
 
 // without is the changed value with one of its edits taken back.
-func without(old, changed checks.Value, undo int) (any, error) {
+func without(old, changed model.Value, undo int) (any, error) {
 	m := merger{undo: undo}
 	out, _ := m.merge(old, changed, changed)
 	return out, m.err
 }
 
 // merge returns the value to take, and whether there is one.
-func (m *merger) merge(old, changed, parent checks.Value) (any, bool) {
+func (m *merger) merge(old, changed, parent model.Value) (any, bool) {
 	switch {
 	case old.IsMap() && changed.IsMap():
 		return m.maps(old, changed), true
@@ -107,7 +107,7 @@ func (m *merger) merge(old, changed, parent checks.Value) (any, bool) {
 	return b, changed.Present()
 }
 
-func (m *merger) plain(v checks.Value) any {
+func (m *merger) plain(v model.Value) any {
 	out, err := poolspec.Plain(v)
 	if err != nil && m.err == nil {
 		m.err = err
@@ -115,7 +115,7 @@ func (m *merger) plain(v checks.Value) any {
 	return out
 }
 
-func (m *merger) maps(old, changed checks.Value) map[string]any {
+func (m *merger) maps(old, changed model.Value) map[string]any {
 	out := map[string]any{}
 	for key, v := range changed.Fields() {
 		if value, ok := m.merge(old.Get(key), v, changed); ok {
@@ -133,7 +133,7 @@ func (m *merger) maps(old, changed checks.Value) map[string]any {
 	return out
 }
 
-func (m *merger) list(items [][2]checks.Value, changed checks.Value) []any {
+func (m *merger) list(items [][2]model.Value, changed model.Value) []any {
 	out := []any{}
 	for _, item := range items {
 		if value, ok := m.merge(item[0], item[1], changed); ok {
@@ -146,7 +146,7 @@ func (m *merger) list(items [][2]checks.Value, changed checks.Value) []any {
 // pairs matches the items of two lists of maps: by name where every item has one
 // of its own, else by position in lists of one length. Of anything else the whole
 // list is one edit, as is one whose order changes.
-func pairs(old, changed []checks.Value) ([][2]checks.Value, bool) {
+func pairs(old, changed []model.Value) ([][2]model.Value, bool) {
 	for _, key := range []string{"name", "class", "topologyName", "path"} {
 		before, inOld := byKey(old, key)
 		after, inNew := byKey(changed, key)
@@ -157,17 +157,17 @@ func pairs(old, changed []checks.Value) ([][2]checks.Value, bool) {
 	if len(old) != len(changed) {
 		return nil, false
 	}
-	out := make([][2]checks.Value, len(old))
+	out := make([][2]model.Value, len(old))
 	for i := range old {
 		if !old[i].IsMap() || !changed[i].IsMap() {
 			return nil, false
 		}
-		out[i] = [2]checks.Value{old[i], changed[i]}
+		out[i] = [2]model.Value{old[i], changed[i]}
 	}
 	return out, true
 }
 
-func byKey(items []checks.Value, key string) (map[string]int, bool) {
+func byKey(items []model.Value, key string) (map[string]int, bool) {
 	out := map[string]int{}
 	for i, item := range items {
 		name := item.Get(key)
@@ -179,24 +179,24 @@ func byKey(items []checks.Value, key string) (map[string]int, bool) {
 	return out, true
 }
 
-func joined(old, changed []checks.Value, key string, before, after map[string]int) ([][2]checks.Value, bool) {
-	var out [][2]checks.Value
+func joined(old, changed []model.Value, key string, before, after map[string]int) ([][2]model.Value, bool) {
+	var out [][2]model.Value
 	last := -1
 	for _, item := range changed {
 		i, both := before[item.Get(key).Text()]
 		if !both {
-			out = append(out, [2]checks.Value{{}, item})
+			out = append(out, [2]model.Value{{}, item})
 			continue
 		}
 		if i < last {
 			return nil, false
 		}
 		last = i
-		out = append(out, [2]checks.Value{old[i], item})
+		out = append(out, [2]model.Value{old[i], item})
 	}
 	for _, item := range old {
 		if _, both := after[item.Get(key).Text()]; !both {
-			out = append(out, [2]checks.Value{item, {}})
+			out = append(out, [2]model.Value{item, {}})
 		}
 	}
 	return out, true
@@ -204,7 +204,7 @@ func joined(old, changed []checks.Value, key string, before, after map[string]in
 
 // firstNew is the first item that the old list does not have at its place, or the
 // list itself.
-func firstNew(old []checks.Value, list checks.Value) checks.Value {
+func firstNew(old []model.Value, list model.Value) model.Value {
 	for i, item := range list.Items() {
 		if i >= len(old) {
 			return item

@@ -7,15 +7,15 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Where one edit is taken back, everything else is as the new side has it.
 func TestOneEditIsTakenBack(t *testing.T) {
-	side := func(text string) checks.Value {
+	side := func(text string) model.Value {
 		var doc yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(text), &doc))
-		return checks.NewValue(doc.Content[0])
+		return model.NewValue(doc.Content[0])
 	}
 	for _, v := range []struct{ old, changed, want string }{
 		{"{a: 1, b: [{name: c}]}", "{a: 2, b: []}", "{a: 1, b: []}"},

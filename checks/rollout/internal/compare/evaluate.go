@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // ClusterAPI is the version of Cluster API that gives the verdicts.
@@ -17,48 +17,48 @@ const ClusterAPI = engine.Version
 // Input is what a check compares.
 type Input struct {
 	// New is the wanted state.
-	New *checks.Snapshot
+	New *model.Snapshot
 	// Base is the persisted state, nil when nothing exists yet.
-	Base *checks.Snapshot
+	Base *model.Snapshot
 	// Whole is true when what Base lacks does not exist: it was read from a
 	// cluster, or from a revision of the same files.
 	Whole bool
 	// Removed is what the input no longer has; Base does not hold it either.
-	Removed []*checks.Object
+	Removed []*model.Object
 	// Gone are the classes, templates, Secrets, ConfigMaps, hosts and IP pools that
 	// the input no longer has, and Base does.
-	Gone []*checks.Object
+	Gone []*model.Object
 	// Gates are the feature gates of the controllers that are known, by name.
 	Gates map[string]bool
 	// Now is the time of the controllers.
 	Now time.Time
 	// Selects limits the objects that are judged.
-	Selects func(*checks.Object) bool
+	Selects func(*model.Object) bool
 	// Refused reports whether other rules refuse the change of a Cluster.
-	Refused func(*checks.Object) bool
+	Refused func(*model.Object) bool
 	// Pins is true when an entry of a topology may have a version of its own.
 	Pins bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field and reason.
-	Rejected []checks.Finding
+	Rejected []model.Finding
 	// Renamed reports whether the deploy tool creates a changed object under a new name
 	// instead of updating it. It may be nil.
-	Renamed func(*checks.Object) bool
+	Renamed func(*model.Object) bool
 	// Resize corrects Machines and Most of a pool whose written size may not be its real one,
 	// before the pool is taken for empty. It may be nil.
 	Resize func(*Rollout)
 	// Steps is the upgrade plan of a Cluster. It may be nil; then only the final version is checked.
-	Steps func(cluster *checks.Object) []plan.Step
+	Steps func(cluster *model.Object) []plan.Step
 }
 
 // Kinds that the verdicts speak about or rest on.
 var (
-	ClusterKind      = checks.GroupKind{Group: ClusterGroup, Kind: "Cluster"}
-	ClassKind        = checks.GroupKind{Group: ClusterGroup, Kind: "ClusterClass"}
-	MachinePoolKind  = checks.GroupKind{Group: ClusterGroup, Kind: "MachinePool"}
-	DeploymentKind   = checks.GroupKind{Group: ClusterGroup, Kind: "MachineDeployment"}
-	machineSetKind   = checks.GroupKind{Group: ClusterGroup, Kind: "MachineSet"}
-	machineKind      = checks.GroupKind{Group: ClusterGroup, Kind: "Machine"}
-	KubeadmPlaneKind = checks.GroupKind{Group: "controlplane." + ClusterGroup, Kind: "KubeadmControlPlane"}
+	ClusterKind      = model.GroupKind{Group: ClusterGroup, Kind: "Cluster"}
+	ClassKind        = model.GroupKind{Group: ClusterGroup, Kind: "ClusterClass"}
+	MachinePoolKind  = model.GroupKind{Group: ClusterGroup, Kind: "MachinePool"}
+	DeploymentKind   = model.GroupKind{Group: ClusterGroup, Kind: "MachineDeployment"}
+	machineSetKind   = model.GroupKind{Group: ClusterGroup, Kind: "MachineSet"}
+	machineKind      = model.GroupKind{Group: ClusterGroup, Kind: "Machine"}
+	KubeadmPlaneKind = model.GroupKind{Group: "controlplane." + ClusterGroup, Kind: "KubeadmControlPlane"}
 )
 
 const (
@@ -71,7 +71,7 @@ const (
 
 // Reads reports whether objects of the kind can matter to the verdicts, so that
 // sources need not keep others.
-func Reads(gk checks.GroupKind) bool {
+func Reads(gk model.GroupKind) bool {
 	group, provided := strings.CutSuffix(gk.Group, "."+ClusterGroup)
 	// Addons say nothing about machines, and command line tools read their files themselves.
 	return gk.Group == ClusterGroup || provided && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
@@ -102,16 +102,16 @@ func webhookOf(kind string) engine.Hook {
 
 // Evaluate compares a change, lets check read the result, and returns the verdicts in order with
 // everything that there is to say. Cluster API's feature gates are those of the input while check runs.
-func Evaluate(in Input, check func(*Change) checks.Result) (out []Rollout, result checks.Result) {
+func Evaluate(in Input, check func(*Change) model.Result) (out []Rollout, result model.Result) {
 	err := engine.With(in.Gates, func() { out, result = answers(in, check) })
 	if err != nil {
-		result.NotEvaluated = append(result.NotEvaluated, checks.NotEvaluated{ID: "topology", Because: err.Error(), How: "correct --feature-gates"})
+		result.NotEvaluated = append(result.NotEvaluated, model.NotEvaluated{ID: "topology", Because: err.Error(), How: "correct --feature-gates"})
 	}
 	return out, result
 }
 
-func answers(in Input, check func(*Change) checks.Result) ([]Rollout, checks.Result) {
-	m := newModel(in)
+func answers(in Input, check func(*Change) model.Result) ([]Rollout, model.Result) {
+	m := newAssessment(in)
 	result := check(newChange(m))
 	result.NotEvaluated = append(result.NotEvaluated, m.dangling()...)
 	for _, o := range in.Removed {
@@ -128,7 +128,7 @@ func answers(in Input, check func(*Change) checks.Result) ([]Rollout, checks.Res
 
 // rollouts are the verdicts in order. Both lists are in order already, but for objects of
 // a Cluster in the second one that no topology makes.
-func (m *model) rollouts() []Rollout {
+func (m *assessment) rollouts() []Rollout {
 	n, pools := len(m.pools), m.pools
 	for _, c := range m.alike {
 		n += len(c.pools)

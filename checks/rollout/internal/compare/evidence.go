@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // gap is the evidence about templates that a topology lacks.
-func (t *topology) gap() (checks.NotEvaluated, bool) {
-	n := checks.NotEvaluated{Object: t.new.Ref()}
+func (t *topology) gap() (model.NotEvaluated, bool) {
+	n := model.NotEvaluated{Object: t.new.Ref()}
 	for _, v := range []*view{&t.before, &t.after} {
 		class := classOf(v.cluster)
 		where := map[bool]string{true: "the input and the base", false: "the base"}[v == &t.after]
@@ -43,8 +43,8 @@ func (t *topology) gap() (checks.NotEvaluated, bool) {
 }
 
 // goes reports whether the input takes a template away, which is named by kind and name.
-func (m *model) goes(template string) bool {
-	return slices.ContainsFunc(m.Gone, func(o *checks.Object) bool { return o.Kind+" "+o.Name == template })
+func (m *assessment) goes(template string) bool {
+	return slices.ContainsFunc(m.Gone, func(o *model.Object) bool { return o.Kind+" "+o.Name == template })
 }
 
 // proven reports whether equal templates prove that nothing is replaced: where the
@@ -101,7 +101,7 @@ func (t *topology) editedKeys(section string) []string {
 }
 
 // sameClasses is sameClass, asked once for each class.
-func (m *model) sameClasses(t *topology) bool {
+func (m *assessment) sameClasses(t *topology) bool {
 	name := classOf(t.new)
 	same, known := m.unchanged[name]
 	if !known {

@@ -3,16 +3,16 @@ package compare
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // asApplied is the base without the fields that API servers and the webhooks of
 // providers filled in: to apply a manifest that lacks them takes nothing away. Of Clusters,
 // classes and pools the defaults are known, and both sides get them.
-func asApplied(base, desired *checks.Snapshot) *checks.Snapshot {
-	var out []*checks.Object
+func asApplied(base, desired *model.Snapshot) *model.Snapshot {
+	var out []*model.Object
 	for _, gk := range desired.Kinds() {
 		if !Reads(gk) || gk.Group == ClusterGroup {
 			continue
@@ -27,7 +27,7 @@ func asApplied(base, desired *checks.Snapshot) *checks.Snapshot {
 			}
 			if drop := ownership.Of(old, InVersionOf).Get("spec").Unowned(old.Get("spec"), o.Get("spec")); len(drop) > 0 {
 				applied := *old
-				applied.Value = old.Trim(lists.Map(drop, func(f ownership.Field) checks.Value { return f.Value }), nil, nil)
+				applied.Value = old.Trim(lists.Map(drop, func(f ownership.Field) model.Value { return f.Value }), nil, nil)
 				out = append(out, &applied)
 			}
 		}

@@ -18,7 +18,7 @@ func (p *pool) admit(before, after engine.Made) {
 		if p.seen == nil {
 			return
 		}
-		old = p.topology.model.before.data(p.seen)
+		old = p.topology.assessment.before.data(p.seen)
 		made = runtime.DeepCopyJSON(old)
 		if replicas, found, _ := unstructured.NestedFieldNoCopy(after.Object, "spec", "replicas"); found {
 			_ = unstructured.SetNestedField(made, replicas, "spec", "replicas")

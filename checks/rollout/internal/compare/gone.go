@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Gone finds the classes and templates of the base that are no longer in the input,
 // where both are the same files.
-func Gone(desired, base *checks.Snapshot) []*checks.Object {
-	return slices.DeleteFunc(base.All(), func(o *checks.Object) bool {
+func Gone(desired, base *model.Snapshot) []*model.Object {
+	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
 		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
 		return stays || o.GroupKind() != ClassKind && !(Reads(o.GroupKind()) && strings.HasSuffix(o.Kind, "Template"))
 	})
@@ -19,20 +19,20 @@ func Gone(desired, base *checks.Snapshot) []*checks.Object {
 
 // remaining is the base without the objects that go. A class stays as long as it is
 // used: admission refuses to delete it.
-func (in Input) remaining() *checks.Snapshot {
+func (in Input) remaining() *model.Snapshot {
 	if len(in.Gone) == 0 {
 		return in.Base
 	}
 
-	gone := map[checks.Reference]bool{}
+	gone := map[model.Reference]bool{}
 	for _, o := range in.Gone {
 		gone[o.Reference()] = o.GroupKind() != ClassKind
 	}
-	return in.Base.Without(func(o *checks.Object) bool { return gone[o.Reference()] })
+	return in.Base.Without(func(o *model.Object) bool { return gone[o.Reference()] })
 }
 
 // admitRemovals asks admission about the classes that go.
-func (m *model) admitRemovals() {
+func (m *assessment) admitRemovals() {
 	for _, o := range m.Gone {
 		if o.GroupKind() != ClassKind || !m.Selects(o) {
 			continue
@@ -45,19 +45,19 @@ func (m *model) admitRemovals() {
 }
 
 // withoutTemplate says which template of an object goes.
-func (m *model) withoutTemplate(o *checks.Object) (checks.NotEvaluated, bool) {
+func (m *assessment) withoutTemplate(o *model.Object) (model.NotEvaluated, bool) {
 	for _, path := range TemplateRefs() {
 		ref := o.Get(path...)
 		for _, template := range m.Gone {
-			if template.GroupKind() == checks.RefKind(ref) && template.Namespace == o.Namespace && template.Name == ref.Get("name").Text() {
-				return checks.NotEvaluated{
+			if template.GroupKind() == model.RefKind(ref) && template.Namespace == o.Namespace && template.Name == ref.Get("name").Text() {
+				return model.NotEvaluated{
 					ID: "template-missing", Because: template.Kind + " " + template.Name + " was removed from the input: once it is deleted, no new machines can be created",
 					How: "keep the template as long as " + o.Kind + " " + o.Name + " refers to it",
 				}, true
 			}
 		}
 	}
-	return checks.NotEvaluated{}, false
+	return model.NotEvaluated{}, false
 }
 
 // remove adds the pools that the new Cluster no longer has: their machines are
@@ -81,9 +81,9 @@ func (t *topology) remove() {
 }
 
 // holder is the part of the new Cluster that had a list of pools.
-func (t *topology) holder(list string) checks.Value {
+func (t *topology) holder(list string) model.Value {
 	topology := t.new.Get("spec", "topology")
-	for _, v := range []checks.Value{topology.Get("workers", list), topology.Get("workers")} {
+	for _, v := range []model.Value{topology.Get("workers", list), topology.Get("workers")} {
 		if v.Present() {
 			return v
 		}

@@ -3,8 +3,8 @@ package compare
 import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -17,7 +17,7 @@ var sizePaths = [][]string{{"spec", "replicas"}, {"spec", "autoScaling", "min"},
 
 // fillHiddenSizes puts a number for each hidden size into the data of an object, so that
 // its other fields can be admitted and compared.
-func fillHiddenSizes(o *checks.Object, data engine.Object) error {
+func fillHiddenSizes(o *model.Object, data engine.Object) error {
 	for _, path := range sizePaths {
 		if !poolspec.Encrypted(o.Find(path...).Text()) {
 			continue

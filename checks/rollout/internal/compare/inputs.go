@@ -4,20 +4,20 @@ import (
 	"cmp"
 	"reflect"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // inputs lists the other objects that the verdict about a pool rests on.
-func (m *model) inputs(p *pool) []checks.Reference {
+func (m *assessment) inputs(p *pool) []model.Reference {
 	if t := p.topology; t != nil {
 		return m.classInputs(t)
 	}
-	var out []checks.Reference
-	add := func(o *checks.Object, paths ...[]string) {
+	var out []model.Reference
+	add := func(o *model.Object, paths ...[]string) {
 		for _, path := range paths {
 			if ref := o.Get(path...); ref.Exists() {
-				out = append(out, checks.Reference{GroupKind: checks.RefKind(ref), Namespace: o.Namespace, Name: ref.Get("name").Text()})
+				out = append(out, model.Reference{GroupKind: model.RefKind(ref), Namespace: o.Namespace, Name: ref.Get("name").Text()})
 			}
 		}
 	}
@@ -39,27 +39,27 @@ func (m *model) inputs(p *pool) []checks.Reference {
 }
 
 // classInputs are the classes of a Cluster with their templates. Clusters share the list.
-func (m *model) classInputs(t *topology) []checks.Reference {
+func (m *assessment) classInputs(t *topology) []model.Reference {
 	names := [2]className{classOf(t.new), classOf(cmp.Or(t.old, t.new))}
 	if known, ok := m.inputsOfClasses[names]; ok {
 		return known
 	}
-	var out []checks.Reference
+	var out []model.Reference
 	for i, side := range []*world{m.after, m.before} {
-		out = append(out, checks.Reference{GroupKind: ClassKind, Namespace: names[i].namespace, Name: names[i].name})
+		out = append(out, model.Reference{GroupKind: ClassKind, Namespace: names[i].namespace, Name: names[i].name})
 		if b := side.blueprint(names[i]); b != nil {
-			out = append(out, lists.Map(b.uses, (*checks.Object).Reference)...)
+			out = append(out, lists.Map(b.uses, (*model.Object).Reference)...)
 		}
 	}
 	if m.inputsOfClasses == nil {
-		m.inputsOfClasses = map[[2]className][]checks.Reference{}
+		m.inputsOfClasses = map[[2]className][]model.Reference{}
 	}
 	m.inputsOfClasses[names] = lists.Distinct(out)
 	return m.inputsOfClasses[names]
 }
 
 // sameContent reports whether a class and its templates are the same on both sides.
-func (m *model) sameContent(was, is *blueprint) bool {
+func (m *assessment) sameContent(was, is *blueprint) bool {
 	if len(was.uses) != len(is.uses) {
 		return false
 	}

@@ -3,8 +3,8 @@ package compare
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -13,7 +13,7 @@ type Member struct {
 	// Rollout identifies the pool as its verdict does, and has its size and strategy.
 	Rollout
 	// Source is the pool's object, or the Cluster that asks for it if there is none.
-	Source *checks.Object
+	Source *model.Object
 	// Kinds are those of the pool and of what it refers to, and ClusterClass for a pool of a topology.
 	Kinds []string
 	// Object is the pool as written or generated, and Infrastructure what its infrastructureRef
@@ -24,11 +24,11 @@ type Member struct {
 }
 
 // Inventory lists the pools of Cluster API in a snapshot, without hosted control planes.
-func Inventory(s *checks.Snapshot, gates map[string]bool) []Member {
+func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 	side := newWorld(s)
-	m := &model{
+	m := &assessment{
 		Input: Input{New: s, Base: s}, before: side, after: side,
-		clusters: checks.FindClusters(s), children: children(s), madeObjects: map[ownedKey]*checks.Object{},
+		clusters: model.FindClusters(s), children: children(s), madeObjects: map[ownedKey]*model.Object{},
 	}
 	m.index()
 	var out []Member
@@ -47,7 +47,7 @@ func Inventory(s *checks.Snapshot, gates map[string]bool) []Member {
 	return out
 }
 
-func (m *model) plainMembers() []Member {
+func (m *assessment) plainMembers() []Member {
 	var out []Member
 	for _, gk := range m.New.Kinds() {
 		if !Reads(gk) || gk != DeploymentKind && gk != MachinePoolKind && !m.controls(gk) {
@@ -63,7 +63,7 @@ func (m *model) plainMembers() []Member {
 	return out
 }
 
-func (m *model) member(r Rollout, o *checks.Object) Member {
+func (m *assessment) member(r Rollout, o *model.Object) Member {
 	out := Member{Rollout: r, Source: o, Kinds: []string{o.Kind}, Object: m.after.data(o)}
 	for _, path := range TemplateRefs() {
 		if ref := o.Get(path...); ref.Exists() {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/agext/levenshtein"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // served are kinds that were ever served, with all their versions since v1alpha3.
@@ -33,7 +33,7 @@ var roles = []string{"Cluster", "ClusterTemplate", "Machine", "MachineTemplate",
 
 // Meant is the type that an object has, or most likely should have: its kind or its group
 // is close to a known one. Of all others nothing is known.
-func Meant(gk checks.GroupKind) (is checks.GroupKind, versions string, known bool) {
+func Meant(gk model.GroupKind) (is model.GroupKind, versions string, known bool) {
 	nearest := 3
 	for _, s := range served {
 		for _, kind := range strings.Fields(s.kinds) {
@@ -47,7 +47,7 @@ func Meant(gk checks.GroupKind) (is checks.GroupKind, versions string, known boo
 				distance = levenshtein.Distance(strings.ToLower(kind), strings.ToLower(gk.Kind), nil)
 			}
 			if distance < nearest {
-				nearest, is, versions, known = distance, checks.GroupKind{Group: s.group, Kind: kind}, s.versions, true
+				nearest, is, versions, known = distance, model.GroupKind{Group: s.group, Kind: kind}, s.versions, true
 			}
 		}
 	}
@@ -56,13 +56,13 @@ func Meant(gk checks.GroupKind) (is checks.GroupKind, versions string, known boo
 
 // Misplaced reports whether objects belong to a kind that matters, although their group
 // says otherwise.
-func Misplaced(gk checks.GroupKind) bool {
+func Misplaced(gk model.GroupKind) bool {
 	is, _, known := Meant(gk)
 	return known && is.Group != gk.Group
 }
 
 // plausible reports whether a kind is formed as those of any provider are.
-func plausible(gk checks.GroupKind) bool {
+func plausible(gk model.GroupKind) bool {
 	ends := func(role string) bool { return strings.HasSuffix(gk.Kind, role) }
 	return strings.HasSuffix(gk.Group, "."+ClusterGroup) && slices.ContainsFunc(roles, ends)
 }
@@ -70,6 +70,6 @@ func plausible(gk checks.GroupKind) bool {
 // mistaken reports whether a group stands for another one: it is missing, close, or of the
 // same family. The API that Cluster API had before is another one.
 func mistaken(group, meant string) bool {
-	family := Reads(checks.GroupKind{Group: group}) && strings.HasSuffix(meant, ClusterGroup)
+	family := Reads(model.GroupKind{Group: group}) && strings.HasSuffix(meant, ClusterGroup)
 	return family || strings.HasPrefix(meant, group) || group != "cluster.k8s.io" && levenshtein.Distance(group, meant, nil) <= 2
 }

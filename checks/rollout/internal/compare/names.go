@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // FieldNames are the fields that types of Cluster API have, with the types behind them.
@@ -17,24 +17,24 @@ type FieldNames map[reflect.Type]map[string]reflect.Type
 
 // Unknown lists what an object has and its type does not; nothing for kinds that are not
 // Cluster API's own.
-func (n FieldNames) Unknown(o *checks.Object) []checks.Value {
-	return lists.Map(n.UnknownFields(o), func(f UnknownField) checks.Value { return f.Value })
+func (n FieldNames) Unknown(o *model.Object) []model.Value {
+	return lists.Map(n.UnknownFields(o), func(f UnknownField) model.Value { return f.Value })
 }
 
 // UnknownField is a field that its type does not have.
 type UnknownField struct {
-	checks.Value
+	model.Value
 	name  string
 	known map[string]reflect.Type
 }
 
 // Meant is the field of the type of which the name looks like a misspelling.
 func (f UnknownField) Meant() (name string, found bool) {
-	return checks.Nearest(f.name, slices.Sorted(maps.Keys(f.known)))
+	return model.Nearest(f.name, slices.Sorted(maps.Keys(f.known)))
 }
 
 // UnknownFields is Unknown with the names that were possible instead.
-func (n FieldNames) UnknownFields(o *checks.Object) []UnknownField {
+func (n FieldNames) UnknownFields(o *model.Object) []UnknownField {
 	if t := engine.TypeOf(o.APIVersion, o.Kind); t != nil {
 		return n.unknown(o.Value, t, nil)
 	}
@@ -42,7 +42,7 @@ func (n FieldNames) UnknownFields(o *checks.Object) []UnknownField {
 }
 
 // unknown collects what a value has and its type does not.
-func (n FieldNames) unknown(v checks.Value, t reflect.Type, out []UnknownField) []UnknownField {
+func (n FieldNames) unknown(v model.Value, t reflect.Type, out []UnknownField) []UnknownField {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // This file finds what the new machines of a pool are made from, for the rules that ask
@@ -25,7 +25,7 @@ type newMachines struct {
 }
 
 // configOf is the object with the bootstrap configuration of a plain pool; nil if it is missing.
-func (w *world) configOf(o *checks.Object) *checks.Object {
+func (w *world) configOf(o *model.Object) *model.Object {
 	if o.Group() != ClusterGroup {
 		return o
 	}
@@ -33,7 +33,7 @@ func (w *world) configOf(o *checks.Object) *checks.Object {
 }
 
 // infrastructureRef is where a plain pool names its machine template, or a MachinePool its infrastructure.
-func infrastructureRef(o *checks.Object) checks.Value {
+func infrastructureRef(o *model.Object) model.Value {
 	if ref := o.Find(InfrastructurePath...); ref.Exists() {
 		return ref
 	}
@@ -42,16 +42,16 @@ func infrastructureRef(o *checks.Object) checks.Value {
 			return ref
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // infrastructureOf is nil if it is missing.
-func (w *world) infrastructureOf(o *checks.Object) *checks.Object {
+func (w *world) infrastructureOf(o *model.Object) *model.Object {
 	ref := infrastructureRef(o)
-	return w.find(checks.RefKind(ref), o.Namespace, ref.Find("name").Text())
+	return w.find(model.RefKind(ref), o.Namespace, ref.Find("name").Text())
 }
 
-func (m *model) machineSpec(w *world, o *checks.Object) *MachineSpec {
+func (m *assessment) machineSpec(w *world, o *model.Object) *MachineSpec {
 	s := &MachineSpec{
 		Version:        ParseVersion(VersionOf(o)),
 		Owner:          PartOf(o),
@@ -59,15 +59,15 @@ func (m *model) machineSpec(w *world, o *checks.Object) *MachineSpec {
 		Infrastructure: PartOf(w.infrastructureOf(o)),
 	}
 	if o.Group() == ClusterGroup {
-		s.Bootstrap.GroupKind = checks.RefKind(o.Find(bootstrapPath...))
+		s.Bootstrap.GroupKind = model.RefKind(o.Find(bootstrapPath...))
 	}
-	s.Infrastructure.GroupKind = checks.RefKind(infrastructureRef(o))
+	s.Infrastructure.GroupKind = model.RefKind(infrastructureRef(o))
 	s.Cluster = PartOf(m.clusterSettings(w, o))
 	return s
 }
 
 // readNewMachines is for a plain pool.
-func (m *model) readNewMachines(p *pool) {
+func (m *assessment) readNewMachines(p *pool) {
 	if _, split := m.ambiguous(p.new, m.after.configOf(p.new)); split || p.Rolls == Refused {
 		return
 	}
@@ -211,20 +211,20 @@ func keysOf(step plan.Step) []madeKey {
 
 // addUnjudged finds the pools of the base whose new machines the input changes, although it
 // does not have the pools.
-func (m *model) addUnjudged() {
+func (m *assessment) addUnjudged() {
 	all := m.dropsKubernetesVersions()
-	judged := map[*checks.Object]bool{}
+	judged := map[*model.Object]bool{}
 	for _, p := range m.pools {
 		judged[p.new] = true
 	}
-	inInput := func(o *checks.Object) bool {
+	inInput := func(o *model.Object) bool {
 		if o == nil {
 			return false
 		}
 		_, given := m.New.Get(o.GroupKind(), o.Namespace, o.Name)
 		return given
 	}
-	for _, gk := range []checks.GroupKind{KubeadmPlaneKind, DeploymentKind, MachinePoolKind} {
+	for _, gk := range []model.GroupKind{KubeadmPlaneKind, DeploymentKind, MachinePoolKind} {
 		for _, o := range m.Base.List(gk, "") {
 			if judged[o] || inInput(o) || m.generated(o) || !m.Selects(o) {
 				continue
@@ -247,7 +247,7 @@ func (m *model) addUnjudged() {
 }
 
 // creates reports whether the change is known to create the pool. Without a base nothing is.
-func (m *model) creates(p *pool) bool {
+func (m *assessment) creates(p *pool) bool {
 	switch {
 	case m.noBase:
 		return false
@@ -261,31 +261,31 @@ func (m *model) creates(p *pool) bool {
 }
 
 // configTemplate is the template of its class from which a pool gets its kubeadm configuration.
-func (p *pool) configTemplate() *checks.Object {
+func (p *pool) configTemplate() *model.Object {
 	class := p.topology.after.blueprint.class
-	refs := []checks.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
+	refs := []model.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
 	for _, lane := range lanes {
 		for _, worker := range class.Find("spec", "workers", lane.list).Items() {
 			if lane.kind.Kind == p.key.kind && worker.Find("class").Text() == p.entry.Find("class").Text() {
-				refs = []checks.Value{worker.Find("bootstrap", "templateRef"), worker.Find("template", "bootstrap", "ref")}
+				refs = []model.Value{worker.Find("bootstrap", "templateRef"), worker.Find("template", "bootstrap", "ref")}
 			}
 		}
 	}
 	for _, ref := range refs {
 		if ref.Exists() {
-			return p.topology.after.find(checks.RefKind(ref), class.Namespace, ref.Get("name").Text())
+			return p.topology.after.find(model.RefKind(ref), class.Namespace, ref.Get("name").Text())
 		}
 	}
 	return nil
 }
 
-func (m *model) controllerRelease(name string) (before, after install.ProviderRelease) {
+func (m *assessment) controllerRelease(name string) (before, after install.ProviderRelease) {
 	return install.ReleaseOf(name, m.Base), install.ReleaseOf(name, m.New, m.Base)
 }
 
 // dropsKubernetesVersions reports whether the change installs a controller that creates
 // machines of fewer versions. That concerns every pool.
-func (m *model) dropsKubernetesVersions() bool {
+func (m *assessment) dropsKubernetesVersions() bool {
 	for _, row := range provider.Incompatibilities() {
 		if row.Controller == "" || row.Stops != provider.EveryMachine {
 			continue

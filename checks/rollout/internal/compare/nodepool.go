@@ -1,12 +1,12 @@
 package compare
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // NodePoolKind is that of HyperShift's NodePools.
-var NodePoolKind = checks.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
+var NodePoolKind = model.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
 
 // nodePool has the types of what people write of HyperShift's NodePools.
 type nodePool struct {
@@ -38,8 +38,8 @@ type nodePool struct {
 
 // admitNodePools takes over what the API server rejects. For callers that did not ask it,
 // it checks the types of NodePools.
-func (m *model) admitNodePools() {
-	rejected := map[*checks.Object]bool{}
+func (m *assessment) admitNodePools() {
+	rejected := map[*model.Object]bool{}
 	for _, f := range m.Rejected {
 		ref := f.Object.Reference()
 		if o, ok := m.New.Get(ref.GroupKind, ref.Namespace, ref.Name); ok && m.Selects(o) {
@@ -49,7 +49,7 @@ func (m *model) admitNodePools() {
 	}
 	for _, o := range m.New.List(NodePoolKind, "") {
 		old, _ := m.Base.Get(NodePoolKind, o.Namespace, o.Name)
-		if _, blank := checks.Incomparable(old, o); blank || rejected[o] || len(o.Duplicates) > 0 || !m.Selects(o) {
+		if _, blank := model.Incomparable(old, o); blank || rejected[o] || len(o.Duplicates) > 0 || !m.Selects(o) {
 			continue
 		}
 		for _, r := range engine.Mistyped(m.after.data(o), nodePool{}) {

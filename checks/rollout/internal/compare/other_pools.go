@@ -3,13 +3,13 @@ package compare
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // otherPools finds the pools that exist after the change, and that it does not affect. Unlike
 // verdicts, they do not depend on the user's selection: they still take hosts and read Secrets.
-func (m *model) otherPools(inNamespace func(string) bool) []*pool {
-	listed := map[checks.Reference]bool{}
+func (m *assessment) otherPools(inNamespace func(string) bool) []*pool {
+	listed := map[model.Reference]bool{}
 	for _, p := range slices.Concat(m.pools, m.unjudged) {
 		listed[p.new.Reference()] = true
 	}
@@ -48,18 +48,18 @@ func (m *model) otherPools(inNamespace func(string) bool) []*pool {
 }
 
 // standsAlone reports whether a pool is neither made by a topology, nor deleted with its Cluster.
-func (m *model) standsAlone(o *checks.Object) bool {
+func (m *assessment) standsAlone(o *model.Object) bool {
 	if _, owned := o.Label(OwnedLabel); owned || m.generated(o) {
 		return false
 	}
 
-	cluster := checks.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusters.Of(o)}
-	return !slices.ContainsFunc(m.Removed, func(removed *checks.Object) bool { return removed.Reference() == cluster })
+	cluster := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusters.Of(o)}
+	return !slices.ContainsFunc(m.Removed, func(removed *model.Object) bool { return removed.Reference() == cluster })
 }
 
 // kinds lists each kind of a side once.
-func (w *world) kinds() []checks.GroupKind {
-	var out []checks.GroupKind
+func (w *world) kinds() []model.GroupKind {
+	var out []model.GroupKind
 	for _, s := range w.layers {
 		for _, gk := range s.Kinds() {
 			if !slices.Contains(out, gk) {
@@ -72,9 +72,9 @@ func (w *world) kinds() []checks.GroupKind {
 
 // list has the objects of a kind, each as the first layer with its name has it. The empty
 // namespace stands for all.
-func (w *world) list(gk checks.GroupKind, namespace string) []*checks.Object {
-	var out []*checks.Object
-	seen := map[checks.Reference]bool{}
+func (w *world) list(gk model.GroupKind, namespace string) []*model.Object {
+	var out []*model.Object
+	seen := map[model.Reference]bool{}
 	for _, s := range w.layers {
 		for _, o := range s.List(gk, namespace) {
 			if !seen[o.Reference()] {

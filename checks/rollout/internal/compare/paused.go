@@ -3,13 +3,13 @@ package compare
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 const leftOnDelete = "the strategy is no longer " + OnDelete
 
-func unpaused(o *checks.Object) string { return o.Kind + " " + o.Name + " is no longer paused" }
+func unpaused(o *model.Object) string { return o.Kind + " " + o.Name + " is no longer paused" }
 
 func ends(before, after poolspec.Pause) bool { return before.Active() && !after.Active() }
 
@@ -41,8 +41,8 @@ func (t *topology) resumed(p *pool) string {
 }
 
 // waiting is the evidence that is missing about earlier changes.
-func waiting(why string) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func waiting(why string) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: "machines", Because: why + ", and the base does not show whether earlier changes are pending",
 		How: "run `kubectl rollout-pin explain` against the cluster to list outdated machines",
 	}

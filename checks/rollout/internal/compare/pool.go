@@ -6,8 +6,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -17,9 +17,9 @@ type pool struct {
 	Rollout
 	// new and old are the object as written, or the Cluster that asks for it; old is
 	// nil when it does not exist yet.
-	new, old *checks.Object
+	new, old *model.Object
 	refused  []engine.Refusal
-	missing  []checks.NotEvaluated
+	missing  []model.NotEvaluated
 	// image is the field by which the infrastructure names the image of the instances
 	// although the version changes.
 	image string
@@ -32,13 +32,13 @@ type pool struct {
 	// For what a topology makes: the entry, and the observed object.
 	topology *topology
 	key      madeKey
-	entry    checks.Value
-	seen     *checks.Object
+	entry    model.Value
+	seen     *model.Object
 	order    int
 }
 
 // poolOf is an object of the new state without a verdict.
-func (m *model) poolOf(o *checks.Object) *pool {
+func (m *assessment) poolOf(o *model.Object) *pool {
 	p := &pool{new: o, Rollout: Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: m.clusters.Of(o), Because: []Cause{},
 	}}
@@ -50,7 +50,7 @@ func (m *model) poolOf(o *checks.Object) *pool {
 }
 
 // judge decides about one object of the new state.
-func (m *model) judge(o *checks.Object) *pool {
+func (m *assessment) judge(o *model.Object) *pool {
 	p := m.poolOf(o)
 	if n, split := m.ambiguous(o); split {
 		p.lack(n)
@@ -64,9 +64,9 @@ func (m *model) judge(o *checks.Object) *pool {
 }
 
 // decide fills in the verdict about a plain object.
-func (m *model) decide(p *pool) {
+func (m *assessment) decide(p *pool) {
 	o := p.new
-	if n, blank := checks.Incomparable(p.old, o); blank {
+	if n, blank := model.Incomparable(p.old, o); blank {
 		p.lack(n)
 		return
 	}
@@ -112,7 +112,7 @@ func (m *model) decide(p *pool) {
 
 // resumed says what in an object or its Cluster kept earlier changes from machines and
 // does no longer.
-func (m *model) resumed(p *pool) string {
+func (m *assessment) resumed(p *pool) string {
 	if ends(poolspec.OwnPause(p.old), poolspec.OwnPause(p.new)) {
 		return unpaused(p.new)
 	}
@@ -130,7 +130,7 @@ func (m *model) resumed(p *pool) string {
 
 // admitUpdate reports whether the change is an accepted update. Otherwise it fills in the
 // verdict. An object that the base lacks is new only if the base is known to be whole.
-func (m *model) admitUpdate(p *pool, q *question) bool {
+func (m *assessment) admitUpdate(p *pool, q *question) bool {
 	refused, err := q.admit()
 	if err != nil {
 		refused = []engine.Refusal{{Message: err.Error()}}
@@ -143,7 +143,7 @@ func (m *model) admitUpdate(p *pool, q *question) bool {
 	case m.Whole || m.holdsKind(p.new, p.Cluster):
 		p.Rolls = No
 	default:
-		p.lack(checks.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " is not in the base", How: "add it to --base, or use --base none if nothing exists yet"})
+		p.lack(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " is not in the base", How: "add it to --base, or use --base none if nothing exists yet"})
 	}
 	return false
 }
@@ -155,14 +155,14 @@ func (p *pool) compare(q *question) {
 	case err != nil && q.old.APIVersion == q.new.APIVersion && Same(q.old, q.new):
 		p.Rolls = No // unreadable, but not edited
 	case err != nil:
-		p.lack(checks.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(), How: "correct the object in --base"})
+		p.lack(model.NotEvaluated{ID: "rollout-base", Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(), How: "correct the object in --base"})
 	case reasons.Replace != "":
 		p.Rolls, p.How, p.Because = Yes, strategy(q.changed()), causes
 		if reasons.Machines > 0 {
 			p.Machines = &reasons.Machines
 		}
 	case reasons.Unsure != "":
-		p.lack(checks.NotEvaluated{ID: "machines", Because: "it is unknown " + reasons.Unsure, How: "add the Machines and KubeadmConfigs of the control plane to --base"})
+		p.lack(model.NotEvaluated{ID: "machines", Because: "it is unknown " + reasons.Unsure, How: "add the Machines and KubeadmConfigs of the control plane to --base"})
 		p.Because = causes
 	default:
 		p.Rolls = No
@@ -173,7 +173,7 @@ func (p *pool) compare(q *question) {
 }
 
 // lack makes the verdict unknown and says what is missing.
-func (p *pool) lack(n checks.NotEvaluated) {
+func (p *pool) lack(n model.NotEvaluated) {
 	if n.Object == nil {
 		n.Object = p.new.Ref()
 	}
@@ -183,13 +183,13 @@ func (p *pool) lack(n checks.NotEvaluated) {
 
 // generated reports whether a topology makes the object, so that an edit of it does not
 // last. Anybody can write the label into a manifest, so it proves nothing by itself.
-func (m *model) generated(o *checks.Object) bool {
+func (m *assessment) generated(o *model.Object) bool {
 	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !exists {
 		old = o
 	}
 	_, owned := old.Label(OwnedLabel)
-	for _, s := range []*checks.Snapshot{m.New, m.Base} {
+	for _, s := range []*model.Snapshot{m.New, m.Base} {
 		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusters.Of(o)); ok {
 			// People may add pools of their own to any Cluster, but no control plane.
 			return c.Get("spec", "topology").Exists() && (owned || m.controls(o.GroupKind()))
@@ -200,20 +200,20 @@ func (m *model) generated(o *checks.Object) bool {
 
 // holdsKind reports whether the base has another object of the kind for the same
 // cluster: then it is taken to have them all.
-func (m *model) holdsKind(o *checks.Object, cluster string) bool {
+func (m *assessment) holdsKind(o *model.Object, cluster string) bool {
 	if m.Base.Complete(o.GroupKind(), o.Namespace) {
 		return true
 	}
-	return slices.ContainsFunc(m.Base.List(o.GroupKind(), o.Namespace), func(other *checks.Object) bool { return m.clusters.Of(other) == cluster })
+	return slices.ContainsFunc(m.Base.List(o.GroupKind(), o.Namespace), func(other *model.Object) bool { return m.clusters.Of(other) == cluster })
 }
 
 // observed collects the machines that exist for an object.
-func (m *model) observed(o *checks.Object) engine.Observed {
+func (m *assessment) observed(o *model.Object) engine.Observed {
 	owned := m.children[o.Reference()]
 	if o.GroupKind() == DeploymentKind {
 		return engine.Observed{MachineSets: data(owned)}
 	}
-	var configs, infras []*checks.Object
+	var configs, infras []*model.Object
 	for _, machine := range owned {
 		configs = append(configs, m.before.referred(machine.Get("spec", "bootstrap", "configRef"), o.Namespace)...)
 		infras = append(infras, m.before.referred(machine.Get("spec", "infrastructureRef"), o.Namespace)...)
@@ -222,11 +222,11 @@ func (m *model) observed(o *checks.Object) engine.Observed {
 }
 
 // children are the MachineSets and Machines of a snapshot by their owners.
-func children(s *checks.Snapshot) map[checks.Reference][]*checks.Object {
-	out := map[checks.Reference][]*checks.Object{}
+func children(s *model.Snapshot) map[model.Reference][]*model.Object {
+	out := map[model.Reference][]*model.Object{}
 	for _, o := range slices.Concat(s.List(machineSetKind, ""), s.List(machineKind, "")) {
 		for _, ref := range o.Get("metadata", "ownerReferences").Items() {
-			owner := checks.Reference{GroupKind: checks.RefKind(ref), Namespace: o.Namespace, Name: ref.Get("name").Text()}
+			owner := model.Reference{GroupKind: model.RefKind(ref), Namespace: o.Namespace, Name: ref.Get("name").Text()}
 			out[owner] = append(out[owner], o)
 		}
 	}
@@ -234,13 +234,13 @@ func children(s *checks.Snapshot) map[checks.Reference][]*checks.Object {
 }
 
 // hasMachines is false for hosted and managed control planes.
-func hasMachines(o *checks.Object) bool {
+func hasMachines(o *model.Object) bool {
 	return o.Group() == ClusterGroup || provider.ControlPlane(o.Group(), o.Kind).HasMachines()
 }
 
 // WantedMachines is how many an object asks for; where an autoscaler decides, or the
 // manifest leaves it open, as many as there are.
-func WantedMachines(o, old *checks.Object) *int {
+func WantedMachines(o, old *model.Object) *int {
 	if !hasMachines(o) {
 		return new(int)
 	}
@@ -258,7 +258,7 @@ func WantedMachines(o, old *checks.Object) *int {
 	switch {
 	case asked:
 		return &n
-	case scaled, slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool { return p.Use == checks.Dropped }):
+	case scaled, slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool { return p.Use == model.Dropped }):
 		return nil
 	}
 	one := 1

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 const (
@@ -17,11 +17,11 @@ const (
 
 // stuck reports whether the preflight checks of MachineSets let a rollout make no Machine
 // as long as the versions are as the change leaves them.
-func (m *model) stuck(p *pool) bool { return p.Replaces() && m.failingPreflight(p) != "" }
+func (m *assessment) stuck(p *pool) bool { return p.Replaces() && m.failingPreflight(p) != "" }
 
 // failingPreflight names the check that blocks every new Machine of a pool, "" for none. Pools
 // of a topology are not touched before their version comes, and of pins other rules speak.
-func (m *model) failingPreflight(p *pool) string {
+func (m *assessment) failingPreflight(p *pool) string {
 	if on, said := m.Gates[preflightGate]; said && !on {
 		return ""
 	}
@@ -33,7 +33,7 @@ func (m *model) failingPreflight(p *pool) string {
 		return ""
 	}
 	skipped := m.skipped(p)
-	byKubeadm := checks.RefKind(bootstrapOf(p)) == checks.GroupKind{Group: "bootstrap." + ClusterGroup, Kind: "KubeadmConfigTemplate"}
+	byKubeadm := model.RefKind(bootstrapOf(p)) == model.GroupKind{Group: "bootstrap." + ClusterGroup, Kind: "KubeadmConfigTemplate"}
 	for _, check := range []struct {
 		name  string
 		fails bool
@@ -51,7 +51,7 @@ func (m *model) failingPreflight(p *pool) string {
 
 // skipped are the preflight checks that an annotation switches off: that of the pool, or
 // else that of its bootstrap template.
-func (m *model) skipped(p *pool) []string {
+func (m *assessment) skipped(p *pool) []string {
 	text, _ := p.new.Annotation(SkipPreflight)
 	for _, template := range m.after.referred(bootstrapOf(p), p.Namespace) {
 		own, _ := template.Annotation(SkipPreflight)
@@ -60,6 +60,6 @@ func (m *model) skipped(p *pool) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }
 
-func bootstrapOf(p *pool) checks.Value {
+func bootstrapOf(p *pool) model.Value {
 	return p.new.Get("spec", "template", "spec", "bootstrap", "configRef")
 }

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -25,7 +25,7 @@ type providerInput struct {
 
 // include returns the content of an object on both sides. An object that only one side
 // has, or whose change is refused, counts as unchanged.
-func (m *model) include(c *providerChange, old, changed *checks.Object) (before, after engine.Object) {
+func (m *assessment) include(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
 	if old == nil || changed == nil || old == changed || m.refuses(changed) {
 		content := m.before.data(cmp.Or(old, changed))
 		return content, content
@@ -38,7 +38,7 @@ func (m *model) include(c *providerChange, old, changed *checks.Object) (before,
 }
 
 // compareControlPlane evaluates a control plane other than kubeadm's.
-func (m *model) compareControlPlane(p *pool) {
+func (m *assessment) compareControlPlane(p *pool) {
 	c := &providerChange{Kind: provider.ControlPlane(p.Group, p.Kind)}
 	c.old.Object, c.new.Object = m.include(c, p.old, p.new)
 	m.evaluate(p, c)
@@ -48,7 +48,7 @@ func (m *model) compareControlPlane(p *pool) {
 }
 
 // comparePending looks for earlier changes that a resumed control plane now rolls out.
-func (m *model) comparePending(p *pool, c *providerChange, why string) {
+func (m *assessment) comparePending(p *pool, c *providerChange, why string) {
 	machines := m.children[p.new.Reference()]
 	known, outdated, how := len(machines) > 0, 0, InPlace
 	for _, o := range machines {
@@ -73,7 +73,7 @@ func (m *model) comparePending(p *pool, c *providerChange, why string) {
 }
 
 // evaluate fills in the verdict and its causes.
-func (m *model) evaluate(p *pool, c *providerChange) {
+func (m *assessment) evaluate(p *pool, c *providerChange) {
 	v := c.Compare(c.old, c.new, m.Now)
 	p.Rolls, p.Due = No, v.Due
 	if len(v.Changes) == 0 {
@@ -99,7 +99,7 @@ func (m *model) evaluate(p *pool, c *providerChange) {
 
 // providerCauses finds the edits whose revert removes a change from the verdict. If
 // none does so alone, all edits count.
-func (m *model) providerCauses(p *pool, c *providerChange, v provider.Verdict) []Cause {
+func (m *assessment) providerCauses(p *pool, c *providerChange, v provider.Verdict) []Cause {
 	var decisive, all []Cause
 	for _, in := range c.inputs {
 		from, to, spec := in.old.Get("spec"), in.new.Get("spec"), in.content["spec"]
@@ -133,15 +133,15 @@ func howOf(v provider.Verdict) string {
 	return Replace
 }
 
-func manualRollout(pool, why string) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func manualRollout(pool, why string) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: "provider", Because: "the instances of " + pool + " are not replaced automatically: " + why,
 		How: "replace the instances yourself, or enable automatic replacement",
 	}
 }
 
-func unknownEffect(pool, field string) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func unknownEffect(pool, field string) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: "provider", Because: "it is unknown whether changing " + field + " replaces the machines of " + pool,
 		How: "check the provider's documentation",
 	}

@@ -3,13 +3,13 @@ package compare
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // admitProviderObjects validates the objects of the input whose provider is described.
-func (m *model) admitProviderObjects() {
+func (m *assessment) admitProviderObjects() {
 	for _, gk := range m.New.Kinds() {
 		k, described := provider.Lookup(gk.Group, gk.Kind)
 		if !described {
@@ -17,7 +17,7 @@ func (m *model) admitProviderObjects() {
 		}
 		for _, o := range m.New.List(gk, "") {
 			old, _ := m.Base.Get(gk, o.Namespace, o.Name)
-			if _, blank := checks.Incomparable(withOpaqueVersions(old, o)); blank || len(o.Duplicates) > 0 || !m.Selects(o) || old == o {
+			if _, blank := model.Incomparable(withOpaqueVersions(old, o)); blank || len(o.Duplicates) > 0 || !m.Selects(o) || old == o {
 				continue
 			}
 			admission := k.Admit(m.before.data(m.updated(old, o)), m.after.data(o))
@@ -33,7 +33,7 @@ func (m *model) admitProviderObjects() {
 
 // RefusalRisk says why a template edit that was not refused here may still be. It is
 // empty if the provider accepts the edit.
-func RefusalRisk(gk checks.GroupKind) string {
+func RefusalRisk(gk model.GroupKind) string {
 	switch k, described := provider.Lookup(gk.Group, gk.Kind); {
 	case described && k.Frozen():
 		return "the provider refuses this edit, unless it only writes out a default or the installed release allows it"

@@ -3,7 +3,7 @@ package compare
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -18,19 +18,19 @@ func TemplateRefs() [][]string {
 	return append([][]string{InfrastructurePath, bootstrapPath}, provider.TemplateRefs()...)
 }
 
-func providerOf(machinePool *checks.Object) *provider.Kind {
-	gk := checks.RefKind(machinePool.Get(InfrastructurePath...))
+func providerOf(machinePool *model.Object) *provider.Kind {
+	gk := model.RefKind(machinePool.Get(InfrastructurePath...))
 	return provider.MachinePool(gk.Group, gk.Kind)
 }
 
 // compareMachinePool evaluates a plain MachinePool together with its infrastructure, its
 // bootstrap configuration and the cluster settings that it inherits.
-func (m *model) compareMachinePool(p *pool) {
+func (m *assessment) compareMachinePool(p *pool) {
 	c := &providerChange{Kind: providerOf(p.new)}
 	oldInfra, infra := m.before.resolve(p.new, InfrastructurePath...), m.after.resolve(p.new, InfrastructurePath...)
 	c.old.MachinePool, c.new.MachinePool = m.include(c, p.old, p.new)
 	was, is := p.old.Get(InfrastructurePath...), p.new.Get(InfrastructurePath...)
-	if checks.RefKind(was) != checks.RefKind(is) || was.Get("name").Text() != is.Get("name").Text() {
+	if model.RefKind(was) != model.RefKind(is) || was.Get("name").Text() != is.Get("name").Text() {
 		c.Kind = provider.MachinePool("", "") // another group of instances, whoever provides it
 		m.evaluate(p, c)
 		return
@@ -46,26 +46,26 @@ func (m *model) compareMachinePool(p *pool) {
 		p.image = c.FixedImage(c.old.Object, c.new.Object)
 	}
 	name := is.Get("kind").Text() + " " + is.Get("name").Text()
-	given, _ := m.New.Get(checks.RefKind(is), p.Namespace, is.Get("name").Text())
+	given, _ := m.New.Get(model.RefKind(is), p.Namespace, is.Get("name").Text())
 	switch n, ambiguous := m.ambiguous(given); {
 	case ambiguous:
 		p.lack(n)
 	case infra == nil && p.Rolls == Yes && providerOf(p.new).Image != "":
-		p.lack(checks.NotEvaluated{ID: "provider", Because: "the result depends on the image in " + name + ", which is in neither the input nor the base", How: "add it to --base"})
+		p.lack(model.NotEvaluated{ID: "provider", Because: "the result depends on the image in " + name + ", which is in neither the input nor the base", How: "add it to --base"})
 	case infra == nil:
 	case m.refuses(infra) && p.Rolls == No:
 		p.Rolls = Refused
 	case oldInfra == nil:
-		p.lack(checks.NotEvaluated{ID: "provider", Because: name + " is not in the base", How: "add it to --base"})
+		p.lack(model.NotEvaluated{ID: "provider", Because: name + " is not in the base", How: "add it to --base"})
 	case p.Rolls == Yes && !versionsDiffer(c.old.MachinePool, c.new.MachinePool):
-		if n, blank := checks.Incomparable(withOpaqueVersions(oldInfra, infra)); blank {
+		if n, blank := model.Incomparable(withOpaqueVersions(oldInfra, infra)); blank {
 			p.lack(n)
 		}
 	}
 }
 
 // clusterSettings finds the object that a pool inherits from: see provider.State.
-func (m *model) clusterSettings(side *world, pool *checks.Object) *checks.Object {
+func (m *assessment) clusterSettings(side *world, pool *model.Object) *model.Object {
 	cluster := m.after.find(ClusterKind, pool.Namespace, m.clusters.Of(pool))
 	if cluster == nil {
 		return nil
@@ -78,14 +78,14 @@ func (m *model) clusterSettings(side *world, pool *checks.Object) *checks.Object
 
 // addAffectedMachinePools evaluates the MachinePools that only the base has, if the input
 // has an object that they depend on.
-func (m *model) addAffectedMachinePools() {
-	edited := func(old, changed *checks.Object) bool { return old != nil && changed != nil && !Same(old, changed) }
+func (m *assessment) addAffectedMachinePools() {
+	edited := func(old, changed *model.Object) bool { return old != nil && changed != nil && !Same(old, changed) }
 	for _, o := range m.Base.List(MachinePoolKind, "") {
 		if _, given := m.New.Get(MachinePoolKind, o.Namespace, o.Name); given || m.generated(o) {
 			continue
 		}
 		ref := o.Get(InfrastructurePath...)
-		infra, given := m.New.Get(checks.RefKind(ref), o.Namespace, ref.Get("name").Text())
+		infra, given := m.New.Get(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
 		if !m.Selects(o) && !m.Selects(cmp.Or(infra, o)) {
 			continue
 		}
@@ -97,6 +97,6 @@ func (m *model) addAffectedMachinePools() {
 }
 
 // followsBootstrapConfig reports whether editing a pool's bootstrap configuration replaces its machines.
-func (m *model) followsBootstrapConfig(pool *checks.Object) bool {
+func (m *assessment) followsBootstrapConfig(pool *model.Object) bool {
 	return pool.Kind == MachinePoolKind.Kind && providerOf(pool).FollowsBootstrapConfig(m.after.data(m.after.resolve(pool, InfrastructurePath...)))
 }

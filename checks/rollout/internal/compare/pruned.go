@@ -4,16 +4,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Removed finds what owns machines in the base and is no longer in the input, where
 // both are the same files.
-func Removed(desired, base *checks.Snapshot) []*checks.Object {
-	return slices.DeleteFunc(base.All(), func(o *checks.Object) bool {
+func Removed(desired, base *model.Snapshot) []*model.Object {
+	return slices.DeleteFunc(base.All(), func(o *model.Object) bool {
 		_, stays := desired.Get(o.GroupKind(), o.Namespace, o.Name)
 		_, made := o.Label(OwnedLabel)
-		owns := slices.Contains([]checks.GroupKind{ClusterKind, DeploymentKind, MachinePoolKind}, o.GroupKind()) ||
+		owns := slices.Contains([]model.GroupKind{ClusterKind, DeploymentKind, MachinePoolKind}, o.GroupKind()) ||
 			strings.HasPrefix(o.Group(), "controlplane.") && strings.HasSuffix(o.Kind, "ControlPlane")
 		return stays || made || !owns
 	})
@@ -21,19 +21,19 @@ func Removed(desired, base *checks.Snapshot) []*checks.Object {
 
 // pruned is the verdict about a removed object. Whether somebody prunes it cannot be
 // seen in manifests, so nobody can say that nothing happens.
-func (m *model) pruned(o *checks.Object) *pool {
+func (m *assessment) pruned(o *model.Object) *pool {
 	p := m.poolOf(o)
 	if o.Kind == ClusterKind.Kind {
 		p.Machines = allMachines(o)
 	}
-	p.lack(checks.Pruned("it", "its machines"))
+	p.lack(model.Pruned("it", "its machines"))
 	return p
 }
 
 // allMachines counts what a topology asks for, nil where that cannot be told.
-func allMachines(cluster *checks.Object) *int {
+func allMachines(cluster *model.Object) *int {
 	topology := cluster.Get("spec", "topology")
-	parts := []checks.Value{topology.Get("controlPlane")}
+	parts := []model.Value{topology.Get("controlPlane")}
 	for _, lane := range lanes {
 		parts = append(parts, topology.Get("workers", lane.list).Items()...)
 	}

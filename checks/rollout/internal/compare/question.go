@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -14,7 +14,7 @@ import (
 // edits that decide.
 type question struct {
 	judge    engine.Judge
-	new, old *checks.Object
+	new, old *model.Object
 	seen     engine.Observed
 	now      time.Time
 }
@@ -58,7 +58,7 @@ func news(admit engine.Hook, old, changed engine.Object) ([]engine.Refusal, erro
 }
 
 // Same reports whether two sides ask for the same.
-func Same(old, changed *checks.Object) bool {
+func Same(old, changed *model.Object) bool {
 	for _, path := range [][]string{{"spec"}, {"metadata", "labels"}, {"metadata", "annotations"}} {
 		list, err := edits(old.Get(path...), changed.Get(path...))
 		if err != nil || len(list) > 0 {
@@ -75,7 +75,7 @@ func (q *question) changed() engine.Object {
 }
 
 // object is the object as Cluster API reads it.
-func object(o *checks.Object) (engine.Object, error) {
+func object(o *model.Object) (engine.Object, error) {
 	data, err := poolspec.Plain(o.Value)
 	if err != nil {
 		return nil, err

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -13,8 +13,8 @@ import (
 // classes, pools and Machines, which the base has: the other side of what the input
 // holds, the templates of the classes that it reaches, what MachinePools run on, and
 // what the Machines of control planes were made from.
-func References(desired, base *checks.Snapshot) []checks.Reference {
-	f := follower{base: base, seen: map[checks.Reference]bool{}}
+func References(desired, base *model.Snapshot) []model.Reference {
+	f := follower{base: base, seen: map[model.Reference]bool{}}
 	required := kinds.NewRequired(kinds.Referrers(desired, base))
 	for _, o := range desired.All() {
 		if Reads(o.GroupKind()) || required.RoleOf(o.Reference()) != kinds.Unrelated {
@@ -25,7 +25,7 @@ func References(desired, base *checks.Snapshot) []checks.Reference {
 			f.add(ref)
 		}
 	}
-	both := []*checks.Snapshot{desired, base}
+	both := []*model.Snapshot{desired, base}
 	for _, name := range reached(desired, base) {
 		for _, s := range both {
 			if class, ok := s.Get(ClassKind, name.namespace, name.name); ok {
@@ -36,7 +36,7 @@ func References(desired, base *checks.Snapshot) []checks.Reference {
 	for _, pool := range desired.List(MachinePoolKind, "") {
 		f.ref(pool.Get("spec", "template", "spec", "infrastructureRef"), pool.Namespace)
 	}
-	if slices.ContainsFunc(desired.Kinds(), func(gk checks.GroupKind) bool {
+	if slices.ContainsFunc(desired.Kinds(), func(gk model.GroupKind) bool {
 		return sharesInfrastructure(gk) || strings.HasPrefix(gk.Group, "bootstrap.") && strings.HasSuffix(gk.Kind, "Config")
 	}) {
 		for _, pool := range base.List(MachinePoolKind, "") {
@@ -45,7 +45,7 @@ func References(desired, base *checks.Snapshot) []checks.Reference {
 	}
 	machines := children(base)
 	for _, plane := range desired.List(KubeadmPlaneKind, "") {
-		for _, machine := range machines[checks.Reference{GroupKind: KubeadmPlaneKind, Namespace: plane.Namespace, Name: plane.Name}] {
+		for _, machine := range machines[model.Reference{GroupKind: KubeadmPlaneKind, Namespace: plane.Namespace, Name: plane.Name}] {
 			f.ref(machine.Get("spec", "bootstrap", "configRef"), plane.Namespace)
 			f.ref(machine.Get("spec", "infrastructureRef"), plane.Namespace)
 		}
@@ -54,12 +54,12 @@ func References(desired, base *checks.Snapshot) []checks.Reference {
 }
 
 // sharesInfrastructure reports whether a kind is what whole Clusters run on.
-func sharesInfrastructure(gk checks.GroupKind) bool {
+func sharesInfrastructure(gk model.GroupKind) bool {
 	return strings.HasPrefix(gk.Group, "infrastructure.") && strings.HasSuffix(gk.Kind, "Cluster") || provider.IsManaged(gk.Kind)
 }
 
 // reached are the classes that the input changes, or that a Cluster of it uses.
-func reached(desired, base *checks.Snapshot) []className {
+func reached(desired, base *model.Snapshot) []className {
 	var out []className
 	for _, class := range desired.List(ClassKind, "") {
 		out = append(out, className{class.Namespace, class.Name})
@@ -71,7 +71,7 @@ func reached(desired, base *checks.Snapshot) []className {
 		}
 	}
 	for _, class := range base.List(ClassKind, "") {
-		f := follower{base: base, seen: map[checks.Reference]bool{}}
+		f := follower{base: base, seen: map[model.Reference]bool{}}
 		f.templates(class.Get("spec"), class.Namespace)
 		for _, ref := range f.found {
 			if _, changed := desired.Get(ref.GroupKind, ref.Namespace, ref.Name); changed {
@@ -85,12 +85,12 @@ func reached(desired, base *checks.Snapshot) []className {
 
 // follower collects references to what the base lacks, each once.
 type follower struct {
-	base  *checks.Snapshot
-	seen  map[checks.Reference]bool
-	found []checks.Reference
+	base  *model.Snapshot
+	seen  map[model.Reference]bool
+	found []model.Reference
 }
 
-func (f *follower) add(ref checks.Reference) {
+func (f *follower) add(ref model.Reference) {
 	_, known := f.base.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	if known || f.seen[ref] || ref.Kind == "" || ref.Name == "" || f.base.Complete(ref.GroupKind, ref.Namespace) {
 		return
@@ -99,12 +99,12 @@ func (f *follower) add(ref checks.Reference) {
 	f.found = append(f.found, ref)
 }
 
-func (f *follower) ref(ref checks.Value, namespace string) {
-	f.add(checks.Reference{GroupKind: checks.RefKind(ref), Namespace: namespace, Name: ref.Get("name").Text()})
+func (f *follower) ref(ref model.Value, namespace string) {
+	f.add(model.Reference{GroupKind: model.RefKind(ref), Namespace: namespace, Name: ref.Get("name").Text()})
 }
 
 // templates adds the references of a class, which each API version calls otherwise.
-func (f *follower) templates(v checks.Value, namespace string) {
+func (f *follower) templates(v model.Value, namespace string) {
 	for key, field := range v.Fields() {
 		if key == "templateRef" || key == "ref" {
 			f.ref(field, namespace)

@@ -6,8 +6,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Labels and annotations of Machines.
@@ -17,7 +17,7 @@ const (
 	DeploymentLabel     = "cluster.x-k8s.io/deployment-name"
 )
 
-var healthCheckKind = checks.GroupKind{Group: ClusterGroup, Kind: "MachineHealthCheck"}
+var healthCheckKind = model.GroupKind{Group: ClusterGroup, Kind: "MachineHealthCheck"}
 
 // healthyStatus is the status that a condition has when all is well: those of the kubelet,
 // of node-problem-detector, and of a Machine.
@@ -40,7 +40,7 @@ func isHealthy(c engine.Condition) bool {
 
 // Trigger is a value that marks healthy machines for remediation.
 type Trigger struct {
-	checks.Value
+	model.Value
 	Why string
 }
 
@@ -51,7 +51,7 @@ func conditionWhy(c engine.Condition) string {
 }
 
 // newTriggers are those of an object, unless the base has as many.
-func (m *model) newTriggers(o *checks.Object) []Trigger {
+func (m *assessment) newTriggers(o *model.Object) []Trigger {
 	found := triggersOf(o)
 	if len(found) == 0 {
 		return nil
@@ -69,7 +69,7 @@ func (m *model) newTriggers(o *checks.Object) []Trigger {
 	return found
 }
 
-func triggersOf(o *checks.Object) []Trigger {
+func triggersOf(o *model.Object) []Trigger {
 	// A bootstrap or infrastructure template annotates its own clones, not Machines.
 	reachesMachines := o.Group() == ClusterGroup || strings.Contains(o.Kind, "ControlPlane")
 	if !reachesMachines || o.GroupKind() == machineKind {
@@ -84,7 +84,7 @@ func triggersOf(o *checks.Object) []Trigger {
 
 // triggers searches a spec. Health checks and machine metadata are in many places, which
 // also differ between API versions.
-func triggers(v checks.Value) []Trigger {
+func triggers(v model.Value) []Trigger {
 	var out []Trigger
 	for _, item := range v.Items() {
 		out = append(out, triggers(item)...)
@@ -110,7 +110,7 @@ func triggers(v checks.Value) []Trigger {
 }
 
 // remediation says why the change marks the healthy machines of a plain pool, if it does.
-func (m *model) remediation(p *pool) string {
+func (m *assessment) remediation(p *pool) string {
 	if !hasMachines(p.new) {
 		return ""
 	}
@@ -129,7 +129,7 @@ func (m *model) remediation(p *pool) string {
 }
 
 // maySelect is false if a health check names another pool, or a label that the pool sets differently.
-func maySelect(check *checks.Object, p *pool) bool {
+func maySelect(check *model.Object, p *pool) bool {
 	for key, wanted := range check.Get("spec", "selector", "matchLabels").Fields() {
 		own := p.new.Get("spec", "template", "metadata", "labels", key)
 		switch {
@@ -164,8 +164,8 @@ func marksMachines(owner engine.Object) bool {
 	})
 }
 
-func remediated(pool, why string) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func remediated(pool, why string) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: "machines", Because: "a MachineHealthCheck may replace all machines of " + pool + ": " + why,
 		How: "revert that edit",
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -15,7 +15,7 @@ import (
 func (p *pool) deleteUnsized() {
 	if p.dropsHiddenSize() {
 		p.Machines = nil
-		p.lack(checks.NotEvaluated{
+		p.lack(model.NotEvaluated{
 			ID:      "opaque-value",
 			Because: "the hidden spec.replicas of " + p.Kind + " " + p.Name + " is removed, which can delete machines",
 			How:     "keep spec.replicas, or review the change and approve it",
@@ -42,25 +42,25 @@ func (p *pool) deleteUnsized() {
 
 // sizeIsPlaceholder reports whether replicas is missing only for want of a variable's value.
 func (p *pool) sizeIsPlaceholder() bool {
-	return slices.ContainsFunc(p.new.Placeholders, func(v checks.Placeholder) bool { return v.Use == checks.Dropped })
+	return slices.ContainsFunc(p.new.Placeholders, func(v model.Placeholder) bool { return v.Use == model.Dropped })
 }
 
 // unsized is how many machines there are of what no longer says so, and where it did
 // not; absent when the change takes nothing away.
-func (p *pool) unsized() (int, checks.Value) {
+func (p *pool) unsized() (int, model.Value) {
 	ours := []string{DeploymentKind.Kind, MachinePoolKind.Kind, KubeadmPlaneKind.Kind}
 	if !slices.Contains(ours, p.Kind) || p.old == nil || p.Rolls == Refused {
-		return 0, checks.Value{}
+		return 0, model.Value{}
 	}
-	was, is, observed := p.old.Get("spec"), p.new.Get("spec"), checks.Value{}
+	was, is, observed := p.old.Get("spec"), p.new.Get("spec"), model.Value{}
 	switch t := p.topology; {
 	case t == nil && !ownership.Removes(p.old, p.new, "spec", "replicas"):
-		return 0, checks.Value{} // what a cluster says may never have been in the manifest
+		return 0, model.Value{} // what a cluster says may never have been in the manifest
 	case t != nil:
 		was, is = p.old.Get("spec", "topology", "controlPlane"), p.new.Get("spec", "topology", "controlPlane")
 		if p.Pool != "" {
 			if is = p.entry; is.Find("replicas").Exists() {
-				return 0, checks.Value{}
+				return 0, model.Value{}
 			}
 			was = entries(p.old)[p.key]
 		}
@@ -70,7 +70,7 @@ func (p *pool) unsized() (int, checks.Value) {
 	}
 	had, said := was.Get("replicas").Int()
 	if !said || is.Get("replicas").Exists() {
-		return 0, checks.Value{}
+		return 0, model.Value{}
 	}
 	if n, ok := observed.Int(); ok {
 		had = n
@@ -104,14 +104,14 @@ func (p *pool) annotation(key string) string {
 }
 
 // workerClass is the part of the ClusterClass that an entry names. It is absent for a control plane.
-func (v *view) workerClass(kind string, entry checks.Value) checks.Value {
+func (v *view) workerClass(kind string, entry model.Value) model.Value {
 	if v.blueprint == nil {
-		return checks.Value{}
+		return model.Value{}
 	}
 	for _, lane := range lanes {
 		if lane.kind.Kind == kind {
 			return NamedItem(v.blueprint.class.Find("spec", "workers", lane.list), entry.Find("class").Text())
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }

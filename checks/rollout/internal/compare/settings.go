@@ -6,8 +6,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -50,7 +50,7 @@ func (s *settingsStore) part(o engine.Object, without ...string) Part {
 	for _, field := range without {
 		delete(kept, field)
 	}
-	return Part{GroupKind: checks.GroupKind{Group: group, Kind: kind}, settings: s.shared(kept)}
+	return Part{GroupKind: model.GroupKind{Group: group, Kind: kind}, settings: s.shared(kept)}
 }
 
 func (s *settingsStore) shared(settings engine.Object) engine.Object {

@@ -7,8 +7,8 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -48,7 +48,7 @@ func (t *topology) pairUp() {
 }
 
 // signature is an entry without what tells it from its twins.
-func (t *topology) signature(key madeKey, entry checks.Value, on depends) string {
+func (t *topology) signature(key madeKey, entry model.Value, on depends) string {
 	data, err := poolspec.Plain(entry)
 	fields, ok := data.(engine.Object)
 	if err != nil || !ok {
@@ -118,7 +118,7 @@ func (t *topology) fingerprint() []byte {
 	if plane := t.plane(); plane != nil {
 		parts = append(parts, plane.Get("spec", "version").Text())
 	}
-	told := []checks.Value{t.new.Get("metadata", "labels"), t.new.Get("metadata", "annotations")}
+	told := []model.Value{t.new.Get("metadata", "labels"), t.new.Get("metadata", "annotations")}
 	for key, field := range t.new.Get("spec").Fields() {
 		if own := []string{"topology", "controlPlaneRef", "infrastructureRef", "controlPlaneEndpoint"}; !field.IsMap() || !slices.Contains(own, key) {
 			parts, told = append(parts, key), append(told, field)
@@ -148,7 +148,7 @@ func (t *topology) repeated() bool {
 }
 
 // identical is a quick test for two copies of one manifest. It may miss some.
-func identical(a, b *checks.Object) bool {
+func identical(a, b *model.Object) bool {
 	if a.Reference() != b.Reference() {
 		return false
 	}

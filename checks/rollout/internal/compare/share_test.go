@@ -9,17 +9,17 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func snapshot(t *testing.T, streams ...string) *checks.Snapshot {
+func snapshot(t *testing.T, streams ...string) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for doc := range strings.SplitSeq(strings.Join(streams, "---\n"), "---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node), doc)
-		b.Add(checks.NewObject(&node, checks.Origin{File: "f.yaml"}))
+		b.Add(model.NewObject(&node, model.Origin{File: "f.yaml"}))
 	}
 	return b.Snapshot()
 }
@@ -31,7 +31,7 @@ func TestClustersThatDifferInTheirNamesAreJudgedOnce(t *testing.T) {
 	}
 	changed := strings.Replace(sample.Classes, "/node:1", "/node:2", 1)
 
-	m := newModel(Input{New: snapshot(t, changed), Base: snapshot(t, base...), Selects: func(*checks.Object) bool { return true }})
+	m := newAssessment(Input{New: snapshot(t, changed), Base: snapshot(t, base...), Selects: func(*model.Object) bool { return true }})
 
 	require.Len(t, m.topologies, 3)
 	for _, c := range m.topologies[1:] {

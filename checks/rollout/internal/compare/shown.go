@@ -3,7 +3,7 @@ package compare
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
@@ -13,7 +13,7 @@ const changed = "(changed)"
 // shown is the text of a value for people; names are those of the variable or
 // patch that it belongs to. What stands in bootstrap content or could be a
 // secret is not shown, and what is no scalar would be too long.
-func shown(v checks.Value, names ...string) string {
+func shown(v model.Value, names ...string) string {
 	if !v.Exists() {
 		return ""
 	}
@@ -25,7 +25,7 @@ func shown(v checks.Value, names ...string) string {
 }
 
 // hidden tells only whether there is a value.
-func hidden(v checks.Value) string {
+func hidden(v model.Value) string {
 	if !v.Exists() {
 		return ""
 	}

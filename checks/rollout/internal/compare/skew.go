@@ -3,9 +3,9 @@ package compare
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // TooFar reports whether two versions are further apart than Kubernetes supports.
@@ -16,7 +16,7 @@ func TooFar(pool, server version.Version) bool {
 
 // sides are the versions of a pool and of its control plane after the change, zero where
 // they are not known.
-func (m *model) sides(p *pool) (pool, server version.Version) {
+func (m *assessment) sides(p *pool) (pool, server version.Version) {
 	if c := m.after.find(ClusterKind, p.Namespace, p.Cluster); managed(c) {
 		server = ParseVersion(c.Get("spec", "topology", "version"))
 	} else if plane := m.planeOf(p); plane != nil {
@@ -29,14 +29,14 @@ func (m *model) sides(p *pool) (pool, server version.Version) {
 }
 
 // moved reports whether the version of an object changes.
-func (m *model) moved(o *checks.Object) bool {
+func (m *assessment) moved(o *model.Object) bool {
 	old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	return ok && engine.WithV(VersionOf(old).Text()) != engine.WithV(VersionOf(o).Text())
 }
 
 // planeOf is the control plane of a plain pool after the change, nil when not known. One
 // whose change is refused stays as it is.
-func (m *model) planeOf(p *pool) *checks.Object {
+func (m *assessment) planeOf(p *pool) *model.Object {
 	plane := m.asked(p)
 	if plane != nil && m.refuses(plane) {
 		return m.before.find(plane.GroupKind(), plane.Namespace, plane.Name)
@@ -45,10 +45,10 @@ func (m *model) planeOf(p *pool) *checks.Object {
 }
 
 // asked is the control plane as the change wants it.
-func (m *model) asked(p *pool) *checks.Object {
+func (m *assessment) asked(p *pool) *model.Object {
 	if c := m.after.find(ClusterKind, p.Namespace, p.Cluster); c != nil {
 		ref := c.Get("spec", "controlPlaneRef")
-		if o := m.after.find(checks.RefKind(ref), p.Namespace, ref.Get("name").Text()); o != nil {
+		if o := m.after.find(model.RefKind(ref), p.Namespace, ref.Get("name").Text()); o != nil {
 			return o
 		}
 	}
@@ -63,13 +63,13 @@ func (m *model) asked(p *pool) *checks.Object {
 }
 
 // refuses reports whether admission refuses the change of an object.
-func (m *model) refuses(o *checks.Object) bool {
+func (m *assessment) refuses(o *model.Object) bool {
 	return slices.ContainsFunc(m.refusals, func(r Refusal) bool { return r.Object.Reference() == o.Reference() })
 }
 
 // autoUpgraded is the version to which an upgrade channel of AKS has taken a control plane,
 // zero if the base shows none.
-func (m *model) autoUpgraded(plane *checks.Object) version.Version {
+func (m *assessment) autoUpgraded(plane *model.Object) version.Version {
 	stored := m.before.find(plane.GroupKind(), plane.Namespace, plane.Name)
 	if stored == nil {
 		return version.Version{}

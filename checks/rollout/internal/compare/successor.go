@@ -3,13 +3,13 @@ package compare
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // successor compares what a reference names now with what it named before: people change
 // a template by writing another one, and what they changed is in there. Path is that of
 // the reference's name in both objects.
-func successor(before, after *world, old, changed *checks.Object, path string) (source, bool) {
+func successor(before, after *world, old, changed *model.Object, path string) (source, bool) {
 	at, named := strings.CutSuffix(path, ".name")
 	was, is := before.referred(old.Follow(at), changed.Namespace), after.referred(changed.Follow(at), changed.Namespace)
 	if !named || len(was) == 0 || len(is) == 0 || was[0].GroupKind() != is[0].GroupKind() {
@@ -35,7 +35,7 @@ func (t *topology) successors(class source) []source {
 }
 
 // lookInside adds to each template that an object names anew what it says otherwise.
-func (m *model) lookInside(p *pool) {
+func (m *assessment) lookInside(p *pool) {
 	old, causes := InVersionOf(p.old, p.new), p.Because
 	p.Because = causes[:0:0]
 	for _, c := range causes {

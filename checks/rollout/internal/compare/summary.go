@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Cause and Cause.String are a part of stored fingerprints. This file words causes for people.
@@ -19,7 +19,7 @@ var entryKeys = []string{"name", "path", "class", "key", "device"}
 
 // keyedPath names the entries in a path, as in files[/etc/audit.yaml].content. It is empty if
 // no entry has a key.
-func keyedPath(o *checks.Object, path string) string {
+func keyedPath(o *model.Object, path string) string {
 	var out strings.Builder
 	from := 0
 	for _, index := range listIndex.FindAllStringIndex(path, -1) {
@@ -34,7 +34,7 @@ func keyedPath(o *checks.Object, path string) string {
 	return out.String() + path[from:]
 }
 
-func entryKey(entry checks.Value) string {
+func entryKey(entry model.Value) string {
 	if entry.Find("op").Exists() {
 		return "" // the path of a JSON patch does not identify it
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
@@ -78,7 +78,7 @@ func (v *view) masks(field string) bool {
 
 func (b *blueprint) writesPrivate(field string) bool {
 	top := identifiers.FindString(strings.TrimPrefix(strings.TrimPrefix(field, "spec.template."), "spec."))
-	private := func(op checks.Value) bool {
+	private := func(op model.Value) bool {
 		if path := op.Get("path").Text(); !strings.Contains(path, top) && !strings.HasPrefix("/spec/template/spec", path) { //nolint:gocritic // the patch may replace a parent
 			return false
 		}

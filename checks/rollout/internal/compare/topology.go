@@ -8,21 +8,21 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // topology is a Cluster with spec.topology on both sides of a change.
 type topology struct {
-	*model
+	*assessment
 	// new is what the input asks for, or the persisted Cluster where only its class
 	// changes. old is nil when there was no topology.
-	new, old *checks.Object
+	new, old *model.Object
 	// base is the persisted Cluster, with or without a topology.
-	base *checks.Object
+	base *model.Object
 	// leader is judged for this one, nil for one that is judged itself.
 	leader *topology
 	// before and after are what the controller makes of the two sides.
@@ -41,13 +41,13 @@ type topology struct {
 	tries    []trial
 	tried    bool
 	// unknown caches the unknown fields of the Cluster on both sides.
-	unknown map[*checks.Object]unknownValues
+	unknown map[*model.Object]unknownValues
 }
 
 // view is one side of a topology.
 type view struct {
 	*world
-	cluster *checks.Object
+	cluster *model.Object
 	// blueprint is nil when the side does not have the class.
 	blueprint *blueprint
 	// versions are those of pools that do not follow the topology's.
@@ -63,10 +63,10 @@ type view struct {
 }
 
 // managed reports whether a Cluster has a topology.
-func managed(o *checks.Object) bool { return o != nil && o.Get("spec", "topology").Exists() }
+func managed(o *model.Object) bool { return o != nil && o.Get("spec", "topology").Exists() }
 
-func (m *model) newTopology(c, old *checks.Object) *topology {
-	t := &topology{model: m, new: c, base: old}
+func (m *assessment) newTopology(c, old *model.Object) *topology {
+	t := &topology{assessment: m, new: c, base: old}
 	t.after = view{world: m.after, cluster: c, blueprint: m.after.blueprint(classOf(c)), versions: map[string]string{}}
 	if managed(old) {
 		t.old = old
@@ -86,7 +86,7 @@ func (t *topology) judge() {
 	}
 	if t.old != nil && t.after.blueprint == nil && t.before.blueprint != nil && classOf(t.old) != classOf(t.new) {
 		class := classOf(t.new)
-		t.leave(checks.NotEvaluated{
+		t.leave(model.NotEvaluated{
 			ID: "class-missing", Because: "ClusterClass " + class.namespace + "/" + class.name + ", to which the Cluster moves, is in neither the input nor the base",
 			How: "correct its name, or add the class with its templates, or use --base live",
 		})
@@ -144,8 +144,8 @@ func (v *view) needsTemplates() bool {
 
 // blank finds what keeps the two sides from being compared, a placeholder or an object
 // that stands there twice: the Cluster, its class or one of the templates.
-func (t *topology) blank() (checks.NotEvaluated, bool) {
-	if n, blank := checks.Incomparable(withOpaqueVersions(t.old, t.new)); blank {
+func (t *topology) blank() (model.NotEvaluated, bool) {
+	if n, blank := model.Incomparable(withOpaqueVersions(t.old, t.new)); blank {
 		return n, true
 	}
 	if n, split := t.ambiguous(t.new); split {
@@ -159,17 +159,17 @@ func (t *topology) blank() (checks.NotEvaluated, bool) {
 			return n, true
 		}
 		for _, o := range v.blueprint.uses {
-			old, changed := t.model.before.find(o.GroupKind(), o.Namespace, o.Name), t.model.after.find(o.GroupKind(), o.Namespace, o.Name)
-			if n, blank := checks.Incomparable(withOpaqueVersions(old, changed)); blank {
+			old, changed := t.assessment.before.find(o.GroupKind(), o.Namespace, o.Name), t.assessment.after.find(o.GroupKind(), o.Namespace, o.Name)
+			if n, blank := model.Incomparable(withOpaqueVersions(old, changed)); blank {
 				return n, true
 			}
 		}
 	}
-	return checks.NotEvaluated{}, false
+	return model.NotEvaluated{}, false
 }
 
 // leave gives no verdict, except that what is not there yet cannot roll.
-func (t *topology) leave(n checks.NotEvaluated) {
+func (t *topology) leave(n model.NotEvaluated) {
 	t.list()
 	for _, p := range t.pools {
 		if p.Rolls = No; t.old != nil {
@@ -218,8 +218,8 @@ func (v *view) generateFrom(b *blueprint, cluster *engine.Defaulted) {
 }
 
 // entries are the pools of a Cluster, by kind and name.
-func entries(c *checks.Object) map[madeKey]checks.Value {
-	out := map[madeKey]checks.Value{}
+func entries(c *model.Object) map[madeKey]model.Value {
+	out := map[madeKey]model.Value{}
 	for _, lane := range lanes {
 		for _, e := range c.Get("spec", "topology", "workers", lane.list).Items() {
 			out[madeKey{lane.kind.Kind, e.Get("name").Text()}] = e
@@ -233,7 +233,7 @@ type madeKey struct{ kind, pool string }
 
 // lanes are the lists of a topology, with what is made of their entries.
 var lanes = []struct {
-	kind        checks.GroupKind
+	kind        model.GroupKind
 	list, label string
 }{
 	{DeploymentKind, "machineDeployments", "topology.cluster.x-k8s.io/deployment-name"},
@@ -281,7 +281,7 @@ func (t *topology) list() {
 	}
 }
 
-func (t *topology) pool(key madeKey, entry checks.Value, seen *checks.Object) *pool {
+func (t *topology) pool(key madeKey, entry model.Value, seen *model.Object) *pool {
 	p := &pool{new: t.new, old: t.old, topology: t, key: key, entry: entry, seen: seen, Rollout: Rollout{
 		Kind: key.kind, Namespace: t.new.Namespace, Cluster: t.new.Name, Pool: key.pool, Because: []Cause{},
 	}}
@@ -295,7 +295,7 @@ func (t *topology) pool(key madeKey, entry checks.Value, seen *checks.Object) *p
 
 // wanted is how many machines an entry asks for, or how many there are where
 // it leaves that to an autoscaler.
-func wanted(entry checks.Value, seen *checks.Object) *int {
+func wanted(entry model.Value, seen *model.Object) *int {
 	if n := poolspec.SizeIn(entry).Replicas.Count(); n != nil || seen == nil {
 		return n
 	}
@@ -303,13 +303,13 @@ func wanted(entry checks.Value, seen *checks.Object) *int {
 }
 
 // plane is the observed control plane.
-func (t *topology) plane() *checks.Object {
-	for _, c := range []*checks.Object{t.old, t.new} {
+func (t *topology) plane() *model.Object {
+	for _, c := range []*model.Object{t.old, t.new} {
 		if c == nil {
 			continue
 		}
 		ref := c.Get("spec", "controlPlaneRef")
-		if o, ok := t.Base.Get(checks.RefKind(ref), c.Namespace, ref.Get("name").Text()); ok {
+		if o, ok := t.Base.Get(model.RefKind(ref), c.Namespace, ref.Get("name").Text()); ok {
 			return o
 		}
 	}
@@ -348,14 +348,14 @@ func (t *topology) decide(p *pool) {
 		if why := generatedRemediation(before, after); why != "" && p.Rolls == No && !p.Hosted {
 			p.lack(remediated(p.title(), why))
 		}
-		i := slices.IndexFunc(t.doubtful, func(o *checks.Object) bool { return t.from(after, o) })
+		i := slices.IndexFunc(t.doubtful, func(o *model.Object) bool { return t.from(after, o) })
 		if i >= 0 && p.Replaces() && !versionsDiffer(before.Object, after.Object) {
 			o := t.doubtful[i]
-			p.lack(checks.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit it, use --base live or a dump made with --show-managed-fields so that defaults are recognized"})
+			p.lack(model.NotEvaluated{ID: "provider", Because: "the content of " + o.Kind + " " + o.Name + " is edited in place: " + RefusalRisk(o.GroupKind()), How: "create a template with a new name; if you did not edit it, use --base live or a dump made with --show-managed-fields so that defaults are recognized"})
 		}
 		if t.waits[p.key] == Unknown && p.Replaces() {
 			p.Due = time.Time{}
-			p.lack(checks.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, which blocks all changes to it while it is behind; the base does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
+			p.lack(model.NotEvaluated{ID: "machines", Because: "the upgrade of " + p.title() + " is deferred, which blocks all changes to it while it is behind; the base does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
 		}
 	}
 }
@@ -370,7 +370,7 @@ func (t *topology) stopped() bool {
 func (t *topology) compare(p *pool, before, after engine.Made) {
 	reasons, err := p.replaces(before, after)
 	if err != nil {
-		p.lack(checks.NotEvaluated{ID: "topology", Because: "the objects generated for " + p.title() + " cannot be compared: " + err.Error(), How: "correct the template"})
+		p.lack(model.NotEvaluated{ID: "topology", Because: "the objects generated for " + p.title() + " cannot be compared: " + err.Error(), How: "correct the template"})
 		return
 	}
 	gap, missing := t.gap()
@@ -402,7 +402,7 @@ func (t *topology) compare(p *pool, before, after engine.Made) {
 	case reasons.Unsure != "":
 		p.lack(unknownEffect(p.title(), "these settings"))
 	case t.released[p.key] && image == "":
-		p.lack(checks.NotEvaluated{ID: "machines", Because: "the base defers upgrades of " + p.title() + " and does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
+		p.lack(model.NotEvaluated{ID: "machines", Because: "the base defers upgrades of " + p.title() + " and does not show which version it runs", How: "add the " + p.Kind + " to --base, or use --base live"})
 	default:
 		p.Rolls = No
 		if why := t.resumed(p); why != "" {
@@ -433,8 +433,8 @@ func (p *pool) title() string {
 }
 
 // broken says why a side gives nothing to compare.
-func (t *topology) broken() checks.NotEvaluated {
-	n := checks.NotEvaluated{ID: "topology", How: "correct the error, or add the ClusterClass and all its templates to both the input and the base", Object: t.new.Ref()}
+func (t *topology) broken() model.NotEvaluated {
+	n := model.NotEvaluated{ID: "topology", How: "correct the error, or add the ClusterClass and all its templates to both the input and the base", Object: t.new.Ref()}
 	switch {
 	case t.after.err != nil:
 		n.Because = "the topology cannot be computed: " + t.after.err.Error()

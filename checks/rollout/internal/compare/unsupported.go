@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -16,65 +16,65 @@ import (
 // linked in. Its code would refuse or ignore such input, so a change to it is unknown.
 
 // retired reports whether an object has an API version that Cluster API no longer converts.
-func retired(o *checks.Object) bool {
+func retired(o *model.Object) bool {
 	own := o.Group() == ClusterGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 	return own && (o.Version() == "v1alpha3" || o.Version() == "v1alpha4")
 }
 
 // legacy reports whether a change is meant for an older Cluster API. Going back from a
 // served API version to a retired one is a mistake instead.
-func legacy(old, changed *checks.Object) bool {
+func legacy(old, changed *model.Object) bool {
 	return retired(changed) && (old == nil || retired(old))
 }
 
 // onlyScaled reports whether the specs differ in nothing but replicas. Like an object's own
 // metadata, that replaces no machine in any API version.
-func onlyScaled(old, changed *checks.Object) bool {
+func onlyScaled(old, changed *model.Object) bool {
 	list, err := edits(old.Get("spec"), changed.Get("spec"))
 	return err == nil && !slices.ContainsFunc(list, func(e edit) bool { return e.value().Path() != "spec.replicas" })
 }
 
-func unconvertible(o *checks.Object) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func unconvertible(o *model.Object) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: "cluster-api-version", Because: o.Kind + " " + o.Name + " uses " + o.APIVersion + ", which Cluster API " + ClusterAPI + " does not serve",
 		How: "migrate it to v1beta1 or v1beta2",
 	}
 }
 
 // hasInlineTemplates reports whether a ClusterClass embeds a template, as v1.15 allows.
-func hasInlineTemplates(class *checks.Object) bool {
+func hasInlineTemplates(class *model.Object) bool {
 	spec := class.Get("spec")
-	slots := []checks.Value{spec.Get("infrastructure"), spec.Get("controlPlane"), spec.Get("controlPlane", "machineInfrastructure")}
+	slots := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane"), spec.Get("controlPlane", "machineInfrastructure")}
 	for _, lane := range lanes {
 		for _, worker := range spec.Get("workers", lane.list).Items() {
 			slots = append(slots, worker.Get("bootstrap"), worker.Get("infrastructure"), worker.Get("template", "bootstrap"), worker.Get("template", "infrastructure"))
 		}
 	}
-	return slices.ContainsFunc(slots, func(slot checks.Value) bool { return slot.Get("template").IsMap() })
+	return slices.ContainsFunc(slots, func(slot model.Value) bool { return slot.Get("template").IsMap() })
 }
 
 // unsupported says why the objects of a topology cannot be generated.
-func (t *topology) unsupported() (checks.NotEvaluated, bool) {
+func (t *topology) unsupported() (model.NotEvaluated, bool) {
 	if legacy(t.base, t.new) {
 		return unconvertible(t.new), true
 	}
-	if n, blank := checks.Incomparable(t.old, t.new); blank {
+	if n, blank := model.Incomparable(t.old, t.new); blank {
 		return n, true // patches can depend on the unresolved version
 	}
 	for _, b := range []*blueprint{t.after.blueprint, t.before.blueprint} {
 		if b != nil && b.inline {
-			return checks.NotEvaluated{
+			return model.NotEvaluated{
 				ID: "cluster-api-version", Because: "ClusterClass " + b.class.Namespace + "/" + b.class.Name + " has inline templates, which Cluster API " + ClusterAPI + " cannot evaluate",
 				How: "use templateRef, or try the change on a test cluster",
 			}, true
 		}
 	}
-	return checks.NotEvaluated{}, false
+	return model.NotEvaluated{}, false
 }
 
 // compareInputs decides without generated objects: a pool stays only if nothing that it
 // is generated from changes.
-func (t *topology) compareInputs(n checks.NotEvaluated) {
+func (t *topology) compareInputs(n model.NotEvaluated) {
 	// Changing the class makes the webhook compare template references.
 	if t.new != t.old && (t.old == nil || classOf(t.old) == classOf(t.new)) {
 		t.refusals, t.order = t.admitCluster(t.new, t.base)
@@ -100,7 +100,7 @@ type unknownValues map[[2]string]any
 
 // add collects the unknown fields in the spec of an object. Those of a health check go into
 // a MachineHealthCheck, and into no machine.
-func (u unknownValues) add(o *checks.Object, types FieldNames) unknownValues {
+func (u unknownValues) add(o *model.Object, types FieldNames) unknownValues {
 	for _, v := range types.Unknown(o) {
 		if o.Group() == ClusterGroup && strings.Contains(v.Path(), ".healthCheck.") {
 			continue
@@ -113,30 +113,30 @@ func (u unknownValues) add(o *checks.Object, types FieldNames) unknownValues {
 }
 
 // changedFrom finds the first field that differs.
-func (u unknownValues) changedFrom(old unknownValues) (checks.NotEvaluated, bool) {
+func (u unknownValues) changedFrom(old unknownValues) (model.NotEvaluated, bool) {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(u)), maps.Keys(old))
 	slices.SortFunc(keys, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
 	for _, key := range keys {
 		if !reflect.DeepEqual(old[key], u[key]) {
-			return checks.NotEvaluated{
+			return model.NotEvaluated{
 				ID: "cluster-api-version", Because: key[1] + " of the " + key[0] + " changes, and Cluster API " + ClusterAPI + " does not have that field: a newer release may replace machines for it",
 				How: "correct the field name, or check the notes of the release that you run",
 			}, true
 		}
 	}
-	return checks.NotEvaluated{}, false
+	return model.NotEvaluated{}, false
 }
 
 // unknownEdit finds a changed unknown field in a plain object.
-func (m *model) unknownEdit(p *pool) (checks.NotEvaluated, bool) {
+func (m *assessment) unknownEdit(p *pool) (model.NotEvaluated, bool) {
 	return unknownValues{}.add(p.new, m.types).changedFrom(unknownValues{}.add(p.old, m.types))
 }
 
 // unknownEdit finds a changed unknown field in what a pool of a topology is generated from.
-func (t *topology) unknownEdit(p *pool, before, after engine.Made) (checks.NotEvaluated, bool) {
+func (t *topology) unknownEdit(p *pool, before, after engine.Made) (model.NotEvaluated, bool) {
 	if t.unknown == nil {
 		types := FieldNames{}
-		t.unknown = map[*checks.Object]unknownValues{}
+		t.unknown = map[*model.Object]unknownValues{}
 		if t.old != t.new && !t.repeated() {
 			t.unknown[t.old], t.unknown[t.new] = unknownValues{}.add(t.old, types), unknownValues{}.add(t.new, types)
 		}
@@ -172,8 +172,8 @@ func (t *topology) unknownInputs(side *view, key madeKey, made engine.Made) unkn
 }
 
 // unknownFields lists those of the class and of each of its templates that has any.
-func (b *blueprint) unknownFields() map[*checks.Object]unknownValues {
-	out, types := map[*checks.Object]unknownValues{}, FieldNames{}
+func (b *blueprint) unknownFields() map[*model.Object]unknownValues {
+	out, types := map[*model.Object]unknownValues{}, FieldNames{}
 	for _, o := range b.uses {
 		if fields := (unknownValues{}).add(o, types); len(fields) > 0 {
 			out[o] = fields
@@ -194,7 +194,7 @@ func kubeadmConfigOf(made engine.Made) engine.Object {
 }
 
 func (u unknownValues) addGenerated(content engine.Object) {
-	if o, err := rewritten(&checks.Object{}, content); err == nil {
+	if o, err := rewritten(&model.Object{}, content); err == nil {
 		u.add(o, FieldNames{})
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -61,7 +61,7 @@ type Rollout struct {
 	// ScaledDown is how many machines a lower size removes. That is no rollout.
 	ScaledDown int `json:"scaledDown,omitempty"`
 	// Inputs are the other objects that the verdict rests on, on either side.
-	Inputs []checks.Reference `json:"-"`
+	Inputs []model.Reference `json:"-"`
 	// Because names what the user wrote. It is empty when nothing changes.
 	Because []Cause `json:"because"`
 	// TemplateChanges are the effects of those causes on the templates that a topology generates.
@@ -94,7 +94,7 @@ type Rollout struct {
 func (r Rollout) Replaces() bool { return r.Rolls == Yes || !r.Due.IsZero() }
 
 // TopologyEntry is the part of a Cluster's topology that the verdict is about.
-func (r Rollout) TopologyEntry(cluster *checks.Object) checks.Value {
+func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 	topology := cluster.Get("spec", "topology")
 	if r.Pool == "" {
 		return topology.Get("controlPlane")
@@ -108,7 +108,7 @@ func (r Rollout) TopologyEntry(cluster *checks.Object) checks.Value {
 			return entry
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // Empty reports whether a pool has no machine that could be replaced. Of one that an
@@ -127,7 +127,7 @@ type Cause struct {
 	// "(changed)".
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
-	checks.Position
+	model.Position
 	// Via lists what carries the change to the machines, the nearest last.
 	Via []string `json:"via,omitempty"`
 	// Inside is true for what differs in a template that the cause before it names anew.
@@ -142,7 +142,7 @@ const ReplaceUnlessUpdated = Replace + ", unless an update extension takes it"
 var updateHooks = map[string]string{DeploymentKind.Kind: "CanUpdateMachineSet", KubeadmPlaneKind.Kind: "CanUpdateMachine"}
 
 // Extend tells of the update extensions that are registered on either side.
-func Extend(list []Rollout, gates map[string]bool, sides ...*checks.Snapshot) {
+func Extend(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
 	if on, said := gates["InPlaceUpdates"]; said && !on {
 		return
 	}
@@ -154,7 +154,7 @@ func Extend(list []Rollout, gates map[string]bool, sides ...*checks.Snapshot) {
 		if !builtin {
 			hook = provider.ControlPlane(KubeadmPlaneKind.Group, list[i].Kind).UpdateHook
 		}
-		if hook != "" && slices.ContainsFunc(sides, func(s *checks.Snapshot) bool { return s != nil && s.Registered(hook) }) {
+		if hook != "" && slices.ContainsFunc(sides, func(s *model.Snapshot) bool { return s != nil && s.Registered(hook) }) {
 			list[i].How = ReplaceUnlessUpdated
 		}
 	}

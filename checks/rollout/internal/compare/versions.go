@@ -3,13 +3,13 @@ package compare
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // VersionOf is the Kubernetes version that an object asks for.
-func VersionOf(o *checks.Object) checks.Value {
+func VersionOf(o *model.Object) model.Value {
 	if v := o.Get("spec", "template", "spec", "version"); v.Exists() {
 		return v
 	}
@@ -17,7 +17,7 @@ func VersionOf(o *checks.Object) checks.Value {
 }
 
 // ParseVersion is zero for a value that is no version.
-func ParseVersion(v checks.Value) version.Version { return version.Read(v.Text()) }
+func ParseVersion(v model.Value) version.Version { return version.Read(v.Text()) }
 
 const (
 	deferAnnotation = "topology.cluster.x-k8s.io/defer-upgrade"
@@ -61,7 +61,7 @@ func (t *topology) behind(key madeKey, hidden bool) Answer {
 }
 
 // kept are the versions of the pools of a new side that do not follow its topology.
-func (t *topology) kept(c *checks.Object) map[string]string {
+func (t *topology) kept(c *model.Object) map[string]string {
 	out, held := map[string]string{}, map[madeKey]bool(nil)
 	if len(t.runs) > 0 {
 		held = deferred(c)
@@ -110,20 +110,20 @@ func (p *pool) runningPlane() string {
 }
 
 // pin is the version of the entry itself, where pins are known.
-func (t *topology) pin(entry checks.Value) string {
+func (t *topology) pin(entry model.Value) string {
 	if !t.Pins {
 		return ""
 	}
 	return engine.WithV(entry.Get("version").Text())
 }
 
-func topologyVersion(c *checks.Object) string {
+func topologyVersion(c *model.Object) string {
 	return engine.WithV(c.Get("spec", "topology", "version").Text())
 }
 
 // deferred are the pools that an annotation keeps from a new version: their own,
 // or that of a pool at which the sequence holds.
-func deferred(c *checks.Object) map[madeKey]bool {
+func deferred(c *model.Object) map[madeKey]bool {
 	out := map[madeKey]bool{}
 	for _, lane := range lanes {
 		holds := false

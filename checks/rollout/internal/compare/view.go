@@ -3,11 +3,11 @@ package compare
 import (
 	"iter"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Change is a compared change. Rules only read it.
@@ -18,10 +18,10 @@ type Change struct {
 	// that the input does not replace.
 	Before, After State
 
-	m *model
+	m *assessment
 }
 
-func newChange(m *model) *Change {
+func newChange(m *assessment) *Change {
 	return &Change{Input: m.Input, Before: State{m.before}, After: State{m.after}, m: m}
 }
 
@@ -29,22 +29,22 @@ func newChange(m *model) *Change {
 type State struct{ w *world }
 
 // Find returns nil if this side lacks the object.
-func (s State) Find(gk checks.GroupKind, namespace, name string) *checks.Object {
+func (s State) Find(gk model.GroupKind, namespace, name string) *model.Object {
 	return s.w.find(gk, namespace, name)
 }
 
 // List has the objects of a kind in a namespace, or in all for the empty one.
-func (s State) List(gk checks.GroupKind, namespace string) []*checks.Object {
+func (s State) List(gk model.GroupKind, namespace string) []*model.Object {
 	return s.w.list(gk, namespace)
 }
 
 // Resolve follows the reference at a path of an object. It returns nil if this side lacks the target.
-func (s State) Resolve(o *checks.Object, path ...string) *checks.Object {
+func (s State) Resolve(o *model.Object, path ...string) *model.Object {
 	return s.w.resolve(o, path...)
 }
 
 // Content is an object as Cluster API's code takes it, nil if there is none or it cannot be read.
-func (s State) Content(o *checks.Object) engine.Object { return s.w.data(o) }
+func (s State) Content(o *model.Object) engine.Object { return s.w.data(o) }
 
 // Pools lists the pools that have a verdict of their own, in the order of the report.
 func (c *Change) Pools() iter.Seq[Pool] { return c.m.views(c.m.pools) }
@@ -87,12 +87,12 @@ func (c *Change) OtherPools(inNamespace func(string) bool) iter.Seq[Pool] {
 
 // Topology is a Cluster with spec.topology that the change reaches.
 type Topology struct {
-	Cluster *checks.Object
+	Cluster *model.Object
 	// OnlyInBase is true if the input lacks the Cluster, and changes its class.
 	OnlyInBase bool
 	// Class is nil if neither side has it. Templates are those of the class that were found.
-	Class     *checks.Object
-	Templates []*checks.Object
+	Class     *model.Object
+	Templates []*model.Object
 
 	t *topology
 }
@@ -114,7 +114,7 @@ func (c *Change) Topologies() iter.Seq[Topology] {
 }
 
 // Pools lists the control plane, then the entries of the topology.
-func (t Topology) Pools() iter.Seq[Pool] { return t.t.model.views(t.t.pools) }
+func (t Topology) Pools() iter.Seq[Pool] { return t.t.assessment.views(t.t.pools) }
 
 // Refusals are what admission says against the objects of the input.
 func (c *Change) Refusals() []Refusal { return c.m.refusals }
@@ -123,32 +123,32 @@ func (c *Change) Refusals() []Refusal { return c.m.refusals }
 func (c *Change) RefusedDeletions() []Refusal { return c.m.removals }
 
 // Refuses reports whether admission refuses the change of an object.
-func (c *Change) Refuses(o *checks.Object) bool { return c.m.refuses(o) }
+func (c *Change) Refuses(o *model.Object) bool { return c.m.refuses(o) }
 
 // Orders lists the pairs of objects that admission accepts in one order only.
 func (c *Change) Orders() []Order { return c.m.orders }
 
 // Rivals maps each object that is defined more than once to its other definitions in the input.
-func (c *Change) Rivals() map[*checks.Object][]*checks.Object { return c.m.rivals }
+func (c *Change) Rivals() map[*model.Object][]*model.Object { return c.m.rivals }
 
 // ClusterOf names the Cluster that an object belongs to.
-func (c *Change) ClusterOf(o *checks.Object) string { return c.m.clusters.Of(o) }
+func (c *Change) ClusterOf(o *model.Object) string { return c.m.clusters.Of(o) }
 
 // IsControlPlane reports whether objects of a kind are control planes.
-func (c *Change) IsControlPlane(gk checks.GroupKind) bool { return c.m.controls(gk) }
+func (c *Change) IsControlPlane(gk model.GroupKind) bool { return c.m.controls(gk) }
 
 // Generated reports whether a topology generates an object, so that an edit of it does not last.
-func (c *Change) Generated(o *checks.Object) bool { return c.m.generated(o) }
+func (c *Change) Generated(o *model.Object) bool { return c.m.generated(o) }
 
 // GeneratedInInput lists the objects of the input that exist and that a topology generates.
-func (c *Change) GeneratedInInput() []*checks.Object { return c.m.owned }
+func (c *Change) GeneratedInInput() []*model.Object { return c.m.owned }
 
 // Moved reports whether the Kubernetes version of an object changes.
-func (c *Change) Moved(o *checks.Object) bool { return c.m.moved(o) }
+func (c *Change) Moved(o *model.Object) bool { return c.m.moved(o) }
 
 // AutoUpgraded is the version to which an upgrade channel of AKS has taken a control plane,
 // zero if the base shows none.
-func (c *Change) AutoUpgraded(plane *checks.Object) version.Version { return c.m.autoUpgraded(plane) }
+func (c *Change) AutoUpgraded(plane *model.Object) version.Version { return c.m.autoUpgraded(plane) }
 
 // ControllerRelease is the release of a provider's controller on each side, zero where nothing shows it.
 func (c *Change) ControllerRelease(name string) (before, after install.ProviderRelease) {
@@ -156,39 +156,39 @@ func (c *Change) ControllerRelease(name string) (before, after install.ProviderR
 }
 
 // FollowsBootstrapConfig reports whether editing a pool's bootstrap configuration replaces its machines.
-func (c *Change) FollowsBootstrapConfig(owner *checks.Object) bool {
+func (c *Change) FollowsBootstrapConfig(owner *model.Object) bool {
 	return c.m.followsBootstrapConfig(owner)
 }
 
 // NewTriggers lists the values that the change adds to an object, and that mark healthy machines for remediation.
-func (c *Change) NewTriggers(o *checks.Object) []Trigger { return c.m.newTriggers(o) }
+func (c *Change) NewTriggers(o *model.Object) []Trigger { return c.m.newTriggers(o) }
 
 // RefusedOrderRemedy is set if admission refuses a template only for the order of its arguments.
-func (c *Change) RefusedOrderRemedy(o *checks.Object) OrderRemedy { return c.m.refusedOrderRemedy(o) }
+func (c *Change) RefusedOrderRemedy(o *model.Object) OrderRemedy { return c.m.refusedOrderRemedy(o) }
 
 // Equal reports whether two values can be read and say the same.
-func Equal(old, changed checks.Value) bool {
+func Equal(old, changed model.Value) bool {
 	list, err := edits(old, changed)
 	return err == nil && len(list) == 0
 }
 
 // FirstEdit finds where two values first differ: the path of the field, and the value to point at.
-func FirstEdit(old, changed checks.Value) (path string, at checks.Value, found bool) {
+func FirstEdit(old, changed model.Value) (path string, at model.Value, found bool) {
 	list, err := edits(old, changed)
 	if err != nil || len(list) == 0 {
-		return "", checks.Value{}, false
+		return "", model.Value{}, false
 	}
 	return list[0].value().Path(), list[0].at, true
 }
 
 // SpecEdits lists how the specs of two objects differ.
-func SpecEdits(old, changed *checks.Object) []Cause {
+func SpecEdits(old, changed *model.Object) []Cause {
 	list, _ := edits(old.Get("spec"), changed.Get("spec")) // admission reports what cannot be read
 	return lists.Map(list, source{old: old, new: changed}.cause)
 }
 
 // EntryOf names the part of a Cluster's topology from which an object is generated.
-func EntryOf(generated *checks.Object) string {
+func EntryOf(generated *model.Object) string {
 	entry := "spec.topology.controlPlane"
 	for _, lane := range lanes {
 		if name, ok := generated.Label(lane.label); ok {
@@ -199,6 +199,6 @@ func EntryOf(generated *checks.Object) string {
 }
 
 // VariableAt names the variable of a class or Cluster that a path is in, if any.
-func VariableAt(o *checks.Object, path string) string {
+func VariableAt(o *model.Object, path string) string {
 	return item(o, "variables", path).Get("name").Text()
 }

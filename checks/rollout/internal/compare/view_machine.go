@@ -6,11 +6,11 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // MachineSpec is what a new machine of a pool is made from, on one side and at one version.
@@ -57,9 +57,9 @@ var noMachine MachineSpec
 // Part is an object that a machine is made from: as written, or as a topology generates and patches it.
 type Part struct {
 	// GroupKind is empty if it is not known. A reference gives it even if the object is missing.
-	checks.GroupKind
+	model.GroupKind
 	// Written is the object in the input or the base, nil if it is generated or missing.
-	Written *checks.Object
+	Written *model.Object
 
 	// settings are what is kept of a generated object.
 	settings engine.Object
@@ -94,7 +94,7 @@ func (p Part) Field(path ...string) any {
 }
 
 // PartOf reads an object of the input or the base like a part of a machine. It may be nil.
-func PartOf(o *checks.Object) Part {
+func PartOf(o *model.Object) Part {
 	if o == nil {
 		return Part{}
 	}

@@ -5,9 +5,9 @@ import (
 	"iter"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // Pool is a control plane, MachineDeployment or MachinePool on both sides of a change.
@@ -17,19 +17,19 @@ type Pool struct {
 	*Rollout
 	// Object defines the pool after the change: the pool itself, or the Cluster of a topology.
 	// Old is that object in the base, nil if the base lacks it.
-	Object, Old *checks.Object
+	Object, Old *model.Object
 	// Namespace and Cluster are the pool's own, also where it shares the verdict of another Cluster.
 	Namespace, Cluster string
 
-	m *model
+	m *assessment
 	p *pool
 }
 
-func (m *model) view(p *pool) Pool {
+func (m *assessment) view(p *pool) Pool {
 	return Pool{Rollout: &p.Rollout, Object: p.new, Old: p.old, Namespace: p.Namespace, Cluster: p.Cluster, m: m, p: p}
 }
 
-func (m *model) views(pools []*pool) iter.Seq[Pool] {
+func (m *assessment) views(pools []*pool) iter.Seq[Pool] {
 	return func(yield func(Pool) bool) {
 		for _, p := range pools {
 			if !yield(m.view(p)) {
@@ -43,8 +43,8 @@ func (m *model) views(pools []*pool) iter.Seq[Pool] {
 func (p Pool) Title() string { return p.p.title() }
 
 // Finding makes a finding about the pool, at a value of Object.
-func (p Pool) Finding(at checks.Value, message string) checks.Finding {
-	f := checks.Finding{Message: message, Object: p.Object.Ref(), Field: at.Path(), Position: p.Object.At(at), Order: p.p.order}
+func (p Pool) Finding(at model.Value, message string) model.Finding {
+	f := model.Finding{Message: message, Object: p.Object.Ref(), Field: at.Path(), Position: p.Object.At(at), Order: p.p.order}
 	if p.InTopology() {
 		f.Subject = p.Subject()
 	}
@@ -89,7 +89,7 @@ func (p Pool) OwnName(spec *MachineSpec, name string) string {
 }
 
 // Observed is the pool's own object in the base, nil if the base lacks it.
-func (p Pool) Observed() *checks.Object {
+func (p Pool) Observed() *model.Object {
 	if p.InTopology() {
 		return p.p.seen
 	}
@@ -97,7 +97,7 @@ func (p Pool) Observed() *checks.Object {
 }
 
 // VersionField is where Object has the Kubernetes version of the pool.
-func (p Pool) VersionField() checks.Value {
+func (p Pool) VersionField() model.Value {
 	if p.InTopology() {
 		return p.Object.Get("spec", "topology", "version")
 	}
@@ -118,14 +118,14 @@ func (p Pool) OrderRemedy() OrderRemedy { return p.p.reordered }
 
 // DroppedReplicas is the size of a pool whose replicas the change removes, and the value of Object
 // that held them. That value is absent if the change removes nothing.
-func (p Pool) DroppedReplicas() (had int, at checks.Value) { return p.p.unsized() }
+func (p Pool) DroppedReplicas() (had int, at model.Value) { return p.p.unsized() }
 
 // DefaultReplicas is the size that admission gives to such a pool, and its origin in words.
 func (p Pool) DefaultReplicas(had int) (size int, origin string) { return p.p.defaulted(had) }
 
 // ControlPlane is that of a plain pool after the change, nil if it is not known. One whose change
 // is refused is as the base has it.
-func (p Pool) ControlPlane() *checks.Object { return p.m.planeOf(p.p) }
+func (p Pool) ControlPlane() *model.Object { return p.m.planeOf(p.p) }
 
 // SkewVersions are the versions of a plain pool and of its control plane after the change, zero
 // where they are not known.
@@ -138,7 +138,7 @@ func (p Pool) FailingPreflight() string { return p.m.failingPreflight(p.p) }
 func (p Pool) InTopology() bool { return p.p.topology != nil }
 
 // Entry is the pool's part of spec.topology, absent for a plain pool.
-func (p Pool) Entry() checks.Value {
+func (p Pool) Entry() model.Value {
 	if p.Object != p.p.new {
 		return p.TopologyEntry(p.Object) // the verdict is that of another Cluster
 	}
@@ -146,7 +146,7 @@ func (p Pool) Entry() checks.Value {
 }
 
 // Class is the ClusterClass after the change. It is nil for a plain pool, and if neither side has it.
-func (p Pool) Class() *checks.Object {
+func (p Pool) Class() *model.Object {
 	if !p.InTopology() || p.p.topology.after.blueprint == nil {
 		return nil
 	}
@@ -163,7 +163,7 @@ func (p Pool) HasExternalPatches() bool {
 }
 
 // BootstrapTemplate is the template of Class with the pool's bootstrap configuration, nil if it is missing.
-func (p Pool) BootstrapTemplate() *checks.Object {
+func (p Pool) BootstrapTemplate() *model.Object {
 	if p.Class() == nil {
 		return nil
 	}

@@ -7,38 +7,38 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // world finds objects as they are on one side of the change.
 type world struct {
 	// layers are looked through in order: what the input changes hides what was
 	// there.
-	layers []*checks.Snapshot
+	layers []*model.Snapshot
 	// instead holds other content for single objects.
-	instead map[*checks.Object]engine.Object
+	instead map[*model.Object]engine.Object
 	// blueprints are the classes that were read, nil for those that are not there.
 	blueprints map[className]*blueprint
 	reading    sync.Mutex
 }
 
-func newWorld(layers ...*checks.Snapshot) *world {
+func newWorld(layers ...*model.Snapshot) *world {
 	return &world{layers: layers, blueprints: map[className]*blueprint{}}
 }
 
 // with is the world in which one object has other content.
-func (w *world) with(o *checks.Object, data engine.Object) *world {
+func (w *world) with(o *model.Object, data engine.Object) *world {
 	out := newWorld(w.layers...)
 	out.instead = maps.Clone(w.instead)
 	if out.instead == nil {
-		out.instead = map[*checks.Object]engine.Object{}
+		out.instead = map[*model.Object]engine.Object{}
 	}
 	out.instead[o] = data
 	return out
 }
 
-func (w *world) find(gk checks.GroupKind, namespace, name string) *checks.Object {
+func (w *world) find(gk model.GroupKind, namespace, name string) *model.Object {
 	for _, s := range w.layers {
 		if o, ok := s.Get(gk, namespace, name); ok && len(o.Duplicates) == 0 {
 			return o
@@ -48,26 +48,26 @@ func (w *world) find(gk checks.GroupKind, namespace, name string) *checks.Object
 }
 
 // referred is the object that a reference names, if it is there.
-func (w *world) referred(ref checks.Value, namespace string) []*checks.Object {
-	if o := w.find(checks.RefKind(ref), namespace, ref.Get("name").Text()); o != nil {
-		return []*checks.Object{o}
+func (w *world) referred(ref model.Value, namespace string) []*model.Object {
+	if o := w.find(model.RefKind(ref), namespace, ref.Get("name").Text()); o != nil {
+		return []*model.Object{o}
 	}
 	return nil
 }
 
 // resolve follows the reference at a path of an object; nil if this side lacks the target.
-func (w *world) resolve(o *checks.Object, path ...string) *checks.Object {
+func (w *world) resolve(o *model.Object, path ...string) *model.Object {
 	ref := o.Get(path...)
-	return w.find(checks.RefKind(ref), o.Namespace, ref.Get("name").Text())
+	return w.find(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
 }
 
 // data is the content of an object, nil when there is none or it cannot be read.
-func (w *world) data(o *checks.Object) engine.Object {
+func (w *world) data(o *model.Object) engine.Object {
 	data, _ := w.content(o)
 	return data
 }
 
-func (w *world) content(o *checks.Object) (engine.Object, error) {
+func (w *world) content(o *model.Object) (engine.Object, error) {
 	if o == nil {
 		return nil, nil
 	}
@@ -81,13 +81,13 @@ func (w *world) content(o *checks.Object) (engine.Object, error) {
 type className struct{ namespace, name string }
 
 // classOf reads the reference of a Cluster in either API version.
-func classOf(cluster *checks.Object) className {
-	ref := checks.ClassOf(cluster)
+func classOf(cluster *model.Object) className {
+	ref := model.ClassOf(cluster)
 	return className{ref.Namespace, ref.Name}
 }
 
 // Class is the ClusterClass of a Cluster, as far as a snapshot has it.
-func Class(cluster *checks.Object, s *checks.Snapshot) (class *checks.Object, ok bool) {
+func Class(cluster *model.Object, s *model.Snapshot) (class *model.Object, ok bool) {
 	name := classOf(cluster)
 	return s.Get(ClassKind, name.namespace, name.name)
 }
@@ -95,9 +95,9 @@ func Class(cluster *checks.Object, s *checks.Snapshot) (class *checks.Object, ok
 // blueprint is a class with everything that it uses.
 type blueprint struct {
 	*engine.Blueprint
-	class *checks.Object
+	class *model.Object
 	// uses are the class and its templates.
-	uses    []*checks.Object
+	uses    []*model.Object
 	depends depends
 	naming  []any
 	// literals caches classLiterals.
@@ -107,7 +107,7 @@ type blueprint struct {
 	// inline is true if the class embeds a template.
 	inline bool
 	// unknown caches unknownFields.
-	unknown func() map[*checks.Object]unknownValues
+	unknown func() map[*model.Object]unknownValues
 	// suspects caches classSuspects.
 	suspects []suspect
 	compared sync.Once
@@ -134,7 +134,7 @@ func (w *world) read(name className) *blueprint {
 	if class == nil {
 		return nil
 	}
-	b := &blueprint{class: class, uses: []*checks.Object{class}, depends: dependsOn(class.Get("spec", "patches")), naming: naming(class.Get("spec")), personal: personal(class.Get("spec"))}
+	b := &blueprint{class: class, uses: []*model.Object{class}, depends: dependsOn(class.Get("spec", "patches")), naming: naming(class.Get("spec")), personal: personal(class.Get("spec"))}
 	b.inline, b.unknown = hasInlineTemplates(class), sync.OnceValue(b.unknownFields)
 	b.literals = sync.OnceValue(b.classLiterals)
 	content, unread := w.content(class)
@@ -142,7 +142,7 @@ func (w *world) read(name className) *blueprint {
 		return b
 	}
 	b.Blueprint, b.err = engine.NewBlueprint(content, func(kind schema.GroupKind, template string) engine.Object {
-		o := w.find(checks.GroupKind(kind), name.namespace, template)
+		o := w.find(model.GroupKind(kind), name.namespace, template)
 		if o != nil {
 			b.uses = append(b.uses, o)
 		}

@@ -1,21 +1,21 @@
 package rules
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // argumentOrder explains the most common rollout of a move to v1beta2.
-var argumentOrder = Rule{Meta: checks.Meta{
-	ID: "rollout/argument-order", Severity: checks.Info,
+var argumentOrder = Rule{Meta: model.Meta{
+	ID: "rollout/argument-order", Severity: model.Info,
 	Title:  "Only the order of extraArgs replaces machines",
 	Why:    "In v1beta1, extraArgs and kubeletExtraArgs are maps, which Cluster API converts to lists sorted by name. A v1beta2 list in any other order is a different configuration.",
 	Fix:    "Sort the arguments by name when you move to v1beta2, and keep their order afterwards.",
 	Source: "the conversion of kubeadm's types in Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{planeWithArguments("v", "profiling")}, []string{planeWithArguments("profiling", "v")}),
 	Passes: sample.Update([]string{planeWithArguments("profiling", "v")}, []string{planeWithArguments("profiling", "v")}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	for p := range change.Pools() {
 		if p.OrderRemedy() == "" || p.Rolls != compare.Yes {
 			continue

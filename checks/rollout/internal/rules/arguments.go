@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // This file has what the rules about the arguments of Kubernetes' components share.
@@ -26,7 +26,7 @@ type conflict struct {
 }
 
 // reportConflicts reports each conflict of one rule once, at the first step that has it.
-func reportConflicts(rule string, p compare.Pool, out *checks.Sink) {
+func reportConflicts(rule string, p compare.Pool, out *model.Sink) {
 	var reported map[string]bool
 	for step, spec := range p.Steps() {
 		for _, process := range spec.Arguments().Processes {
@@ -44,7 +44,7 @@ func reportConflicts(rule string, p compare.Pool, out *checks.Sink) {
 	}
 }
 
-func reportConflict(p compare.Pool, c conflict, out *checks.Sink) {
+func reportConflict(p compare.Pool, c conflict, out *model.Sink) {
 	o, at := writtenAt(p, c)
 	if o != nil && namedAfterVariable(o, at, c.Name) {
 		return
@@ -64,20 +64,20 @@ func reportConflict(p compare.Pool, c conflict, out *checks.Sink) {
 }
 
 // namedAfterVariable reports whether a name only stands in for a variable without a value.
-func namedAfterVariable(o *checks.Object, at checks.Value, name string) bool {
-	return slices.ContainsFunc(o.Placeholders, func(v checks.Placeholder) bool {
-		return v.Use == checks.Named && v.Field == at.Path() && strings.Contains(name, checks.NameOf(v.Name))
+func namedAfterVariable(o *model.Object, at model.Value, name string) bool {
+	return slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
+		return v.Use == model.Named && v.Field == at.Path() && strings.Contains(name, model.NameOf(v.Name))
 	})
 }
 
 // valueFromVariable reports whether a refused value may only stand in for a variable without a value.
 func valueFromVariable(p compare.Pool, c conflict) bool {
-	for _, o := range []*checks.Object{p.Object, p.Class(), p.BootstrapTemplate(), p.After().Bootstrap.Written} {
+	for _, o := range []*model.Object{p.Object, p.Class(), p.BootstrapTemplate(), p.After().Bootstrap.Written} {
 		if o == nil {
 			continue
 		}
 		for _, v := range o.Placeholders {
-			if v.Use == checks.Named && c.ValueHas(checks.NameOf(v.Name)) {
+			if v.Use == model.Named && c.ValueHas(model.NameOf(v.Name)) {
 				return true
 			}
 		}
@@ -91,16 +91,16 @@ func valueFromScript(p compare.Pool, c conflict) bool {
 }
 
 // conflictFinding points at the value of an object that has the argument, if that is known.
-func conflictFinding(p compare.Pool, c conflict, o *checks.Object, at checks.Value) checks.Finding {
+func conflictFinding(p compare.Pool, c conflict, o *model.Object, at model.Value) model.Finding {
 	outcome := c.outcome(p)
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Instead))
 	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
-	f.Fix = &checks.Fix{Description: "make that edit before you apply the change"}
+	f.Fix = &model.Fix{Description: "make that edit before you apply the change"}
 	if c.Since != 0 {
 		f.Fix.Description = "make that edit together with the new version, or before it"
 	}
 	if !introduces(p, c) {
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 
 	switch {
@@ -109,7 +109,7 @@ func conflictFinding(p compare.Pool, c conflict, o *checks.Object, at checks.Val
 		f.Position = o.At(at)
 	case o != nil:
 		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, o.Kind, o.Name, c.Instead)
-		f.Related = []checks.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "sets " + c.Name}}
+		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "sets " + c.Name}}
 		if p.InTopology() && c.Since != 0 {
 			f.Fix.Description += "; if older Clusters of the class need it, set it in a patch whose enabledIf compares the version"
 		}
@@ -174,7 +174,7 @@ func introduces(p compare.Pool, c conflict) bool {
 }
 
 // writtenAt finds the line with a flag or gate; nil if a patch puts its name together.
-func writtenAt(p compare.Pool, c conflict) (*checks.Object, checks.Value) {
+func writtenAt(p compare.Pool, c conflict) (*model.Object, model.Value) {
 	name := regexp.MustCompile(`(^|[^\w-])-{0,2}` + strings.ReplaceAll(regexp.QuoteMeta(c.Name), "-", "[-_]") + `($|[^\w-])`)
 	if !p.InTopology() {
 		o := p.After().Bootstrap.Written
@@ -204,18 +204,18 @@ func writtenAt(p compare.Pool, c conflict) (*checks.Object, checks.Value) {
 	if at := mention(p.Object.Get("spec", "topology"), name); at.Present() {
 		return p.Object, at
 	}
-	return nil, checks.Value{}
+	return nil, model.Value{}
 }
 
 // mayWrite reports whether a JSON patch reaches a field of a template.
-func mayWrite(op checks.Value, field string) bool {
+func mayWrite(op model.Value, field string) bool {
 	path := op.Get("path").Text()
 	target := "/spec/template/spec/" + strings.ReplaceAll(field, ".", "/")
 	return op.Get("op").Text() != "remove" && (strings.HasPrefix(path, target) || strings.HasPrefix(target, path))
 }
 
 // mention finds the first key or text with a name.
-func mention(v checks.Value, name *regexp.Regexp) checks.Value {
+func mention(v model.Value, name *regexp.Regexp) model.Value {
 	if v.IsScalar() && name.MatchString(v.Text()) {
 		return v
 	}
@@ -231,5 +231,5 @@ func mention(v checks.Value, name *regexp.Regexp) checks.Value {
 			return found
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }

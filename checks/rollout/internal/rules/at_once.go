@@ -3,23 +3,23 @@ package rules
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // allPoolsAtOnce tells that only versions go from pool to pool.
-var allPoolsAtOnce = Rule{Meta: checks.Meta{
-	ID: "rollout/all-pools-at-once", Severity: checks.Info,
+var allPoolsAtOnce = Rule{Meta: model.Meta{
+	ID: "rollout/all-pools-at-once", Severity: model.Info,
 	Title:  "Several pools are replaced at the same time",
 	Why:    "A version upgrade proceeds one pool at a time. Any other template change starts in all pools at once, so a workload can lose nodes in several pools together.",
 	Fix:    "To limit the disruption, change one pool at a time, with a variable override or a separate worker class.",
 	Source: "the topology controller of Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Cluster{Registry: "mirror"}.YAML(), sample.Classes}, []string{sample.Cluster{}.YAML(), sample.Classes}),
 	Passes: sample.Update([]string{sample.Cluster{}.YAML(), sample.Classes}, []string{sample.Cluster{}.YAML(), sample.Classes}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
-	byClass := map[*checks.Object][]string{}
+}, Check: func(change *compare.Change, out *model.Sink) {
+	byClass := map[*model.Object][]string{}
 	for t := range change.Topologies() {
 		names := together(t)
 		switch {
@@ -36,8 +36,8 @@ var allPoolsAtOnce = Rule{Meta: checks.Meta{
 	}
 }}
 
-func atOnce(o *checks.Object, v checks.Value, message string) checks.Finding {
-	return checks.Finding{Message: message, Object: o.Ref(), Field: v.Path(), Position: o.At(v)}
+func atOnce(o *model.Object, v model.Value, message string) model.Finding {
+	return model.Finding{Message: message, Object: o.Ref(), Field: v.Path(), Position: o.At(v)}
 }
 
 // together are the pools that roll without a new version.

@@ -3,14 +3,14 @@ package rules
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-var cannotJoin = Rule{Meta: checks.Meta{
-	ID: provider.CannotJoin, Severity: checks.Error,
+var cannotJoin = Rule{Meta: model.Meta{
+	ID: provider.CannotJoin, Severity: model.Error,
 	Title: "New machines have settings with which they do not become nodes",
 	Why: "Admission accepts these settings, and the rollout then waits forever for its first machine. " +
 		"Some are certain, such as an EKSConfig on Amazon Linux 2023, a CIS profile that RKE2 has dropped, or flags that exclude each other. " +
@@ -21,7 +21,7 @@ var cannotJoin = Rule{Meta: checks.Meta{
 	Source: "docs/providers.md lists each setting with its source",
 	Fails:  sample.Update(onAmazonLinux2023("EKSConfigTemplate"), onAmazonLinux2023("NodeadmConfigTemplate")),
 	Passes: sample.Update(onAmazonLinux2023("NodeadmConfigTemplate"), onAmazonLinux2023("EKSConfigTemplate")),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	obstaclesOf := oncePerSpec(func(spec *compare.MachineSpec) []provider.Match {
 		if spec.Partial {
 			return nil // a missing template looks like an empty one, and an extension may change any setting
@@ -70,7 +70,7 @@ func machinePart(part compare.Part) provider.MachinePart {
 }
 
 // obstacleSeverity compares the obstacle after the change with that before it.
-func obstacleSeverity(p compare.Pool, found provider.Match, old *provider.NewMachine) (_ checks.Severity, wanted bool) {
+func obstacleSeverity(p compare.Pool, found provider.Match, old *provider.NewMachine) (_ model.Severity, wanted bool) {
 	if !found.HeldBefore(old) {
 		return "", false
 	}
@@ -78,21 +78,21 @@ func obstacleSeverity(p compare.Pool, found provider.Match, old *provider.NewMac
 	before := found.ChanceOf(old)
 	if found.Chance == provider.Likely {
 		// Machines that run with it show that something makes up for it.
-		return checks.Warning, before < provider.Likely
+		return model.Warning, before < provider.Likely
 	}
 
 	oldIsKnown := p.Before().Bootstrap.Known() && !p.Before().Partial && len(old.Arguments.Unread) == 0
 	if p.Created() || oldIsKnown && before == provider.Absent {
-		return checks.Error, true
+		return model.Error, true
 	}
-	return checks.Warning, true
+	return model.Warning, true
 }
 
-func obstacleFinding(p compare.Pool, step int, severity checks.Severity, found provider.Match) checks.Finding {
+func obstacleFinding(p compare.Pool, step int, severity model.Severity, found provider.Match) model.Finding {
 	f := p.Finding(p.VersionField(), obstacleOutcome(p, step, found)+": "+found.Text(found.Because))
 	f.Severity = severity
 	f.Subject = strings.TrimSpace(f.Subject + " " + found.Setting)
-	f.Fix = &checks.Fix{Description: found.Text(found.Remedy)}
+	f.Fix = &model.Fix{Description: found.Text(found.Remedy)}
 
 	config := p.Steps()[step].Bootstrap.Written
 	if config == nil {
@@ -102,7 +102,7 @@ func obstacleFinding(p compare.Pool, step int, severity checks.Severity, found p
 	at := config.Follow(strings.TrimSuffix(provider.SpecOf(config.Kind)+"."+found.At, "."))
 	switch {
 	case config != p.Object:
-		f.Related = []checks.Related{{Subject: config.Kind + "/" + config.Name, Position: config.At(at), Message: "the bootstrap configuration"}}
+		f.Related = []model.Related{{Subject: config.Kind + "/" + config.Name, Position: config.At(at), Message: "the bootstrap configuration"}}
 	case found.At != "":
 		f.Field = at.Path()
 		f.Position = config.At(at)
@@ -138,12 +138,12 @@ func obstacleOutcome(p compare.Pool, step int, found provider.Match) string {
 func onAmazonLinux2023(bootstrapKind string) []string {
 	kinds := strings.NewReplacer("KubeadmConfigTemplate", bootstrapKind, "DockerMachineTemplate", "AWSMachineTemplate")
 	return []string{
-		checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod",
+		model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod",
 			"spec:\n  controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: AWSManagedControlPlane, name: prod}\n"),
-		checks.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "AWSManagedControlPlane", "prod", "spec:\n  version: v1.32.1\n"),
+		model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "AWSManagedControlPlane", "prod", "spec:\n  version: v1.32.1\n"),
 		kinds.Replace(sample.Workers{}.YAML()),
-		checks.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", bootstrapKind, "prod-md-0", "spec:\n  template: {}\n"),
-		checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachineTemplate", "prod-md-0",
+		model.ExampleObject("bootstrap.cluster.x-k8s.io/v1beta2", bootstrapKind, "prod-md-0", "spec:\n  template: {}\n"),
+		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachineTemplate", "prod-md-0",
 			"spec:\n  template:\n    spec:\n      instanceType: m5.large\n      ami: {eksLookupType: AmazonLinux2023}\n"),
 	}
 }

@@ -5,14 +5,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-var cannotScale = Rule{Meta: checks.Meta{
-	ID: "rollout/cannot-scale", Severity: checks.Warning,
+var cannotScale = Rule{Meta: model.Meta{
+	ID: "rollout/cannot-scale", Severity: model.Warning,
 	Title: "A pool is scaled up but cannot create machines",
 	Why: "kubeadm joins only a control plane of its own minor version, so the preflight checks of a MachineSet block every new Machine of a pool that is behind. " +
 		"Its machines keep running, but scaling up, autoscaling and remediation stop. It is an info when the change only leaves an autoscaled pool behind.",
@@ -20,7 +20,7 @@ var cannotScale = Rule{Meta: checks.Meta{
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Stuck || p.Rolls == compare.Refused || p.Empty() {
 		return
 	}
@@ -36,13 +36,13 @@ var cannotScale = Rule{Meta: checks.Meta{
 	}
 	if plane := p.ControlPlane(); p.Most > 0 && plane != nil && change.Moved(plane) {
 		f := p.Finding(compare.VersionOf(p.Object), "the autoscaler cannot add machines to "+p.Title()+" until it is upgraded too: "+why)
-		f.Severity = checks.Info
+		f.Severity = model.Info
 		out.Report(f)
 	}
 })}
 
 // growth finds the field with which a change asks for more machines.
-func growth(p compare.Pool) (checks.Value, bool) {
+func growth(p compare.Pool) (model.Value, bool) {
 	replicas := poolspec.SizeOf(p.Object).Replicas
 	if p.Old == nil {
 		return replicas, p.Rolls == compare.No // otherwise the base may just lack the pool
@@ -57,11 +57,11 @@ func growth(p compare.Pool) (checks.Value, bool) {
 			return now, true
 		}
 	}
-	return checks.Value{}, false
+	return model.Value{}, false
 }
 
 // annotatedSize reads an autoscaler annotation, 0 when it is absent or no number.
-func annotatedSize(v checks.Value) int {
+func annotatedSize(v model.Value) int {
 	n, _ := strconv.Atoi(strings.TrimSpace(v.Text()))
 	return n
 }

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var controllerTooOld = Rule{Meta: checks.Meta{
-	ID: provider.ControllerTooOld, Severity: checks.Error,
+var controllerTooOld = Rule{Meta: model.Meta{
+	ID: provider.ControllerTooOld, Severity: model.Error,
 	Title: "This Kubernetes version needs a newer Cluster API",
 	Why: "An upgrade to Kubernetes v1.33.12, v1.34.8, v1.35.5, v1.36.1 or later hangs at the first new control plane machine, unless Cluster API is at least v1.11.11, v1.12.8 or v1.13.2. " +
 		"A control plane that already runs such a version is not affected. Before v1.12.2, Cluster API cannot create a cluster with Kubernetes v1.36. " +
@@ -21,12 +21,12 @@ var controllerTooOld = Rule{Meta: checks.Meta{
 	Source: "Cluster API pull requests 13664 and 13177",
 	Fails:  sample.Update(underController("v1.13.1", "v1.35.5"), underController("v1.13.1", "v1.35.4")),
 	Passes: sample.Update(underController("v1.13.2", "v1.35.5"), underController("v1.13.2", "v1.35.4")),
-}, Check: eachControllerConflict(provider.ControllerTooOld, func(c controllerConflict, out *checks.Sink) {
+}, Check: eachControllerConflict(provider.ControllerTooOld, func(c controllerConflict, out *model.Sink) {
 	p := c.pool
 	spec := p.Steps()[c.step]
 	upgrade := "the upgrade of " + p.Title() + " to " + spec.Version.String()
 
-	var f checks.Finding
+	var f model.Finding
 	switch {
 	case c.Stops == provider.Init && p.Created():
 		f = c.finding(machinesAt(p, c.step)+" do not start", true)
@@ -61,8 +61,8 @@ func (c controllerConflict) alreadyUpgraded() bool {
 	return c.CoversKubernetes(running)
 }
 
-func unknownRelease(c controllerConflict, upgrade string) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func unknownRelease(c controllerConflict, upgrade string) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: "controller-release", Object: c.pool.Object.Ref(),
 		Because: upgrade + " hangs unless Cluster API is at least " + strings.Join(c.Fixed, " or ") + ", and nothing shows its release",
 		How:     "add the Deployment or the ControlPlaneProvider of the kubeadm control plane provider to the input, or use --base live with permission to read it",
@@ -71,7 +71,7 @@ func unknownRelease(c controllerConflict, upgrade string) checks.NotEvaluated {
 
 func underController(release, kubernetes string) []string {
 	return []string{
-		checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+release+"\n"),
+		model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+release+"\n"),
 		sample.Plane{Version: kubernetes}.YAML(),
 	}
 }

@@ -4,22 +4,22 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // defaultKept tells that Clusters may keep the old default.
-var defaultKept = Rule{Meta: checks.Meta{
-	ID: "rollout/default-kept", Severity: checks.Info,
+var defaultKept = Rule{Meta: model.Meta{
+	ID: "rollout/default-kept", Severity: model.Info,
 	Title:  "A variable's new default may not reach existing Clusters",
 	Why:    "The webhook stores the ClusterClass's defaults in each Cluster. An existing Cluster keeps the old default until its variable list is replaced, which kubectl apply does if the manifest has such a list. Server-side apply keeps the old value.",
 	Fix:    "Set the variable explicitly in each Cluster. Use --base live to see the stored values.",
 	Source: "the webhook of Clusters, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update(undefined("quay.io"), undefined("docker.io")),
 	Passes: sample.Update(undefined("docker.io"), undefined("docker.io")),
-}, Check: func(change *compare.Change, out *checks.Sink) {
-	told := map[checks.Position]bool{}
+}, Check: func(change *compare.Change, out *model.Sink) {
+	told := map[model.Position]bool{}
 	for p := range change.Pools() {
 		for _, c := range p.Because {
 			if !p.InTopology() || !defaulted.MatchString(c.Path) || told[c.Position] {
@@ -28,7 +28,7 @@ var defaultKept = Rule{Meta: checks.Meta{
 			told[c.Position] = true
 			class := p.Class()
 			name := compare.VariableAt(class, c.Path)
-			out.Report(checks.Finding{
+			out.Report(model.Finding{
 				Message: "existing Clusters may have stored the old default of " + name + ": they do not roll until that value is removed",
 				Object:  class.Ref(), Subject: name, Field: c.Path, Position: c.Position,
 			})

@@ -1,21 +1,21 @@
 package rules
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // definedTwice reports what the input holds again with other content.
-var definedTwice = Rule{Meta: checks.Meta{
-	ID: "rollout/defined-twice", Severity: checks.Error,
+var definedTwice = Rule{Meta: model.Meta{
+	ID: "rollout/defined-twice", Severity: model.Error,
 	Title:  "An object is defined twice",
 	Why:    "Two manifests define the same object with different content. The last one applied wins, and the order depends on the tool, so the effect on machines is unknown.",
 	Fix:    "Remove one of them, or check one environment at a time.",
 	Source: "this project",
 	Fails:  sample.Update([]string{sample.Workers{}.YAML(), sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{}.YAML()}, []string{sample.Workers{}.YAML()}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	for o, others := range change.Rivals() {
 		gk := o.GroupKind()
 		judged := compare.Reads(gk) || gk.Group == compare.NodePoolKind.Group
@@ -23,11 +23,11 @@ var definedTwice = Rule{Meta: checks.Meta{
 			continue
 		}
 		name := o.Get("metadata", "name")
-		out.Report(checks.Finding{
-			Fix:     &checks.Fix{Description: checks.Apart(o, others)},
+		out.Report(model.Finding{
+			Fix:     &model.Fix{Description: model.Apart(o, others)},
 			Message: o.Kind + " " + o.Name + " is defined again with different content; only the first one is evaluated",
 			Object:  o.Ref(), Field: name.Path(), Position: o.At(name),
-			Related: []checks.Related{{Position: others[0].At(others[0].Value), Message: "another one"}},
+			Related: []model.Related{{Position: others[0].At(others[0].Value), Message: "another one"}},
 		})
 	}
 }}

@@ -1,23 +1,23 @@
 package rules
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // generatedRefused reports Clusters that admission takes and whose topology then
 // fails.
-var generatedRefused = Rule{Meta: checks.Meta{
-	ID: "admission/generated-refused", Severity: checks.Error,
+var generatedRefused = Rule{Meta: model.Meta{
+	ID: "admission/generated-refused", Severity: model.Error,
 	Title:  "Admission refuses an object that the topology generates",
 	Why:    "The Cluster is accepted, but the webhooks refuse the control plane or pool generated from it. Every reconcile then fails, which also blocks all other changes to the Cluster.",
 	Fix:    "Correct the field of the Cluster, or the template or patch of its class.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the generated objects; the providers' source",
 	Fails:  sample.Update([]string{sample.Cluster{Replicas: 4}.YAML(), sample.Classes}, []string{sample.Cluster{}.YAML(), sample.Classes}),
 	Passes: sample.Update([]string{sample.Cluster{Replicas: 5}.YAML(), sample.Classes}, []string{sample.Cluster{}.YAML(), sample.Classes}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	for t := range change.Topologies() {
 		for p := range t.Pools() {
 			for _, r := range p.Refusals() {
@@ -27,15 +27,15 @@ var generatedRefused = Rule{Meta: checks.Meta{
 	}
 }}
 
-func generatedRefusal(p compare.Pool, r engine.Refusal) checks.Finding {
+func generatedRefusal(p compare.Pool, r engine.Refusal) model.Finding {
 	message := "the Cluster is accepted, but " + p.Title() + " generated from it is refused: " + r.Field + ": " + r.Message
 	return p.Finding(origin(p, r.Field), message)
 }
 
 // origin is the place in the Cluster that a field of a generated object comes
 // from, as far as it comes from there.
-func origin(p compare.Pool, field string) checks.Value {
-	steps := map[string]checks.Value{
+func origin(p compare.Pool, field string) model.Value {
+	steps := map[string]model.Value{
 		"spec.replicas": p.Entry().Get("replicas"), "spec.version": p.Object.Get("spec", "topology", "version"),
 		"spec.template.spec.version": p.Object.Get("spec", "topology", "version"), "metadata.name": p.Object.Get("metadata", "name"),
 	}

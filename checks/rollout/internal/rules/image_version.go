@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-var imageVersion = Rule{Meta: checks.Meta{
-	ID: "rollout/image-version", Severity: checks.Warning,
+var imageVersion = Rule{Meta: model.Meta{
+	ID: "rollout/image-version", Severity: model.Warning,
 	Title: "A machine image holds another Kubernetes version",
 	Why: "With kubeadm and on EKS, the image holds the kubelet. A new version with the old image replaces the machines, which then run the old kubelet or fail to join. " +
 		"The rule finds an image whose name gives another version, and one that stays the same while the minor version changes. " +
@@ -21,7 +21,7 @@ var imageVersion = Rule{Meta: checks.Meta{
 	Source: "cluster-api-provider-vsphere issues 635 and 1366",
 	Fails:  sample.Update(sample.OnImage("v1.32.4", "v1.32.1"), sample.OnImage("v1.32.1", "v1.32.1")),
 	Passes: sample.Update(sample.OnImage("v1.32.4", "v1.32.4"), sample.OnImage("v1.32.1", "v1.32.1")),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	imageOf := oncePerSpec(readImage)
 	for p := range change.AffectedPools() {
 		if keepsImage(p) {
@@ -76,27 +76,27 @@ func holdsOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provider.I
 }
 
 // hasUnsetVariable reports whether a name in a field only stands in for a variable. The object may be nil.
-func hasUnsetVariable(o *checks.Object, field string) bool {
-	return o != nil && slices.ContainsFunc(o.Placeholders, func(v checks.Placeholder) bool {
-		return v.Use == checks.Named && strings.HasPrefix(v.Field, field)
+func hasUnsetVariable(o *model.Object, field string) bool {
+	return o != nil && slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
+		return v.Use == model.Named && strings.HasPrefix(v.Field, field)
 	})
 }
 
-func misnamedImageFinding(p compare.Pool, step int, image machineImage) checks.Finding {
+func misnamedImageFinding(p compare.Pool, step int, image machineImage) model.Finding {
 	return imageFinding(p, step, image.nameField, "an image whose name gives "+image.namedVersion)
 }
 
-func sameImageFinding(p compare.Pool, step int, image provider.Image) checks.Finding {
+func sameImageFinding(p compare.Pool, step int, image provider.Image) model.Finding {
 	return imageFinding(p, step, image.Field, "the same image as at "+p.Before().Version.String()+", which holds the kubelet")
 }
 
 // imageFinding does not quote the image: it may be a URL with credentials.
-func imageFinding(p compare.Pool, step int, field, image string) checks.Finding {
+func imageFinding(p compare.Pool, step int, field, image string) model.Finding {
 	spec := p.Steps()[step]
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s boot %s (%s of %s)", machinesAt(p, step), image, field, spec.Infrastructure.Kind))
-	f.Fix = &checks.Fix{Description: "use an image with Kubernetes " + spec.Version.String()}
+	f.Fix = &model.Fix{Description: "use an image with Kubernetes " + spec.Version.String()}
 	if o := spec.Infrastructure.Written; o != nil {
-		f.Related = []checks.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Follow(field)), Message: "the image"}}
+		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Follow(field)), Message: "the image"}}
 	}
 	return f
 }

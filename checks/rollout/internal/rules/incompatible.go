@@ -3,8 +3,8 @@ package rules
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -22,8 +22,8 @@ type controllerConflict struct {
 }
 
 // eachControllerConflict makes a rule body that sees the conflicts of a rule's rows.
-func eachControllerConflict(rule string, check func(controllerConflict, *checks.Sink)) func(*compare.Change, *checks.Sink) {
-	return func(change *compare.Change, out *checks.Sink) {
+func eachControllerConflict(rule string, check func(controllerConflict, *model.Sink)) func(*compare.Change, *model.Sink) {
+	return func(change *compare.Change, out *model.Sink) {
 		for _, row := range provider.Incompatibilities() {
 			if row.Rule != rule {
 				continue
@@ -63,11 +63,11 @@ func (c controllerConflict) newVersion() bool {
 }
 
 // finding is an error only if the change introduces the conflict, and the release is not assumed.
-func (c controllerConflict) finding(outcome string, introduced bool) checks.Finding {
+func (c controllerConflict) finding(outcome string, introduced bool) model.Finding {
 	f := c.pool.Finding(c.pool.VersionField(), outcome+": "+c.release.String()+" "+c.Because)
-	f.Fix = &checks.Fix{Description: c.Advice(c.release.Version)}
+	f.Fix = &model.Fix{Description: c.Advice(c.release.Version)}
 	if c.release.Assumed || !introduced {
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 	return f
 }

@@ -5,14 +5,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-var invalidPatch = Rule{Meta: checks.Meta{
-	ID: "rollout/invalid-patch", Severity: checks.Warning,
+var invalidPatch = Rule{Meta: model.Meta{
+	ID: "rollout/invalid-patch", Severity: model.Warning,
 	Title: "New machines get a patch that is not valid YAML",
 	Why: "Admission takes a patch for any text. The bootstrap provider or the machine then fails on it, and the rollout waits forever. " +
 		"The rule reads the files in kubeadm's patch directory, the patches of Talos, the drop-ins of RKE2 and k3s, and additional Ignition and cloud-init configurations. " +
@@ -21,7 +21,7 @@ var invalidPatch = Rule{Meta: checks.Meta{
 	Source: "cmd/kubeadm/app/util/patches of Kubernetes; pkg/machinery/config/configpatcher of Talos",
 	Fails:  sample.Update(withKubeletPatch("maxPods: 200\n  podPidsLimit: 4096\n"), withKubeletPatch("maxPods: 200\n")),
 	Passes: sample.Update(withKubeletPatch("maxPods: 200\npodPidsLimit: 4096\n"), withKubeletPatch("maxPods: 200\n")),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	invalidIn := oncePerSpec(func(spec *compare.MachineSpec) []provider.InvalidText {
 		return provider.InvalidTexts(spec.Bootstrap.Kind, spec.Bootstrap.Field)
 	})
@@ -41,7 +41,7 @@ var invalidPatch = Rule{Meta: checks.Meta{
 	}
 }}
 
-func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) checks.Finding {
+func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) model.Finding {
 	spec := p.Steps()[step]
 	outcome := "new machines of " + p.Title() + " may not start"
 	if text.FirstMachine && !p.Created() {
@@ -56,7 +56,7 @@ func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) ch
 
 	f := p.Finding(p.VersionField(), outcome+": "+text.Field+" of "+holder+" "+text.Problem)
 	f.Subject = strings.TrimSpace(f.Subject + " " + text.Field)
-	f.Fix = &checks.Fix{Description: "correct the text before you apply the change"}
+	f.Fix = &model.Fix{Description: "correct the text before you apply the change"}
 	if config == nil {
 		return f
 	}
@@ -66,7 +66,7 @@ func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) ch
 		f.Field = at.Path()
 		f.Position = config.At(at)
 	} else {
-		f.Related = []checks.Related{{Subject: config.Kind + "/" + config.Name, Position: config.At(at), Message: "the text"}}
+		f.Related = []model.Related{{Subject: config.Kind + "/" + config.Name, Position: config.At(at), Message: "the text"}}
 	}
 	return f
 }

@@ -3,16 +3,16 @@ package rules
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // minorSkipped covers the control planes whose webhooks accept any newer version. Where a
 // webhook or a topology refuses the step, that is already an error.
-var minorSkipped = Rule{Meta: checks.Meta{
-	ID: "rollout/minor-skipped", Severity: checks.Warning,
+var minorSkipped = Rule{Meta: model.Meta{
+	ID: "rollout/minor-skipped", Severity: model.Warning,
 	Title: "A control plane skips a minor version",
 	Why: "Kubernetes supports upgrading the API server by one minor version at a time. Most control plane providers accept a larger step. " +
 		"Some then stall, some upgrade through each minor version with no pause for the workers, and some run API servers that are too far apart.",
@@ -20,7 +20,7 @@ var minorSkipped = Rule{Meta: checks.Meta{
 	Source: "Kubernetes version skew policy, upgrade order of kube-apiserver",
 	Fails:  sample.Update([]string{sample.HostedPlane("v1.32.4")}, []string{sample.HostedPlane("v1.30.1")}),
 	Passes: sample.Update([]string{sample.HostedPlane("v1.31.4")}, []string{sample.HostedPlane("v1.30.1")}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Group == compare.ClusterGroup || p.Old == nil || p.Rolls == compare.Refused || !change.Moved(p.Object) {
 		return
 	}

@@ -5,17 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var missingSecret = Rule{Meta: checks.Meta{
-	ID: "rollout/missing-secret", Severity: checks.Error,
+var missingSecret = Rule{Meta: model.Meta{
+	ID: "rollout/missing-secret", Severity: model.Error,
 	Title: "The bootstrap configuration reads a Secret or key that is missing",
 	Why: "The bootstrap provider reads Secrets and ConfigMaps each time it prepares a machine. If one is deleted or lacks the key, running machines stay, but the pool cannot roll, scale up or be remediated. " +
 		"SealedSecrets and ExternalSecrets count as their Secrets. A Secret that neither side has is not reported, since it may come from elsewhere.",
@@ -23,7 +23,7 @@ var missingSecret = Rule{Meta: checks.Meta{
 	Source: "the bootstrap controllers of kubeadm, RKE2, k3s, k0smotron and EKS",
 	Fails:  sample.Update([]string{planeWithFile, mirrorSecret("config")}, []string{planeWithFile, mirrorSecret("hosts")}),
 	Passes: sample.Update([]string{planeWithFile, mirrorSecret("hosts")}, []string{planeWithFile, mirrorSecret("hosts")}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	s := secrets{change: change, before: dataOf(change.Before), after: dataOf(change.After), referencesOf: oncePerSpec(contentReferences)}
 	if len(s.before)+len(s.after) == 0 {
 		return
@@ -56,13 +56,13 @@ var missingSecret = Rule{Meta: checks.Meta{
 var planeWithFile = sample.Plane{Config: "{files: [{path: /etc/mirror.toml, contentFrom: {secret: {name: mirror, key: hosts}}}]}"}.YAML()
 
 func mirrorSecret(key string) string {
-	return checks.ExampleObject("v1", "Secret", "mirror", "stringData:\n  "+key+": registry.example.com\n")
+	return model.ExampleObject("v1", "Secret", "mirror", "stringData:\n  "+key+": registry.example.com\n")
 }
 
 // holder is what one side shows of a Secret or ConfigMap.
 type holder struct {
 	// object defines it: the Secret itself, or what makes it.
-	object *checks.Object
+	object *model.Object
 	keys   []string
 	// complete is false if it may have more keys.
 	complete bool
@@ -73,8 +73,8 @@ func (h holder) lacks(key string) bool {
 }
 
 // dataOf finds the Secrets and ConfigMaps of one side.
-func dataOf(side compare.State) map[checks.Reference]holder {
-	out := map[checks.Reference]holder{}
+func dataOf(side compare.State) map[model.Reference]holder {
+	out := map[model.Reference]holder{}
 	for _, gk := range kinds.DataHolders {
 		for _, o := range side.List(gk, "") {
 			h := holder{object: o}
@@ -92,7 +92,7 @@ func dataOf(side compare.State) map[checks.Reference]holder {
 
 // content is a Secret or ConfigMap, or one of its keys.
 type content struct {
-	checks.Reference
+	model.Reference
 	key string
 }
 
@@ -116,7 +116,7 @@ type shortfall struct {
 // secrets has the Secrets and ConfigMaps of both sides.
 type secrets struct {
 	change        *compare.Change
-	before, after map[checks.Reference]holder
+	before, after map[model.Reference]holder
 	referencesOf  func(*compare.MachineSpec) []provider.ContentReference
 }
 
@@ -130,7 +130,7 @@ func contentReferences(spec *compare.MachineSpec) []provider.ContentReference {
 }
 
 func contentOf(p compare.Pool, spec *compare.MachineSpec, ref provider.ContentReference) content {
-	name := checks.Reference{GroupKind: checks.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, p.Namespace), Name: p.OwnName(spec, ref.Name)}
+	name := model.Reference{GroupKind: model.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, p.Namespace), Name: p.OwnName(spec, ref.Name)}
 	return content{name, p.OwnName(spec, ref.Key)}
 }
 
@@ -144,7 +144,7 @@ func (s secrets) shortfalls(p compare.Pool) []shortfall {
 
 			found := shortfall{content: wanted, pool: p, field: ref.Field}
 			switch {
-			case checks.HoldsPlaceholder(wanted.key):
+			case model.HoldsPlaceholder(wanted.key):
 				continue
 			case exists && current.lacks(wanted.key) && !s.definedTwice(current):
 				found.lost = existed && slices.Contains(old.keys, wanted.key)
@@ -180,7 +180,7 @@ func (s secrets) losesAny() bool {
 }
 
 // lossFinding is about the Secret, and names the pools that read it.
-func (s secrets) lossFinding(readers []shortfall) (_ checks.Finding, wanted bool) {
+func (s secrets) lossFinding(readers []shortfall) (_ model.Finding, wanted bool) {
 	lost := readers[0].content
 	old := s.before[lost.Reference].object
 	o := cmp.Or(s.after[lost.Reference].object, old)
@@ -196,24 +196,24 @@ func (s secrets) lossFinding(readers []shortfall) (_ checks.Finding, wanted bool
 	}
 	slices.Sort(names)
 
-	f := checks.Finding{
+	f := model.Finding{
 		Message: "the change removes " + lost.String() + ", which the bootstrap configuration of " + few(names) + " reads: no new machine can be created",
 		Object:  o.Ref(), Subject: lost.key, Position: o.At(o.Get("metadata", "name")),
 	}
 	if source := readers[0].pool.After().Bootstrap.Written; source != nil {
-		f.Related = []checks.Related{{Subject: source.Kind + "/" + source.Name, Position: source.At(source.Follow(readers[0].field)), Message: "reads it"}}
+		f.Related = []model.Related{{Subject: source.Kind + "/" + source.Name, Position: source.At(source.Follow(readers[0].field)), Message: "reads it"}}
 	}
 
 	// Applying a manifest keeps the keys that others wrote into the live object.
 	mayStay := lost.key != "" && ownership.Stored(old) && !kinds.MakesSecret(o.GroupKind())
 	if mayStay || !certain {
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 	return f, wanted
 }
 
 // referenceFinding is about a pool that reads a key which was not there before either.
-func (s secrets) referenceFinding(found shortfall) checks.Finding {
+func (s secrets) referenceFinding(found shortfall) model.Finding {
 	p := found.pool
 	h := s.after[found.Reference]
 	keys := slices.Sorted(slices.Values(h.keys))
@@ -221,7 +221,7 @@ func (s secrets) referenceFinding(found shortfall) checks.Finding {
 	message := "new machines of " + p.Title() + " cannot be created: the bootstrap configuration reads " + found.String() + ", which has only " + few(keys)
 	f := p.Finding(cmp.Or(p.Entry(), p.Object.Get("spec")), message)
 	f.Subject = strings.TrimSpace(f.Subject + " " + found.Name + "/" + found.key)
-	f.Related = []checks.Related{{Subject: h.object.Kind + "/" + h.object.Name, Position: h.object.At(h.object.Get("metadata", "name")), Message: "lacks the key"}}
+	f.Related = []model.Related{{Subject: h.object.Kind + "/" + h.object.Name, Position: h.object.At(h.object.Get("metadata", "name")), Message: "lacks the key"}}
 
 	if source := p.After().Bootstrap.Written; source != nil {
 		at := source.Follow(found.field)
@@ -231,7 +231,7 @@ func (s secrets) referenceFinding(found shortfall) checks.Finding {
 		}
 	}
 	if !s.introduces(found) {
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 	return f
 }

@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var noImageForVersion = Rule{Meta: checks.Meta{
-	ID: provider.NoImageForVersion, Severity: checks.Error,
+var noImageForVersion = Rule{Meta: model.Meta{
+	ID: provider.NoImageForVersion, Severity: model.Error,
 	Title: "The selected operating system has no image for this Kubernetes version",
 	Why: "EKS has no Amazon Linux 2 image from Kubernetes v1.33. It is the AWS provider's default amiType. " +
 		"For a launch template or an AWSMachineTemplate without ami.id, the provider looks it up too, whatever amiType says. " +
@@ -21,7 +21,7 @@ var noImageForVersion = Rule{Meta: checks.Meta{
 	Source: "pkg/cloud/services/ec2/ami.go and the EKS chapter of Cluster API's provider for AWS",
 	Fails:  sample.Update(nodeGroup("v1.33.0", "AL2_x86_64"), nodeGroup("v1.32.0", "AL2_x86_64")),
 	Passes: sample.Update(nodeGroup("v1.33.0", "AL2023_x86_64_STANDARD"), nodeGroup("v1.32.0", "AL2023_x86_64_STANDARD")),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	imageOf := oncePerSpec(func(spec *compare.MachineSpec) missingImage { return findMissingImage(spec, spec.Version) })
 	for p := range change.AffectedPools() {
 		for step, spec := range p.Steps() {
@@ -88,7 +88,7 @@ func inheritedVersion(p compare.Pool, spec *compare.MachineSpec) version.Version
 	return version.Read(text)
 }
 
-func missingImageFinding(p compare.Pool, step int, missing missingImage) checks.Finding {
+func missingImageFinding(p compare.Pool, step int, missing missingImage) model.Finding {
 	row := missing.row
 	spec := p.Steps()[step]
 	machines := machinesAt(p, step)
@@ -97,21 +97,21 @@ func missingImageFinding(p compare.Pool, step int, missing missingImage) checks.
 	}
 
 	selector := spec.Infrastructure.Kind
-	var related []checks.Related
+	var related []model.Related
 	if o := spec.Infrastructure.Written; o != nil {
 		selector += " " + o.Name
 		at := o.Get(strings.Split(provider.SpecOf(o.Kind)+"."+row.Field, ".")...)
-		related = []checks.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "selects the image"}}
+		related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "selects the image"}}
 	}
 
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s cannot be created: %s %s", machines, selector, row.Because))
 	f.Related = related
-	f.Fix = &checks.Fix{Description: row.Remedy}
+	f.Fix = &model.Fix{Description: row.Remedy}
 	if !missing.certain {
 		f.Message += ", unless its control plane sets an imageLookup field"
 	}
 	if !missing.certain || !losesImage(p, row) {
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 	return f
 }
@@ -135,7 +135,7 @@ func losesImage(p compare.Pool, row *provider.Incompatibility) bool {
 // nodeGroup is a MachinePool on EKS, with its infrastructure.
 func nodeGroup(kubernetes, amiType string) []string {
 	return []string{
-		checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachinePool", "prod-mp-0", `spec:
+		model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachinePool", "prod-mp-0", `spec:
   clusterName: prod
   replicas: 3
   template:
@@ -149,6 +149,6 @@ func nodeGroup(kubernetes, amiType string) []string {
         kind: AWSManagedMachinePool
         name: prod-mp-0
 `),
-		checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSManagedMachinePool", "prod-mp-0", "spec:\n  amiType: "+amiType+"\n"),
+		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSManagedMachinePool", "prod-mp-0", "spec:\n  amiType: "+amiType+"\n"),
 	}
 }

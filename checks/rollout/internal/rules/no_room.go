@@ -5,17 +5,17 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/stock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-var noRoom = Rule{Meta: checks.Meta{
-	ID: "rollout/no-room", Severity: checks.Warning,
+var noRoom = Rule{Meta: model.Meta{
+	ID: "rollout/no-room", Severity: model.Warning,
 	Title: "A rollout or a scale-up needs more hosts or IP addresses than there are",
 	Why: "By default, a rollout creates a machine before it deletes one. If every matching BareMetalHost, Tinkerbell Hardware or address of an in-cluster IP pool is taken, that machine waits forever. So do the machines of a pool that grows beyond them. " +
 		"One spare is enough for any maxSurge. What other pools take is subtracted. Nothing is reported if neither side has hosts for the pool, or its IP pool.",
@@ -23,7 +23,7 @@ var noRoom = Rule{Meta: checks.Meta{
 	Source: "the rollout strategies of Cluster API and its control plane providers; the allocators of Metal3 and of the in-cluster IPAM provider",
 	Fails:  sample.Update(onMetal("v1.32.4", 3), onMetal("v1.32.1", 3)),
 	Passes: sample.Update(onMetal("v1.32.4", 4), onMetal("v1.32.1", 4)),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	var claiming []compare.Pool
 	for p := range change.Pools() {
 		if stock.MayClaim(p) && (replacesMachines(p) || stock.Grows(p)) {
@@ -36,7 +36,7 @@ var noRoom = Rule{Meta: checks.Meta{
 
 	for _, problem := range change.Base.Problems() {
 		if problem.Evidence == capacity.Evidence {
-			out.Skip(checks.NotEvaluated{ID: capacity.Evidence, Because: problem.Message + ", so it is unknown whether new machines get a host or address", How: problem.How})
+			out.Skip(model.NotEvaluated{ID: capacity.Evidence, Because: problem.Message + ", so it is unknown whether new machines get a host or address", How: problem.How})
 		}
 	}
 
@@ -78,10 +78,10 @@ func demandOf(p compare.Pool, size int) (_ demand, known bool) {
 func onMetal(release string, hosts int) []string {
 	out := []string{
 		strings.Replace(sample.Plane{Version: release}.YAML(), "DockerMachineTemplate", "Metal3MachineTemplate", 1),
-		checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "Metal3MachineTemplate", "prod-1", "spec:\n  template:\n    spec:\n      image: {url: 'http://images.example/node.raw', checksum: 'http://images.example/node.sum'}\n"),
+		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "Metal3MachineTemplate", "prod-1", "spec:\n  template:\n    spec:\n      image: {url: 'http://images.example/node.raw', checksum: 'http://images.example/node.sum'}\n"),
 	}
 	for i := range hosts {
-		out = append(out, checks.ExampleObject("metal3.io/v1alpha1", "BareMetalHost", "host-"+strconv.Itoa(i), "spec:\n  online: true\n"))
+		out = append(out, model.ExampleObject("metal3.io/v1alpha1", "BareMetalHost", "host-"+strconv.Itoa(i), "spec:\n  online: true\n"))
 	}
 	return out
 }
@@ -116,7 +116,7 @@ func strategyOf(p compare.Pool, size int) (_ strategy, known bool) {
 	return strategy{createsFirst: createsFirst, alternative: surge.Setting() + " needs no spare"}, true
 }
 
-func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ checks.Finding, short bool) {
+func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ model.Finding, short bool) {
 	room := use.Total - use.ByOthers
 	settled := size * use.Each
 	peak := settled
@@ -124,7 +124,7 @@ func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ checks.Findi
 		peak += use.HeldByOld // the last old machine stays until the last new one is ready
 	}
 	if peak <= room {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 
 	have := "there are only " + strconv.Itoa(use.Total)
@@ -151,7 +151,7 @@ func shortage(p compare.Pool, size int, d demand, use stock.Use) (_ checks.Findi
 	f := p.Finding(at, message)
 	f.Subject = strings.TrimSpace(f.Subject + " " + use.Name)
 	if o := use.Definition; o != nil {
-		f.Related = []checks.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Get("spec")), Message: "has the addresses"}}
+		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Get("spec")), Message: "has the addresses"}}
 	}
 	return f, true
 }

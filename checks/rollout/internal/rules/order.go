@@ -3,28 +3,28 @@ package rules
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // applyOrder warns where one of two changed objects has to be there first.
-var applyOrder = Rule{Meta: checks.Meta{
-	ID: "admission/order", Severity: checks.Warning,
+var applyOrder = Rule{Meta: model.Meta{
+	ID: "admission/order", Severity: model.Warning,
 	Title:  "A Cluster and its class change together, and only one order is accepted",
 	Why:    "The webhooks validate each object against what is stored at that moment. A server-side dry run of the whole change fails, and so does applying it in the other order.",
 	Fix:    "Split the change in two, and wait until the first part is applied.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run in both orders",
 	Fails:  sample.Update([]string{moved, offering}, []string{sample.Cluster{}.YAML(), sample.Classes}),
 	Passes: sample.Update([]string{moved, offering}, []string{sample.Cluster{}.YAML(), offering}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	for _, o := range change.Orders() {
 		v := nearest(o.Then, o.Field)
-		out.Report(checks.Finding{
+		out.Report(model.Finding{
 			Message: o.First.Kind + " " + o.First.Name + " must be applied before " + o.Then.Kind + " " + o.Then.Name + ", which is refused without it: " + o.Refusal.Message,
 			Object:  o.Then.Ref(), Field: v.Path(), Position: o.Then.At(v),
-			Related: []checks.Related{{Position: o.First.At(o.First.Value), Message: "apply this first"}},
-			Fix:     &checks.Fix{Description: "make two commits: first " + o.First.Kind + " " + o.First.Name + ", then " + o.Then.Kind + " " + o.Then.Name},
+			Related: []model.Related{{Position: o.First.At(o.First.Value), Message: "apply this first"}},
+			Fix:     &model.Fix{Description: "make two commits: first " + o.First.Kind + " " + o.First.Name + ", then " + o.Then.Kind + " " + o.Then.Name},
 		})
 	}
 }}

@@ -3,28 +3,28 @@ package rules
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // ownedByTopology warns about edits that are written back.
-var ownedByTopology = Rule{Meta: checks.Meta{
-	ID: "rollout/owned-by-topology", Severity: checks.Warning,
+var ownedByTopology = Rule{Meta: model.Meta{
+	ID: "rollout/owned-by-topology", Severity: model.Warning,
 	Title:  "An object managed by a Cluster topology is edited directly",
 	Why:    "The topology controller generates this object from the Cluster and its ClusterClass, and reverts direct edits on the next reconcile.",
 	Fix:    "Edit spec.topology of the Cluster, or its ClusterClass.",
 	Source: "label " + compare.OwnedLabel + ", Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{generated(sample.Workers{Version: "v1.32.4"})}, []string{generated(sample.Workers{}), sample.Cluster{}.YAML()}),
 	Passes: sample.Update([]string{generated(sample.Workers{})}, []string{generated(sample.Workers{}), sample.Cluster{}.YAML()}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	for _, o := range change.GeneratedInInput() {
 		old, _ := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 		field, at, edited := compare.FirstEdit(old.Get("spec"), o.Get("spec"))
 		if !edited {
 			continue
 		}
-		out.Report(checks.Finding{
+		out.Report(model.Finding{
 			Message: "the topology controller will revert " + o.Kind + " " + o.Name + ": edit " + compare.EntryOf(o) + " of Cluster " + change.ClusterOf(o),
 			Object:  o.Ref(), Field: field, Position: o.At(at),
 		})

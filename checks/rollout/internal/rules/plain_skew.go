@@ -4,22 +4,22 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // plainSkew compares pools with their control plane where no topology does.
-var plainSkew = Rule{Meta: checks.Meta{
-	ID: "rollout/plain-skew", Severity: checks.Error,
+var plainSkew = Rule{Meta: model.Meta{
+	ID: "rollout/plain-skew", Severity: model.Error,
 	Title:  "A pool and its control plane violate the version skew policy",
 	Why:    "A kubelet must not be newer than the API server, or more than three minor versions older. Without a topology the webhooks accept this, but the MachineSet preflight checks block every new Machine. If the control plane's own change is refused, its old version counts. AKS also refuses a pool that is only a patch ahead, which is a warning; the version that its upgrade channel has reached counts. A ROSA pool must be between two minors below its control plane and the control plane's exact version.",
 	Fix:    "Upgrade the control plane first, then the pool.",
 	Source: "Kubernetes version skew policy; preflight checks of Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.33.0"}.YAML(), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML(), sample.Plane{}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if f, ok := skewed(change, p); ok {
 		out.Report(f)
 	}
@@ -33,58 +33,58 @@ var plainSkew = Rule{Meta: checks.Meta{
 
 // skewed finds a pool that a change of itself or of its control plane takes too far. It
 // is an error where its own new machines cannot be made.
-func skewed(change *compare.Change, p compare.Pool) (checks.Finding, bool) {
+func skewed(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	if p.InTopology() || p.Rolls == compare.Refused {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	pool, server := p.SkewVersions()
 	plane := p.ControlPlane()
 	if plane == nil || !compare.TooFar(pool, server) || p.Old != nil && !change.Moved(p.Object) && !change.Moved(plane) {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	asks, whose := "asks for", "the control plane"
 	if change.Refuses(plane) {
 		asks, whose = "stays at", "the control plane, whose change is refused"
 	}
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s asks for %s while its control plane %s %s", p.Kind, p.Name, pool, asks, server))
-	f.Related = []checks.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: whose}}
+	f.Related = []model.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: whose}}
 	if p.Old != nil && !change.Moved(p.Object) {
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 	if version.Skew(server, pool) < 0 && mayBeAhead(change, plane) {
 		f.Message += ", unless its upgrade channel has moved it on, which the base does not show"
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 	return f, true
 }
 
 // patchAboveAKS finds an AKS pool with a higher patch version than its control plane.
 // Kubernetes allows that, and AKS does not.
-func patchAboveAKS(change *compare.Change, p compare.Pool) (checks.Finding, bool) {
+func patchAboveAKS(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	kind := poolInfrastructure(p)
 	if p.Rolls == compare.Refused || (kind != "AzureManagedMachinePool" && kind != "AzureASOManagedMachinePool") {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	plane := p.ControlPlane()
 	if plane == nil || strings.Count(compare.VersionOf(plane).Text(), ".") < 2 { // without a patch, AKS takes the latest
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	if p.Old != nil && !change.Moved(p.Object) && !change.Moved(plane) {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	pool, server := p.SkewVersions()
 	if server.IsZero() || pool.MinorString() != server.MinorString() || pool.Patch() <= server.Patch() {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s asks for %s while its control plane is at %s: AKS refuses a pool that is newer, even by a patch", p.Kind, p.Name, pool, server))
-	f.Severity = checks.Warning // an upgrade channel may have moved the control plane on
-	f.Related = []checks.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: "the control plane"}}
+	f.Severity = model.Warning // an upgrade channel may have moved the control plane on
+	f.Related = []model.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: "the control plane"}}
 	return f, true
 }
 
 // mayBeAhead reports whether an upgrade channel may have taken a control plane to a newer minor,
 // which only its status would show.
-func mayBeAhead(change *compare.Change, plane *checks.Object) bool {
+func mayBeAhead(change *compare.Change, plane *model.Object) bool {
 	stored := change.Before.Find(plane.GroupKind(), plane.Namespace, plane.Name)
 	if stored == nil || stored.Find("status").Exists() {
 		return false
@@ -102,17 +102,17 @@ const rosaSkew = 2
 
 // outsideROSARange finds a ROSA pool that its controller does not reconcile. It has its OpenShift
 // version in the ROSAMachinePool. Source: validateMachinePoolSpec of the AWS provider.
-func outsideROSARange(change *compare.Change, p compare.Pool) (checks.Finding, bool) {
+func outsideROSARange(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	if poolInfrastructure(p) != "ROSAMachinePool" || p.Rolls == compare.Refused {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	infra, plane := change.After.Resolve(p.Object, compare.InfrastructurePath...), p.ControlPlane()
 	if infra == nil || plane == nil {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	pool, server := compare.ParseVersion(compare.VersionOf(infra)), compare.ParseVersion(compare.VersionOf(plane))
 	if pool.IsZero() || server.IsZero() {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	var limit string
 	switch {
@@ -121,20 +121,20 @@ func outsideROSARange(change *compare.Change, p compare.Pool) (checks.Finding, b
 	case version.SameMajor(pool, server) && version.Skew(server, pool) > rosaSkew:
 		limit = "more than two minors behind its control plane"
 	default:
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	asks := p.Old == nil || change.Moved(infra)
 	if !asks && !change.Moved(plane) {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	at := compare.VersionOf(infra)
-	f := checks.Finding{
+	f := model.Finding{
 		Message: fmt.Sprintf("%s %s asks for %s while its control plane asks for %s: ROSA does not reconcile a pool that is %s", infra.Kind, infra.Name, pool, server, limit),
 		Object:  infra.Ref(), Field: at.Path(), Position: infra.At(at),
-		Related: []checks.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: "the control plane"}},
+		Related: []model.Related{{Subject: plane.Kind + "/" + plane.Name, Position: plane.At(compare.VersionOf(plane)), Message: "the control plane"}},
 	}
 	if !asks {
-		f.Severity = checks.Warning
+		f.Severity = model.Warning
 	}
 	return f, true
 }

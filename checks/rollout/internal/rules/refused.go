@@ -5,36 +5,36 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // RefusedID is the id of the rule that reports what admission says.
 const RefusedID = "admission/refused"
 
 // refused reports what admission says.
-var refused = Rule{Meta: checks.Meta{
-	ID: RefusedID, Severity: checks.Error,
+var refused = Rule{Meta: model.Meta{
+	ID: RefusedID, Severity: model.Error,
 	Title:  "Admission refuses the object",
 	Why:    "The schema of the CRD or an admission webhook rejects the object, so its change is not applied.",
 	Fix:    "Correct the field that the message names.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the object; the CRDs; the sources of the providers",
 	Fails:  sample.Update([]string{sample.Plane{Replicas: 4}.YAML()}, []string{sample.Plane{}.YAML()}),
 	Passes: sample.Update([]string{sample.Plane{Replicas: 5}.YAML()}, []string{sample.Plane{}.YAML()}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	for _, r := range slices.Concat(change.Refusals(), change.RefusedDeletions()) {
 		out.Report(refusalFinding(r))
 	}
 }}
 
-func refusalFinding(r compare.Refusal) checks.Finding {
+func refusalFinding(r compare.Refusal) model.Finding {
 	v := nearest(r.Object, r.Field)
 	text := r.Message
 	if r.Field != "" {
 		text = r.Field + ": " + text
 	}
-	return checks.Finding{Message: text, Object: r.Object.Ref(), Field: v.Path(), Position: r.Object.At(v)}
+	return model.Finding{Message: text, Object: r.Object.Ref(), Field: v.Path(), Position: r.Object.At(v)}
 }
 
 // index is how the webhooks write an item of a list: [md-0].
@@ -43,7 +43,7 @@ var index = regexp.MustCompile(`\[([^\]"]+)\]`)
 // nearest is the value at a path as admission writes it, or the deepest one above
 // it that the manifest has. Some webhooks leave steps out, and other API versions have
 // other ones: then it is the only field of that name.
-func nearest(o *checks.Object, path string) checks.Value {
+func nearest(o *model.Object, path string) model.Value {
 	if v := o.Follow(path); v.Present() {
 		return v
 	}
@@ -71,8 +71,8 @@ func nearest(o *checks.Object, path string) checks.Value {
 }
 
 // fields are all of a name, however deep.
-func fields(v checks.Value, name string) []checks.Value {
-	var out []checks.Value
+func fields(v model.Value, name string) []model.Value {
+	var out []model.Value
 	for key, field := range v.Fields() {
 		if key == name {
 			out = append(out, field)

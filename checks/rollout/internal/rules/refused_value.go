@@ -1,14 +1,14 @@
 package rules
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-var refusedValue = Rule{Meta: checks.Meta{
-	ID: kubeflags.ValueRule, Severity: checks.Error,
+var refusedValue = Rule{Meta: model.Meta{
+	ID: kubeflags.ValueRule, Severity: model.Error,
 	Title: "New machines get a value that stops a component of Kubernetes",
 	Why: "The kubelet exits on a node label in kubernetes.io or k8s.io, such as node-role.kubernetes.io/worker, unless it is one of the few that a node may give itself. " +
 		"The components exit on an in-tree cloud provider: openstack since v1.26, aws since v1.27, and the others since v1.29 unless the gate DisableCloudProviders is off. " +
@@ -19,7 +19,7 @@ var refusedValue = Rule{Meta: checks.Meta{
 	Source: "the source of Kubernetes " + flagTables + ": cmd/kubelet/app/options, pkg/kubelet/kubelet.go and pkg/kubeapiserver/options",
 	Fails:  sample.Update(withNodeLabel("node-role.kubernetes.io/edge="), withNodeLabel("example.com/tier=edge")),
 	Passes: sample.Update(withNodeLabel("node.kubernetes.io/tier=edge"), withNodeLabel("example.com/tier=edge")),
-}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
 	reportConflicts(kubeflags.ValueRule, p, out)
 })}
 

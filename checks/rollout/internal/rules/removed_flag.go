@@ -3,15 +3,15 @@ package rules
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-var removedFlag = Rule{Meta: checks.Meta{
-	ID: kubeflags.Rule, Severity: checks.Error,
+var removedFlag = Rule{Meta: model.Meta{
+	ID: kubeflags.Rule, Severity: model.Error,
 	Title: "New machines get a flag or feature gate that their Kubernetes version refuses",
 	Why: "kube-apiserver, kube-controller-manager, kube-scheduler and the kubelet exit on a removed flag or feature gate, and on a locked gate with the other value. " +
 		"The rollout then stops at the first new machine. It is an error if the change introduces the conflict, and a warning if the base has it too, if there is no base, or if an external patch may remove it. " +
@@ -20,14 +20,14 @@ var removedFlag = Rule{Meta: checks.Meta{
 	Source: "the binaries and the source of Kubernetes " + flagTables,
 	Fails:  sample.Update([]string{sample.Plane{Version: "v1.33.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.Plane{Config: sample.CloudProviderFlag}.YAML()}),
 	Passes: sample.Update([]string{sample.Plane{Version: "v1.32.4", Config: sample.CloudProviderFlag}.YAML()}, []string{sample.Plane{Config: sample.CloudProviderFlag}.YAML()}),
-}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
 	reportConflicts(kubeflags.Rule, p, out)
 	skipNewerVersions(p, out)
 	skipUnreadArguments(p, out)
 })}
 
 // skipNewerVersions lists the machines that may refuse more than the tables know.
-func skipNewerVersions(p compare.Pool, out *checks.Sink) {
+func skipNewerVersions(p compare.Pool, out *model.Sink) {
 	if p.Rolls == compare.No && !p.Before().Version.IsZero() && !changesMinor(p) {
 		return
 	}
@@ -36,7 +36,7 @@ func skipNewerVersions(p compare.Pool, out *checks.Sink) {
 			if process.Version.IsZero() || kubeflags.Covers(process.Version) {
 				continue
 			}
-			out.Skip(checks.NotEvaluated{
+			out.Skip(model.NotEvaluated{
 				ID: "kubernetes-version", Object: p.Object.Ref(),
 				Because: "removed flags and feature gates are known for Kubernetes " + flagTables + ", not for " + process.Version.MinorString(),
 				How:     "upgrade rollout-pin, or compare the arguments with the changelog of Kubernetes",
@@ -50,12 +50,12 @@ func skipNewerVersions(p compare.Pool, out *checks.Sink) {
 // No patch release removes one.
 func changesMinor(p compare.Pool) bool { return changesMinorAt(p, p.After()) }
 
-func skipUnreadArguments(p compare.Pool, out *checks.Sink) {
+func skipUnreadArguments(p compare.Pool, out *model.Sink) {
 	if !changesMinor(p) {
 		return
 	}
 	if why, how := unreadArguments(p); why != "" {
-		out.Skip(checks.NotEvaluated{
+		out.Skip(model.NotEvaluated{
 			ID: "arguments", Object: p.Object.Ref(), How: how,
 			Because: "it is not known whether Kubernetes " + p.After().Version.MinorString() + " accepts the flags and feature gates: " + why,
 		})

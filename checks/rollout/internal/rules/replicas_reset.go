@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // replicasReset warns about machines that go because nobody says how many there are.
-var replicasReset = Rule{Meta: checks.Meta{
-	ID: "rollout/replicas-reset", Severity: checks.Warning,
+var replicasReset = Rule{Meta: model.Meta{
+	ID: "rollout/replicas-reset", Severity: model.Warning,
 	Title: "Applying the change resets replicas and deletes machines",
 	Why: "Removing replicas from a manifest removes it from the object, and the webhook then defaults it to 1. All other machines are deleted, even in a control plane. The same applies to the entries of a topology. " +
 		"A pool keeps its size only if it has both cluster autoscaler annotations and the size is within their range. " +
@@ -21,7 +21,7 @@ var replicasReset = Rule{Meta: checks.Meta{
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ": defaults of replicas",
 	Fails:  sample.Update([]string{strings.Replace(sample.Workers{}.YAML(), "  replicas: 4\n", "", 1)}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{}.YAML()}, []string{sample.Workers{}.YAML()}),
-}, Check: eachPool(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if had, wanted := undone(p); wanted.Exists() {
 		out.Report(p.Finding(wanted, fmt.Sprintf("%s has %d machines, set by the autoscaler: applying replicas: %s deletes some of them", p.Title(), had, wanted.Text())))
 		return
@@ -45,14 +45,14 @@ var replicasReset = Rule{Meta: checks.Meta{
 // undone is how many machines an autoscaler made of a MachineDeployment, and the lower
 // number that the manifest asks for; absent when there is none. Those of topologies cannot
 // have both.
-func undone(p compare.Pool) (int, checks.Value) {
+func undone(p compare.Pool) (int, model.Value) {
 	if p.Kind != compare.DeploymentKind.Kind || p.InTopology() || p.Old == nil || p.Old.Rendered() || p.Annotation(poolspec.AutoscalerMax) == "" {
-		return 0, checks.Value{}
+		return 0, model.Value{}
 	}
 	wanted := poolspec.SizeOf(p.Object).Replicas
 	had, _ := poolspec.SizeOf(p.Old).Replicas.Int()
 	if n, said := wanted.Int(); !said || n >= had || p.Rolls == compare.Refused {
-		return 0, checks.Value{}
+		return 0, model.Value{}
 	}
 	return had, wanted
 }

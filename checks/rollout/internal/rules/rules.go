@@ -4,13 +4,13 @@ import (
 	"iter"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Rule is one rule about a change.
-type Rule = checks.Rule[*compare.Change]
+type Rule = model.Rule[*compare.Change]
 
 // All lists the rules in the order of the documentation.
 func All() []Rule {
@@ -56,25 +56,25 @@ func All() []Rule {
 }
 
 // poolCheck is the body of a rule about one pool.
-type poolCheck func(change *compare.Change, p compare.Pool, out *checks.Sink)
+type poolCheck func(change *compare.Change, p compare.Pool, out *model.Sink)
 
 // eachPool checks the pools that have a verdict of their own.
-func eachPool(check poolCheck) func(*compare.Change, *checks.Sink) {
+func eachPool(check poolCheck) func(*compare.Change, *model.Sink) {
 	return each((*compare.Change).Pools, check)
 }
 
 // eachPlain checks those of them that no topology generates.
-func eachPlain(check poolCheck) func(*compare.Change, *checks.Sink) {
+func eachPlain(check poolCheck) func(*compare.Change, *model.Sink) {
 	return each((*compare.Change).PlainPools, check)
 }
 
 // eachNewMachine checks every pool whose new machines the change can affect.
-func eachNewMachine(check poolCheck) func(*compare.Change, *checks.Sink) {
+func eachNewMachine(check poolCheck) func(*compare.Change, *model.Sink) {
 	return each((*compare.Change).AffectedPools, check)
 }
 
-func each(pools func(*compare.Change) iter.Seq[compare.Pool], check poolCheck) func(*compare.Change, *checks.Sink) {
-	return func(change *compare.Change, out *checks.Sink) {
+func each(pools func(*compare.Change) iter.Seq[compare.Pool], check poolCheck) func(*compare.Change, *model.Sink) {
+	return func(change *compare.Change, out *model.Sink) {
 		for p := range pools(change) {
 			check(change, p, out)
 		}

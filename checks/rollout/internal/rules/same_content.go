@@ -3,21 +3,21 @@ package rules
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // sameContent tells of machines that are replaced for a name alone.
-var sameContent = Rule{Meta: checks.Meta{
-	ID: "rollout/same-content", Severity: checks.Info,
+var sameContent = Rule{Meta: model.Meta{
+	ID: "rollout/same-content", Severity: model.Info,
 	Title:  "Machines are replaced only because a template is renamed",
 	Why:    "Controllers compare template names, not content. The new template is identical to the old one, so the rollout changes nothing on the machines.",
 	Fix:    "Keep the old name, unless you want to replace the machines.",
 	Source: "Cluster API: updating machine templates",
 	Fails:  sample.Update([]string{sample.Workers{Infra: "prod-2"}.YAML(), sample.MachineTemplate("prod-2", "node:1")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
 	Passes: sample.Update([]string{sample.Workers{Infra: "prod-2"}.YAML(), sample.MachineTemplate("prod-2", "node:2")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Rolls == compare.Yes && p.OnlyRenamed() {
 		ref := p.Object.Follow(p.Because[0].Path)
 		out.Report(p.Finding(ref, fmt.Sprintf("the machines of %s are replaced only because a template is renamed: %s has the same content as the old one", p.Title(), ref.Text())))

@@ -3,22 +3,22 @@ package rules
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // selectorChanged warns about machines that nobody looks after any more.
-var selectorChanged = Rule{Meta: checks.Meta{
-	ID: "rollout/selector-changed", Severity: checks.Warning,
+var selectorChanged = Rule{Meta: model.Meta{
+	ID: "rollout/selector-changed", Severity: model.Warning,
 	Title:  "The new selector does not match the existing machines",
 	Why:    "The selector reaches the MachineSets immediately, but a MachineSet only updates the labels of Machines that it selects. It finds none and creates a full new set, while the old machines keep running as orphans.",
 	Fix:    "Keep the selector and add labels only to the template, or create a new MachineDeployment and delete the old one.",
 	Source: "the controllers of MachineDeployments and MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{selecting("b")}, []string{selecting("a")}),
 	Passes: sample.Update([]string{selecting("a")}, []string{selecting("a")}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Kind != compare.DeploymentKind.Kind || p.Rolls == compare.Refused {
 		return
 	}

@@ -3,21 +3,21 @@ package rules
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // selectorOverwritten reports pools that never find the machines which they create.
-var selectorOverwritten = Rule{Meta: checks.Meta{
-	ID: "rollout/selector-overwritten", Severity: checks.Error,
+var selectorOverwritten = Rule{Meta: model.Meta{
+	ID: "rollout/selector-overwritten", Severity: model.Error,
 	Title:  "A pool selects a label value that its machines never get",
 	Why:    "The controllers overwrite the labels " + compare.DeploymentLabel + " and " + machineSetLabel + " of each Machine with the names of its owners. A pool that selects another value, as the copy of a pool does, never finds its machines and creates new ones without end.",
 	Fix:    "Use the pool's own name in the selector and in the template, or remove the label from both.",
 	Source: "the controllers of MachineDeployments and MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{selectingName("prod-md-1")}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{selectingName("prod-md-0")}, []string{sample.Workers{}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Kind != compare.DeploymentKind.Kind || p.Rolls == compare.Refused || change.Generated(p.Object) {
 		return
 	}
@@ -36,7 +36,7 @@ var selectorOverwritten = Rule{Meta: checks.Meta{
 const machineSetLabel = "cluster.x-k8s.io/set-name"
 
 // overwrittenLabel finds the part of a selector that no Machine of a MachineDeployment matches.
-func overwrittenLabel(deployment *checks.Object) (value checks.Value, label string) {
+func overwrittenLabel(deployment *model.Object) (value model.Value, label string) {
 	labels := deployment.Get("spec", "selector", "matchLabels")
 	name := labels.Get(compare.DeploymentLabel)
 	if name.Exists() && name.Text() != deployment.Name && !hasPlaceholderAt(deployment, name) {
@@ -46,9 +46,9 @@ func overwrittenLabel(deployment *checks.Object) (value checks.Value, label stri
 }
 
 // hasPlaceholderAt reports whether a value or the object's name has a variable without a value.
-func hasPlaceholderAt(o *checks.Object, v checks.Value) bool {
+func hasPlaceholderAt(o *model.Object, v model.Value) bool {
 	for _, p := range o.Placeholders {
-		unset := p.Use == checks.Open || p.Use == checks.Named
+		unset := p.Use == model.Open || p.Use == model.Named
 		if unset && (p.Field == v.Path() || p.Field == "metadata.name") {
 			return true
 		}

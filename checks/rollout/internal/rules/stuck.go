@@ -3,14 +3,14 @@ package rules
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // neverMade warns about pools that begin to roll and get no new Machine.
-var neverMade = Rule{Meta: checks.Meta{
-	ID: "rollout/stuck", Severity: checks.Warning,
+var neverMade = Rule{Meta: model.Meta{
+	ID: "rollout/stuck", Severity: model.Warning,
 	Title: "A rollout starts but cannot create machines",
 	Why: "The change is accepted and a new MachineSet is created, but its preflight checks block every Machine: kubeadm only joins a control plane of the same minor version, " +
 		"and in a Cluster with a topology the versions must match exactly. The old machines stay, or with maxSurge 0 are deleted without a replacement.",
@@ -18,7 +18,7 @@ var neverMade = Rule{Meta: checks.Meta{
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{}.YAML(), sample.Plane{Version: "v1.32.1"}.YAML()}),
-}, Check: eachPool(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if !p.Stuck {
 		return
 	}

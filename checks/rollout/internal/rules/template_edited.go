@@ -4,25 +4,25 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // templateEdited warns about new content behind an old name.
-var templateEdited = Rule{Meta: checks.Meta{
-	ID: "rollout/template-edited-in-place", Severity: checks.Warning,
+var templateEdited = Rule{Meta: model.Meta{
+	ID: "rollout/template-edited-in-place", Severity: model.Warning,
 	Title:  "A template is edited in place",
 	Why:    "Controllers compare template names, not content. Existing machines keep the old content and new machines get the new, so the next scale-up or remediation leaves the pool mixed. Most providers refuse to edit a machine template; where that is certain, admission/refused reports it.",
 	Fix:    "Create a template with a new name and refer to it.",
 	Source: "Cluster API: updating machine templates",
 	Fails:  sample.Update([]string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:2")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
 	Passes: sample.Update([]string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}, []string{sample.Workers{}.YAML(), sample.MachineTemplate("prod-md-0", "node:1")}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	for _, o := range plainOwners(change) {
-		for _, ref := range lists.Filter(lists.Map(compare.TemplateRefs(), func(path []string) checks.Value { return o.Get(path...) }), checks.Value.Exists) {
+		for _, ref := range lists.Filter(lists.Map(compare.TemplateRefs(), func(path []string) model.Value { return o.Get(path...) }), model.Value.Exists) {
 			edited(change, o, ref, out)
 		}
 	}
@@ -30,7 +30,7 @@ var templateEdited = Rule{Meta: checks.Meta{
 	for _, o := range classTemplates(change) {
 		if f, ok := newContent(change, o); ok && compare.RefusalRisk(o.GroupKind()) != "" {
 			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + compare.RefusalRisk(o.GroupKind()) + "; a refused edit reaches no Cluster"
-			f.Fix = &checks.Fix{Description: "create a template with a new name and refer to it in the ClusterClass"}
+			f.Fix = &model.Fix{Description: "create a template with a new name and refer to it in the ClusterClass"}
 			out.Report(f)
 		}
 	}
@@ -38,9 +38,9 @@ var templateEdited = Rule{Meta: checks.Meta{
 
 // plainOwners are the objects that own machines and that no topology makes, as they
 // are after the change: those of the base may use a template of the input.
-func plainOwners(change *compare.Change) []*checks.Object {
-	var out []*checks.Object
-	judged := map[*checks.Object]bool{}
+func plainOwners(change *compare.Change) []*model.Object {
+	var out []*model.Object
+	judged := map[*model.Object]bool{}
 	for p := range change.PlainPools() {
 		out = append(out, p.Object)
 		judged[p.Object] = true
@@ -59,8 +59,8 @@ func plainOwners(change *compare.Change) []*checks.Object {
 }
 
 // classTemplates are the templates of infrastructure that classes of topologies use.
-func classTemplates(change *compare.Change) []*checks.Object {
-	var out []*checks.Object
+func classTemplates(change *compare.Change) []*model.Object {
+	var out []*model.Object
 	for t := range change.Topologies() {
 		for _, o := range t.Templates {
 			if strings.HasPrefix(o.Group(), "infrastructure.") && !slices.Contains(out, o) {
@@ -73,8 +73,8 @@ func classTemplates(change *compare.Change) []*checks.Object {
 
 // edited reports what a pool keeps referring to while its content changes: a
 // template, or the bootstrap configuration of a MachinePool.
-func edited(change *compare.Change, owner *checks.Object, ref checks.Value, out *checks.Sink) {
-	gk, name := checks.RefKind(ref), ref.Get("name").Text()
+func edited(change *compare.Change, owner *model.Object, ref model.Value, out *model.Sink) {
+	gk, name := model.RefKind(ref), ref.Get("name").Text()
 	changed, inNew := change.New.Get(gk, owner.Namespace, name)
 	if !inNew || !strings.HasSuffix(gk.Kind, "Template") && !strings.HasPrefix(gk.Group, "bootstrap.") {
 		return
@@ -84,7 +84,7 @@ func edited(change *compare.Change, owner *checks.Object, ref checks.Value, out 
 		return
 	}
 	f.Message = "the content of " + gk.Kind + " " + name + " is edited in place: the machines of " + owner.Kind + " " + owner.Name + " keep the old content, and only new machines get the change"
-	f.Related = []checks.Related{{Subject: owner.Kind + "/" + owner.Name, Position: owner.At(ref), Message: "uses the template"}}
+	f.Related = []model.Related{{Subject: owner.Kind + "/" + owner.Name, Position: owner.At(ref), Message: "uses the template"}}
 	if why := compare.RefusalRisk(gk); why != "" {
 		f.Message += "; " + why
 	}
@@ -93,7 +93,7 @@ func edited(change *compare.Change, owner *checks.Object, ref checks.Value, out 
 
 // otherImages reports new ways to find the image of machines that name none: only new
 // machines are made from it.
-func otherImages(change *compare.Change, out *checks.Sink) {
+func otherImages(change *compare.Change, out *model.Sink) {
 	for _, gk := range change.New.Kinds() {
 		k, described := provider.Lookup(gk.Group, gk.Kind)
 		if !described || len(k.NewMachinesOnly) == 0 {
@@ -106,7 +106,7 @@ func otherImages(change *compare.Change, out *checks.Sink) {
 			}
 			for _, c := range compare.SpecEdits(old, o) {
 				if field := strings.TrimPrefix(c.Path, "spec."); slices.Contains(k.NewMachinesOnly, field) {
-					out.Report(checks.Finding{
+					out.Report(model.Finding{
 						Message: field + " of " + o.Kind + " " + o.Name + " changes: existing machines keep their image, and new machines without an explicit image get a different one",
 						Object:  o.Ref(), Field: c.Path, Position: c.Position,
 					})
@@ -116,25 +116,25 @@ func otherImages(change *compare.Change, out *checks.Sink) {
 	}
 }
 
-func sameMetadata(old, template *checks.Object) bool {
+func sameMetadata(old, template *model.Object) bool {
 	return compare.Equal(old.Get("spec", "template", "metadata"), template.Get("spec", "template", "metadata"))
 }
 
 // newContent is a finding at the first change of an object that exists.
-func newContent(change *compare.Change, o *checks.Object) (checks.Finding, bool) {
+func newContent(change *compare.Change, o *model.Object) (model.Finding, bool) {
 	old, inBase := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !inBase || old == o || change.Refuses(o) {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	if change.Renamed != nil && change.Renamed(o) {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	if k, ok := provider.Lookup(o.Group(), o.Kind); ok && k.Equivalent(change.Before.Content(old), change.After.Content(o)) && sameMetadata(old, o) {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
 	field, at, edited := compare.FirstEdit(compare.InVersionOf(old, o).Get("spec"), o.Get("spec"))
 	if !edited {
-		return checks.Finding{}, false
+		return model.Finding{}, false
 	}
-	return checks.Finding{Object: o.Ref(), Field: field, Position: o.At(at)}, true
+	return model.Finding{Object: o.Ref(), Field: field, Position: o.At(at)}, true
 }

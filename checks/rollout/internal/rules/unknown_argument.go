@@ -1,14 +1,14 @@
 package rules
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-var unknownArgument = Rule{Meta: checks.Meta{
-	ID: kubeflags.UnknownRule, Severity: checks.Warning,
+var unknownArgument = Rule{Meta: model.Meta{
+	ID: kubeflags.UnknownRule, Severity: model.Warning,
 	Title: "New machines get a flag, feature gate or admission plugin that their component does not have",
 	Why: "A component exits on a name that it does not know: one that is misspelled, that belongs to another component, or that comes with a later version. " +
 		"It is only a warning, because a vendor's build or a patch release may have the name. The names of Kubernetes " + flagTables + " are known. In a later minor, only one that resembles them is reported.",
@@ -16,7 +16,7 @@ var unknownArgument = Rule{Meta: checks.Meta{
 	Source: "the binaries and the source of Kubernetes " + flagTables,
 	Fails:  sample.Update(withServerFlag("audit-log-max-age"), withServerFlag("audit-log-maxsize")),
 	Passes: sample.Update(withServerFlag("audit-log-maxage"), withServerFlag("audit-log-maxsize")),
-}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachNewMachine(func(_ *compare.Change, p compare.Pool, out *model.Sink) {
 	reportConflicts(kubeflags.UnknownRule, p, out)
 })}
 

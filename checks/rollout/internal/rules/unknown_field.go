@@ -4,23 +4,23 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // unknownField warns about fields that never arrive.
-var unknownField = Rule{Meta: checks.Meta{
-	ID: "admission/unknown-field", Severity: checks.Warning,
+var unknownField = Rule{Meta: model.Meta{
+	ID: "admission/unknown-field", Severity: model.Warning,
 	Title:  "Unknown field in a Cluster API object",
 	Why:    "With strict validation (kubectl's default) or server-side apply, the API server refuses the object. Otherwise it silently drops the field. A newer Cluster API release may have the field, so its effect on machines is reported as unknown. If the input shows controllers of a newer minor version, only a name that resembles a known field is reported.",
 	Fix:    "Correct the field's name or indentation. If your release has the field, suppress this rule.",
 	Source: "the types of Cluster API " + compare.ClusterAPI + "; Kubernetes: field validation",
 	Fails:  sample.Update([]string{strings.Replace(sample.Workers{}.YAML(), "  replicas: 4", "  replica: 5", 1)}, []string{sample.Workers{}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Replicas: 5}.YAML()}, []string{sample.Workers{}.YAML()}),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	mayBeNew := controllersAreNewer(change)
 	known := compare.FieldNames{}
 	for _, o := range change.New.All() {
@@ -37,7 +37,7 @@ var unknownField = Rule{Meta: checks.Meta{
 				}
 				message = "Cluster API " + compare.ClusterAPI + ", the newest known release, has no field " + path + "; write " + meant + " if you meant that"
 			}
-			out.Report(checks.Finding{Message: message, Object: o.Ref(), Subject: path, Field: path, Position: o.At(v.Value)})
+			out.Report(model.Finding{Message: message, Object: o.Ref(), Subject: path, Field: path, Position: o.At(v.Value)})
 		}
 	}
 }}
@@ -51,7 +51,7 @@ func controllersAreNewer(change *compare.Change) bool {
 }
 
 // unknownFields leaves out those that the persisted object has as well.
-func unknownFields(change *compare.Change, o *checks.Object, types compare.FieldNames) []compare.UnknownField {
+func unknownFields(change *compare.Change, o *model.Object, types compare.FieldNames) []compare.UnknownField {
 	unknown := types.UnknownFields(o)
 	if len(unknown) == 0 {
 		return nil

@@ -3,7 +3,7 @@ package rules
 import (
 	"testing"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestMisspeltTypesAreToldFromThoseOfOthers(t *testing.T) {
@@ -21,7 +21,7 @@ func TestMisspeltTypesAreToldFromThoseOfOthers(t *testing.T) {
 		"bootstrap.cluster.x-k8s.io/v1beta1":       {"KThreesConfigTemplate": false, "KubeadmConfigTemplte": true},
 	} {
 		for kind, wrong := range kinds {
-			if got := misnamed(&checks.Object{APIVersion: apiVersion, Kind: kind}); (got != "") != wrong {
+			if got := misnamed(&model.Object{APIVersion: apiVersion, Kind: kind}); (got != "") != wrong {
 				t.Errorf("%s %s: %q", apiVersion, kind, got)
 			}
 		}

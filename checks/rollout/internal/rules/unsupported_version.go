@@ -3,16 +3,16 @@ package rules
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-var unsupportedVersion = Rule{Meta: checks.Meta{
-	ID: "rollout/unsupported-version", Severity: checks.Warning,
+var unsupportedVersion = Rule{Meta: model.Meta{
+	ID: "rollout/unsupported-version", Severity: model.Warning,
 	Title: "The release of Cluster API or Talos does not support this Kubernetes minor",
 	Why: "Each release is tested with a range of minors. Outside of it, Cluster API may write a configuration that kubeadm refuses, and Talos refuses its configuration since v1.11. " +
 		"A change is reported if it leads out of the range, or further out: with a new version, a new pool or another release. " +
@@ -21,7 +21,7 @@ var unsupportedVersion = Rule{Meta: checks.Meta{
 	Source: "reference/versions.md of the Cluster API book; pkg/machinery/compatibility of Talos",
 	Fails:  sample.Update(underController("v1.10.4", "v1.34.1"), underController("v1.10.4", "v1.33.4")),
 	Passes: sample.Update(underController("v1.11.1", "v1.34.1"), underController("v1.11.1", "v1.33.4")),
-}, Check: func(change *compare.Change, out *checks.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
 	checkClusterAPISupport(change, out)
 	checkTalosSupport(change, out)
 }}
@@ -37,7 +37,7 @@ type productRelease struct {
 // releaseChange is the release that makes the machines of a pool, on each side.
 type releaseChange struct{ before, after productRelease }
 
-func checkClusterAPISupport(change *compare.Change, out *checks.Sink) {
+func checkClusterAPISupport(change *compare.Change, out *model.Sink) {
 	oldCore, _ := install.CoreReleases(change.Base)
 	core, _ := install.CoreReleases(change.New)
 	if core.Version.IsZero() {
@@ -75,9 +75,9 @@ func clusterAPIRelease(r install.Release) productRelease {
 }
 
 // withControllerConflict has the objects of the pools that the rules about incompatible versions report.
-func withControllerConflict(change *compare.Change) map[*checks.Object]bool {
-	objects := map[*checks.Object]bool{}
-	note := func(c controllerConflict, _ *checks.Sink) {
+func withControllerConflict(change *compare.Change) map[*model.Object]bool {
+	objects := map[*model.Object]bool{}
+	note := func(c controllerConflict, _ *model.Sink) {
 		harmless := c.Stops == provider.Upgrade && (c.pool.Created() || c.alreadyUpgraded())
 		if c.releaseKnown() && !harmless {
 			objects[c.pool.Object] = true
@@ -88,7 +88,7 @@ func withControllerConflict(change *compare.Change) map[*checks.Object]bool {
 	return objects
 }
 
-func checkTalosSupport(change *compare.Change, out *checks.Sink) {
+func checkTalosSupport(change *compare.Change, out *model.Sink) {
 	releaseOf := oncePerSpec(func(spec *compare.MachineSpec) provider.TalosRelease {
 		if spec.Partial {
 			return provider.TalosRelease{}
@@ -136,7 +136,7 @@ func (c releaseChange) leavesRange(p compare.Pool) bool {
 	return false
 }
 
-func (r productRelease) finding(p compare.Pool) checks.Finding {
+func (r productRelease) finding(p compare.Pool) model.Finding {
 	reached := p.After().Version
 	f := p.Finding(p.VersionField(), fmt.Sprintf("Kubernetes %s of %s is not supported: %s supports %s", reached, p.Title(), r.title, r.Support))
 
@@ -146,6 +146,6 @@ func (r productRelease) finding(p compare.Pool) checks.Finding {
 	} else if first := r.product.FirstToSupport(reached); first != "" {
 		advice += ", to at least " + first
 	}
-	f.Fix = &checks.Fix{Description: advice}
+	f.Fix = &model.Fix{Description: advice}
 	return f
 }

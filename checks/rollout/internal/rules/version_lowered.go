@@ -1,23 +1,23 @@
 package rules
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // versionLowered warns about older versions, which no webhook of plain objects
 // forbids.
-var versionLowered = Rule{Meta: checks.Meta{
-	ID: "rollout/version-lowered", Severity: checks.Warning,
+var versionLowered = Rule{Meta: model.Meta{
+	ID: "rollout/version-lowered", Severity: model.Warning,
 	Title:  "The Kubernetes version is downgraded",
 	Why:    "Without a topology the webhooks accept an older version and the machines roll, but Kubernetes does not support downgrades: etcd and the API objects keep the newer format.",
 	Fix:    "Keep the version, or restore a backup taken on the older version.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the object; Kubernetes version skew policy",
 	Fails:  sample.Update([]string{sample.Plane{Version: "v1.32.1"}.YAML()}, []string{sample.Plane{Version: "v1.32.4"}.YAML()}),
 	Passes: sample.Update([]string{sample.Plane{Version: "v1.32.4"}.YAML()}, []string{sample.Plane{Version: "v1.32.1"}.YAML()}),
-}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *checks.Sink) {
+}, Check: eachPlain(func(change *compare.Change, p compare.Pool, out *model.Sink) {
 	if p.Old == nil || p.Rolls != compare.Yes {
 		return
 	}
@@ -25,7 +25,7 @@ var versionLowered = Rule{Meta: checks.Meta{
 	if !to.Exists() || !version.Older(compare.ParseVersion(to), compare.ParseVersion(from), version.BuildTags) {
 		return
 	}
-	out.Report(checks.Finding{
+	out.Report(model.Finding{
 		Message: p.Kind + " " + p.Name + " is downgraded from " + from.Text() + " to " + to.Text(),
 		Object:  p.Object.Ref(), Field: to.Path(), Position: p.Object.At(to),
 	})

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Plane is a control plane of an example; empty fields have defaults.
@@ -17,7 +17,7 @@ type Plane struct {
 
 // YAML is the manifest.
 func (p Plane) YAML() string {
-	return checks.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
+	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta2", "KubeadmControlPlane", "prod", fmt.Sprintf(`  labels:
     cluster.x-k8s.io/cluster-name: prod
 spec:
   replicas: %d
@@ -42,7 +42,7 @@ type Workers struct {
 
 // YAML is the manifest.
 func (w Workers) YAML() string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", fmt.Sprintf(`spec:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", fmt.Sprintf(`spec:
   clusterName: prod
   replicas: %d
   selector: {}
@@ -72,7 +72,7 @@ func Indent(text, by string) string {
 
 // MachineTemplate is what Machines of an example are made from.
 func MachineTemplate(name, image string) string {
-	return checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "DockerMachineTemplate", name, fmt.Sprintf(`spec:
+	return model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "DockerMachineTemplate", name, fmt.Sprintf(`spec:
   template:
     spec:
       customImage: %s
@@ -80,8 +80,8 @@ func MachineTemplate(name, image string) string {
 }
 
 // Update is an example of a change.
-func Update(changed, base []string) checks.Example {
-	return checks.Example{
+func Update(changed, base []string) model.Example {
+	return model.Example{
 		Args:  "check -f new.yaml --base base.yaml",
 		Files: "-- new.yaml --\n" + strings.Join(changed, "---\n") + "-- base.yaml --\n" + strings.Join(base, "---\n"),
 	}
@@ -97,7 +97,7 @@ type Cluster struct {
 
 // YAML is the manifest.
 func (c Cluster) YAML() string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", fmt.Sprintf(`spec:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "Cluster", "prod", fmt.Sprintf(`spec:
   topology:
     classRef:
       name: general
@@ -119,7 +119,7 @@ func (c Cluster) YAML() string {
 }
 
 // Classes is a ClusterClass of an example with its templates.
-var Classes = checks.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", "general", "spec:\n"+
+var Classes = model.ExampleObject("cluster.x-k8s.io/v1beta2", "ClusterClass", "general", "spec:\n"+
 	"  infrastructure:\n"+General("    ", "infrastructure", "DockerClusterTemplate")+
 	"  controlPlane:\n"+General("    ", "controlplane", "KubeadmControlPlaneTemplate")+
 	"    machineInfrastructure:\n"+General("      ", "infrastructure", "DockerMachineTemplate")+
@@ -155,7 +155,7 @@ func General(indent, group, kind string) string {
 
 // Empty is a template with next to nothing in it.
 func Empty(group, kind, spec string) string {
-	return "---\n" + checks.ExampleObject(group+".cluster.x-k8s.io/v1beta2", kind, "general", "spec:\n  template:\n    spec:"+spec+"\n")
+	return "---\n" + model.ExampleObject(group+".cluster.x-k8s.io/v1beta2", kind, "general", "spec:\n  template:\n    spec:"+spec+"\n")
 }
 
 // WorkerClass is a class of workers in Classes.
@@ -166,12 +166,12 @@ func WorkerClass(name string) string {
 
 // HostedPlane is a control plane without machines.
 func HostedPlane(release string) string {
-	return checks.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha1", "KamajiControlPlane", "prod", "spec:\n  version: "+release+"\n")
+	return model.ExampleObject("controlplane.cluster.x-k8s.io/v1alpha1", "KamajiControlPlane", "prod", "spec:\n  version: "+release+"\n")
 }
 
 // ScaleSet is a MachinePool on Azure, with its infrastructure.
 func ScaleSet(version, image string) string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachinePool", "prod-mp-0", fmt.Sprintf(`spec:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachinePool", "prod-mp-0", fmt.Sprintf(`spec:
   clusterName: prod
   replicas: 3
   template:
@@ -188,7 +188,7 @@ func ScaleSet(version, image string) string {
         kind: AzureMachinePool
         name: prod-mp-0
 `, version)) +
-		"---\n" + checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "AzureMachinePool", "prod-mp-0", fmt.Sprintf(`spec:
+		"---\n" + model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta1", "AzureMachinePool", "prod-mp-0", fmt.Sprintf(`spec:
   location: westeurope
   template:
     vmSize: Standard_D2s_v3
@@ -201,18 +201,18 @@ func OnImage(release, image string) []string {
 	name := "kube-" + strings.ReplaceAll(image, ".", "-")
 	return []string{
 		strings.Replace(Plane{Version: release, Infra: name}.YAML(), "DockerMachineTemplate", "VSphereMachineTemplate", 1),
-		checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "VSphereMachineTemplate", name, "spec:\n  template:\n    spec:\n      template: ubuntu-2404-kube-"+image+"\n"),
+		model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "VSphereMachineTemplate", name, "spec:\n  template:\n    spec:\n      template: ubuntu-2404-kube-"+image+"\n"),
 	}
 }
 
 // KubeadmProvider installs a release of the kubeadm bootstrap provider.
 func KubeadmProvider(release string) string {
-	return checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "BootstrapProvider", "kubeadm", "spec:\n  version: "+release+"\n")
+	return model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "BootstrapProvider", "kubeadm", "spec:\n  version: "+release+"\n")
 }
 
 // HealthCheck is a MachineHealthCheck that remediates nodes on which a condition is False.
 func HealthCheck(condition string) string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineHealthCheck", "prod", `spec:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineHealthCheck", "prod", `spec:
   clusterName: prod
   selector:
     matchLabels: {cluster.x-k8s.io/deployment-name: prod-md-0}

@@ -1,31 +1,31 @@
 package stock
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // addressStock has the IP pools that machines refer to.
 type addressStock struct {
 	change *compare.Change
 	// pools has nil for those that the change does not show, or whose size cannot be told.
-	pools map[checks.Reference]*ipPool
+	pools map[model.Reference]*ipPool
 }
 
 // ipPool is one range of addresses.
 type ipPool struct {
 	name, what string
-	definition *checks.Object
+	definition *model.Object
 	size       int
 	// wanted is what the machines of all pools take, and used what the status of the IP pool says.
 	wanted, used int
 }
 
 func newAddressStock(change *compare.Change) *addressStock {
-	return &addressStock{change: change, pools: map[checks.Reference]*ipPool{}}
+	return &addressStock{change: change, pools: map[model.Reference]*ipPool{}}
 }
 
 func (s *addressStock) add(p compare.Pool) {
@@ -67,7 +67,7 @@ func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side 
 	if claims.Via.Kind != "" {
 		ref, _ := templateField(template, claims.Via.Field).(map[string]any)
 		name, _ := ref["name"].(string)
-		template = compare.PartOf(side.Find(checks.GroupKind{Group: template.Group, Kind: claims.Via.Kind}, p.Namespace, p.OwnName(spec, name)))
+		template = compare.PartOf(side.Find(model.GroupKind{Group: template.Group, Kind: claims.Via.Kind}, p.Namespace, p.OwnName(spec, name)))
 	}
 
 	var out []*ipPool
@@ -82,7 +82,7 @@ func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side 
 
 // named finds an IP pool that is an object of its own.
 func (s *addressStock) named(kind, namespace, name string) *ipPool {
-	ref := checks.Reference{Namespace: namespace, Name: name}
+	ref := model.Reference{Namespace: namespace, Name: name}
 	sizeOf := capacity.InClusterSize
 	switch kind {
 	case "":
@@ -113,7 +113,7 @@ func (s *addressStock) named(kind, namespace, name string) *ipPool {
 }
 
 // find takes any namespace for a reference without one: manifests of a cluster-scoped kind get the default.
-func find(side compare.State, ref checks.Reference) *checks.Object {
+func find(side compare.State, ref model.Reference) *model.Object {
 	if ref.Namespace != "" {
 		return side.Find(ref.GroupKind, ref.Namespace, ref.Name)
 	}
@@ -136,7 +136,7 @@ func (s *addressStock) ofCluster(p compare.Pool, addresses provider.ClusterAddre
 	if cluster.Written != nil {
 		owner = cluster.Written.Name
 	}
-	ref := checks.Reference{GroupKind: capacity.PoolKind, Namespace: p.Namespace, Name: owner + addresses.Suffix}
+	ref := model.Reference{GroupKind: capacity.PoolKind, Namespace: p.Namespace, Name: owner + addresses.Suffix}
 	if pool := s.pools[ref]; pool != nil {
 		return pool
 	}

@@ -1,15 +1,15 @@
 package stock
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // hostKind is a kind of object that stands for a server.
 type hostKind struct {
-	checks.GroupKind
+	model.GroupKind
 	plural string
 	// anyNamespace is false if a machine takes only hosts of its own namespace.
 	anyNamespace bool

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -18,7 +18,7 @@ type Use struct {
 	// Name identifies the stock, and What words its units: "addresses of InClusterIPPool nodes".
 	Name, What string
 	// Definition is the object that has the addresses, nil for hosts.
-	Definition *checks.Object
+	Definition *model.Object
 	// Total is the size of the stock, and ByOthers how much of it other pools take at least.
 	Total, ByOthers int
 	// Each is what a new machine takes. HeldByOld is what each old one is certain to hold.

@@ -6,8 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
@@ -15,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // runningDrain is the drain of one Node.
@@ -29,7 +29,7 @@ type runningDrain struct {
 }
 
 // drains explains the drain that is the cause. Other obstacles become notes, also before their limit.
-func drains(in cause.Input, d cause.Diagnosis, rules []*checks.Object) health.Evidence {
+func drains(in cause.Input, d cause.Diagnosis, rules []*model.Object) health.Evidence {
 	running := runningDrains(in, d)
 	if len(running) == 0 {
 		return health.Evidence{}

@@ -6,7 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
@@ -74,7 +74,7 @@ func (f failure) note() string { return f.sentence() + ": " + f.report() }
 func (f failure) symptom() text.Symptom { return text.SymptomIn(f.report(), steps.NoStep) }
 
 func (f failure) link() *health.Link {
-	object := &checks.Object{Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
+	object := &model.Object{Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
 	return &health.Link{Object: object, Reason: f.reason, Message: f.report()}
 }
 

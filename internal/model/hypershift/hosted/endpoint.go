@@ -6,19 +6,19 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Private reads a field that says whether the API server is public, private or both.
-func Private(access checks.Value) bool { return cmp.Or(access.Text(), "Public") != "Public" }
+func Private(access model.Value) bool { return cmp.Or(access.Text(), "Public") != "Public" }
 
 // APIPort is the port at which nodes reach the API server locally.
-func APIPort(hc checks.Value) string {
+func APIPort(hc model.Value) string {
 	return cmp.Or(hc.Follow("spec.networking.apiServer.port").Text(), "6443")
 }
 
 // APIAddress is the address at which nodes reach the API server locally.
-func APIAddress(hc checks.Value) string {
+func APIAddress(hc model.Value) string {
 	def := "172.20.0.1"
 	if strings.Contains(hc.Follow("spec.networking.serviceNetwork[0].cidr").Text(), ":") {
 		def = "fd00::1"
@@ -28,7 +28,7 @@ func APIAddress(hc checks.Value) string {
 
 // externalEndpoint is where the API server is published. The host is "" until it is
 // assigned, unless the manifest chooses it.
-func externalEndpoint(hc checks.Value) (host, port string) {
+func externalEndpoint(hc model.Value) (host, port string) {
 	endpoint := hc.Follow("status.controlPlaneEndpoint")
 	if host := endpoint.Find("host").Text(); host != "" {
 		return host, endpoint.Find("port").Text()
@@ -48,7 +48,7 @@ func externalEndpoint(hc checks.Value) (host, port string) {
 }
 
 // HasIPv6 reports whether a cluster, service or machine network is IPv6.
-func HasIPv6(hc checks.Value) bool {
+func HasIPv6(hc model.Value) bool {
 	for _, network := range []string{"clusterNetwork", "serviceNetwork", "machineNetwork"} {
 		for _, entry := range hc.Find("spec", "networking", network).Items() {
 			if strings.Contains(entry.Find("cidr").Text(), ":") {

@@ -4,7 +4,7 @@ import (
 	"net"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Endpoint holds what operators may append to the rollout hash.
@@ -16,7 +16,7 @@ type Endpoint struct {
 }
 
 // EndpointOf reads the endpoint of a HostedCluster.
-func EndpointOf(hc checks.Value) Endpoint {
+func EndpointOf(hc model.Value) Endpoint {
 	host, port := externalEndpoint(hc)
 	return Endpoint{Address: APIAddress(hc), Port: APIPort(hc), PublicHost: host, PublicPort: port}
 }

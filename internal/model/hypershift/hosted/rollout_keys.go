@@ -1,6 +1,6 @@
 package hosted
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // RolloutKeys name the annotations in which the operator records rollout hashes.
 type RolloutKeys struct {
@@ -27,7 +27,7 @@ func rolloutKeys(suffix string) RolloutKeys {
 
 // RolloutKeysOf returns the names in use on the objects of one pool. The two sets are never
 // mixed: beside a V2 annotation, the original ones are leftovers of an earlier operator.
-func RolloutKeysOf(objects ...*checks.Object) RolloutKeys {
+func RolloutKeysOf(objects ...*model.Object) RolloutKeys {
 	for _, o := range objects {
 		for _, key := range []string{RolloutKeysV2.Baseline, RolloutKeysV2.InProgress, RolloutKeysV2.Target} {
 			if _, present := o.Annotation(key); present {

@@ -4,7 +4,7 @@ import (
 	"encoding/base64"
 	"regexp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -22,7 +22,7 @@ var publicKey = regexp.MustCompile(`\b(ssh|ecdsa)-\S+[ \t]+\S`)
 
 // ShowsSSHKey reports whether a Secret, which may be nil, has a public key that can be compared.
 // One that is masked, encrypted or filled in later cannot.
-func ShowsSSHKey(secret *checks.Object) bool {
+func ShowsSSHKey(secret *model.Object) bool {
 	if secret == nil {
 		return false
 	}

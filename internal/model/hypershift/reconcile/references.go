@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -17,17 +17,17 @@ type reference struct {
 	key string
 	// from is the referring field in words, and at the field of the NodePool that leads there.
 	from string
-	at   checks.Value
+	at   model.Value
 }
 
 // TunesNodes is false for a HostedCluster that disables the capability behind step Tuning. It may be nil.
-func TunesNodes(cluster *checks.Object) bool {
+func TunesNodes(cluster *model.Object) bool {
 	if cluster == nil {
 		return true
 	}
 
 	disabled := cluster.Find("spec", "capabilities", "disabled").Items()
-	return !slices.ContainsFunc(disabled, func(v checks.Value) bool { return v.Text() == "NodeTuning" })
+	return !slices.ContainsFunc(disabled, func(v model.Value) bool { return v.Text() == "NodeTuning" })
 }
 
 func (in Input) references() []Stop {
@@ -72,8 +72,8 @@ func (in Input) clusterReference(step Step, field, kind, key string) reference {
 
 // NotFound stands for a Secret or ConfigMap that a cluster was asked for by name, and does not have.
 // A snapshot can otherwise show that only with a complete list.
-func NotFound(ref checks.Reference) *checks.Object {
-	return &checks.Object{APIVersion: "v1", Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
+func NotFound(ref model.Reference) *model.Object {
+	return &model.Object{APIVersion: "v1", Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 }
 
 // problemOf is "" if the object is sound, or if the input does not show that it is not.
@@ -82,7 +82,7 @@ func (in Input) problemOf(ref reference) string {
 		return ""
 	}
 
-	kind := checks.GroupKind{Kind: ref.kind}
+	kind := model.GroupKind{Kind: ref.kind}
 	problem := ""
 	for _, place := range in.Places {
 		if place == nil {
@@ -105,7 +105,7 @@ func (in Input) problemOf(ref reference) string {
 }
 
 // lacksKey is false for an object without any entry: it was saved as metadata, or a controller fills it.
-func lacksKey(o *checks.Object, key string) bool {
+func lacksKey(o *model.Object, key string) bool {
 	if key == "" {
 		return false
 	}

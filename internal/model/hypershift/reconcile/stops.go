@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -18,17 +18,17 @@ import (
 type Stop struct {
 	Step Step
 	// At is the field of the NodePool that leads to the mistake.
-	At      checks.Value
+	At      model.Value
 	Message string
 }
 
 // Input is a NodePool with what the operator reads for it.
 type Input struct {
-	Pool *checks.Object
+	Pool *model.Object
 	// Cluster is the HostedCluster, nil if it is not at hand.
-	Cluster *checks.Object
+	Cluster *model.Object
 	// Places are searched for Secrets and ConfigMaps, in order. An entry may be nil.
-	Places []*checks.Snapshot
+	Places []*model.Snapshot
 }
 
 // Stops lists those that the fields of the objects show, in the operator's order. It compares
@@ -44,7 +44,7 @@ func Stops(in Input) []Stop {
 }
 
 // ManagesMachines is false where the user provisions them. Reconciles then end before step Workload.
-func ManagesMachines(pool *checks.Object) bool {
+func ManagesMachines(pool *model.Object) bool {
 	platform := pool.Find("spec", "platform")
 	return platform.Find("type").Text() != "None" && platform.Find("ibmcloud", "providerType").Text() != "UPI"
 }
@@ -67,7 +67,7 @@ func (in Input) management() []Stop {
 	return nil
 }
 
-func inPlaceLimit(limit checks.Value) []Stop {
+func inPlaceLimit(limit model.Value) []Stop {
 	if limit.Tag() != "!!str" || poolspec.OpaqueText(limit.Text()) {
 		return nil
 	}

@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The markers are annotations of each object, because a mounted ConfigMap loses its own
@@ -46,7 +46,7 @@ func Annotate(manifest *yaml.Node, key, value string) {
 }
 
 // MarkItems records on the items of a List that it is a snapshot, if it is one.
-func MarkItems(list *checks.Object, items []*checks.Object) {
+func MarkItems(list *model.Object, items []*model.Object) {
 	if _, ok := list.Annotation(RevisionAnnotation); !ok {
 		return
 	}
@@ -58,7 +58,7 @@ func MarkItems(list *checks.Object, items []*checks.Object) {
 }
 
 // WithoutMarkers keeps the markers from showing up as changes.
-func WithoutMarkers(o *checks.Object) *checks.Object {
+func WithoutMarkers(o *model.Object) *model.Object {
 	return edited(o, func(n *yaml.Node) {
 		annotations := get(n, "metadata", "annotations")
 		remove(annotations, VersionAnnotation)
@@ -71,8 +71,8 @@ func WithoutMarkers(o *checks.Object) *checks.Object {
 }
 
 // RequireAllParts fails if a hook mounts only some ConfigMaps of a snapshot.
-func RequireAllParts(objects []*checks.Object) error {
-	parts := map[string]*checks.Object{}
+func RequireAllParts(objects []*model.Object) error {
+	parts := map[string]*model.Object{}
 	for _, o := range objects {
 		if part, ok := o.Annotation(PartAnnotation); ok {
 			parts[part] = o

@@ -5,14 +5,14 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // edited returns a changed copy of an object.
-func edited(o *checks.Object, edit func(*yaml.Node)) *checks.Object {
+func edited(o *model.Object, edit func(*yaml.Node)) *model.Object {
 	n, out := o.Node(), *o
 	edit(n)
-	out.Value = checks.NewValue(n)
+	out.Value = model.NewValue(n)
 	return &out
 }
 

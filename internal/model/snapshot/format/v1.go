@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // fieldSet lists dotted paths.
@@ -33,10 +33,10 @@ var v1Kinds = map[string]fieldSet{
 	},
 }
 
-func isControlPlane(o *checks.Object) bool { return strings.HasPrefix(o.Group(), "controlplane.") }
+func isControlPlane(o *model.Object) bool { return strings.HasPrefix(o.Group(), "controlplane.") }
 
 // v1Fields is nil for a kind that format 1 left out.
-func v1Fields(o *checks.Object) fieldSet {
+func v1Fields(o *model.Object) fieldSet {
 	if isControlPlane(o) {
 		return fieldSet{"spec.version", "spec.replicas", "spec.agentConfig.version"}
 	}
@@ -56,34 +56,34 @@ func (f fieldSet) leadsTo(path string) bool {
 }
 
 // covers reports whether a value has only stored fields.
-func (f fieldSet) covers(path string, v checks.Value) bool {
+func (f fieldSet) covers(path string, v model.Value) bool {
 	for key, field := range v.Fields() {
 		if !f.covers(path+"."+key, field) {
 			return false
 		}
 	}
-	return (f.stores(path) || f.leadsTo(path)) && !slices.ContainsFunc(v.Items(), func(item checks.Value) bool { return !f.covers(path, item) })
+	return (f.stores(path) || f.leadsTo(path)) && !slices.ContainsFunc(v.Items(), func(item model.Value) bool { return !f.covers(path, item) })
 }
 
 // IsV1 reports whether format 1 could have written all of these objects. Snapshots
 // without a marker differ in nothing else.
-func IsV1(objects []*checks.Object) bool {
-	return !slices.ContainsFunc(objects, func(o *checks.Object) bool { return !v1Fields(o).covers("spec", o.Get("spec")) })
+func IsV1(objects []*model.Object) bool {
+	return !slices.ContainsFunc(objects, func(o *model.Object) bool { return !v1Fields(o).covers("spec", o.Get("spec")) })
 }
 
 // WholeInV1 reports whether format 1 stored the whole spec of an object.
-func WholeInV1(o *checks.Object) bool { return v1Fields(o).stores("spec") }
+func WholeInV1(o *model.Object) bool { return v1Fields(o).stores("spec") }
 
 // FillV1 takes the fields that format 1 dropped from the base's copy of an object, and
 // reports whether there were any.
-func FillV1(o, base *checks.Object) (whole *checks.Object, filled bool) {
+func FillV1(o, base *model.Object) (whole *model.Object, filled bool) {
 	whole = edited(o, func(n *yaml.Node) { filled = v1Fields(o).fill(n, "spec", "spec", base.Get("spec")) })
 	return whole, filled
 }
 
 // fill copies into a mapping what format 1 dropped of the base's field at a path, and
 // reports whether there was any.
-func (f fieldSet) fill(parent *yaml.Node, key, path string, base checks.Value) bool {
+func (f fieldSet) fill(parent *yaml.Node, key, path string, base model.Value) bool {
 	n := get(parent, key)
 	switch {
 	case !base.Exists():
@@ -99,7 +99,7 @@ func (f fieldSet) fill(parent *yaml.Node, key, path string, base checks.Value) b
 	return true
 }
 
-func (f fieldSet) fillBelow(n *yaml.Node, path string, base checks.Value) bool {
+func (f fieldSet) fillBelow(n *yaml.Node, path string, base model.Value) bool {
 	filled := false
 	for key, field := range base.Fields() {
 		filled = f.fill(n, key, path+"."+key, field) || filled

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
 
@@ -14,7 +14,7 @@ import (
 type comparison struct {
 	triedObject
 	options     *admissionTestOptions
-	object, old *checks.Object
+	object, old *model.Object
 	// looked are the policies for the kind of the object, judging those whose conditions
 	// the write meets.
 	looked, judging []policy.Policy
@@ -23,7 +23,7 @@ type comparison struct {
 }
 
 // note is the row of a finding.
-func (c *comparison) note(f checks.Finding) *triedRule {
+func (c *comparison) note(f model.Finding) *triedRule {
 	if f.Subject == c.object.Kind+"/"+c.object.Name {
 		f.Subject = ""
 	}
@@ -63,7 +63,7 @@ func (c *comparison) judge(ctx context.Context, p policy.Policy, program *policy
 
 // explain says why only one side finds something.
 func (c *comparison) explain() {
-	var alone []checks.Finding
+	var alone []model.Finding
 	if slices.ContainsFunc(c.Rules, func(r triedRule) bool { return r.Admission != r.Check }) {
 		alone = c.alone()
 	}
@@ -72,14 +72,14 @@ func (c *comparison) explain() {
 		if r.Admission == r.Check {
 			continue
 		}
-		seen := slices.ContainsFunc(alone, func(f checks.Finding) bool { return f.Rule == r.Rule && f.Subject == r.Subject })
+		seen := slices.ContainsFunc(alone, func(f model.Finding) bool { return f.Rule == r.Rule && f.Subject == r.Subject })
 		r.Because = c.because(r, seen)
 	}
 }
 
 // alone is what check says of the two objects without any other.
-func (c *comparison) alone() []checks.Finding {
-	empty := checks.NewBuilder().Snapshot()
+func (c *comparison) alone() []model.Finding {
+	empty := model.NewBuilder().Snapshot()
 	before := cli.Base{Kind: cli.BaseNone, Snapshot: empty}
 	if c.old != nil {
 		before = cli.Base{Kind: cli.BaseFiles, Snapshot: empty.With(c.old)}
@@ -90,7 +90,7 @@ func (c *comparison) alone() []checks.Finding {
 // because explains a row; seen tells that check finds it in the two objects alone.
 func (c *comparison) because(r *triedRule, seen bool) string {
 	has := func(p policy.Policy) bool {
-		return slices.ContainsFunc(p.Rules, func(m checks.Meta) bool { return m.ID == r.Rule })
+		return slices.ContainsFunc(p.Rules, func(m model.Meta) bool { return m.ID == r.Rule })
 	}
 	if r.Admission {
 		if seen {

@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -44,7 +44,7 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 		return err
 	}
 	differ, found := false, false
-	for _, obj := range installed.List(checks.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicy"}, "") {
+	for _, obj := range installed.List(model.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicy"}, "") {
 		text, ours := obj.Annotation(policy.OptionsAnnotation)
 		if !ours {
 			continue
@@ -75,7 +75,7 @@ func (o *admissionDiffOptions) Run(ctx context.Context) error {
 	return nil
 }
 
-func (o *admissionDiffOptions) installed(ctx context.Context) (*checks.Snapshot, error) {
+func (o *admissionDiffOptions) installed(ctx context.Context) (*model.Snapshot, error) {
 	c, err := live.Open(o.Config)
 	if err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func (o *admissionDiffOptions) installed(ctx context.Context) (*checks.Snapshot,
 
 // compared tells how an installed policy differs from that of this version, and what
 // to do about it; nothing when it does not.
-func compared(obj *checks.Object, options string, installed *checks.Snapshot) ([]string, error) {
+func compared(obj *model.Object, options string, installed *model.Snapshot) ([]string, error) {
 	made, err := policy.ParseOptions(options)
 	if err != nil {
 		return nil, err
@@ -110,7 +110,7 @@ func compared(obj *checks.Object, options string, installed *checks.Snapshot) ([
 	if catalog[i].Name == "rollouts" && !hasCondition(obj, "not-the-operator") {
 		lines = append(lines, "upgrade now: this policy refuses the writes of the HyperShift operator and of other controllers that own pools, so their rollouts stall")
 	}
-	bound, ok := installed.Get(checks.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicyBinding"}, "", obj.Name)
+	bound, ok := installed.Get(model.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicyBinding"}, "", obj.Name)
 	if !ok {
 		lines = append(lines, "its binding is missing, so it is not enforced")
 	} else {
@@ -127,18 +127,18 @@ func compared(obj *checks.Object, options string, installed *checks.Snapshot) ([
 }
 
 // refusesAsInvalid reports whether a validation has the reason Invalid, which is the default.
-func refusesAsInvalid(installed *checks.Object) bool {
-	return slices.ContainsFunc(installed.Get("spec", "validations").Items(), func(v checks.Value) bool {
+func refusesAsInvalid(installed *model.Object) bool {
+	return slices.ContainsFunc(installed.Get("spec", "validations").Items(), func(v model.Value) bool {
 		reason := v.Get("reason").Text()
 		return reason == "" || reason == "Invalid"
 	})
 }
 
-func hasCondition(installed *checks.Object, name string) bool {
-	return slices.ContainsFunc(installed.Get("spec", "matchConditions").Items(), func(c checks.Value) bool { return c.Get("name").Text() == name })
+func hasCondition(installed *model.Object, name string) bool {
+	return slices.ContainsFunc(installed.Get("spec", "matchConditions").Items(), func(c model.Value) bool { return c.Get("name").Text() == name })
 }
 
-func specDifferences(installed *checks.Object, made any) ([]string, error) {
+func specDifferences(installed *model.Object, made any) ([]string, error) {
 	has, err := installed.Get("spec").Plain()
 	if err != nil {
 		return nil, err

@@ -10,7 +10,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/discovery"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -58,7 +58,7 @@ func (s *servedAPIs) versions(resource schema.GroupResource) ([]string, error) {
 
 // unenforced says which writes an installed policy never sees, and what to do about it.
 // One missing resource is no gap: not every cluster has kubeadm control planes.
-func (s *servedAPIs) unenforced(installed *checks.Object) ([]string, error) {
+func (s *servedAPIs) unenforced(installed *model.Object) ([]string, error) {
 	var gaps, missing []string
 	rules := installed.Get("spec", "matchConstraints", "resourceRules").Items()
 	for _, rule := range rules {
@@ -84,7 +84,7 @@ func (s *servedAPIs) unenforced(installed *checks.Object) ([]string, error) {
 	return nil, nil
 }
 
-func firstText(list checks.Value) string {
+func firstText(list model.Value) string {
 	if items := list.Items(); len(items) > 0 {
 		return items[0].Text()
 	}

@@ -10,10 +10,10 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
@@ -85,10 +85,10 @@ func (o *admissionTestOptions) Complete(names []string) error {
 }
 
 // judge runs the rules and the gate on objects as they stand, which is how a policy sees them.
-func (o *admissionTestOptions) judge(desired *checks.Snapshot, b cli.Base) []checks.Finding {
+func (o *admissionTestOptions) judge(desired *model.Snapshot, b cli.Base) []model.Finding {
 	options := evaluate.Options{
 		Settings: topology.Settings{Profile: o.Profile, Gates: topology.Gates{topology.PinningGate: true}},
-		Limits:   o.limits, Selects: func(*checks.Object) bool { return true }, Affected: true,
+		Limits:   o.limits, Selects: func(*model.Object) bool { return true }, Affected: true,
 		Now: o.input.Clock, NowGiven: o.input.Now != "",
 	}
 	return evaluate.Written(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
@@ -96,7 +96,7 @@ func (o *admissionTestOptions) judge(desired *checks.Snapshot, b cli.Base) []che
 
 // triedObject is what both say about the write of an object.
 type triedObject struct {
-	Object *checks.ObjectRef `json:"object"`
+	Object *model.ObjectRef `json:"object"`
 	// Refused is true when the API server would refuse the write; Messages are its words,
 	// also those of policies that only warn.
 	Refused  bool        `json:"refused"`
@@ -161,13 +161,13 @@ func (o *admissionTestOptions) resources() string {
 }
 
 // try judges one write; nil when no policy looks at it.
-func (o *admissionTestOptions) try(ctx context.Context, obj *checks.Object, base cli.Base, findings []checks.Finding) (*triedObject, error) {
+func (o *admissionTestOptions) try(ctx context.Context, obj *model.Object, base cli.Base, findings []model.Finding) (*triedObject, error) {
 	w := policy.Write{User: *o.Config.Impersonate, Groups: *o.Config.ImpersonateGroup}
 	var err error
 	if w.New, err = policy.Stored(obj); err != nil {
 		return nil, err
 	}
-	var old *checks.Object
+	var old *model.Object
 	if base.Snapshot != nil {
 		old, _ = base.Snapshot.Get(obj.GroupKind(), obj.Namespace, obj.Name)
 	}
@@ -178,7 +178,7 @@ func (o *admissionTestOptions) try(ctx context.Context, obj *checks.Object, base
 	}
 	c := comparison{options: o, object: obj, old: old}
 	for _, f := range findings {
-		if f.Object != nil && *f.Object == *obj.Ref() && (f.Severity == checks.Error || o.warns(f)) {
+		if f.Object != nil && *f.Object == *obj.Ref() && (f.Severity == model.Error || o.warns(f)) {
 			c.note(f).Check = true
 		}
 	}
@@ -187,7 +187,7 @@ func (o *admissionTestOptions) try(ctx context.Context, obj *checks.Object, base
 		if w.Resource, ok = p.Resource(obj.GroupKind()); !ok {
 			continue
 		}
-		for _, side := range []*checks.Object{obj, old} {
+		for _, side := range []*model.Object{obj, old} {
 			if side != nil && side.Version() != w.Resource.Version {
 				return nil, fmt.Errorf("%s: %s is %s, but the policies see the converted object: give it as %s",
 					report.Place(side.At(side.Value)), report.About(side.Ref(), ""), side.Version(), w.Resource.Version)
@@ -205,9 +205,9 @@ func (o *admissionTestOptions) try(ctx context.Context, obj *checks.Object, base
 }
 
 // warns tells whether a policy that only warns has the rule of a warning.
-func (o *admissionTestOptions) warns(f checks.Finding) bool {
+func (o *admissionTestOptions) warns(f model.Finding) bool {
 	return slices.ContainsFunc(o.policies, func(p policy.Policy) bool {
-		return p.Warns && slices.ContainsFunc(p.Rules, func(m checks.Meta) bool { return m.ID == f.Rule })
+		return p.Warns && slices.ContainsFunc(p.Rules, func(m model.Meta) bool { return m.ID == f.Rule })
 	})
 }
 

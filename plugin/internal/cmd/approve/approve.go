@@ -15,11 +15,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
@@ -336,8 +336,8 @@ func (o *approveOptions) fromChange(seen *judged) (approvalPlan, error) {
 			return plan, fmt.Errorf("%q names nothing that this change rolls; it needs approval for: %s", by.text, cmp.Or(lists.Few(ids, cli.DefaultLimit), "nothing"))
 		}
 	}
-	if slices.ContainsFunc(seen.report.Findings(), func(f *checks.Finding) bool {
-		return f.Severity == checks.Error && f.Suppressed == nil && !gate.Approvable(f.Rule)
+	if slices.ContainsFunc(seen.report.Findings(), func(f *model.Finding) bool {
+		return f.Severity == model.Error && f.Suppressed == nil && !gate.Approvable(f.Rule)
 	}) {
 		fmt.Fprintln(o.ErrOut, "The change has errors that an approval does not resolve. Run check to see them.")
 	}

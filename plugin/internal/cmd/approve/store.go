@@ -12,9 +12,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -128,7 +128,7 @@ func (f *approvalFile) read(name string) (err error) {
 		return err
 	}
 	if len(docs) == 1 {
-		if o := checks.ObjectOf(docs[0].Value, checks.Origin{File: name}); approval.IsManifest(o) {
+		if o := model.ObjectOf(docs[0].Value, model.Origin{File: name}); approval.IsManifest(o) {
 			f.exists = true
 			f.entries, err = approval.Decode(o)
 			return err

@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
@@ -29,7 +29,7 @@ type Flags struct {
 	maxMachines  int
 	affected     bool
 	workloads    []string
-	selects      func(*checks.Object) bool
+	selects      func(*model.Object) bool
 	groups       []string
 
 	// all has every flag. command is the set of the command, with the flags that all commands share.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -67,10 +67,10 @@ func (f *Flags) completeBase() error {
 }
 
 // selection decides which clusters are reported.
-func (f *Flags) selection() (func(*checks.Object) bool, error) {
+func (f *Flags) selection() (func(*model.Object) bool, error) {
 	namespace := f.Input.SelectedNamespace()
 	matches, err := f.Input.Matcher()
-	return func(obj *checks.Object) bool {
+	return func(obj *model.Object) bool {
 		return (namespace == "" || obj.Namespace == namespace) && (matches == nil || matches(obj))
 	}, err
 }

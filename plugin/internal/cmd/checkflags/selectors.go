@@ -3,7 +3,7 @@ package checkflags
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
@@ -13,7 +13,7 @@ import (
 func (f *Flags) selectors() []checkrun.Selector {
 	var out []checkrun.Selector
 	if namespace := f.Input.SelectedNamespace(); namespace != "" {
-		matches := func(o *checks.Object) bool { return slices.Contains(namespacesOf(o), namespace) }
+		matches := func(o *model.Object) bool { return slices.Contains(namespacesOf(o), namespace) }
 		out = append(out, checkrun.Selector{Flag: "--namespace", Value: namespace, Matches: matches, Choices: namespacesOf})
 	}
 	if text, matches := f.Input.ByLabel(); matches != nil {
@@ -27,7 +27,7 @@ func (f *Flags) selectors() []checkrun.Selector {
 
 // namespacesOf are those that an object shows to exist. An object without one is given that of
 // --namespace, however it is spelt, so of these only pools and Clusters count.
-func namespacesOf(o *checks.Object) []string {
+func namespacesOf(o *model.Object) []string {
 	switch {
 	case manifest.IsNamespace(o.GroupKind()):
 		return []string{o.Name}
@@ -37,7 +37,7 @@ func namespacesOf(o *checks.Object) []string {
 	return nil
 }
 
-func poolLabels(o *checks.Object) []string {
+func poolLabels(o *model.Object) []string {
 	if !kinds.OwnsMachines(o.GroupKind()) {
 		return nil
 	}
@@ -49,7 +49,7 @@ func poolLabels(o *checks.Object) []string {
 	return out
 }
 
-func poolFields(o *checks.Object) []string {
+func poolFields(o *model.Object) []string {
 	if !kinds.OwnsMachines(o.GroupKind()) {
 		return nil
 	}

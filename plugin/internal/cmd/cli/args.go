@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
@@ -109,7 +109,7 @@ func unknownCommand(cmd *cobra.Command, word string) error {
 	for _, c := range cmd.Commands() {
 		names = append(names, c.Name())
 	}
-	if near, ok := checks.Nearest(word, names); ok {
+	if near, ok := model.Nearest(word, names); ok {
 		return fmt.Errorf("%sdid you mean '%s %s'?", text, cmd.CommandPath(), near)
 	}
 	return fmt.Errorf("%ssee '%s --help'", text, cmd.CommandPath())
@@ -166,7 +166,7 @@ func UnknownFlag(cmd *cobra.Command, err error) error {
 	}
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
-	if near, ok := checks.Nearest(name, names); ok && len(name) > 1 {
+	if near, ok := model.Nearest(name, names); ok && len(name) > 1 {
 		return fmt.Errorf("%w: did you mean --%s?", err, near)
 	}
 	return fmt.Errorf("%w: see '%s --help'", err, cmd.CommandPath())

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -33,7 +33,7 @@ const (
 type Base struct {
 	Kind baseKind
 	// Snapshot is nil for BaseNone.
-	Snapshot *checks.Snapshot
+	Snapshot *model.Snapshot
 }
 
 // BaseOptions are the flags that say what the other side is.
@@ -85,7 +85,7 @@ func (o *BaseOptions) Validate(in *InputOptions) error {
 
 // Load reads the other side of the desired objects. The options are those of the
 // input; what they name is replaced.
-func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Options, desired *checks.Snapshot) (Base, error) {
+func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Options, desired *model.Snapshot) (Base, error) {
 	b := Base{Kind: o.Kind()}
 	var err error
 	switch b.Kind {

@@ -10,7 +10,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestBaseFlags(t *testing.T) {
@@ -62,8 +62,8 @@ func TestLoadBase(t *testing.T) {
 	require.Equal(t, 1, b.Snapshot.Objects())
 
 	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "none"))
-	desired := checks.NewBuilder()
-	desired.Add(&checks.Object{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "Cluster", Namespace: "a", Name: "b"})
+	desired := model.NewBuilder()
+	desired.Add(&model.Object{APIVersion: "cluster.x-k8s.io/v1beta2", Kind: "Cluster", Namespace: "a", Name: "b"})
 	_, err = (&BaseOptions{}).Load(context.Background(), in, in.FileOptions(), desired.Snapshot())
 	require.ErrorContains(t, err, "or --base none if nothing exists yet")
 }

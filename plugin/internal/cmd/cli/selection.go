@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // SelectionOptions are the flags that say which objects are reported, those of
@@ -31,7 +31,7 @@ func (o *SelectionOptions) AddFlags(fs *pflag.FlagSet) {
 var selectableFields = []string{"metadata.name", "metadata.namespace"}
 
 // Matcher applies both selectors, nil when there are none.
-func (o *SelectionOptions) Matcher() (func(*checks.Object) bool, error) {
+func (o *SelectionOptions) Matcher() (func(*model.Object) bool, error) {
 	if o.labels == "" && o.fields == "" {
 		return nil, nil
 	}
@@ -48,24 +48,24 @@ func (o *SelectionOptions) Matcher() (func(*checks.Object) bool, error) {
 			return nil, fmt.Errorf("--field-selector %q: use %s", r.Field, strings.Join(selectableFields, " or "))
 		}
 	}
-	return func(obj *checks.Object) bool {
+	return func(obj *model.Object) bool {
 		return byField.Matches(fields.Set{"metadata.name": obj.Name, "metadata.namespace": obj.Namespace}) && byLabel.Matches(labelsOf(obj))
 	}, nil
 }
 
 // ByLabel is --selector alone, after Matcher has accepted it. Without the flag, matches is nil.
-func (o *SelectionOptions) ByLabel() (text string, matches func(*checks.Object) bool) {
+func (o *SelectionOptions) ByLabel() (text string, matches func(*model.Object) bool) {
 	matches, _ = (&SelectionOptions{labels: o.labels}).Matcher()
 	return o.labels, matches
 }
 
 // ByField is ByLabel for --field-selector.
-func (o *SelectionOptions) ByField() (text string, matches func(*checks.Object) bool) {
+func (o *SelectionOptions) ByField() (text string, matches func(*model.Object) bool) {
 	matches, _ = (&SelectionOptions{fields: o.fields}).Matcher()
 	return o.fields, matches
 }
 
-func labelsOf(o *checks.Object) labels.Set {
+func labelsOf(o *model.Object) labels.Set {
 	out := labels.Set{}
 	for key, v := range o.Get("metadata", "labels").Fields() {
 		out[key] = v.Text()

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -50,7 +50,7 @@ func (o *OutputOptions) Suppressor(command string, j suppression.Judged) (suppre
 }
 
 // SecretsOf finds the secret values of the input.
-func (sh *Shared) SecretsOf(snapshots ...*checks.Snapshot) *mask.Secrets {
+func (sh *Shared) SecretsOf(snapshots ...*model.Snapshot) *mask.Secrets {
 	return suppression.SecretsOf(sh.Variables, snapshots...)
 }
 

@@ -5,12 +5,12 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -26,10 +26,10 @@ const (
 // their chains end. What cannot be read becomes a note of the pools that need it.
 func (v *view) addCauses(ctx context.Context, c *source.Cluster) error {
 	// failures has every reference that was tried, with a note if the read failed.
-	failures := map[checks.Reference]string{}
-	v.asked, v.unanswered = map[checks.Reference][]checks.Reference{}, map[checks.Reference]bool{}
+	failures := map[model.Reference]string{}
+	v.asked, v.unanswered = map[model.Reference][]model.Reference{}, map[model.Reference]bool{}
 	for range causeRounds {
-		wanted := lists.Filter(v.askForCauses(), func(ref checks.Reference) bool {
+		wanted := lists.Filter(v.askForCauses(), func(ref model.Reference) bool {
 			_, tried := failures[ref]
 			return !tried
 		})
@@ -38,7 +38,7 @@ func (v *view) addCauses(ctx context.Context, c *source.Cluster) error {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		var objects []*checks.Object
+		var objects []*model.Object
 		for i, ref := range wanted {
 			objects = append(objects, causes[i].Objects...)
 			failures[ref] = causes[i].Refusal
@@ -58,8 +58,8 @@ func (v *view) addCauses(ctx context.Context, c *source.Cluster) error {
 }
 
 // askForCauses returns what the pools lack, each reference once, and records who asked.
-func (v *view) askForCauses() []checks.Reference {
-	var all []checks.Reference
+func (v *view) askForCauses() []model.Reference {
+	var all []model.Reference
 	for _, r := range v.unwell() {
 		pool, wanted := r.Pool.Reference(), r.Wanted()
 		v.asked[pool] = lists.Distinct(append(v.asked[pool], wanted...))
@@ -82,7 +82,7 @@ func (v *view) unwell() []*health.Report {
 }
 
 // noteFailures tells a pool that needs attention which reads would have said more about its cause.
-func noteFailures(r *health.Report, failures map[checks.Reference]string) {
+func noteFailures(r *health.Report, failures map[model.Reference]string) {
 	if h := r.Assessment.Health; h != health.Stuck && h != health.Degraded {
 		return
 	}

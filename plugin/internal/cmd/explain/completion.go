@@ -8,11 +8,11 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/completion"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -20,7 +20,7 @@ import (
 
 // completedKind is a kind whose names are offered.
 type completedKind struct {
-	checks.GroupKind
+	model.GroupKind
 	// short is the name before the slash.
 	short string
 	// versions are those that servers have, the newest first.
@@ -105,12 +105,12 @@ func (o *Options) namesOfFiles(ctx context.Context, kinds []completedKind) []str
 		return nil
 	}
 	opts.Tolerant = true
-	opts.Kinds = func(gk checks.GroupKind) bool {
+	opts.Kinds = func(gk model.GroupKind) bool {
 		return slices.ContainsFunc(kinds, func(k completedKind) bool { return k.GroupKind == gk })
 	}
 	s, err := load(ctx, opts)
 	if err != nil {
 		return nil
 	}
-	return lists.Map(s.All(), func(object *checks.Object) string { return object.Name })
+	return lists.Map(s.All(), func(object *model.Object) string { return object.Name })
 }

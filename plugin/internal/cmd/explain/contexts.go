@@ -11,11 +11,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -79,7 +79,7 @@ func (o *Options) explainContexts(ctx context.Context) error {
 		}
 		name := o.contexts[i]
 		fmt.Fprintf(o.InputOptions.ErrOut, "error: context %s: %s\n", report.Clean(name), cli.EscapeLines(failure.Error()))
-		all.Result.NotEvaluated = append(all.Result.NotEvaluated, checks.NotEvaluated{
+		all.Result.NotEvaluated = append(all.Result.NotEvaluated, model.NotEvaluated{
 			ID: report.UnreachableContext, Because: "context " + name + " could not be read: " + failure.Error(),
 			How: "check access to the cluster, or remove it from --contexts",
 		})
@@ -114,9 +114,9 @@ func (o *Options) lookAround(ctx context.Context) ([]*view, []error) {
 // join makes one document. What annotations accept is decided cluster by
 // cluster: pools of two clusters may have the same name.
 func (o *Options) join(views []*view) (*report.Explain, error) {
-	all := &report.Explain{At: o.Clock, Table: o.table, Contexts: true, Read: &checks.ReadStats{}, Shard: o.shard}
+	all := &report.Explain{At: o.Clock, Table: o.table, Contexts: true, Read: &model.ReadStats{}, Shard: o.shard}
 	missing := map[poolname.Ref]int{}
-	var runs [][]checks.Finding
+	var runs [][]model.Finding
 	for _, v := range views {
 		if v == nil {
 			continue

@@ -8,8 +8,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -17,7 +17,7 @@ import (
 
 // loadDemo reads the sample. Like the objects of a cluster its objects have no
 // file, so findings about them have no position.
-func loadDemo(ctx context.Context, opts source.Options) (*checks.Snapshot, error) {
+func loadDemo(ctx context.Context, opts source.Options) (*model.Snapshot, error) {
 	opts.Filenames, opts.Kustomize = []string{"-"}, ""
 	opts.Stdin = bytes.NewReader(slices.Concat(demo.NodePools, []byte("---\n"), demo.Clusters))
 	s, err := source.Load(ctx, opts)

@@ -6,7 +6,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
@@ -41,9 +41,9 @@ func (v *view) dumpAgeNoter() func(*health.Report) {
 }
 
 // newestTimestamp is the last time that an API server or a controller recorded in any object, up to now.
-func newestTimestamp(s *checks.Snapshot, now time.Time) time.Time {
+func newestTimestamp(s *model.Snapshot, now time.Time) time.Time {
 	var newest time.Time
-	see := func(v checks.Value) {
+	see := func(v model.Value) {
 		if t := v.Time(); t.After(newest) && !t.After(now) {
 			newest = t
 		}

@@ -12,14 +12,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -266,7 +266,7 @@ func (o *Options) showProgress() {
 }
 
 // read reads files.
-func (o *Options) read(ctx context.Context) (*checks.Snapshot, error) {
+func (o *Options) read(ctx context.Context) (*model.Snapshot, error) {
 	opts := o.FileOptions()
 	opts.Kinds, opts.Tolerant = explained, true
 	if o.demo {
@@ -281,14 +281,14 @@ func (o *Options) read(ctx context.Context) (*checks.Snapshot, error) {
 
 // oneOrigin refuses dumps of several management clusters that have a pool or a cluster of
 // the same name: what belongs to one would be told of the other.
-func oneOrigin(s *checks.Snapshot) error {
-	roots := []checks.GroupKind{nodepool.NodePoolKind, nodepool.HostedClusterKind, pools.ClusterKind}
+func oneOrigin(s *model.Snapshot) error {
+	roots := []model.GroupKind{nodepool.NodePoolKind, nodepool.HostedClusterKind, pools.ClusterKind}
 	for _, r := range s.Repeats() {
 		a, b := r.Kept.Get("metadata", "uid").Text(), r.Dropped.Get("metadata", "uid").Text()
 		if a == "" || b == "" || a == b || !slices.Contains(roots, r.Kept.GroupKind()) {
 			continue
 		}
-		one, other, folders := checks.Environments(r.Dropped, r.Kept)
+		one, other, folders := model.Environments(r.Dropped, r.Kept)
 		if !folders {
 			one, other = r.Dropped.Origin.File, r.Kept.Origin.File
 		}
@@ -299,15 +299,15 @@ func oneOrigin(s *checks.Snapshot) error {
 }
 
 // explained reports whether objects of the kind can matter to an explanation.
-func explained(gk checks.GroupKind) bool {
+func explained(gk model.GroupKind) bool {
 	return nodepool.Relevant(gk) || pools.Relevant(gk) || install.Reads(gk) || health.Reads(gk)
 }
 
 // unreadable lists files below directories that could not be read although the
 // rest was.
-func unreadable(s *checks.Snapshot) []checks.NotEvaluated {
+func unreadable(s *model.Snapshot) []model.NotEvaluated {
 	// Broken files go first: a summary names only one, and hundreds of charts may be remote.
-	var broken, unrendered []checks.Problem
+	var broken, unrendered []model.Problem
 	for _, p := range s.Problems() {
 		switch {
 		case p.Idle:

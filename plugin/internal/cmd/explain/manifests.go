@@ -1,7 +1,7 @@
 package explain
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
@@ -11,7 +11,7 @@ const manifestsHint = "The input has manifests, which do not show the state of a
 	"Give explain a cluster or a dump of one, or use check to see what a change of these files replaces."
 
 // onlyManifests reports whether an input has pools or clusters, and none was read from a cluster.
-func onlyManifests(s *checks.Snapshot) bool {
+func onlyManifests(s *model.Snapshot) bool {
 	found := false
 	for _, gk := range s.Kinds() {
 		if !kinds.OwnsMachines(gk) {

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
@@ -32,7 +32,7 @@ type selection struct {
 	// selects NodePools only.
 	hostedCluster, cluster string
 	// matches applies selectors, nil for all.
-	matches func(*checks.Object) bool
+	matches func(*model.Object) bool
 	// owners are the NodePools, as NAMESPACE/NAME, whose workload a name means.
 	owners map[string]poolname.Ref
 	// part is that of a shard, nil for all.
@@ -40,7 +40,7 @@ type selection struct {
 }
 
 // wants applies everything but names.
-func (s selection) wants(o *checks.Object, cluster string) bool {
+func (s selection) wants(o *model.Object, cluster string) bool {
 	if s.namespace != "" && s.namespace != o.Namespace {
 		return false
 	}
@@ -53,10 +53,10 @@ func (s selection) wants(o *checks.Object, cluster string) bool {
 }
 
 // pick returns the wanted pools, and the names that no pool has.
-func (s selection) pick(all []*checks.Object, own []*pools.Pool) ([]*checks.Object, []*pools.Pool, []poolname.Ref) {
+func (s selection) pick(all []*model.Object, own []*pools.Pool) ([]*model.Object, []*pools.Pool, []poolname.Ref) {
 	names := s.names
 	found := map[poolname.Ref]bool{}
-	wanted := func(o *checks.Object, cluster string) bool {
+	wanted := func(o *model.Object, cluster string) bool {
 		if n, named := s.owners[o.Namespace+"/"+o.Name]; named && o.Kind == "NodePool" {
 			found[n] = true
 			return true
@@ -72,7 +72,7 @@ func (s selection) pick(all []*checks.Object, own []*pools.Pool) ([]*checks.Obje
 		}
 		return taken
 	}
-	nodePools := lists.Filter(all, func(o *checks.Object) bool { return wanted(o, o.Get("spec", "clusterName").Text()) })
+	nodePools := lists.Filter(all, func(o *model.Object) bool { return wanted(o, o.Get("spec", "clusterName").Text()) })
 	clusterPools := lists.Filter(own, func(p *pools.Pool) bool { return s.hostedCluster == "" && wanted(p.Object, p.Cluster) })
 	return nodePools, clusterPools, lists.Filter(names, func(n poolname.Ref) bool {
 		missing := !found[n] && n.Name != ""
@@ -108,7 +108,7 @@ func namesPlane(word string, all []poolname.Pool) bool {
 }
 
 // describePools gives what names can say about pools.
-func describePools(nodePools []*checks.Object, own []*pools.Pool) []poolname.Pool {
+func describePools(nodePools []*model.Object, own []*pools.Pool) []poolname.Pool {
 	var out []poolname.Pool
 	for _, o := range nodePools {
 		out = append(out, poolname.Of(o, o.Get("spec", "clusterName").Text()))

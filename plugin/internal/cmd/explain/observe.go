@@ -13,12 +13,12 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -58,10 +58,10 @@ func (ob *Observer) Complete(args []string) error {
 }
 
 // SelectClusters selects pools, and all pools of Clusters and HostedClusters. Any may be absent.
-func (ob *Observer) SelectClusters(clusters []checks.Reference) {
+func (ob *Observer) SelectClusters(clusters []model.Reference) {
 	ob.Close()
 	ob.options.AllNamespaces = true
-	ob.options.selection.names = lists.Map(clusters, func(r checks.Reference) poolname.Ref {
+	ob.options.selection.names = lists.Map(clusters, func(r model.Reference) poolname.Ref {
 		return poolname.Ref{Text: r.Name, Kind: strings.ToLower(r.Kind), Namespace: r.Namespace, Name: r.Name, Exact: true}
 	})
 }
@@ -87,13 +87,13 @@ func (ob *Observer) Close() {
 
 // Observation is one reading of the selected pools.
 type Observation struct {
-	Snapshot *checks.Snapshot
+	Snapshot *model.Snapshot
 	// Cluster reads other objects, and follows them from then on.
 	Cluster *source.Cluster
 	Pools   []Observed
 	// Whole are the Clusters of which every pool is selected, also one that is created later.
 	// Of Partly, such a pool may be.
-	Whole, Partly []*checks.Object
+	Whole, Partly []*model.Object
 	// Open is true if the selection is no list of names.
 	Open bool
 	// NotFound is the error about names that match nothing, or about an empty selection.
@@ -110,7 +110,7 @@ type Observation struct {
 // Observed is a pool with its health.
 type Observed struct {
 	pool.Status
-	Object *checks.Object
+	Object *model.Object
 }
 
 // Observe reads the cluster the first time, and later takes in what has changed.
@@ -151,7 +151,7 @@ func (t *tracker) observation() *Observation {
 	out := &Observation{Snapshot: v.snapshot, Redact: v.redactor(), Open: v.selection.open()}
 	out.Whole, out.Partly = v.selectedClusters()
 	v.missing = lists.Filter(v.missing, func(n poolname.Ref) bool {
-		return !slices.ContainsFunc(out.Whole, func(cluster *checks.Object) bool { return takesCluster(n, cluster) })
+		return !slices.ContainsFunc(out.Whole, func(cluster *model.Object) bool { return takesCluster(n, cluster) })
 	})
 	out.NotFound = v.MissingError()
 	if out.NotFound == nil && len(t.pools)+len(out.Whole) == 0 {
@@ -193,13 +193,13 @@ func (s selection) open() bool {
 }
 
 // takesCluster reports whether the name means every pool of a Cluster.
-func takesCluster(n poolname.Ref, cluster *checks.Object) bool {
+func takesCluster(n poolname.Ref, cluster *model.Object) bool {
 	everything := n.Kind == "" && n.Name == ""
 	return (n.Kind == poolname.Cluster || everything) && n.Selects(poolname.Of(cluster, cluster.Name))
 }
 
 // selectedClusters finds the Clusters whose future pools are selected, or may be.
-func (v *view) selectedClusters() (whole, partly []*checks.Object) {
+func (v *view) selectedClusters() (whole, partly []*model.Object) {
 	s := v.selection
 	if s.hostedCluster != "" {
 		return nil, nil

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -31,8 +31,8 @@ func (v *view) addOrigins(ctx context.Context, c *source.Cluster) error {
 
 // managers are the Deployments of the controllers that work on the chosen pools:
 // which release runs decides what an upgrade would do.
-func (v *view) managers() []checks.Reference {
-	var out []checks.Reference
+func (v *view) managers() []model.Reference {
+	var out []model.Reference
 	for gk, r := range pools.Managers() {
 		if v.controllers == "" && slices.ContainsFunc(v.clusterPools, func(p *pools.Pool) bool { return p.Object.GroupKind() == gk }) {
 			out = append(out, r)
@@ -42,6 +42,6 @@ func (v *view) managers() []checks.Reference {
 }
 
 // origins are the references of pools, each once.
-func origins(list []*pools.Pool) []checks.Reference {
+func origins(list []*pools.Pool) []model.Reference {
 	return lists.Distinct(lists.Concat(list, (*pools.Pool).Origins))
 }

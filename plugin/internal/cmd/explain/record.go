@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 )
@@ -16,7 +16,7 @@ import (
 type record struct {
 	Observed
 	// result is the pool's own, in which accepted findings get marked.
-	result *checks.Result
+	result *model.Result
 	// rolling says whether machines are being or will be replaced without an upgrade.
 	rolling nodepool.Answer
 }
@@ -54,7 +54,7 @@ func (r record) rolls() nodepool.Answer {
 }
 
 func (r record) hasIssues() bool {
-	errors, warnings, _ := checks.Count(r.result.Findings)
+	errors, warnings, _ := model.Count(r.result.Findings)
 	return errors+warnings > 0
 }
 

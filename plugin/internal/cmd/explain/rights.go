@@ -3,15 +3,15 @@ package explain
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
 // poolRefusal finds a refusal that hides whole pools.
-func (v *view) poolRefusal() (checks.Problem, bool) {
+func (v *view) poolRefusal() (model.Problem, bool) {
 	return live.Refusal(v.snapshot, nodepool.NodePoolKind, pools.ClusterKind, pools.MachineDeploymentKind)
 }
 
@@ -33,7 +33,7 @@ func (v *view) refusedHint() string {
 }
 
 // unreadableKinds are the kinds without which pools may be missing.
-func unreadableKinds(s *checks.Snapshot) []string {
+func unreadableKinds(s *model.Snapshot) []string {
 	var out []string
 	for _, p := range s.Problems() {
 		if hidesPools(p.Kind) {
@@ -43,7 +43,7 @@ func unreadableKinds(s *checks.Snapshot) []string {
 	return lists.Set(out)
 }
 
-func hidesPools(kind checks.GroupKind) bool {
+func hidesPools(kind model.GroupKind) bool {
 	switch kind {
 	case nodepool.NodePoolKind, pools.ClusterKind, pools.MachineDeploymentKind, pools.MachinePoolKind:
 		return true

@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -91,17 +91,17 @@ func (p *part) takes(namespace, cluster string) bool {
 }
 
 // owns reports whether the shard speaks about an object.
-func (p *part) owns(o *checks.Object) bool { return p == nil || p.takes(o.Namespace, clusterNameOf(o)) }
+func (p *part) owns(o *model.Object) bool { return p == nil || p.takes(o.Namespace, clusterNameOf(o)) }
 
-func clusterNameOf(o *checks.Object) string {
+func clusterNameOf(o *model.Object) string {
 	if o.GroupKind() == nodepool.HostedClusterKind {
 		return o.Name
 	}
-	return checks.Clusters{}.Of(o)
+	return model.Clusters{}.Of(o)
 }
 
 // host notes the control planes of HostedClusters.
-func (p *part) host(clusters []*checks.Object) {
+func (p *part) host(clusters []*model.Object) {
 	p.planes = map[string]bool{}
 	for _, o := range clusters {
 		p.planes[nodepool.ControlPlaneNamespace(o.Namespace, o.Name)] = true
@@ -129,5 +129,5 @@ func (p *part) survey(ctx context.Context, c *source.Cluster, among []string) ([
 		clusters = append(clusters, r.Snapshot().All()...)
 	}
 	own := lists.Filter(clusters, p.owns)
-	return lists.Set(lists.Map(own, func(o *checks.Object) string { return o.Namespace })), nil
+	return lists.Set(lists.Map(own, func(o *model.Object) string { return o.Namespace })), nil
 }

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -51,7 +51,7 @@ func (v *view) compare(ctx context.Context) error {
 	before := &view{Options: &earlier, namespace: v.namespace}
 	before.judge(s)
 	v.missing = slices.DeleteFunc(v.missing, func(n poolname.Ref) bool { return !slices.Contains(before.missing, n) })
-	shown := map[checks.Reference]bool{}
+	shown := map[model.Reference]bool{}
 	for _, p := range slices.Concat(before.records(), v.records()) {
 		if v.shows(p) {
 			shown[p.Object.Reference()] = true
@@ -66,7 +66,7 @@ func (v *view) compare(ctx context.Context) error {
 }
 
 // moment has the pools that the filters show at either time: a pool that recovered is not gone.
-func (v *view) moment(shown map[checks.Reference]bool) since.Moment {
+func (v *view) moment(shown map[model.Reference]bool) since.Moment {
 	return since.Moment{
 		Snapshot:  v.snapshot,
 		NodePools: lists.Filter(v.pools, func(p *nodepool.Pool) bool { return shown[p.Object.Reference()] }),

@@ -7,33 +7,33 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A repository can define one name several times, once for each management cluster. A snapshot
 // has one object of a name, so the pools of each such source are explained in a snapshot of their own.
 
 // judgeSources explains the pools of files, also those whose name another file or unit has too.
-func (v *view) judgeSources(s *checks.Snapshot) {
+func (v *view) judgeSources(s *model.Snapshot) {
 	copies := manifestCopies(s)
 	if len(copies) == 0 || len(v.since) > 0 { // a comparison pairs pools by name
 		v.judge(s)
 		return
 	}
 	sources := markRivals(s, copies)
-	v.holds = func(o *checks.Object) bool { return o.Origin.Context == "" }
+	v.holds = func(o *model.Object) bool { return o.Origin.Context == "" }
 	v.judge(s)
 	for _, source := range sources {
 		part := &view{Options: v.Options, namespace: v.namespace}
-		part.holds = func(o *checks.Object) bool { return o.Origin.Context == source }
-		part.judge(s.With(lists.Map(copies, func(list []*checks.Object) *checks.Object { return nearest(list, source) })...))
+		part.holds = func(o *model.Object) bool { return o.Origin.Context == source }
+		part.judge(s.With(lists.Map(copies, func(list []*model.Object) *model.Object { return nearest(list, source) })...))
 		v.pools = append(v.pools, part.pools...)
 		v.clusterPools = append(v.clusterPools, part.clusterPools...)
 		v.total += part.total
@@ -47,7 +47,7 @@ func (v *view) judgeSources(s *checks.Snapshot) {
 }
 
 // sourceOf is the file or rendered folder of an object, or what defines the unit that delivers it.
-func sourceOf(o *checks.Object) string {
+func sourceOf(o *model.Object) string {
 	source := cmp.Or(o.Origin.By, o.Origin.File)
 	if o.Origin.Unit == "" {
 		return source
@@ -57,10 +57,10 @@ func sourceOf(o *checks.Object) string {
 
 // manifestCopies lists the objects of each name that several sources define. What was read from a
 // cluster is left out: its copies are states of one object.
-func manifestCopies(s *checks.Snapshot) [][]*checks.Object {
-	var out [][]*checks.Object
+func manifestCopies(s *model.Snapshot) [][]*model.Object {
+	var out [][]*model.Object
 	for _, list := range s.Copies() {
-		observed := slices.ContainsFunc(list, func(o *checks.Object) bool { return ownership.Stored(o) || conditions.HasStatus(o) })
+		observed := slices.ContainsFunc(list, func(o *model.Object) bool { return ownership.Stored(o) || conditions.HasStatus(o) })
 		if !observed && len(lists.Set(lists.Map(list, sourceOf))) > 1 {
 			out = append(out, list)
 		}
@@ -70,17 +70,17 @@ func manifestCopies(s *checks.Snapshot) [][]*checks.Object {
 
 // markRivals gives the pools and clusters with a shared name, and the other pools of those clusters, their
 // source as their context. Every output tells pools of one name apart by that. It returns the sources.
-func markRivals(s *checks.Snapshot, copies [][]*checks.Object) []string {
-	rivals := lists.Filter(slices.Concat(copies...), func(o *checks.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })
-	shared := map[checks.Reference]bool{}
+func markRivals(s *model.Snapshot, copies [][]*model.Object) []string {
+	rivals := lists.Filter(slices.Concat(copies...), func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })
+	shared := map[model.Reference]bool{}
 	for _, o := range rivals {
 		shared[o.Reference()] = true
 	}
-	for gk, clusterKind := range map[checks.GroupKind]checks.GroupKind{
+	for gk, clusterKind := range map[model.GroupKind]model.GroupKind{
 		nodepool.NodePoolKind: nodepool.HostedClusterKind, pools.MachineDeploymentKind: pools.ClusterKind, pools.MachinePoolKind: pools.ClusterKind,
 	} {
 		for _, o := range s.List(gk, "") {
-			if shared[checks.Reference{GroupKind: clusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] {
+			if shared[model.Reference{GroupKind: clusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] {
 				rivals = append(rivals, o)
 			}
 		}
@@ -92,7 +92,7 @@ func markRivals(s *checks.Snapshot, copies [][]*checks.Object) []string {
 }
 
 // nearest is the copy of a source, else the first one that shares the most folders with it.
-func nearest(copies []*checks.Object, source string) *checks.Object {
+func nearest(copies []*model.Object, source string) *model.Object {
 	wanted := strings.Split(source, "/")
 	best, most := copies[0], 0
 	for _, o := range copies {

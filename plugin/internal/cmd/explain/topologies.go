@@ -6,22 +6,22 @@ import (
 
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
 // withTopologyPools adds an outline of each pool that the manifest of a Cluster asks for.
 // The real ones get names with a random suffix, and their templates from the ClusterClass.
-func withTopologyPools(s *checks.Snapshot) *checks.Snapshot {
-	made := map[checks.Reference]bool{}
+func withTopologyPools(s *model.Snapshot) *model.Snapshot {
+	made := map[model.Reference]bool{}
 	for _, o := range s.List(pools.MachineDeploymentKind, "") {
 		if _, owned := o.Label(topologyOwned); owned {
-			made[checks.Reference{GroupKind: pools.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
+			made[model.Reference{GroupKind: pools.ClusterKind, Namespace: o.Namespace, Name: o.Find("spec", "clusterName").Text()}] = true
 		}
 	}
-	var outlines []*checks.Object
+	var outlines []*model.Object
 	for _, cluster := range s.List(pools.ClusterKind, "") {
 		topology := cluster.Find("spec", "topology")
 		created := made[cluster.Reference()] || cluster.Find("spec", "controlPlaneRef").Exists()
@@ -45,9 +45,9 @@ func withTopologyPools(s *checks.Snapshot) *checks.Snapshot {
 const topologyOwned = "topology.cluster.x-k8s.io/owned"
 
 // planeKind is that of the ClusterClass, or plain ControlPlane if the input lacks the class.
-func planeKind(s *checks.Snapshot, cluster *checks.Object) checks.GroupKind {
-	gk := checks.GroupKind{Group: pools.KubeadmPlaneKind.Group, Kind: "ControlPlane"}
-	ref := checks.ClassOf(cluster)
+func planeKind(s *model.Snapshot, cluster *model.Object) model.GroupKind {
+	gk := model.GroupKind{Group: pools.KubeadmPlaneKind.Group, Kind: "ControlPlane"}
+	ref := model.ClassOf(cluster)
 	if class, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 		plane := class.Find("spec", "controlPlane")
 		kind := strings.TrimSuffix(cmp.Or(plane.Find("templateRef", "kind").Text(), plane.Find("ref", "kind").Text()), "Template")
@@ -59,7 +59,7 @@ func planeKind(s *checks.Snapshot, cluster *checks.Object) checks.GroupKind {
 }
 
 // outline makes the manifest of one pool. The entry label is empty for the control plane.
-func outline(cluster *checks.Object, gk checks.GroupKind, entry checks.Value, entryLabel string) *checks.Object {
+func outline(cluster *model.Object, gk model.GroupKind, entry model.Value, entryLabel string) *model.Object {
 	version := entry.Find("version")
 	if !version.Exists() {
 		version = cluster.Find("spec", "topology", "version")
@@ -83,7 +83,7 @@ func outline(cluster *checks.Object, gk checks.GroupKind, entry checks.Value, en
 	)
 	root := mapping(mapEntry{"apiVersion", scalar(gk.Group + "/" + cluster.Version())}, mapEntry{"kind", scalar(gk.Kind)}, mapEntry{"metadata", metadata}, mapEntry{"spec", spec})
 	root.Line, root.Column = cmp.Or(entry.Line(), cluster.Line()), cmp.Or(entry.Column(), cluster.Column())
-	return checks.NewObject(root, cluster.Origin)
+	return model.NewObject(root, cluster.Origin)
 }
 
 type mapEntry struct {

@@ -12,11 +12,11 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -50,7 +50,7 @@ type tracker struct {
 	lease *source.Lease
 	pools []tracked
 	// behind are the objects that were read for the pools, beside the lists.
-	behind map[checks.Reference]*checks.Object
+	behind map[model.Reference]*model.Object
 	marks  progressMarks
 	// evaluations counts the rounds in which anything was read or evaluated.
 	evaluations int
@@ -78,7 +78,7 @@ type tracked struct {
 	// lease keeps watched what its evaluation has read beside the lists.
 	lease *source.Lease
 	// asked are the objects and lists that it wanted for its cause, in any namespace.
-	asked []checks.Reference
+	asked []model.Reference
 }
 
 func newTracker(ctx context.Context, o *Options, interval *feed.Interval) (*tracker, error) {
@@ -178,12 +178,12 @@ func (t *tracker) renewLeases() {
 
 // forgetBehind drops the objects that have changed, or are no longer watched.
 func (t *tracker) forgetBehind(changes []source.Change) {
-	changed := map[checks.Reference]bool{}
+	changed := map[model.Reference]bool{}
 	for _, c := range changes {
 		changed[c.Reference] = true
 	}
 	for ref := range t.behind {
-		if changed[ref] || changed[checks.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}] {
+		if changed[ref] || changed[model.Reference{GroupKind: ref.GroupKind, Namespace: ref.Namespace}] {
 			delete(t.behind, ref)
 		}
 	}
@@ -211,7 +211,7 @@ func (t *tracker) evaluateStale(ctx context.Context, stale *staleness) error {
 	return nil
 }
 
-func (t *tracker) knows(ref checks.Reference) bool {
+func (t *tracker) knows(ref model.Reference) bool {
 	_, listed := t.listed.snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	return listed || t.behind[ref] != nil
 }
@@ -226,7 +226,7 @@ func (t *tracker) isDue(p tracked) bool { return t.reached(p.Due) }
 func (t *tracker) reached(due time.Time) bool { return !due.IsZero() && !t.Clock.Before(due) }
 
 // sameKinds is false if a list was added, refused or granted, which no event tells.
-func sameKinds(a, b *checks.Snapshot) bool {
+func sameKinds(a, b *model.Snapshot) bool {
 	return slices.Equal(a.Kinds(), b.Kinds()) && slices.Equal(a.Problems(), b.Problems())
 }
 
@@ -236,12 +236,12 @@ func (t *tracker) newView() *view { return &view{Options: t.Options, namespace: 
 func (t *tracker) evaluateAll(ctx context.Context) error {
 	parts := batches(t.listed.snapshot)
 	large := len(parts) > 1
-	t.pools, t.behind, t.sparing, t.total = nil, map[checks.Reference]*checks.Object{}, large, 0
+	t.pools, t.behind, t.sparing, t.total = nil, map[model.Reference]*model.Object{}, large, 0
 	if large {
 		debug.SetGCPercent(12) // most of the heap is text that stays, and cheap to scan
 		defer debug.FreeOSMemory()
 	}
-	var runs [][]checks.Finding
+	var runs [][]model.Finding
 	for _, s := range parts {
 		total, findings, err := t.evaluate(ctx, s)
 		if err != nil {
@@ -250,8 +250,8 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 		t.total, runs = t.total+total, append(runs, findings)
 	}
 	// Clusters are in every batch, and so are the findings about them.
-	alike := lists.Groups(report.Agreed(runs), func(f checks.Finding) string { return f.Fingerprint() })
-	t.findings = findingClasses(lists.Map(alike, func(same []checks.Finding) checks.Finding { return same[0] }))
+	alike := lists.Groups(report.Agreed(runs), func(f model.Finding) string { return f.Fingerprint() })
+	t.findings = findingClasses(lists.Map(alike, func(same []model.Finding) model.Finding { return same[0] }))
 	t.listed.total = t.total
 	t.marks.keepOnly(t.knows)
 	if t.reports {
@@ -266,7 +266,7 @@ func (t *tracker) evaluateAll(ctx context.Context) error {
 
 // evaluate adds the records of the selected pools of a snapshot. It returns the number of
 // all its pools, and the findings that are about none of them.
-func (t *tracker) evaluate(ctx context.Context, s *checks.Snapshot) (total int, others []checks.Finding, err error) {
+func (t *tracker) evaluate(ctx context.Context, s *model.Snapshot) (total int, others []model.Finding, err error) {
 	t.marks.see(s.All(), t.Clock)
 	t.params.Clock.Advanced = t.marks.advanced
 	v, begun := t.newView(), time.Now()
@@ -291,7 +291,7 @@ func (t *tracker) evaluate(ctx context.Context, s *checks.Snapshot) (total int, 
 	for _, r := range records {
 		p := t.track(r, redact, lease)
 		p.asked = v.asked[r.Object.Reference()]
-		if slices.ContainsFunc(p.asked, func(ref checks.Reference) bool { return v.unanswered[ref] }) {
+		if slices.ContainsFunc(p.asked, func(ref model.Reference) bool { return v.unanswered[ref] }) {
 			p.Due = earliest(p.Due, t.Clock.Add(clock.Refresh)) // after a failed discovery, nothing is watched
 		}
 		t.pools = append(t.pools, p)
@@ -303,11 +303,11 @@ func (t *tracker) evaluate(ctx context.Context, s *checks.Snapshot) (total int, 
 }
 
 // keepBehind keeps and returns what an evaluation has added to the lists.
-func (t *tracker) keepBehind(listed, read *checks.Snapshot) []*checks.Object {
+func (t *tracker) keepBehind(listed, read *model.Snapshot) []*model.Object {
 	if read == listed {
 		return nil
 	}
-	added := lists.Filter(read.All(), func(o *checks.Object) bool {
+	added := lists.Filter(read.All(), func(o *model.Object) bool {
 		_, known := listed.Get(o.GroupKind(), o.Namespace, o.Name)
 		return !known
 	})
@@ -325,8 +325,8 @@ func (t *tracker) track(r record, redact func(string) string, lease *source.Leas
 }
 
 // findingClasses are those of the findings that are not suppressed.
-func findingClasses(findings []checks.Finding) []metrics.Finding {
-	return lists.Pick(findings, func(f checks.Finding) (metrics.Finding, bool) {
+func findingClasses(findings []model.Finding) []metrics.Finding {
+	return lists.Pick(findings, func(f model.Finding) (metrics.Finding, bool) {
 		return metrics.Finding{Rule: f.Rule, Severity: string(f.Severity)}, f.Suppressed == nil
 	})
 }

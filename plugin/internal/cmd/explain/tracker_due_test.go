@@ -14,12 +14,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -27,7 +27,7 @@ import (
 // dump is the input of a run of explain.
 type dump struct {
 	name     string
-	snapshot *checks.Snapshot
+	snapshot *model.Snapshot
 	params   nodepool.Parameters
 }
 
@@ -148,7 +148,7 @@ func (r record) verdict() []any {
 	if r.Cause != nil {
 		causes = append(causes, *r.Cause)
 	}
-	findings := lists.Map(r.result.Findings, func(f checks.Finding) string { return fmt.Sprint(f.Rule, f.Severity, f.Object, f.Subject) })
+	findings := lists.Map(r.result.Findings, func(f model.Finding) string { return fmt.Sprint(f.Rule, f.Severity, f.Object, f.Subject) })
 	return []any{r.Health, r.Since, r.State, r.Rollout, r.rolling, r.Pending, r.Hold, r.Underway != nil, lists.Map(causes, subject), findings}
 }
 

@@ -3,21 +3,21 @@ package explain
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // progressMarks notices progress that has no timestamp, such as fewer pods left to drain.
 type progressMarks struct {
-	marks map[checks.Reference]string
+	marks map[model.Reference]string
 	// advanced is when each mark last changed.
-	advanced map[checks.Reference]time.Time
+	advanced map[model.Reference]time.Time
 }
 
 // see compares objects with their earlier versions, and reports whether one has advanced.
-func (p *progressMarks) see(objects []*checks.Object, now time.Time) (advanced bool) {
+func (p *progressMarks) see(objects []*model.Object, now time.Time) (advanced bool) {
 	if p.marks == nil {
-		p.marks, p.advanced = map[checks.Reference]string{}, map[checks.Reference]time.Time{}
+		p.marks, p.advanced = map[model.Reference]string{}, map[model.Reference]time.Time{}
 	}
 	for _, o := range objects {
 		mark := health.ProgressMark(o)
@@ -30,7 +30,7 @@ func (p *progressMarks) see(objects []*checks.Object, now time.Time) (advanced b
 }
 
 // keepOnly forgets the objects that are gone.
-func (p *progressMarks) keepOnly(exists func(checks.Reference) bool) {
+func (p *progressMarks) keepOnly(exists func(model.Reference) bool) {
 	for ref := range p.marks {
 		if !exists(ref) {
 			delete(p.marks, ref)

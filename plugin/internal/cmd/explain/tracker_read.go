@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
@@ -33,7 +33,7 @@ func (t *tracker) readLists(ctx context.Context) (*view, error) {
 	return t.readLists(ctx)
 }
 
-func (t *tracker) list(ctx context.Context) (*checks.Snapshot, error) {
+func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 	switch {
 	case t.namespaces != nil:
 		return live.Pools(ctx, t.cluster, t.namespaces, nil)
@@ -47,7 +47,7 @@ func (t *tracker) list(ctx context.Context) (*checks.Snapshot, error) {
 
 // listSelected reads the machines only of the clusters with a selected pool. It is false if
 // a control plane is not in the namespace that its name implies.
-func (t *tracker) listSelected(ctx context.Context) (_ *checks.Snapshot, ok bool, err error) {
+func (t *tracker) listSelected(ctx context.Context) (_ *model.Snapshot, ok bool, err error) {
 	own := t.selectedNamespaces()
 	r, err := live.Owners(ctx, t.cluster, own)
 	if err != nil {

@@ -19,9 +19,9 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
@@ -235,7 +235,7 @@ func TestAFailedDiscoveryIsRetried(t *testing.T) {
 	w.withHost()
 	w.failing.Store("/apis/metal3.io/v1alpha1")
 	require.True(t, w.evaluatesAt("2026-09-20 10:30:00"))
-	hostRef := checks.Reference{GroupKind: checks.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}, Namespace: "default", Name: "host"}
+	hostRef := model.Reference{GroupKind: model.GroupKind{Group: "metal3.io", Kind: "BareMetalHost"}, Namespace: "default", Name: "host"}
 	require.False(t, w.knows(hostRef))
 
 	w.failing.Store("")

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -22,7 +22,7 @@ type clusterKey struct{ namespace, name string }
 // staleness says which clusters must be evaluated again. A cluster is the unit, because its
 // pools wait for each other. Only what is known to belong to another cluster is left out.
 type staleness struct {
-	clusters checks.Clusters
+	clusters model.Clusters
 	// known are the clusters of the snapshot, and homes has them by the namespace of their pools.
 	known map[clusterKey]bool
 	homes map[string][]clusterKey
@@ -35,15 +35,15 @@ type staleness struct {
 func (t *tracker) staleClusters(changes []source.Change) *staleness {
 	s := newStaleness(t.listed.snapshot)
 	unwell := map[clusterKey]bool{}
-	changed := map[checks.Reference]bool{}
+	changed := map[model.Reference]bool{}
 	for _, c := range changes {
 		changed[c.Reference] = true
-		changed[checks.Reference{GroupKind: c.GroupKind, Namespace: c.Namespace}] = true
+		changed[model.Reference{GroupKind: c.GroupKind, Namespace: c.Namespace}] = true
 	}
 	for _, p := range t.pools {
 		key := s.keyOf(p.Object)
 		// The namespace and the labels of what a pool has asked for can be those of another cluster.
-		if t.isDue(p) || slices.ContainsFunc(p.asked, func(ref checks.Reference) bool { return changed[ref] }) {
+		if t.isDue(p) || slices.ContainsFunc(p.asked, func(ref model.Reference) bool { return changed[ref] }) {
 			s.keys[key] = true
 		}
 		if p.Health != health.Healthy {
@@ -56,12 +56,12 @@ func (t *tracker) staleClusters(changes []source.Change) *staleness {
 	return s
 }
 
-func newStaleness(snapshot *checks.Snapshot) *staleness {
+func newStaleness(snapshot *model.Snapshot) *staleness {
 	s := &staleness{
-		clusters: checks.FindClusters(snapshot),
+		clusters: model.FindClusters(snapshot),
 		known:    map[clusterKey]bool{}, homes: map[string][]clusterKey{}, keys: map[clusterKey]bool{},
 	}
-	for _, kind := range []checks.GroupKind{nodepool.HostedClusterKind, nodepool.NodePoolKind, pools.ClusterKind} {
+	for _, kind := range []model.GroupKind{nodepool.HostedClusterKind, nodepool.NodePoolKind, pools.ClusterKind} {
 		for _, o := range snapshot.List(kind, "") {
 			if kind == pools.ClusterKind && pools.Hosted(o) {
 				continue
@@ -76,7 +76,7 @@ func newStaleness(snapshot *checks.Snapshot) *staleness {
 }
 
 // keyOf names the cluster of an object, which may be none that is known.
-func (s *staleness) keyOf(o *checks.Object) clusterKey {
+func (s *staleness) keyOf(o *model.Object) clusterKey {
 	plane := clusterKey{namespace: o.Namespace}
 	switch kind := o.GroupKind(); {
 	case kind == nodepool.NodePoolKind:
@@ -124,19 +124,19 @@ func (s *staleness) mark(c source.Change, unwell map[clusterKey]bool) {
 	}
 }
 
-func belongsToNodePool(o *checks.Object) bool {
+func belongsToNodePool(o *model.Object) bool {
 	_, ok := nodepool.Owner(o)
 	return ok
 }
 
 // spares is true for an object of a cluster that needs no evaluation.
-func (s *staleness) spares(o *checks.Object) bool {
+func (s *staleness) spares(o *model.Object) bool {
 	key := s.keyOf(o)
 	return s.known[key] && !s.keys[key]
 }
 
 // leavesOut keeps all Clusters and HostedClusters, which tell what kinds and namespaces mean.
-func (s *staleness) leavesOut(o *checks.Object) bool {
+func (s *staleness) leavesOut(o *model.Object) bool {
 	kind := o.GroupKind()
 	return kind != pools.ClusterKind && kind != nodepool.HostedClusterKind && s.spares(o)
 }
@@ -145,19 +145,19 @@ func (s *staleness) leavesOut(o *checks.Object) bool {
 const batchObjects = 12_000
 
 // batches divides a snapshot by clusters.
-func batches(whole *checks.Snapshot) []*checks.Snapshot {
+func batches(whole *model.Snapshot) []*model.Snapshot {
 	return divide(whole, 1+whole.Objects()/batchObjects)
 }
 
-func divide(whole *checks.Snapshot, parts int) []*checks.Snapshot {
+func divide(whole *model.Snapshot, parts int) []*model.Snapshot {
 	if parts == 1 {
-		return []*checks.Snapshot{whole}
+		return []*model.Snapshot{whole}
 	}
 	s := newStaleness(whole)
 	keys := slices.SortedFunc(maps.Keys(s.known), func(a, b clusterKey) int {
 		return cmp.Or(cmp.Compare(a.namespace, b.namespace), cmp.Compare(a.name, b.name))
 	})
-	out := make([]*checks.Snapshot, parts)
+	out := make([]*model.Snapshot, parts)
 	for part := range out {
 		clear(s.keys)
 		for i := part; i < len(keys); i += parts {

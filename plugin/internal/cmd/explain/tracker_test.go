@@ -10,11 +10,11 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -34,14 +34,14 @@ func demoTracker(t *testing.T) *tracker {
 }
 
 // judged evaluates without a cluster.
-func (t *tracker) judged(s *checks.Snapshot) []tracked {
+func (t *tracker) judged(s *model.Snapshot) []tracked {
 	v := t.newView()
 	v.judge(s)
 	return lists.Map(v.records(), func(r record) tracked { return t.track(r, func(text string) string { return text }, nil) })
 }
 
 // after gives the records after one object came or went, and how many were evaluated.
-func (t *tracker) after(before []tracked, now *checks.Snapshot, o *checks.Object) (records []tracked, evaluated int) {
+func (t *tracker) after(before []tracked, now *model.Snapshot, o *model.Object) (records []tracked, evaluated int) {
 	t.listed, t.pools = &view{snapshot: now}, before
 	stale := t.staleClusters([]source.Change{{Reference: o.Reference(), Object: o}})
 	if stale.all {
@@ -59,7 +59,7 @@ func TestEvaluatingTheChangedClusterIsLikeEvaluatingAll(t *testing.T) {
 	whole, wholeRecords := tr.listed.snapshot, tr.pools
 	partial := 0
 	for _, o := range whole.All() {
-		less := whole.Without(func(other *checks.Object) bool { return other == o })
+		less := whole.Without(func(other *model.Object) bool { return other == o })
 		if !sameKinds(whole, less) {
 			continue
 		}
@@ -89,11 +89,11 @@ func TestWhatMakesAClusterStale(t *testing.T) {
 	}
 	first := &tr.pools[0]
 	own := map[clusterKey]bool{{namespace: live.PlaneOf(first.Object)}: true}
-	change := func(kind checks.GroupKind, namespace string) []source.Change {
-		o := &checks.Object{APIVersion: "v1", Kind: kind.Kind, Namespace: namespace, Name: "x"}
+	change := func(kind model.GroupKind, namespace string) []source.Change {
+		o := &model.Object{APIVersion: "v1", Kind: kind.Kind, Namespace: namespace, Name: "x"}
 		return []source.Change{{Reference: o.Reference(), Object: o}}
 	}
-	event := change(checks.GroupKind{Kind: "Event"}, live.PlaneOf(first.Object))
+	event := change(model.GroupKind{Kind: "Event"}, live.PlaneOf(first.Object))
 
 	assert.Empty(t, tr.staleClusters(nil).keys)
 	assert.True(t, tr.staleClusters([]source.Change{{}}).all)
@@ -106,9 +106,9 @@ func TestWhatMakesAClusterStale(t *testing.T) {
 	assert.Equal(t, own, tr.staleClusters(event).keys)
 	last := tr.pools[len(tr.pools)-1]
 	require.NotEqual(t, first.Namespace, last.Namespace)
-	assert.Subset(t, tr.staleClusters(change(checks.GroupKind{Kind: "ClusterClass"}, last.Namespace)).keys, own)
-	assert.NotSubset(t, tr.staleClusters(change(checks.GroupKind{Kind: "Event"}, last.Namespace)).keys, own)
-	assert.True(t, tr.staleClusters([]source.Change{{Reference: checks.Reference{GroupKind: install.DeploymentKind, Namespace: last.Namespace}}}).all)
+	assert.Subset(t, tr.staleClusters(change(model.GroupKind{Kind: "ClusterClass"}, last.Namespace)).keys, own)
+	assert.NotSubset(t, tr.staleClusters(change(model.GroupKind{Kind: "Event"}, last.Namespace)).keys, own)
+	assert.True(t, tr.staleClusters([]source.Change{{Reference: model.Reference{GroupKind: install.DeploymentKind, Namespace: last.Namespace}}}).all)
 	first.Health, first.Due = health.Healthy, tr.Clock
 	assert.Equal(t, own, tr.staleClusters(nil).keys)
 }

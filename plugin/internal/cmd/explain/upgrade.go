@@ -9,11 +9,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -78,15 +78,15 @@ func (o *upgradeOptions) addInstallations(ctx context.Context, v *view, c *sourc
 		return err
 	}
 	v.snapshot = v.snapshot.With(inventory.Snapshot().All()...)
-	wanted := lists.Concat(o.upgrades, func(u plannedUpgrade) []checks.Reference { return install.DefaultObjects(u.controller) })
-	return v.addObjects(ctx, c, lists.Filter(wanted, func(r checks.Reference) bool { return r.GroupKind == install.DeploymentKind }))
+	wanted := lists.Concat(o.upgrades, func(u plannedUpgrade) []model.Reference { return install.DefaultObjects(u.controller) })
+	return v.addObjects(ctx, c, lists.Filter(wanted, func(r model.Reference) bool { return r.GroupKind == install.DeploymentKind }))
 }
 
 // assess applies the advisories to the chosen pools.
 func (v *view) assess() advisory.Assessment {
 	return advisory.Assess(advisory.Input{
 		Changes: lists.Map(v.upgrades, v.plan), Existing: v.snapshot, Complete: true, Parameters: v.params,
-		Selects: func(o *checks.Object) bool { return !v.left[o] && v.part.owns(o) && !isCluster(o) },
+		Selects: func(o *model.Object) bool { return !v.left[o] && v.part.owns(o) && !isCluster(o) },
 	})
 }
 
@@ -103,9 +103,9 @@ func (v *view) markUpgraded() {
 }
 
 // upgradeResult is what the upgrades would do to the chosen pools as a whole.
-func (v *view) upgradeResult() checks.Result {
+func (v *view) upgradeResult() model.Result {
 	if len(v.upgrades) == 0 {
-		return checks.Result{}
+		return model.Result{}
 	}
 	result := v.assess().Result()
 	result.Findings = asErrors(result.Findings)
@@ -113,17 +113,17 @@ func (v *view) upgradeResult() checks.Result {
 }
 
 // asErrors raises matching advisories, since there is no gate here that would refuse the rollout.
-func asErrors(findings []checks.Finding) []checks.Finding {
+func asErrors(findings []model.Finding) []model.Finding {
 	for i, f := range findings {
-		if f.Rule == advisory.AdvisoryRule && f.Severity == checks.Warning {
-			findings[i].Severity = checks.Error
+		if f.Rule == advisory.AdvisoryRule && f.Severity == model.Warning {
+			findings[i].Severity = model.Error
 		}
 	}
 	return findings
 }
 
 // isCluster is true for the source of pools that a topology has not created, which explain does not list.
-func isCluster(o *checks.Object) bool { return o.Kind == "Cluster" }
+func isCluster(o *model.Object) bool { return o.Kind == "Cluster" }
 
 func (v *view) plan(u plannedUpgrade) advisory.Change {
 	var from version.Version

@@ -9,13 +9,13 @@ import (
 
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -28,7 +28,7 @@ import (
 // view is what one input, files or a cluster, says about the chosen pools.
 type view struct {
 	*Options
-	snapshot  *checks.Snapshot
+	snapshot  *model.Snapshot
 	namespace string
 	total     int
 	// pools are NodePools, clusterPools those of Cluster API alone; both are
@@ -46,7 +46,7 @@ type view struct {
 	// rows stand for the pools where nobody asks for more.
 	rows report.Rows
 	// left are pools of the input that the report does not speak about.
-	left map[*checks.Object]bool
+	left map[*model.Object]bool
 	// changes are those since an earlier input, nil when none was given.
 	changes *since.Comparison
 	// unread says what was left out to spare the cluster, "" when nothing was.
@@ -54,16 +54,16 @@ type view struct {
 	// management is the cluster that was read, nil for files.
 	management *source.Cluster
 	// workloadGaps say what --workload could not read.
-	workloadGaps []checks.NotEvaluated
+	workloadGaps []model.NotEvaluated
 	// bundleGaps say that a trust bundle could not be read.
-	bundleGaps []checks.NotEvaluated
+	bundleGaps []model.NotEvaluated
 	// asked has what each pool wanted for its cause, and unanswered the reads that ended in an error.
-	asked      map[checks.Reference][]checks.Reference
-	unanswered map[checks.Reference]bool
+	asked      map[model.Reference][]model.Reference
+	unanswered map[model.Reference]bool
 	// sparing is true for a part of a fleet whose origins are too many to read.
 	sparing bool
 	// holds tells the pools that are this view's where manifests define a name twice, else it is nil.
-	holds func(*checks.Object) bool
+	holds func(*model.Object) bool
 }
 
 // Look reads an input and explains the chosen pools.
@@ -147,7 +147,7 @@ func (v *view) addDetails(ctx context.Context, c *source.Cluster) error {
 }
 
 // choose applies the selection to a snapshot. It returns the NodePools, and keeps the others.
-func (v *view) choose(s *checks.Snapshot) (*nodepool.Fleet, []*checks.Object) {
+func (v *view) choose(s *model.Snapshot) (*nodepool.Fleet, []*model.Object) {
 	v.snapshot = s
 	fleet, all := nodepool.NewFleet(s, v.params), s.List(nodepool.NodePoolKind, "")
 	own := pools.Find(pools.Input{Snapshot: withTopologyPools(s), Now: v.params.Now, Clock: v.params.Clock, Controllers: v.controllers, Claimed: fleet.Claims})
@@ -164,7 +164,7 @@ func (v *view) choose(s *checks.Snapshot) (*nodepool.Fleet, []*checks.Object) {
 		v.names = selection.resolved(v.named)
 	}
 	selection.names = v.names
-	var chosen []*checks.Object
+	var chosen []*model.Object
 	chosen, v.clusterPools, v.missing = selection.pick(all, own)
 	for _, name := range v.params.Strangers(all) {
 		v.missing = append(v.missing, poolname.Ref{Text: name, Name: name})
@@ -174,7 +174,7 @@ func (v *view) choose(s *checks.Snapshot) (*nodepool.Fleet, []*checks.Object) {
 }
 
 // judge links and explains the chosen pools of a snapshot.
-func (v *view) judge(s *checks.Snapshot) {
+func (v *view) judge(s *model.Snapshot) {
 	fleet, chosen := v.choose(s)
 	if len(chosen)+len(v.clusterPools) > 1 && v.holds == nil && v.tabular() {
 		v.list(fleet, chosen)
@@ -183,7 +183,7 @@ func (v *view) judge(s *checks.Snapshot) {
 
 	noteDumpAge := v.dumpAgeNoter()
 	v.pools = make([]*nodepool.Pool, len(chosen))
-	parallel.Each(parallel.Processors, chosen, func(i int, o *checks.Object) {
+	parallel.Each(parallel.Processors, chosen, func(i int, o *model.Object) {
 		v.pools[i] = fleet.Pool(o)
 		hazards.Explain(v.pools[i])
 		noteDumpAge(v.pools[i].Health())
@@ -208,14 +208,14 @@ func (v *view) tabular() bool {
 
 // list explains the pools and keeps their rows: a large fleet costs little more than
 // its table.
-func (v *view) list(fleet *nodepool.Fleet, chosen []*checks.Object) {
+func (v *view) list(fleet *nodepool.Fleet, chosen []*model.Object) {
 	noteDumpAge := v.dumpAgeNoter()
 	collector := newRowCollector(len(chosen) + len(v.clusterPools))
 	rows := report.RowMaker{
 		Rows:    make(report.Rows, len(chosen)+len(v.clusterPools)),
 		Reasons: slices.ContainsFunc(v.Targets, func(t cli.Target) bool { return t.Format.Reasons }),
 	}
-	parallel.Each(parallel.Processors, chosen, func(i int, o *checks.Object) {
+	parallel.Each(parallel.Processors, chosen, func(i int, o *model.Object) {
 		p := fleet.Pool(o)
 		p.Brief = true
 		hazards.Explain(p)
@@ -235,8 +235,8 @@ func (v *view) list(fleet *nodepool.Fleet, chosen []*checks.Object) {
 
 // leave notes the pools that are not reported: neither the chosen NodePools nor the
 // pools of Cluster API that are left.
-func (v *view) leave(all []*checks.Object, own []*pools.Pool, chosen []*checks.Object) {
-	v.left = map[*checks.Object]bool{}
+func (v *view) leave(all []*model.Object, own []*pools.Pool, chosen []*model.Object) {
+	v.left = map[*model.Object]bool{}
 	for _, o := range slices.Concat(all, objectsOf(own)) {
 		v.left[o] = true
 	}
@@ -245,8 +245,8 @@ func (v *view) leave(all []*checks.Object, own []*pools.Pool, chosen []*checks.O
 	}
 }
 
-func objectsOf(own []*pools.Pool) []*checks.Object {
-	return lists.Map(own, func(p *pools.Pool) *checks.Object { return p.Object })
+func objectsOf(own []*pools.Pool) []*model.Object {
+	return lists.Map(own, func(p *pools.Pool) *model.Object { return p.Object })
 }
 
 // document is the report of the view.
@@ -257,7 +257,7 @@ func (v *view) document() *report.Explain {
 	doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, v.bundleGaps...)
 	doc.Result.Merge(v.upgradeResult())
 	if v.unread != "" {
-		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
 			ID: "pool-origins", Because: v.unread, Rules: []string{"rollout/engine-newer"}, How: "specify a pool or a Cluster",
 		})
 	}
@@ -270,7 +270,7 @@ func (v *view) document() *report.Explain {
 // judged tells that the report speaks about everything but the pools that were not
 // chosen.
 func (v *view) judged() suppression.Judged {
-	return suppression.Judged{Clock: v.Clock, Snapshots: []*checks.Snapshot{v.snapshot}, Covers: func(o *checks.Object) bool { return !v.left[o] && v.part.owns(o) }}
+	return suppression.Judged{Clock: v.Clock, Snapshots: []*model.Snapshot{v.snapshot}, Covers: func(o *model.Object) bool { return !v.left[o] && v.part.owns(o) }}
 }
 
 // MissingError is about names that no pool has.
@@ -291,8 +291,8 @@ func (v *view) MissingError() error {
 	case v.namespace != "":
 		where = "in namespace " + v.namespace + " of the cluster"
 	}
-	others := lists.Set(lists.Map(slices.Collect(maps.Keys(v.left)), func(o *checks.Object) string { return o.Name }))
-	near, isNear := checks.Nearest(v.missing[0].Name, others)
+	others := lists.Set(lists.Map(slices.Collect(maps.Keys(v.left)), func(o *model.Object) string { return o.Name }))
+	near, isNear := model.Nearest(v.missing[0].Name, others)
 	switch {
 	case elsewhere != "":
 		where += ": " + elsewhere
@@ -330,7 +330,7 @@ func (v *view) nothing() string {
 // ownerless names a NodePool of which the input holds the workload alone, as a dump
 // of the control plane's namespace does.
 func (v *view) ownerless() string {
-	for _, gk := range []checks.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind} {
+	for _, gk := range []model.GroupKind{nodepool.MachineDeploymentKind, nodepool.MachineSetKind} {
 		for _, o := range v.snapshot.List(gk, "") {
 			if _, ok := nodepool.Owner(o); ok {
 				return " " + ownerMissing(o)
@@ -377,7 +377,7 @@ func namespacesOf(names []poolname.Ref) (out []string, ok bool) {
 }
 
 // readLive reads a namespace, or all of them, as far as the shard needs it.
-func (o *Options) readLive(ctx context.Context, c *source.Cluster, namespace string) (*checks.Snapshot, error) {
+func (o *Options) readLive(ctx context.Context, c *source.Cluster, namespace string) (*model.Snapshot, error) {
 	var own []string
 	if namespace != "" {
 		own = []string{namespace}
@@ -387,7 +387,7 @@ func (o *Options) readLive(ctx context.Context, c *source.Cluster, namespace str
 	}
 	own, err := o.part.survey(ctx, c, own)
 	if err != nil || len(own) == 0 {
-		return checks.NewBuilder().Snapshot(), err
+		return model.NewBuilder().Snapshot(), err
 	}
 	return live.Pools(ctx, c, own, o.part.owns)
 }
@@ -402,7 +402,7 @@ func (v *view) addPayloads(ctx context.Context, c *source.Cluster) error {
 }
 
 // addObjects reads single objects, and explains again with them.
-func (v *view) addObjects(ctx context.Context, c *source.Cluster, wanted []checks.Reference) error {
+func (v *view) addObjects(ctx context.Context, c *source.Cluster, wanted []model.Reference) error {
 	if len(wanted) == 0 {
 		return nil
 	}

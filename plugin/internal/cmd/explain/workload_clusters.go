@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/pods"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live/workload"
@@ -42,7 +42,7 @@ type clusterMember struct {
 // addWorkloadClusters reads the cluster of each pool that is not Healthy, and refines its cause.
 func (v *view) addWorkloadClusters(ctx context.Context, reader *workload.Reader) error {
 	clusters := lists.Groups(v.unwellMembers(), func(m clusterMember) workloadcluster.ID { return m.cluster })
-	gaps := make([][]checks.NotEvaluated, len(clusters))
+	gaps := make([][]model.NotEvaluated, len(clusters))
 	errs := make([]error, len(clusters))
 	parallel.Each(workloadReaders, clusters, func(i int, members []clusterMember) {
 		gaps[i], errs[i] = v.refine(ctx, reader, members)
@@ -83,7 +83,7 @@ func (m clusterMember) isUnwell() bool {
 }
 
 // refine reads one cluster for its pools.
-func (v *view) refine(ctx context.Context, reader *workload.Reader, members []clusterMember) ([]checks.NotEvaluated, error) {
+func (v *view) refine(ctx context.Context, reader *workload.Reader, members []clusterMember) ([]model.NotEvaluated, error) {
 	id := members[0].cluster
 	wanted := slices.ContainsFunc(members, func(m clusterMember) bool { return health.WantsWorkload(m.report.Assessment) })
 	if !wanted && !reader.Selects(id) {
@@ -92,7 +92,7 @@ func (v *view) refine(ctx context.Context, reader *workload.Reader, members []cl
 
 	objects, err := reader.Read(ctx, id)
 	if unavailable, ok := errors.AsType[*workloadcluster.UnavailableError](err); ok {
-		return []checks.NotEvaluated{workloadGap(id, *unavailable)}, nil
+		return []model.NotEvaluated{workloadGap(id, *unavailable)}, nil
 	}
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (v *view) refine(ctx context.Context, reader *workload.Reader, members []cl
 
 	cluster.DrainRules = v.liveDrainRules(ctx, health.MachineNamespace(members[0].report))
 
-	var gaps []checks.NotEvaluated
+	var gaps []model.NotEvaluated
 	seen := map[workloadcluster.UnavailableError]bool{}
 	for _, m := range members {
 		if unavailable := health.Refine(m.report, cluster, pods.Find); unavailable != nil && !seen[*unavailable] {
@@ -118,7 +118,7 @@ func (v *view) refine(ctx context.Context, reader *workload.Reader, members []cl
 
 // liveDrainRules is empty if the rules cannot be listed. Obstacles are also checked against the
 // Machine's message, so explain does not need that right.
-func (v *view) liveDrainRules(ctx context.Context, namespace string) []*checks.Object {
+func (v *view) liveDrainRules(ctx context.Context, namespace string) []*model.Object {
 	if v.management == nil {
 		return nil
 	}
@@ -127,6 +127,6 @@ func (v *view) liveDrainRules(ctx context.Context, namespace string) []*checks.O
 	return rules
 }
 
-func workloadGap(id workloadcluster.ID, e workloadcluster.UnavailableError) checks.NotEvaluated {
-	return checks.NotEvaluated{ID: "workload-cluster", Because: "workload cluster " + id.String() + ": " + mask.Message(e.Because), How: e.How}
+func workloadGap(id workloadcluster.ID, e workloadcluster.UnavailableError) model.NotEvaluated {
+	return model.NotEvaluated{ID: "workload-cluster", Because: "workload cluster " + id.String() + ": " + mask.Message(e.Because), How: e.How}
 }

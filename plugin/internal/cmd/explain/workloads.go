@@ -5,27 +5,27 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // namedWorkloads are the MachineDeployments of NodePools that md/NAME means.
-func namedWorkloads(s *checks.Snapshot, namespace string, n poolname.Ref) []*checks.Object {
+func namedWorkloads(s *model.Snapshot, namespace string, n poolname.Ref) []*model.Object {
 	if n.Kind != "machinedeployment" || n.Name == "" {
 		return nil
 	}
-	return lists.Filter(s.List(nodepool.MachineDeploymentKind, namespace), func(o *checks.Object) bool {
+	return lists.Filter(s.List(nodepool.MachineDeploymentKind, namespace), func(o *model.Object) bool {
 		_, hosted := nodepool.Owner(o)
 		return hosted && n.Selects(poolname.Of(o, ""))
 	})
 }
 
 // ownersOfWorkloads are the NodePools that the selection names by their MachineDeployments.
-func ownersOfWorkloads(s *checks.Snapshot, sel selection) map[string]poolname.Ref {
+func ownersOfWorkloads(s *model.Snapshot, sel selection) map[string]poolname.Ref {
 	out := map[string]poolname.Ref{}
 	for _, n := range sel.names {
 		for _, o := range namedWorkloads(s, sel.namespace, n) {
@@ -36,7 +36,7 @@ func ownersOfWorkloads(s *checks.Snapshot, sel selection) map[string]poolname.Re
 	return out
 }
 
-func ownerMissing(workload *checks.Object) string {
+func ownerMissing(workload *model.Object) string {
 	owner, _ := nodepool.Owner(workload)
 	namespace, _, _ := strings.Cut(owner, "/")
 	return fmt.Sprintf("%s %s/%s belongs to NodePool %s, which is not in the input: add it with kubectl get nodepools,hostedclusters -n %s -o yaml",

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -32,12 +32,12 @@ const indexKey = "config.k8s.io/rollout-pin-index"
 
 // builtItem is an object as the build will print it, and the item that it comes from.
 type builtItem struct {
-	checks.Value
-	given checks.Value
+	model.Value
+	given model.Value
 }
 
 // unfinished reports whether kustomize will still rename or drop an item, or update references to it.
-func unfinished(item checks.Value) bool {
+func unfinished(item model.Value) bool {
 	annotations := item.Get("metadata", "annotations")
 	if annotations.Get(previousNamesKey).Exists() || annotations.Get(needsHashKey).Exists() {
 		return true
@@ -81,7 +81,7 @@ func (c *fnCall) finishBuild(resourceList []byte) ([]byte, error) {
 	return resourceList, c.readBuilt(resourceList)
 }
 
-func renamed(item checks.Value) bool {
+func renamed(item model.Value) bool {
 	annotations := item.Get("metadata", "annotations")
 	if annotations.Get(needsHashKey).Exists() {
 		return true

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
@@ -66,7 +66,7 @@ func judgeChange(ctx context.Context, req checkrun.Request, call *fnCall) (*repo
 		req.PoolsOptional = call.poolsOptional()
 		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
 		if len(req.Groups) == 0 {
-			return report.NewCheck(req.Policy.Options().Profile, nil, checks.Result{}), nil
+			return report.NewCheck(req.Policy.Options().Profile, nil, model.Result{}), nil
 		}
 	}
 	result, err := checkrun.Run(ctx, req)

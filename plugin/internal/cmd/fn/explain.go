@@ -8,12 +8,12 @@ import (
 
 	"sigs.k8s.io/kustomize/kyaml/fn/framework"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -22,16 +22,16 @@ import (
 
 // judgePools explains the pools of the items and the base. Of an object that both have,
 // the copy from a cluster counts, because only that one has a status.
-func (o *fnOptions) judgePools(ctx context.Context, _ *checkrun.Request, call *fnCall) (checks.Result, error) {
-	entry := call.record.Open(coverage.PoolStates, checks.NotEvaluated{
+func (o *fnOptions) judgePools(ctx context.Context, _ *checkrun.Request, call *fnCall) (model.Result, error) {
+	entry := call.record.Open(coverage.PoolStates, model.NotEvaluated{
 		ID: "input", Because: "the items and the base have no pool to explain", How: "give a dump of the management cluster as spec.base.files",
 	})
 
 	doc, err := o.explainReport(ctx, call)
 	if err != nil {
-		return checks.Result{}, err
+		return model.Result{}, err
 	}
-	result := checks.Result{NotEvaluated: doc.NotEvaluated()}
+	result := model.Result{NotEvaluated: doc.NotEvaluated()}
 	for _, f := range doc.Findings() {
 		result.Findings = append(result.Findings, *f)
 	}
@@ -84,14 +84,14 @@ func (o *fnOptions) explainReport(ctx context.Context, call *fnCall) (*report.Ex
 
 // poolState is what a result says about a pool, or about one of its Secrets.
 type poolState struct {
-	pool *checks.ObjectRef
+	pool *model.ObjectRef
 	// about is "state" or "secret".
 	about   string
 	message string
 	tags    map[string]string
 }
 
-func newPoolState[State ~string](o *checks.Object, status pool.Status, candidates []State) poolState {
+func newPoolState[State ~string](o *model.Object, status pool.Status, candidates []State) poolState {
 	names := lists.Map(candidates, func(s State) string { return string(s) })
 	s := poolState{
 		pool: o.Ref(), about: "state", message: string(status.Health) + ": " + status.Summary,
@@ -104,7 +104,7 @@ func newPoolState[State ~string](o *checks.Object, status pool.Status, candidate
 	return s
 }
 
-func newSecretState(o *checks.Object, secret nodepool.Verdict) poolState {
+func newSecretState(o *model.Object, secret nodepool.Verdict) poolState {
 	s := poolState{
 		pool: o.Ref(), about: "secret", message: secret.Name + " " + string(secret.Fate) + ": " + strings.Join(secret.Because, "; "),
 		tags: map[string]string{"secret": secret.Name, "verdict": string(secret.Fate)},

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
@@ -116,7 +116,7 @@ func (o *fnOptions) judge(ctx context.Context, call *fnCall) (*report.Check, int
 	// Each group applies suppressions as its command does.
 	for _, group := range []struct {
 		name  string
-		judge func(context.Context, *checkrun.Request, *fnCall) (checks.Result, error)
+		judge func(context.Context, *checkrun.Request, *fnCall) (model.Result, error)
 	}{{"render", o.judgeRender}, {"explain", o.judgePools}, {"lint", o.judgeModules}} {
 		if !call.settings.Evaluates(group.name) {
 			continue
@@ -171,7 +171,7 @@ const StampKey = "rollout-pin.dev/checked"
 
 func (c *fnCall) stamp() error {
 	for i, n := range c.nodes {
-		if i >= len(c.items) || !checkrun.Reads(checks.NewObject(c.items[i].Node(), checks.Origin{}).GroupKind()) {
+		if i >= len(c.items) || !checkrun.Reads(model.NewObject(c.items[i].Node(), model.Origin{}).GroupKind()) {
 			continue
 		}
 		if err := n.PipeE(kyaml.SetAnnotation(StampKey, "passed")); err != nil {

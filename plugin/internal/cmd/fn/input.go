@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/kio"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -30,7 +30,7 @@ type fnCall struct {
 	settings *config.Loaded
 	emit     string
 	// items are prepared trees for the rules, nodes the same items for the echo.
-	items []checks.Value
+	items []model.Value
 	nodes []*kyaml.RNode
 	rw    *kio.ByteReadWriter
 	// built are the items as the build will print them: with their final names, and
@@ -41,7 +41,7 @@ type fnCall struct {
 	// manifests are the built items as one List, without what the orchestrator added to them.
 	manifests []byte
 	// modules maps the name of each module tree to the ConfigMap that holds it.
-	modules map[string]*checks.Object
+	modules map[string]*model.Object
 	// states are the results of the explain group that are no findings.
 	states []poolState
 }
@@ -155,8 +155,8 @@ func (c *fnCall) baseInput() (names []string, stdin []byte, err error) {
 
 // validList refuses a ResourceList whose items are not plainly there: what is not
 // judged must not pass.
-func validList(root checks.Value) error {
-	for _, d := range checks.RepeatedKeys(root, checks.Origin{File: "<stdin>"}) {
+func validList(root model.Value) error {
+	for _, d := range model.RepeatedKeys(root, model.Origin{File: "<stdin>"}) {
 		if !strings.ContainsAny(d.Path, ".[") {
 			return fmt.Errorf("<stdin>:%d: key %s appears twice, first in line %d", d.Second.Line, d.Path, d.First.Line)
 		}

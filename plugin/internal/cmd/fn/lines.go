@@ -3,8 +3,8 @@ package fn
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -52,7 +52,7 @@ func (c *fnCall) verdict(doc *report.Check) string {
 	return coverage.Of(doc).Caveat()
 }
 
-func (c *fnCall) findingLine(f *checks.Finding) string {
+func (c *fnCall) findingLine(f *model.Finding) string {
 	parts := []string{string(f.Severity), f.Rule}
 	if f.Object != nil {
 		parts = append(parts, f.Object.Kind, strings.TrimPrefix(f.Object.Namespace+"/"+f.Object.Name, "/"))
@@ -69,11 +69,11 @@ func (c *fnCall) findingLine(f *checks.Finding) string {
 }
 
 // fixOf is the finding's own fix. An error or warning without one gets that of its rule.
-func fixOf(f *checks.Finding) string {
+func fixOf(f *model.Finding) string {
 	if f.Fix != nil && f.Fix.Description != "" {
 		return f.Fix.Description
 	}
-	if f.Severity == checks.Info {
+	if f.Severity == model.Info {
 		return ""
 	}
 	rule, _ := catalog.Named(f.Rule)

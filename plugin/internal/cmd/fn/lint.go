@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
@@ -16,23 +16,23 @@ import (
 
 // judgeModules lints the folders that the functionConfig names, and the ConfigMaps among
 // the items that hold module files.
-func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call *fnCall) (checks.Result, error) {
-	entry := call.record.Open(coverage.Modules, checks.NotEvaluated{
+func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call *fnCall) (model.Result, error) {
+	entry := call.record.Open(coverage.Modules, model.NotEvaluated{
 		ID: "input", Because: "there is no pool module to lint", How: "list its folder under spec.modules, or add a ConfigMap of its .tf files to the items",
 	})
 
 	linter := modulelint.Linter{Runtime: module.Terraform, Ignore: req.Policy.Options().Ignore, Log: o.ErrOut}
 	inFolders, err := lintFolders(linter, lists.Distinct(call.settings.Modules))
 	if err != nil {
-		return checks.Result{}, err
+		return model.Result{}, err
 	}
 
-	items := lists.Map(call.items, func(item checks.Value) *checks.Object { return checks.NewObject(item.Node(), checks.Origin{}) })
+	items := lists.Map(call.items, func(item model.Value) *model.Object { return model.NewObject(item.Node(), model.Origin{}) })
 	inItems, others, err := linter.ConfigMaps(items)
 	if err != nil {
-		return checks.Result{}, err
+		return model.Result{}, err
 	}
-	call.modules = map[string]*checks.Object{}
+	call.modules = map[string]*model.Object{}
 	for _, m := range inItems {
 		call.modules[m.Tree.Name] = m.ConfigMap
 	}
@@ -41,7 +41,7 @@ func (o *fnOptions) judgeModules(_ context.Context, req *checkrun.Request, call 
 	doc := modulelint.Report(modules)
 	entry.Examined(len(modules))
 	for _, m := range others {
-		entry.Missed(checks.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "declare the inputs of the contract if it is meant to be one"})
+		entry.Missed(model.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "declare the inputs of the contract if it is meant to be one"})
 	}
 	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	return doc.Result, err

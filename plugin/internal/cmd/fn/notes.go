@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -25,17 +25,17 @@ func noteLines(doc *report.Check) []string {
 		return lines
 	}
 
-	ids := lists.Set(lists.Map(routine, func(n checks.NotEvaluated) string { return n.ID }))
+	ids := lists.Set(lists.Map(routine, func(n model.NotEvaluated) string { return n.ID }))
 	return append(lines, "not evaluated for lack of input: "+strings.Join(ids, ", ")+"; see `kubectl rollout-pin rules explain ID`")
 }
 
-func noteLine(n checks.NotEvaluated) string {
+func noteLine(n model.NotEvaluated) string {
 	return report.Clean("not evaluated " + n.ID + ": " + n.Because)
 }
 
 // helpLines send an author whom the gate blocks to the guide.
 func helpLines(doc *report.Check) []string {
-	blocks := func(f *checks.Finding) bool { return f.Suppressed == nil && gate.Enforces(f.Rule) }
+	blocks := func(f *model.Finding) bool { return f.Suppressed == nil && gate.Enforces(f.Rule) }
 	if doc.FailOn == "never" || !slices.ContainsFunc(doc.Findings(), blocks) {
 		return nil
 	}

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/kustomize/api/konfig"
 	"sigs.k8s.io/kustomize/api/types"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // buildConfig is what the kustomizations of a build say about references. Kustomize does
@@ -109,10 +109,10 @@ type nameReference struct {
 
 // usualReferences is a kustomize configuration under which every reference of the Cluster
 // API and HyperShift objects among the items follows its target.
-func usualReferences(items []checks.Value) []byte {
+func usualReferences(items []model.Value) []byte {
 	var references []nameReference
 	for _, item := range items {
-		group := checks.GroupOf(item.Get("apiVersion").Text())
+		group := model.GroupOf(item.Get("apiVersion").Text())
 		if !strings.HasSuffix(group, "cluster.x-k8s.io") && group != "hypershift.openshift.io" {
 			continue
 		}
@@ -130,7 +130,7 @@ func usualReferences(items []checks.Value) []byte {
 	return text
 }
 
-func referencesIn(v checks.Value, path string) []nameReference {
+func referencesIn(v model.Value, path string) []nameReference {
 	var out []nameReference
 	if kind := v.Get("kind").Text(); kind != "" && v.Get("name").IsScalar() {
 		out = append(out, nameReference{kind, []types.FieldSpec{{Path: path + "/name"}}})

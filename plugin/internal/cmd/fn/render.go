@@ -11,9 +11,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
@@ -28,7 +28,7 @@ var orchestratorFields = render.Globs(append(lists.Map(orchestratorPrefixes, fun
 	return "/metadata/annotations/" + strings.ReplaceAll(prefix, "/", "~1") + "*"
 }), "/metadata/annotations/rollout-pin.dev~1checked"))
 
-var noRenderPin = checks.NotEvaluated{
+var noRenderPin = model.NotEvaluated{
 	ID:      "base",
 	Rules:   []string{"render/missing-bump"},
 	Because: "there is no RenderPin to compare the items with",
@@ -37,15 +37,15 @@ var noRenderPin = checks.NotEvaluated{
 
 // judgeRender compares the items with a RenderPin, and those that carry a render version
 // with the base.
-func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call *fnCall) (checks.Result, error) {
+func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call *fnCall) (model.Result, error) {
 	pin, name, err := o.renderPin(ctx, call)
 	if err != nil {
-		return checks.Result{}, err
+		return model.Result{}, err
 	}
-	readBase := sync.OnceValues(func() ([]*checks.Object, error) { return call.baseObjects(ctx) })
+	readBase := sync.OnceValues(func() ([]*model.Object, error) { return call.baseObjects(ctx) })
 	found, err := call.compareVersions(ctx, readBase, req.Input.Files.Namespace)
 	if err != nil {
-		return checks.Result{}, err
+		return model.Result{}, err
 	}
 
 	entry := call.record.Open(coverage.RenderVersions, noRenderPin)
@@ -54,7 +54,7 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 		found.Subjects++
 		base, _ := readBase() // no objects do not match the pin
 		if err := call.compareWithPin(ctx, pin, name, base, &found.Result); err != nil {
-			return checks.Result{}, err
+			return model.Result{}, err
 		}
 	case found.Subjects > 0 && !call.hasBase():
 		found.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
@@ -72,19 +72,19 @@ func (o *fnOptions) judgeRender(ctx context.Context, req *checkrun.Request, call
 		return doc.Result, nil
 	}
 	items := source.Memory(lists.Map(call.built, builtItem.Node), req.Input.Files.Namespace, nil)
-	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Snapshots: []*checks.Snapshot{items}})
+	err = req.Suppressions.Apply(doc, suppression.Judged{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
 	return doc.Result, err
 }
 
 // lists reports whether the functionConfig names a group, rather than leaving it to the default.
 func (c *fnCall) lists(group string) bool { return slices.Contains(c.settings.Checks, group) }
 
-func renderNotCompared(object *checks.ObjectRef, because, how string) checks.Result {
-	return checks.Result{NotEvaluated: []checks.NotEvaluated{{ID: "base", Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
+func renderNotCompared(object *model.ObjectRef, because, how string) model.Result {
+	return model.Result{NotEvaluated: []model.NotEvaluated{{ID: "base", Rules: []string{"render/missing-bump"}, Object: object, Because: because, How: how}}}
 }
 
 // compareVersions gives the items and the base to the gate's render check.
-func (c *fnCall) compareVersions(ctx context.Context, readBase func() ([]*checks.Object, error), namespace string) (rendercheck.Result, error) {
+func (c *fnCall) compareVersions(ctx context.Context, readBase func() ([]*model.Object, error), namespace string) (rendercheck.Result, error) {
 	var out rendercheck.Result
 	versioned := slices.ContainsFunc(c.items, rendercheck.HasVersion)
 	base, err := readBase()
@@ -120,17 +120,17 @@ func (c *fnCall) compareVersions(ctx context.Context, readBase func() ([]*checks
 	return out, nil
 }
 
-func hasVersion(o *checks.Object) bool { return rendercheck.HasVersion(o.Value) }
+func hasVersion(o *model.Object) bool { return rendercheck.HasVersion(o.Value) }
 
 // alignNamespaces spells the default namespace in the base as the items do, whose spelling is in stored baselines.
-func alignNamespaces(base, head []*checks.Object, namespace string) {
-	resolved := func(o *checks.Object) checks.Reference {
+func alignNamespaces(base, head []*model.Object, namespace string) {
+	resolved := func(o *model.Object) model.Reference {
 		ref := o.Reference()
 		ref.Namespace = cmp.Or(ref.Namespace, namespace)
 		return ref
 	}
 
-	written := map[checks.Reference]string{}
+	written := map[model.Reference]string{}
 	for _, o := range head {
 		written[resolved(o)] = o.Namespace
 	}
@@ -142,8 +142,8 @@ func alignNamespaces(base, head []*checks.Object, namespace string) {
 }
 
 // withoutStored leaves out the versioned objects of a cluster, whose defaults may look like changed output.
-func withoutStored(base []*checks.Object, out *checks.Result) []*checks.Object {
-	var rendered []*checks.Object
+func withoutStored(base []*model.Object, out *model.Result) []*model.Object {
+	var rendered []*model.Object
 	for _, o := range base {
 		if hasVersion(o) && !o.Rendered() {
 			out.Merge(renderNotCompared(o.Ref(), "the base of an object with a render version is from a cluster, not a render",
@@ -156,9 +156,9 @@ func withoutStored(base []*checks.Object, out *checks.Result) []*checks.Object {
 }
 
 // byOccurrence has the first object of each name under 0, the second under 1, and so on. The folders of a kpt package may repeat a name.
-func byOccurrence(objects []*checks.Object) map[int][]*checks.Object {
-	out := map[int][]*checks.Object{}
-	seen := map[checks.Reference]int{}
+func byOccurrence(objects []*model.Object) map[int][]*model.Object {
+	out := map[int][]*model.Object{}
+	seen := map[model.Reference]int{}
 	for _, o := range objects {
 		n := seen[o.Reference()]
 		seen[o.Reference()]++
@@ -167,7 +167,7 @@ func byOccurrence(objects []*checks.Object) map[int][]*checks.Object {
 	return out
 }
 
-func (c *fnCall) baseObjects(ctx context.Context) ([]*checks.Object, error) {
+func (c *fnCall) baseObjects(ctx context.Context) ([]*model.Object, error) {
 	names, stdin, err := c.baseInput()
 	if err != nil || len(names) == 0 {
 		return nil, err
@@ -176,30 +176,30 @@ func (c *fnCall) baseObjects(ctx context.Context) ([]*checks.Object, error) {
 }
 
 // readObjects reads whole objects of any kind, also those in a List. The items are in no file of the user, so none has an origin.
-func readObjects(ctx context.Context, names []string, stdin []byte) ([]*checks.Object, error) {
+func readObjects(ctx context.Context, names []string, stdin []byte) ([]*model.Object, error) {
 	docs, err := source.Documents(ctx, source.Options{Filenames: names, Recursive: true, Stdin: bytes.NewReader(stdin)})
 	if err != nil {
 		return nil, err
 	}
-	var out []*checks.Object
+	var out []*model.Object
 	for _, d := range docs {
-		values := []checks.Value{d.Value}
+		values := []model.Value{d.Value}
 		if strings.HasSuffix(d.Get("kind").Text(), "List") {
 			values = d.Get("items").Items()
 		}
 		for _, v := range values {
-			out = append(out, checks.ObjectOf(v.Alone(), checks.Origin{}))
+			out = append(out, model.ObjectOf(v.Alone(), model.Origin{}))
 		}
 	}
 	return out, nil
 }
 
-func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name string, base []*checks.Object, out *checks.Result) error {
+func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name string, base []*model.Object, out *model.Result) error {
 	if len(pin.Spec.Cases) != 1 {
 		return fmt.Errorf("%s: the items of a function are one render: the pin must have one case, not %d", name, len(pin.Spec.Cases))
 	}
 	version, err := rendercheck.Reader{}.Version(ctx, ".", name, pin.Spec.VersionFrom)
-	items := lists.Map(c.built, func(item builtItem) checks.Value { return item.Value })
+	items := lists.Map(c.built, func(item builtItem) model.Value { return item.Value })
 	comparison := &render.Comparison{
 		Head: render.NewSide(version, err, pinnedOutput(pin, items)), Pinned: pin.Pinned, HasPin: true,
 		PinCommand: "`kubectl rollout-pin render-version pin` over the built stream",
@@ -207,13 +207,13 @@ func (c *fnCall) compareWithPin(ctx context.Context, pin *render.Pin, name strin
 	if comparison.Verdict() == render.MissingBump {
 		comparison.Base = pinnedBase(pin, base)
 	}
-	out.Merge(checks.Run(render.Rules(), comparison))
+	out.Merge(model.Run(render.Rules(), comparison))
 	return nil
 }
 
 // pinnedBase is the base if that is the pinned output, and else nil. Unlike the pin, it can name the changed fields.
-func pinnedBase(pin *render.Pin, objects []*checks.Object) *render.Side {
-	values := lists.Map(objects, func(o *checks.Object) checks.Value { return o.Value })
+func pinnedBase(pin *render.Pin, objects []*model.Object) *render.Side {
+	values := lists.Map(objects, func(o *model.Object) model.Value { return o.Value })
 	base := render.NewSide(pin.Pinned.Side().Version, nil, pinnedOutput(pin, values))
 	if base.Digests.Fingerprint != pin.Pinned.Fingerprint {
 		return nil
@@ -222,8 +222,8 @@ func pinnedBase(pin *render.Pin, objects []*checks.Object) *render.Side {
 }
 
 // pinnedOutput is a build without the pin, as the pin's only case.
-func pinnedOutput(pin *render.Pin, build []checks.Value) []render.Output {
-	docs := lists.Pick(build, func(v checks.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
+func pinnedOutput(pin *render.Pin, build []model.Value) []render.Output {
+	docs := lists.Pick(build, func(v model.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
 	opts := pin.Options()
 	opts.Ignore = slices.Concat(orchestratorFields, opts.Ignore)
 

@@ -10,9 +10,9 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/fn/framework"
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -20,18 +20,18 @@ import (
 // results are the findings in the wire format of functions. Values of fields
 // are left out: they could be secret.
 func (c *fnCall) results(doc *report.Check) framework.Results {
-	open := lists.Filter(doc.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil })
+	open := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
 	return slices.Concat(lists.Map(open, c.result), lists.Map(c.states, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
 }
 
-func notEvaluatedResult(n checks.NotEvaluated) *framework.Result {
+func notEvaluatedResult(n model.NotEvaluated) *framework.Result {
 	return &framework.Result{
 		Message: "not evaluated: " + n.Because, Severity: framework.Info, ResourceRef: resourceRef(n.Object),
 		Tags: map[string]string{"notEvaluated": n.ID, "how": n.How},
 	}
 }
 
-func (c *fnCall) result(f *checks.Finding) *framework.Result {
+func (c *fnCall) result(f *model.Finding) *framework.Result {
 	r := &framework.Result{
 		Message: f.Message, Severity: framework.Severity(f.Severity), ResourceRef: resourceRef(f.Object),
 		Tags: map[string]string{"rule": f.Rule},
@@ -54,7 +54,7 @@ func (c *fnCall) result(f *checks.Finding) *framework.Result {
 }
 
 // modulePosition is the place of a finding in a module file, "" for any other finding.
-func modulePosition(f *checks.Finding) string {
+func modulePosition(f *model.Finding) string {
 	inModule := module.IsModuleFile(f.File) || len(f.Path) > 0 // a data flow may begin in a template
 	if f.Object != nil || !inModule {
 		return ""
@@ -63,7 +63,7 @@ func modulePosition(f *checks.Finding) string {
 }
 
 // locateInModule points a result at its module file, or at the key of the ConfigMap that holds the file.
-func (c *fnCall) locateInModule(r *framework.Result, f *checks.Finding) {
+func (c *fnCall) locateInModule(r *framework.Result, f *model.Finding) {
 	position := modulePosition(f)
 	if position == "" {
 		return
@@ -91,7 +91,7 @@ func sanitizeStrings(n *kyaml.Node, conceal func(string) string) {
 	}
 }
 
-func resourceRef(o *checks.ObjectRef) *kyaml.ResourceIdentifier {
+func resourceRef(o *model.ObjectRef) *kyaml.ResourceIdentifier {
 	if o == nil {
 		return nil
 	}
@@ -103,18 +103,18 @@ func resourceRef(o *checks.ObjectRef) *kyaml.ResourceIdentifier {
 
 // file is where the orchestrator says that an object came from: kustomize does
 // with buildMetadata originAnnotations, kpt always.
-func (c *fnCall) file(ref *checks.ObjectRef) *framework.File {
+func (c *fnCall) file(ref *model.ObjectRef) *framework.File {
 	for _, item := range c.built {
-		o := checks.NewObject(item.Node(), checks.Origin{})
+		o := model.NewObject(item.Node(), model.Origin{})
 		if o.Kind != ref.Kind || o.Name != ref.Name || o.APIVersion != ref.APIVersion || cmp.Or(o.Namespace, ref.Namespace) != ref.Namespace {
 			continue
 		}
-		return itemFile(checks.NewObject(item.given.Node(), checks.Origin{}))
+		return itemFile(model.NewObject(item.given.Node(), model.Origin{}))
 	}
 	return nil
 }
 
-func itemFile(o *checks.Object) *framework.File {
+func itemFile(o *model.Object) *framework.File {
 	for _, prefix := range []string{"internal.config.kubernetes.io/", "config.kubernetes.io/"} {
 		if path, _ := o.Annotation(prefix + "path"); path != "" {
 			index, _ := o.Annotation(prefix + "index")

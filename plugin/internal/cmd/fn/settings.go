@@ -6,14 +6,14 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
 // functionSettings reads the functionConfig: our own kind (strict), a ConfigMap
 // with flat keys as kpt passes arguments, a RenderPin, or none.
-func functionSettings(v checks.Value) (*config.Loaded, error) {
+func functionSettings(v model.Value) (*config.Loaded, error) {
 	const name = "functionConfig"
 	switch kind := v.Get("kind").Text(); {
 	case !v.Exists():

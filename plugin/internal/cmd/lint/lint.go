@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -200,7 +200,7 @@ func (o *Options) Run(ctx context.Context) error {
 		return failures
 	}
 	record.Close(doc, &doc.Result)
-	err = o.Finish(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*checks.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
+	err = o.Finish(doc, suppression.Judged{Clock: o.Clock, Snapshots: []*model.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
 	if failures == nil {
 		return err
 	}
@@ -214,11 +214,11 @@ func (o *Options) Run(ctx context.Context) error {
 // coverModules expects a pool module in each named folder.
 func coverModules(record *coverage.Record, trees []*module.Tree, modules []*modulelint.Module) {
 	const how = "name a module's own folder, without --recursive"
-	entry := record.Open(coverage.Modules, checks.NotEvaluated{ID: "input", Because: "no pool module was read", How: how})
+	entry := record.Open(coverage.Modules, model.NotEvaluated{ID: "input", Because: "no pool module was read", How: how})
 	entry.Examined(len(modules))
 	for _, tree := range trees {
 		if !slices.ContainsFunc(modules, func(m *modulelint.Module) bool { return m.Tree.Name == tree.Name }) {
-			entry.Missed(checks.NotEvaluated{ID: "input", Because: "no pool module was checked in " + tree.Name, How: how})
+			entry.Missed(model.NotEvaluated{ID: "input", Because: "no pool module was checked in " + tree.Name, How: how})
 		}
 	}
 }
@@ -227,7 +227,7 @@ func coverModules(record *coverage.Record, trees []*module.Tree, modules []*modu
 // are no error, since a command line may come from another program.
 func (o *Options) noteUnknownRules() {
 	for _, id := range o.allowWarnings {
-		if !slices.ContainsFunc(catalog.Rules(), func(m checks.Meta) bool { return m.ID == id }) {
+		if !slices.ContainsFunc(catalog.Rules(), func(m model.Meta) bool { return m.ID == id }) {
 			fmt.Fprintf(o.InputOptions.ErrOut, "--allow-warning: no rule has the id %s\n", report.Clean(id))
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -13,7 +13,7 @@ import (
 )
 
 // manifests checks what --filename names; the snapshot is nil without it.
-func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *coverage.Record) (*checks.Snapshot, error) {
+func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *coverage.Record) (*model.Snapshot, error) {
 	if !o.FromFiles() {
 		return nil, nil
 	}
@@ -29,11 +29,11 @@ func (o *Options) manifests(ctx context.Context, doc *report.Lint, record *cover
 		return nil, err
 	}
 	doc.Result.Merge(manifest.Evaluate(&manifest.Input{New: snapshot, Clock: o.Clock, ClockKnown: o.Now != ""}))
-	doc.Result.Merge(checks.Result{Findings: checks.DuplicateKeys(snapshot.All())})
-	doc.Result.Findings = checks.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
-	doc.Result.Merge(checks.Placeholders(snapshot.All()))
+	doc.Result.Merge(model.Result{Findings: model.DuplicateKeys(snapshot.All())})
+	doc.Result.Findings = model.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
+	doc.Result.Merge(model.Placeholders(snapshot.All()))
 
-	entry := record.Open(coverage.Manifests, checks.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"})
+	entry := record.Open(coverage.Manifests, model.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"})
 	entry.AddGaps(coverage.Part, unread...)
 	entry.Missed(checkrun.Unread(snapshot.Problems())...)
 	if hasPools {

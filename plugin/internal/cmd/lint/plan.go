@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -53,14 +53,14 @@ func (o *Options) planned(ctx context.Context, doc *report.Lint, modules []*modu
 	}
 	doc.Planned = answer
 	// What the source of the module proves already is told once.
-	result.Findings = slices.DeleteFunc(result.Findings, func(f checks.Finding) bool {
-		return slices.ContainsFunc(doc.Result.Findings, func(told checks.Finding) bool {
+	result.Findings = slices.DeleteFunc(result.Findings, func(f model.Finding) bool {
+		return slices.ContainsFunc(doc.Result.Findings, func(told model.Finding) bool {
 			return told.Rule == f.Rule && (f.Subject == told.Subject || strings.HasSuffix(f.Subject, "."+told.Subject))
 		})
 	})
-	doc.Result.Merge(checks.Result{Findings: result.Findings})
+	doc.Result.Merge(model.Result{Findings: result.Findings})
 
-	entry := record.Open(coverage.Plans, checks.NotEvaluated{ID: "plan", Because: "no plan was read", How: "name it with --plan"})
+	entry := record.Open(coverage.Plans, model.NotEvaluated{ID: "plan", Because: "no plan was read", How: "name it with --plan"})
 	entry.Examined(len(in.Plans))
 	entry.Missed(result.NotEvaluated...)
 	return nil

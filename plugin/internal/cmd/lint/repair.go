@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -48,7 +48,7 @@ type repairs struct {
 // flaw is what a fix is for, wherever it has moved.
 type flaw struct{ rule, subject, file string }
 
-func flawOf(f *checks.Finding) flaw { return flaw{f.Rule, f.Subject, f.File} }
+func flawOf(f *model.Finding) flaw { return flaw{f.Rule, f.Subject, f.File} }
 
 // sharingFiles groups modules.
 func sharingFiles(modules []*modulelint.Module) []*repairs {
@@ -118,8 +118,8 @@ func (r *repairs) mend(wanted []flaw) (after []*modulelint.Module, why string) {
 	refused := slices.DeleteFunc(r.flaws(), func(f flaw) bool { return slices.Contains(wanted, f) })
 	after = r.before
 	for range fixRounds {
-		taken := lists.Filter(r.fixable(after), func(f *checks.Finding) bool { return !slices.Contains(refused, flawOf(f)) })
-		next, err := applyFixes(after, lists.Map(taken, func(f *checks.Finding) *checks.Fix { return f.Fix }))
+		taken := lists.Filter(r.fixable(after), func(f *model.Finding) bool { return !slices.Contains(refused, flawOf(f)) })
+		next, err := applyFixes(after, lists.Map(taken, func(f *model.Finding) *model.Fix { return f.Fix }))
 		if err != nil {
 			return nil, err.Error()
 		}
@@ -141,13 +141,13 @@ func (r *repairs) mend(wanted []flaw) (after []*modulelint.Module, why string) {
 }
 
 // fixable lists the findings with a fix that is proved and that nobody accepted.
-func (r *repairs) fixable(modules []*modulelint.Module) []*checks.Finding {
-	return lists.Concat(modules, func(m *modulelint.Module) []*checks.Finding {
+func (r *repairs) fixable(modules []*modulelint.Module) []*model.Finding {
+	return lists.Concat(modules, func(m *modulelint.Module) []*model.Finding {
 		accepted := r.accepted
 		accepted.Comments = m.Comments()
 		findings := report.Pointers(slices.Clone(m.Result.Findings))
 		accepted.Apply(findings)
-		return lists.Filter(findings, func(f *checks.Finding) bool {
+		return lists.Filter(findings, func(f *model.Finding) bool {
 			return f.Fix != nil && len(f.Fix.Edits) > 0 && f.Suppressed == nil && !f.Assumed
 		})
 	})
@@ -155,10 +155,10 @@ func (r *repairs) fixable(modules []*modulelint.Module) []*checks.Finding {
 
 // newFinding is the first finding that a module did not have, nil without one. A
 // declaration that was missing may get a milder finding in place of that.
-func newFinding(before, after *modulelint.Module) *checks.Finding {
-	i := slices.IndexFunc(after.Result.Findings, func(f checks.Finding) bool {
+func newFinding(before, after *modulelint.Module) *model.Finding {
+	i := slices.IndexFunc(after.Result.Findings, func(f model.Finding) bool {
 		declared := strings.HasPrefix(f.Subject, "var.") || strings.HasPrefix(f.Subject, "output.")
-		return !slices.ContainsFunc(before.Result.Findings, func(old checks.Finding) bool {
+		return !slices.ContainsFunc(before.Result.Findings, func(old model.Finding) bool {
 			milder := f.Severity.Rank() - old.Severity.Rank()
 			return old.Subject == f.Subject && (old.Rule == f.Rule && milder >= 0 || declared && milder > 0)
 		})
@@ -171,7 +171,7 @@ func newFinding(before, after *modulelint.Module) *checks.Finding {
 
 // applyFixes returns the modules with changed files, not judged yet; nil when
 // nothing changes.
-func applyFixes(modules []*modulelint.Module, fixes []*checks.Fix) ([]*modulelint.Module, error) {
+func applyFixes(modules []*modulelint.Module, fixes []*model.Fix) ([]*modulelint.Module, error) {
 	edits := fix.Select(fixes)
 	changed := map[*module.Tree]*module.Tree{}
 	for _, t := range treesOf(modules) {

@@ -7,19 +7,19 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // unreadModules reports the modules in the folders of --filename, which reads manifests
 // only. It is an error if the user evidently meant them: the folder itself is a pool
 // module, or there is nothing else to check.
-func (o *Options) unreadModules(hasPools bool) ([]checks.NotEvaluated, error) {
+func (o *Options) unreadModules(hasPools bool) ([]model.NotEvaluated, error) {
 	nothingElse := !hasPools && len(o.Dirs) == 0
-	var out []checks.NotEvaluated
+	var out []model.NotEvaluated
 	for _, name := range o.Filenames {
 		for _, dir := range o.moduleFolders(name) {
 			if o.checksModule(dir) {
@@ -34,7 +34,7 @@ func (o *Options) unreadModules(hasPools bool) ([]checks.NotEvaluated, error) {
 			if nothingElse {
 				return nil, fmt.Errorf("%s holds modules and no MachinePool, and --filename reads only manifests: use lint %s --recursive", name, name)
 			}
-			out = append(out, checks.NotEvaluated{
+			out = append(out, model.NotEvaluated{
 				ID: "input", Because: dir + " is a pool module, and --filename reads only manifests", How: "also pass " + dir + " as an argument",
 			})
 		}

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
@@ -41,7 +41,7 @@ func (a Answer) needsRelease() bool {
 
 // advice says where the first reason of a blocked commit is, if that is known, and what to
 // do about it. The findings are in the order of the reasons.
-func (a Answer) advice(findings []*checks.Finding, parent string) (file, next string) {
+func (a Answer) advice(findings []*model.Finding, parent string) (file, next string) {
 	if fault, ok := errors.AsType[*manifest.Error](a.Err); ok {
 		return place(fault.Position), "correct the file, or leave it out with --ignore"
 	}
@@ -69,7 +69,7 @@ func (a Answer) advice(findings []*checks.Finding, parent string) (file, next st
 	return file, next
 }
 
-func place(at checks.Position) string {
+func place(at model.Position) string {
 	if at.File == "" || at.Line == 0 {
 		return at.File
 	}

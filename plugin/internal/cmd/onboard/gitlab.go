@@ -11,9 +11,9 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -44,9 +44,9 @@ const (
 type gitlabConfig struct {
 	// stages and workflow are those of the first file that has them.
 	stages   []string
-	workflow checks.Value
+	workflow model.Value
 	// jobs include hidden ones, which others may extend.
-	jobs       []checks.Value
+	jobs       []model.Value
 	incomplete bool
 	read       []string
 }
@@ -76,7 +76,7 @@ func (c *gitlabConfig) add(repository fs.FS, name string) {
 	}
 	root := docs[len(docs)-1].Value // a header with inputs may come first
 	if c.stages == nil && root.Get("stages").IsList() {
-		c.stages = lists.Map(root.Get("stages").Items(), checks.Value.Text)
+		c.stages = lists.Map(root.Get("stages").Items(), model.Value.Text)
 	}
 	if !c.workflow.Exists() {
 		c.workflow = root.Get("workflow", "rules")
@@ -88,7 +88,7 @@ func (c *gitlabConfig) add(repository fs.FS, name string) {
 	}
 	includes := root.Get("include").Items()
 	if include := root.Get("include"); include.Present() && !include.IsList() {
-		includes = []checks.Value{include}
+		includes = []model.Value{include}
 	}
 	// A later include overrides an earlier one.
 	for _, include := range slices.Backward(includes) {
@@ -96,7 +96,7 @@ func (c *gitlabConfig) add(repository fs.FS, name string) {
 	}
 }
 
-func (c *gitlabConfig) include(repository fs.FS, include checks.Value) {
+func (c *gitlabConfig) include(repository fs.FS, include model.Value) {
 	if include.IsMap() {
 		include = include.Get("local")
 	}
@@ -139,16 +139,16 @@ func (c *gitlabConfig) pipelines() pipelineKind {
 	return branchPipelines
 }
 
-func runsInMergeRequests(job checks.Value) bool {
+func runsInMergeRequests(job model.Value) bool {
 	only := slices.Concat(job.Get("only").Items(), job.Get("only", "refs").Items())
-	if slices.Contains(lists.Map(only, checks.Value.Text), "merge_requests") {
+	if slices.Contains(lists.Map(only, model.Value.Text), "merge_requests") {
 		return true
 	}
 	return matchMergeRequests(job.Get("rules"))
 }
 
 // matchMergeRequests finds the first rule that applies to a merge request pipeline.
-func matchMergeRequests(rules checks.Value) bool {
+func matchMergeRequests(rules model.Value) bool {
 	for _, rule := range rules.Items() {
 		condition, never := rule.Get("if").Text(), rule.Get("when").Text() == "never"
 		names := strings.Contains(condition, "merge_request_event") || strings.Contains(condition, "CI_MERGE_REQUEST_")

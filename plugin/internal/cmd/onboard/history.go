@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
@@ -100,7 +100,7 @@ type Answer struct {
 	// Rolls is true if a pool is certain to be replaced or deleted.
 	Rolls bool
 	// Failing are the findings that fail the run.
-	Failing []*checks.Finding
+	Failing []*model.Finding
 	Gaps    []evaluate.Gap
 	// UndeclaredValues are the failing files that an entry of releases may be missing for.
 	UndeclaredValues []string
@@ -121,7 +121,7 @@ func (c *Commit) Record(a Answer, mask func(string) string) {
 		c.Reasons = []string{"something was not evaluated, and the setting requireComplete is on"}
 	}
 	// What is certain comes first.
-	known := lists.Filter(a.Failing, func(f *checks.Finding) bool { return f.Rule != notKnownRule })
+	known := lists.Filter(a.Failing, func(f *model.Finding) bool { return f.Rule != notKnownRule })
 	for _, f := range slices.Concat(known, a.Failing) {
 		c.Reasons = append(c.Reasons, mask(f.Rule+": "+f.Message))
 	}
@@ -139,7 +139,7 @@ func (c *Commit) Record(a Answer, mask func(string) string) {
 }
 
 func (a Answer) result() Result {
-	certain := func(f *checks.Finding) bool { return f.Rule != notKnownRule }
+	certain := func(f *model.Finding) bool { return f.Rule != notKnownRule }
 	offline := func(g evaluate.Gap) bool { return g.Blocks() && errors.Is(g.Err, fetch.ErrDisabled) }
 	switch {
 	case a.Err != nil:

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
@@ -22,7 +22,7 @@ import (
 )
 
 func TestResult(t *testing.T) {
-	unknown, refused := &checks.Finding{Rule: notKnownRule}, &checks.Finding{Rule: "admission/refused"}
+	unknown, refused := &model.Finding{Rule: notKnownRule}, &model.Finding{Rule: "admission/refused"}
 	offline := evaluate.Gap{Gap: render.Gap{Err: fetch.ErrDisabled}}
 	harmless := offline
 	harmless.Disposition = evaluate.NoEffect
@@ -32,10 +32,10 @@ func TestResult(t *testing.T) {
 	}{
 		"an approved rollout": {Answer{Rolls: true}, Passes},
 		"a broken build":      {Answer{Err: errors.New("broken")}, Invalid},
-		"a rollout and a gap": {Answer{Rolls: true, Failing: []*checks.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, Rolls},
-		"a refusal and a gap": {Answer{Failing: []*checks.Finding{unknown, refused}, Gaps: []evaluate.Gap{offline}}, Invalid},
-		"a changed chart":     {Answer{Failing: []*checks.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, NeedsDownload},
-		"an unchanged chart":  {Answer{Failing: []*checks.Finding{unknown}, Gaps: []evaluate.Gap{harmless}}, NotKnown},
+		"a rollout and a gap": {Answer{Rolls: true, Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, Rolls},
+		"a refusal and a gap": {Answer{Failing: []*model.Finding{unknown, refused}, Gaps: []evaluate.Gap{offline}}, Invalid},
+		"a changed chart":     {Answer{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, NeedsDownload},
+		"an unchanged chart":  {Answer{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{harmless}}, NotKnown},
 		"incomplete evidence": {Answer{Incomplete: true}, NotKnown},
 	} {
 		assert.Equal(t, test.want, test.result(), name)
@@ -143,9 +143,9 @@ func TestEachRemedyIsPrintedOnce(t *testing.T) {
 }
 
 func TestNoCommitCanRepairItsBase(t *testing.T) {
-	finding := &checks.Finding{Rule: notKnownRule, Fix: &checks.Fix{Description: "repair the file"}}
+	finding := &model.Finding{Rule: notKnownRule, Fix: &model.Fix{Description: "repair the file"}}
 	next := func(gap evaluate.Gap) string {
-		_, next := Answer{Failing: []*checks.Finding{finding}, Gaps: []evaluate.Gap{gap}}.advice([]*checks.Finding{finding}, "parent")
+		_, next := Answer{Failing: []*model.Finding{finding}, Gaps: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
 		return next
 	}
 	assert.Equal(t, "repair the file", next(evaluate.Gap{}))

@@ -9,8 +9,8 @@ import (
 
 	"github.com/fluxcd/pkg/sourceignore"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A Flux Kustomization that applies the top of a repository takes every YAML file for a manifest,

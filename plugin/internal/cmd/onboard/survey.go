@@ -6,14 +6,14 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -68,7 +68,7 @@ type Pool struct {
 type Unreadable struct {
 	Unit              string `json:"unit"`
 	ManagementCluster string `json:"managementCluster"`
-	checks.Position
+	model.Position
 	Reason string `json:"reason"`
 	Remedy string `json:"remedy"`
 	// NeedsDownload is true if --fetch would try to get it.
@@ -82,7 +82,7 @@ type Unreadable struct {
 func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string) string) Survey {
 	s := Survey{ManagementClusters: []ManagementCluster{}, Unreadable: []Unreadable{}, units: side.Units()}
 	byName := map[string]*ManagementCluster{}
-	installed := map[string]*checks.Builder{}
+	installed := map[string]*model.Builder{}
 	units := target.Compare(side.Selected(), nil, false).Head
 	rendered := lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit })
 	s.unreadValues = lists.Map(side.UnreadValues(), mask)
@@ -96,7 +96,7 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 			}
 			name := mask(u.Target.String())
 			if installed[name] == nil {
-				installed[name] = checks.NewBuilder()
+				installed[name] = model.NewBuilder()
 			}
 			if showsRelease {
 				installed[name].Add(o.Object)
@@ -133,7 +133,7 @@ func NewSurvey(side *pipeline.Side, machineKinds []kinds.Link, mask func(string)
 }
 
 func countOtherKinds(units []*target.Unit, machineKinds []kinds.Link, mask func(string) string) []KindCount {
-	counts := map[checks.GroupKind]int{}
+	counts := map[model.GroupKind]int{}
 	for _, u := range units {
 		for _, o := range u.Objects {
 			switch gk := o.GroupKind(); {
@@ -151,7 +151,7 @@ func countOtherKinds(units []*target.Unit, machineKinds []kinds.Link, mask func(
 	return out
 }
 
-func (m *ManagementCluster) add(o *checks.Object, mask func(string) string) {
+func (m *ManagementCluster) add(o *model.Object, mask func(string) string) {
 	add := func(kind, cluster, name string) {
 		m.Pools = append(m.Pools, Pool{Kind: kind, Namespace: mask(o.Namespace), Cluster: mask(cluster), Name: mask(name)})
 	}

@@ -16,7 +16,7 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
@@ -34,7 +34,7 @@ type preflightDoctorOptions struct {
 	kustomization, application, output string
 	filenames                          []string
 
-	target checks.Reference
+	target model.Reference
 }
 
 func newPreflightDoctorCommand(sh *cli.Shared) *cobra.Command {

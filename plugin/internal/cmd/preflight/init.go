@@ -18,8 +18,8 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -173,7 +173,7 @@ func (o *preflightInitOptions) discover(ctx context.Context) error {
 	case err != nil:
 		fmt.Fprintf(o.ErrOut, "Warning: assuming a stock installation, because the cluster could not be read. (%v)\n", err)
 	}
-	notes, err := o.hook.Complete(ctx, cluster, func(kind checks.GroupKind) ([]*checks.Object, error) { return objectsInRepository(ctx, kind) })
+	notes, err := o.hook.Complete(ctx, cluster, func(kind model.GroupKind) ([]*model.Object, error) { return objectsInRepository(ctx, kind) })
 	for _, note := range notes {
 		fmt.Fprintln(o.ErrOut, report.Clean(note))
 	}
@@ -182,19 +182,19 @@ func (o *preflightInitOptions) discover(ctx context.Context) error {
 
 // objectsInRepository renders the working directory, if that is in a git repository.
 // It downloads nothing.
-func objectsInRepository(ctx context.Context, kind checks.GroupKind) ([]*checks.Object, error) {
+func objectsInRepository(ctx context.Context, kind model.GroupKind) ([]*model.Object, error) {
 	if _, found := workdir.RepositoryRoot(); !found {
 		return nil, nil
 	}
 
 	objects, err := source.Load(ctx, source.Options{
 		Filenames: []string{"."}, Recursive: true, Tolerant: true,
-		Kinds: func(other checks.GroupKind) bool { return other == kind },
+		Kinds: func(other model.GroupKind) bool { return other == kind },
 	})
 	if err != nil {
 		return nil, err
 	}
-	return lists.Filter(objects.Every(), func(o *checks.Object) bool { return o.GroupKind() == kind }), nil
+	return lists.Filter(objects.Every(), func(o *model.Object) bool { return o.GroupKind() == kind }), nil
 }
 
 func (o *preflightInitOptions) run() error {

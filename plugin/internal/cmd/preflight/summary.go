@@ -5,9 +5,9 @@ import (
 	"path"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -41,7 +41,7 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 	return s
 }
 
-func blockingReason(f *checks.Finding) string {
+func blockingReason(f *model.Finding) string {
 	text := f.Message + " [" + f.Rule + "]"
 	if f.Object == nil && module.IsModuleFile(f.File) {
 		return report.Place(f.Position) + ": " + text

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
@@ -123,7 +123,7 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 // reportComparison prints the result. gap is why the output of --base-ref was not read, if it was not.
 func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) error {
 	doc := renderDocument(o.Command, c)
-	baseNote := checks.NotEvaluated{ID: "base", Because: gap, How: "render the base in another checkout and give it with --base PATH"}
+	baseNote := model.NotEvaluated{ID: "base", Because: gap, How: "render the base in another checkout and give it with --base PATH"}
 	if gap != "" && c.Base == nil {
 		cover(doc, baseNote)
 		return o.Finish(doc, suppression.Judged{Clock: time.Now().UTC()})
@@ -135,7 +135,7 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) 
 	case gap != "" && doc.BaseFingerprint != doc.HeadFingerprint:
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, baseNote)
 	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
-		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
 			ID: "base", Because: "a pin stores only digests, so it cannot show the changed paths",
 			How: "run `render-version check` with --base-ref REVISION or --base PATH",
 		})
@@ -144,9 +144,9 @@ func (o *renderCheckOptions) reportComparison(c *render.Comparison, gap string) 
 }
 
 // cover records what a comparison examined. Output that is empty, or has no counterpart, shows nothing.
-func cover(doc *report.Render, missed ...checks.NotEvaluated) {
+func cover(doc *report.Render, missed ...model.NotEvaluated) {
 	var record coverage.Record
-	entry := record.Open(coverage.RenderVersions, checks.NotEvaluated{
+	entry := record.Open(coverage.RenderVersions, model.NotEvaluated{
 		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
 	})
 	entry.Examined(doc.Summary.Objects)
@@ -173,7 +173,7 @@ func renderDocument(command string, c *render.Comparison) *report.Render {
 		doc.Changes = head.ChangesSince(base)
 	}
 	doc.Name, doc.Chart = command, c.Chart
-	doc.Result = checks.Run(render.Rules(), c)
+	doc.Result = model.Run(render.Rules(), c)
 	for _, o := range c.Head.Outputs {
 		doc.Summary.Objects += len(o.Documents)
 	}

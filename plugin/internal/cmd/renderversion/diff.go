@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -138,7 +138,7 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	}
 
 	var doc *report.Render
-	var missed []checks.NotEvaluated
+	var missed []model.NotEvaluated
 	switch {
 	case o.explicit:
 		doc = o.whole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
@@ -192,7 +192,7 @@ func (o *renderDiffOptions) outputs(ctx context.Context, name string) ([]render.
 
 // whole judges two outputs under one version each.
 func (o *renderDiffOptions) whole(base, head *render.Side) *report.Render {
-	c := &render.Comparison{Base: base, Head: head, Where: checks.Position{File: o.head}}
+	c := &render.Comparison{Base: base, Head: head, Where: model.Position{File: o.head}}
 	return renderDocument(o.Command, c)
 }
 
@@ -210,10 +210,10 @@ func (o *renderDiffOptions) configMap(base, head []render.Output) *report.Render
 }
 
 // objects judges object by object, each under its own version.
-func (o *renderDiffOptions) objects(base, head []render.Output) (*report.Render, []checks.NotEvaluated) {
+func (o *renderDiffOptions) objects(base, head []render.Output) (*report.Render, []model.NotEvaluated) {
 	sides := &render.Comparison{
 		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),
-		Where: checks.Position{File: strings.TrimSuffix(o.head, "/")},
+		Where: model.Position{File: strings.TrimSuffix(o.head, "/")},
 	}
 	doc := &report.Render{
 		Verdict: render.OK, Changes: render.Diff(base, head),
@@ -225,13 +225,13 @@ func (o *renderDiffOptions) objects(base, head []render.Output) (*report.Render,
 	for _, c := range pairs {
 		v := c.Verdict()
 		doc.Verdict = render.Worst(doc.Verdict, v)
-		doc.Result.Merge(checks.Run(render.Rules(), c))
+		doc.Result.Merge(model.Run(render.Rules(), c))
 		doc.Objects = append(doc.Objects, report.RenderObject{
 			Object: c.Object, Verdict: v, Version: report.VersionPair{Base: integerVersion(c.Base), Head: integerVersion(c.Head)},
 			SemanticVersion: semanticVersions(c.Base, c.Head),
 		})
 		doc.Summary.Objects++
 	}
-	doc.Result.Merge(checks.Run(render.SideRules(), sides))
+	doc.Result.Merge(model.Run(render.SideRules(), sides))
 	return doc, missed.NotEvaluated
 }

@@ -9,9 +9,9 @@ import (
 
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
@@ -27,15 +27,15 @@ func Pages() map[string][]byte {
 	return out
 }
 
-func ruleIndex(rules []checks.Meta) []byte {
+func ruleIndex(rules []model.Meta) []byte {
 	var b bytes.Buffer
 	b.WriteString("# Rules\n\nEach finding names its rule. The rule's page shows the finding, its fix, and an example that fails and one that passes.\n")
 	b.WriteString("`kubectl rollout-pin rules explain ID` describes a rule on the terminal.\n")
 	b.WriteString("[NodePool secrets](../nodepool-secrets.md) explains the terms of the `nodepool` rules.\n")
 	// The catalog is ordered by package, and several packages have rules of one group.
-	for _, group := range lists.Groups(rules, func(m checks.Meta) string { return groupOf(m.ID) }) {
+	for _, group := range lists.Groups(rules, func(m model.Meta) string { return groupOf(m.ID) }) {
 		fmt.Fprintf(&b, "\n## %s\n\n", groupOf(group[0].ID))
-		b.Write(ruleTable(group, func(m checks.Meta) string { return m.ID + ".md" }))
+		b.Write(ruleTable(group, func(m model.Meta) string { return m.ID + ".md" }))
 	}
 
 	b.WriteString("\n## Not evaluated\n\n")
@@ -44,7 +44,7 @@ func ruleIndex(rules []checks.Meta) []byte {
 }
 
 // ruleTable lists rules, linked to their pages.
-func ruleTable(rules []checks.Meta, link func(checks.Meta) string) []byte {
+func ruleTable(rules []model.Meta, link func(model.Meta) string) []byte {
 	var b bytes.Buffer
 	b.WriteString("| Rule | Severity | Runs in | What it finds |\n|---|---|---|---|\n")
 	for _, m := range rules {
@@ -53,7 +53,7 @@ func ruleTable(rules []checks.Meta, link func(checks.Meta) string) []byte {
 	return b.Bytes()
 }
 
-func severityCell(m checks.Meta) string {
+func severityCell(m model.Meta) string {
 	if _, varies := catalog.OtherSeverities[m.ID]; varies {
 		return string(m.Severity) + " (varies)"
 	}
@@ -61,7 +61,7 @@ func severityCell(m checks.Meta) string {
 }
 
 // rulePage is the page of one rule.
-func rulePage(m checks.Meta) []byte {
+func rulePage(m model.Meta) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "# %s\n\n%s\n\nSeverity: **%s**.", m.ID, markdownText(m.Title), m.Severity)
 	if other, varies := catalog.OtherSeverities[m.ID]; varies {
@@ -83,7 +83,7 @@ func rulePage(m checks.Meta) []byte {
 
 // exampleMarkdown only names the files that the page has shown already, so that the
 // difference between two examples stands out.
-func exampleMarkdown(e checks.Example, shown []txtar.File) string {
+func exampleMarkdown(e model.Example, shown []txtar.File) string {
 	var b bytes.Buffer
 	var unchanged []string
 	for _, f := range exampleFiles(e) {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
@@ -15,7 +15,7 @@ import (
 
 type rulesExplainOptions struct {
 	cli.OutputOptions
-	rule checks.Meta
+	rule model.Meta
 	// missing is set instead of rule for an id under "not evaluated".
 	missing *evidence.Kind
 }
@@ -27,7 +27,7 @@ func newRulesExplainCommand(sh *cli.Shared) *cobra.Command {
 		Short: "Explain a rule, or an id that a report lists as not evaluated",
 		Args:  cobra.ExactArgs(1),
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			ids := lists.Map(catalog.Rules(), func(m checks.Meta) string { return m.ID + "\t" + m.Title })
+			ids := lists.Map(catalog.Rules(), func(m model.Meta) string { return m.ID + "\t" + m.Title })
 			for _, kind := range evidence.Kinds() {
 				ids = append(ids, kind.ID+"\t"+kind.Title)
 			}
@@ -65,7 +65,7 @@ func (o *rulesExplainOptions) Complete(id string) error {
 			return fmt.Errorf("there is no rule %q: did you mean %q?", id, m.ID)
 		}
 	}
-	if near, ok := checks.Nearest(id, ids); ok {
+	if near, ok := model.Nearest(id, ids); ok {
 		return fmt.Errorf("there is no rule %q: did you mean %q?", id, near)
 	}
 	return fmt.Errorf("there is no rule %q: 'rules list' shows all", id)

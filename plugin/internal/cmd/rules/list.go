@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -18,7 +18,7 @@ import (
 type rulesListOptions struct {
 	*cli.Shared
 	output string
-	rules  []checks.Meta
+	rules  []model.Meta
 }
 
 func newRulesListCommand(sh *cli.Shared) *cobra.Command {
@@ -42,7 +42,7 @@ func newRulesListCommand(sh *cli.Shared) *cobra.Command {
 
 // ruleGroups lists a pattern for each group.
 func ruleGroups() []string {
-	return slices.Compact(lists.Map(catalog.Rules(), func(m checks.Meta) string { return groupOf(m.ID) + "/*" }))
+	return slices.Compact(lists.Map(catalog.Rules(), func(m model.Meta) string { return groupOf(m.ID) + "/*" }))
 }
 
 // Complete selects the rules and checks the flags.
@@ -50,8 +50,8 @@ func (o *rulesListOptions) Complete(patterns []string) error {
 	if err := o.ChooseOutput(&o.output, "table", "json", "markdown"); err != nil {
 		return err
 	}
-	o.rules = lists.Filter(catalog.Rules(), func(m checks.Meta) bool {
-		return len(patterns) == 0 || slices.ContainsFunc(patterns, func(p string) bool { return p != "" && checks.Wildcard(p, m.ID) })
+	o.rules = lists.Filter(catalog.Rules(), func(m model.Meta) bool {
+		return len(patterns) == 0 || slices.ContainsFunc(patterns, func(p string) bool { return p != "" && model.Wildcard(p, m.ID) })
 	})
 	if len(o.rules) == 0 {
 		return fmt.Errorf("no rule matches %s: give an id or a pattern such as pin/*", strings.Join(patterns, ", "))
@@ -66,7 +66,7 @@ func (o *rulesListOptions) Run() error {
 		list := lists.Map(o.rules, newRuleJSON)
 		return o.JSON(map[string]any{"apiVersion": report.APIVersion, "kind": "RuleList", "items": list})
 	case "markdown":
-		_, err := o.Out.Write(ruleTable(o.rules, func(m checks.Meta) string { return report.RuleURL(m.ID) }))
+		_, err := o.Out.Write(ruleTable(o.rules, func(m model.Meta) string { return report.RuleURL(m.ID) }))
 		return err
 	}
 	w := printers.GetNewTabWriter(o.Out)

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -28,16 +28,16 @@ func groupOf(id string) string {
 
 // ruleJSON is the description of a rule for programs.
 type ruleJSON struct {
-	ID       string          `json:"id"`
-	Severity checks.Severity `json:"severity"`
-	Title    string          `json:"title"`
-	Why      string          `json:"why"`
-	Fix      string          `json:"fix"`
-	Source   string          `json:"source"`
-	RunsIn   []string        `json:"runsIn"`
-	URL      string          `json:"url"`
-	Fails    exampleJSON     `json:"fails"`
-	Passes   exampleJSON     `json:"passes"`
+	ID       string         `json:"id"`
+	Severity model.Severity `json:"severity"`
+	Title    string         `json:"title"`
+	Why      string         `json:"why"`
+	Fix      string         `json:"fix"`
+	Source   string         `json:"source"`
+	RunsIn   []string       `json:"runsIn"`
+	URL      string         `json:"url"`
+	Fails    exampleJSON    `json:"fails"`
+	Passes   exampleJSON    `json:"passes"`
 }
 
 type exampleJSON struct {
@@ -45,11 +45,11 @@ type exampleJSON struct {
 	Files map[string]string `json:"files"`
 }
 
-func newRuleJSON(m checks.Meta) ruleJSON {
+func newRuleJSON(m model.Meta) ruleJSON {
 	return ruleJSON{m.ID, m.Severity, m.Title, m.Why, m.Fix, m.Source, m.RunsIn, report.RuleURL(m.ID), newExampleJSON(m.Fails), newExampleJSON(m.Passes)}
 }
 
-func newExampleJSON(e checks.Example) exampleJSON {
+func newExampleJSON(e model.Example) exampleJSON {
 	out := exampleJSON{Args: e.Args, Files: map[string]string{}}
 	for _, f := range exampleFiles(e) {
 		out.Files[f.Name] = string(f.Data)

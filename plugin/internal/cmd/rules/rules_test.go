@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestMarkdownText(t *testing.T) {
@@ -13,13 +13,13 @@ func TestMarkdownText(t *testing.T) {
 }
 
 func TestExampleMarkdownFencesFences(t *testing.T) {
-	got := exampleMarkdown(checks.Example{Args: "check -f a.md", Files: "-- a.md --\n```\nx\n```\n"}, nil)
+	got := exampleMarkdown(model.Example{Args: "check -f a.md", Files: "-- a.md --\n```\nx\n```\n"}, nil)
 	assert.Contains(t, got, "````\n```\nx\n```\n````\n")
 }
 
 func TestExampleMarkdownNamesUnchangedFiles(t *testing.T) {
-	fails := checks.Example{Files: "-- same --\nkept\n-- edited --\nold\n"}
-	passes := checks.Example{Files: "-- same --\nkept\n-- edited --\nnew\n-- copy --\nold\n"}
+	fails := model.Example{Files: "-- same --\nkept\n-- edited --\nold\n"}
+	passes := model.Example{Files: "-- same --\nkept\n-- edited --\nnew\n-- copy --\nold\n"}
 	got := exampleMarkdown(passes, exampleFiles(fails))
 	assert.Contains(t, got, "`edited`\n\n```\nnew\n```\n\n`copy`\n\n```\nold\n```\n\nAs above: `same`\n")
 	assert.NotContains(t, got, "kept")
@@ -33,6 +33,6 @@ func TestAcceptance(t *testing.T) {
 		"config/duplicate-key":      "rollout-pin.dev/ignore.config.duplicate-key: REASON",
 		"config/suppression-unused": "cannot be suppressed",
 	} {
-		assert.Contains(t, acceptance(checks.Meta{ID: id}), want)
+		assert.Contains(t, acceptance(model.Meta{ID: id}), want)
 	}
 }

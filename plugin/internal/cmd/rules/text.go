@@ -7,9 +7,9 @@ import (
 
 	"golang.org/x/tools/txtar"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -19,7 +19,7 @@ import (
 const blockedGuide = "guides/blocked.md"
 
 // ruleText describes a rule on a terminal.
-func ruleText(m checks.Meta, style report.Style) []byte {
+func ruleText(m model.Meta, style report.Style) []byte {
 	var b bytes.Buffer
 	paragraph := func(title, text string) {
 		fmt.Fprintf(&b, "\n%s\n", style.Bold(strings.ToUpper(title)))
@@ -44,7 +44,7 @@ func ruleText(m checks.Meta, style report.Style) []byte {
 	return b.Bytes()
 }
 
-func exampleText(b *bytes.Buffer, title string, e checks.Example, style report.Style) {
+func exampleText(b *bytes.Buffer, title string, e model.Example, style report.Style) {
 	fmt.Fprintf(b, "\n%s\n", style.Bold(strings.ToUpper(title)))
 	for _, f := range exampleFiles(e) {
 		fmt.Fprintf(b, "  %s\n", style.Faint(f.Name))
@@ -55,10 +55,10 @@ func exampleText(b *bytes.Buffer, title string, e checks.Example, style report.S
 	fmt.Fprintf(b, "  %s\n", style.Cyan("$ "+commandLine(e)))
 }
 
-func exampleFiles(e checks.Example) []txtar.File { return txtar.Parse([]byte(e.Files)).Files }
+func exampleFiles(e model.Example) []txtar.File { return txtar.Parse([]byte(e.Files)).Files }
 
 // commandLine is what a user types to run an example.
-func commandLine(e checks.Example) string {
+func commandLine(e model.Example) string {
 	line := "kubectl rollout-pin " + e.Args
 	for _, f := range exampleFiles(e) {
 		if f.Name == "stdin" {
@@ -69,7 +69,7 @@ func commandLine(e checks.Example) string {
 }
 
 // acceptance says how a finding of the rule is suppressed.
-func acceptance(m checks.Meta) string {
+func acceptance(m model.Meta) string {
 	const noSuppression = " Under `--require-approval`, a suppression that comes with the change does not count."
 	if gate.Approvable(m.ID) {
 		return "Run the `approve` command that the report prints, and commit its files." + noSuppression

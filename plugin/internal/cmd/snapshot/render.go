@@ -8,21 +8,21 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	gatesnapshot "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // render returns the objects as their controllers would apply them.
-func (o *snapshotOptions) render(ctx context.Context) (*checks.Snapshot, error) {
+func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	ctx, done := context.WithCancel(ctx) // ends the git processes
 	defer done()
 	req, err := o.flags.UngatedRequest(ctx)
@@ -50,14 +50,14 @@ func (o *snapshotOptions) render(ctx context.Context) (*checks.Snapshot, error) 
 }
 
 // storable selects the objects of a snapshot.
-func (o *snapshotOptions) storable(objects []*checks.Object, secrets *mask.Secrets) *checks.Snapshot {
-	objects = lists.Filter(objects, func(object *checks.Object) bool { return desired.Reads(object.GroupKind()) })
+func (o *snapshotOptions) storable(objects []*model.Object, secrets *mask.Secrets) *model.Snapshot {
+	objects = lists.Filter(objects, func(object *model.Object) bool { return desired.Reads(object.GroupKind()) })
 	// An application also delivers its previous snapshot.
 	if manifests := slices.DeleteFunc(slices.Clone(objects), isFromSnapshot); len(manifests) > 0 {
 		objects = manifests
 	}
 	isSecret := secretTexts(objects, secrets)
-	b, seen := checks.NewBuilder(), map[checks.Reference]*checks.Object{}
+	b, seen := model.NewBuilder(), map[model.Reference]*model.Object{}
 	for _, object := range objects {
 		if other := seen[object.Reference()]; other != nil && kinds.Describes(object.GroupKind()) && !manifest.Equal(other, object) {
 			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(fmt.Sprintf(
@@ -73,25 +73,25 @@ func (o *snapshotOptions) storable(objects []*checks.Object, secrets *mask.Secre
 	return b.Snapshot()
 }
 
-func isFromSnapshot(o *checks.Object) bool {
+func isFromSnapshot(o *model.Object) bool {
 	_, marked := o.Annotation(format.VersionAnnotation)
 	return marked
 }
 
 // withPlaceholders puts placeholders back where a value is secret, or is not known here:
 // the hook may know it, and a snapshot is committed.
-func (o *snapshotOptions) withPlaceholders(object *checks.Object) *checks.Object {
+func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 	if len(object.Duplicates) > 0 || len(object.Placeholders) == 0 && !o.Variables.Secret() {
 		return object
 	}
 	out := manifest.Edited(object, func(root *yaml.Node) {
-		manifest.Leaves(object.Value, func(v checks.Value) {
+		manifest.Leaves(object.Value, func(v model.Value) {
 			if masked := o.Variables.Mask(v.Text()); masked != v.Text() && v.Path() != "apiVersion" && v.Path() != "kind" {
 				manifest.Set(root, manifest.Keys(v.Path()), manifest.String(masked))
 			}
 		})
 		for _, p := range object.Placeholders {
-			guessed := p.Use == checks.Default || p.Use == checks.Named || p.Use == checks.Dropped
+			guessed := p.Use == model.Default || p.Use == model.Named || p.Use == model.Dropped
 			if p.Field != "" && (p.Secret || guessed && !object.Follow(p.Field).IsMap()) {
 				manifest.Set(root, manifest.Keys(p.Field), manifest.String(p.Text))
 			}

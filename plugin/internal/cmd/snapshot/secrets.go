@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -14,7 +14,7 @@ import (
 
 // secretTexts recognizes the copies of secrets, as reports do. A secret that is a plain word may
 // also be a term of the manifests. That stays: a checksum in its place would select other patches.
-func secretTexts(objects []*checks.Object, secrets *mask.Secrets) func(text string) bool {
+func secretTexts(objects []*model.Object, secrets *mask.Secrets) func(text string) bool {
 	terms := sync.OnceValue(func() map[string]bool { return termsOf(objects) })
 	return func(text string) bool {
 		if secrets.Contains(text) {
@@ -31,7 +31,7 @@ var (
 	literal = regexp.MustCompile("\"([^\"]+)\"|`([^`]+)`")
 )
 
-func termsOf(objects []*checks.Object) map[string]bool {
+func termsOf(objects []*model.Object) map[string]bool {
 	terms := map[string]bool{}
 	for _, o := range objects {
 		format.Scalars(o.Node(), func(path string, n *yaml.Node) {
@@ -45,7 +45,7 @@ func termsOf(objects []*checks.Object) map[string]bool {
 		if o.GroupKind() != manifest.ClusterClass {
 			continue
 		}
-		manifest.Leaves(o.Get("spec", "patches"), func(v checks.Value) {
+		manifest.Leaves(o.Get("spec", "patches"), func(v model.Value) {
 			for _, match := range literal.FindAllStringSubmatch(v.Text(), -1) {
 				terms[match[1]+match[2]] = true
 			}

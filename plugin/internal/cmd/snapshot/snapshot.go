@@ -14,8 +14,8 @@ import (
 	"github.com/spf13/cobra"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
@@ -115,7 +115,7 @@ func (o *snapshotOptions) Run(ctx context.Context) error {
 	return o.writeConfigMaps(s)
 }
 
-func (o *snapshotOptions) writeJSON(s *checks.Snapshot) error {
+func (o *snapshotOptions) writeJSON(s *model.Snapshot) error {
 	list := struct {
 		APIVersion string            `json:"apiVersion"`
 		Kind       string            `json:"kind"`
@@ -166,7 +166,7 @@ func decode(n *yaml.Node) (v any, err error) {
 	return v, err
 }
 
-func (o *snapshotOptions) writeConfigMaps(s *checks.Snapshot) error {
+func (o *snapshotOptions) writeConfigMaps(s *model.Snapshot) error {
 	parts, err := o.split(s)
 	if err != nil {
 		return err
@@ -220,7 +220,7 @@ func (o *snapshotOptions) configMap(name, key, data string) configMap {
 }
 
 // snapshotManifest reduces an object and adds the markers of the format.
-func snapshotManifest(obj *checks.Object, part string) *yaml.Node {
+func snapshotManifest(obj *model.Object, part string) *yaml.Node {
 	n := desired.Reduce(obj)
 	format.Annotate(n, format.VersionAnnotation, format.Version)
 	if part != "" {
@@ -229,7 +229,7 @@ func snapshotManifest(obj *checks.Object, part string) *yaml.Node {
 	return n
 }
 
-func snapshotText(part string, objects ...*checks.Object) (string, error) {
+func snapshotText(part string, objects ...*model.Object) (string, error) {
 	var out strings.Builder
 	for _, obj := range objects {
 		text, err := yaml.Marshal(snapshotManifest(obj, part))
@@ -242,7 +242,7 @@ func snapshotText(part string, objects ...*checks.Object) (string, error) {
 }
 
 // split returns the data of each ConfigMap.
-func (o *snapshotOptions) split(s *checks.Snapshot) ([]string, error) {
+func (o *snapshotOptions) split(s *model.Snapshot) ([]string, error) {
 	groups, err := o.pack(desired.Objects(s))
 	if err != nil {
 		return nil, err
@@ -261,8 +261,8 @@ func (o *snapshotOptions) split(s *checks.Snapshot) ([]string, error) {
 }
 
 // pack groups objects by their size as a JSON string, which is what apply sends.
-func (o *snapshotOptions) pack(objects []*checks.Object) ([][]*checks.Object, error) {
-	var groups [][]*checks.Object
+func (o *snapshotOptions) pack(objects []*model.Object) ([][]*model.Object, error) {
+	var groups [][]*model.Object
 	room, longestPart := 0, format.Part(len(objects), len(objects), o.name)
 	for _, obj := range objects {
 		text, err := snapshotText(longestPart, obj)

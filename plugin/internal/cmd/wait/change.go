@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
@@ -192,7 +192,7 @@ func (o *changeOptions) withUnappliedCommits(ctx context.Context, c *change, out
 // readChange makes a reading of the pools that the change concerns. Only once it has arrived at
 // a pool is it followed through the controllers.
 func (r *reader) readChange(ctx context.Context, now time.Time, seen *explain.Observation) (*reading, error) {
-	in := arrival.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Rolling: map[checks.Reference]bool{}, Fetch: r.fetch, Units: r.units}
+	in := arrival.Input{Snapshot: seen.Snapshot, Now: now, Pools: poolsOf(seen.Pools), Rolling: map[model.Reference]bool{}, Fetch: r.fetch, Units: r.units}
 	for _, p := range seen.Pools {
 		in.Rolling[p.Object.Reference()] = p.Rolling
 	}

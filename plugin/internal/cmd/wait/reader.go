@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -150,7 +150,7 @@ func (r *reader) unreadKinds(seen *explain.Observation) (notes []string, err err
 	return notes, nil
 }
 
-func ownsMachines(kind checks.GroupKind) bool {
+func ownsMachines(kind model.GroupKind) bool {
 	switch kind {
 	case pools.ClusterKind, pools.MachineDeploymentKind, pools.MachinePoolKind:
 		return true
@@ -159,7 +159,7 @@ func ownsMachines(kind checks.GroupKind) bool {
 }
 
 // fetch reads single objects. What is refused is a problem of the result.
-func (r *reader) fetch(ctx context.Context, refs []checks.Reference, versions map[checks.GroupKind]string) (*checks.Snapshot, error) {
+func (r *reader) fetch(ctx context.Context, refs []model.Reference, versions map[model.GroupKind]string) (*model.Snapshot, error) {
 	r.cluster.Versions = versions
 	found, err := r.cluster.FollowAll(ctx, refs, source.TemplateEvidence)
 	if err != nil {

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
@@ -38,7 +38,7 @@ type reading struct {
 	notices []string
 }
 
-func (r *reading) addAbsent(delays map[checks.Reference]propagation.Delay, seen *explain.Observation) {
+func (r *reading) addAbsent(delays map[model.Reference]propagation.Delay, seen *explain.Observation) {
 	for _, ref := range slices.SortedFunc(maps.Keys(delays), compareReferences) {
 		s := status{Status: pool.Status{ID: pool.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Context: seen.Cluster.Context}}}
 		if ref.Kind == "Cluster" {
@@ -48,7 +48,7 @@ func (r *reading) addAbsent(delays map[checks.Reference]propagation.Delay, seen 
 	}
 }
 
-func compareReferences(a, b checks.Reference) int {
+func compareReferences(a, b model.Reference) int {
 	return strings.Compare(a.Namespace+"/"+a.Name+" "+a.Kind, b.Namespace+"/"+b.Name+" "+b.Kind)
 }
 

@@ -9,20 +9,20 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	_ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-func snapshot(t *testing.T, text string) *checks.Snapshot {
+func snapshot(t *testing.T, text string) *model.Snapshot {
 	t.Helper()
-	b := checks.NewBuilder()
+	b := model.NewBuilder()
 	for i, doc := range strings.Split(strings.TrimPrefix(text, "---\n"), "---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node), doc)
-		b.Add(checks.NewObject(&node, checks.Origin{File: "f.yaml", Document: i}))
+		b.Add(model.NewObject(&node, model.Origin{File: "f.yaml", Document: i}))
 	}
 	return b.Snapshot()
 }

@@ -4,11 +4,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -16,13 +16,13 @@ import (
 type Input struct {
 	Changes []Change
 	// Existing holds the pools as they are before the changes.
-	Existing *checks.Snapshot
+	Existing *model.Snapshot
 	// Desired holds the manifests that come with the changes. It may be nil.
-	Desired *checks.Snapshot
+	Desired *model.Snapshot
 	// Complete is true if no other pools exist.
 	Complete bool
 	// Selects limits the pools; nil selects all.
-	Selects func(*checks.Object) bool
+	Selects func(*model.Object) bool
 	// Resize is that of rollout.Input.
 	Resize func(*rollout.Rollout)
 	// Gates are the feature gates of Cluster API.
@@ -153,7 +153,7 @@ func (u upgrade) unseen() []*provider.Advisory {
 
 // Unaccounted says why the change of an object must not pass without a verdict: a release
 // is known to replace machines, and no pool is visible. It is empty for any other.
-func (a Assessment) Unaccounted(object checks.Reference) string {
+func (a Assessment) Unaccounted(object model.Reference) string {
 	for _, u := range a.upgrades {
 		if unseen := u.unseen(); len(unseen) > 0 && u.Object != nil && u.Object.Reference() == object {
 			return u.String() + ", which advisory " + unseen[0].ID + " is about, and no pool was found"
@@ -163,7 +163,7 @@ func (a Assessment) Unaccounted(object checks.Reference) string {
 }
 
 // Rolls reports whether the change of an object rolls a pool, or may.
-func (a Assessment) Rolls(object checks.Reference) bool {
+func (a Assessment) Rolls(object model.Reference) bool {
 	return slices.ContainsFunc(a.upgrades, func(u upgrade) bool {
 		asks := u.Object != nil && u.Object.Reference() == object
 		return asks && slices.ContainsFunc(u.matches, func(m match) bool { return m.rolls != rollout.No })

@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Change is a new version, image or setting of one controller.
@@ -23,8 +23,8 @@ type Change struct {
 	// From and To are zero where the version is not known.
 	From, To version.Version
 	// Object asks for the change at Field. It is nil for a planned upgrade.
-	Object *checks.Object
-	Field  checks.Value
+	Object *model.Object
+	Field  model.Value
 	// build identifies the new code, and is empty if that stays.
 	build string
 	// settings are those of the new controller, edited the names of those that change.
@@ -34,7 +34,7 @@ type Change struct {
 
 // Changes compares the controllers that two sets of objects install. A first installation
 // is no change.
-func Changes(base, desired []*checks.Object) []Change {
+func Changes(base, desired []*model.Object) []Change {
 	before, after := installations(base), installations(desired)
 	var out []Change
 	for _, in := range after {
@@ -50,8 +50,8 @@ func Changes(base, desired []*checks.Object) []Change {
 	return out
 }
 
-func installations(objects []*checks.Object) []*install.Installation {
-	return lists.Pick(objects, func(o *checks.Object) (*install.Installation, bool) {
+func installations(objects []*model.Object) []*install.Installation {
+	return lists.Pick(objects, func(o *model.Object) (*install.Installation, bool) {
 		in := install.Of(o)
 		return in, in != nil
 	})
@@ -71,7 +71,7 @@ func predecessor(in *install.Installation, before, after []*install.Installation
 	return nil
 }
 
-func withReference(list []*install.Installation, ref checks.Reference) *install.Installation {
+func withReference(list []*install.Installation, ref model.Reference) *install.Installation {
 	for _, in := range list {
 		if in.Object.Reference() == ref {
 			return in
@@ -111,7 +111,7 @@ func compare(old, in *install.Installation) (c Change, changed bool) {
 }
 
 func buildOf(in *install.Installation) string {
-	return in.Object.Kind + " " + strings.Join(lists.Map(in.Build, checks.Value.Text), " ")
+	return in.Object.Kind + " " + strings.Join(lists.Map(in.Build, model.Value.Text), " ")
 }
 
 // Planned is an upgrade that no manifest holds. From is zero if it is not known.
@@ -127,7 +127,7 @@ func Planned(c *provider.Controller, running *install.Installation, from, to ver
 }
 
 // Running finds the installation of a controller among observed objects; one with a version wins.
-func Running(c *provider.Controller, objects []*checks.Object) *install.Installation {
+func Running(c *provider.Controller, objects []*model.Object) *install.Installation {
 	var found *install.Installation
 	for _, in := range installations(objects) {
 		if in.Controller != c {

@@ -3,11 +3,11 @@ package advisory
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -19,7 +19,7 @@ type pool struct {
 	// verdict identifies the pool, and has its size and strategy.
 	verdict rollout.Rollout
 	// object is the pool, or the Cluster that asks for it.
-	object  *checks.Object
+	object  *model.Object
 	subject provider.Subject
 	// operator is the generation that a NodePool shows.
 	operator nodepool.Operator
@@ -56,19 +56,19 @@ func clusterPools(in Input) []*pool {
 }
 
 // outdatedPlanes are the observed control planes for which explain reports rollout/engine-newer.
-func outdatedPlanes(in Input) map[*checks.Object]bool {
-	out := map[*checks.Object]bool{}
+func outdatedPlanes(in Input) map[*model.Object]bool {
+	out := map[*model.Object]bool{}
 	i := slices.IndexFunc(in.Changes, func(c Change) bool { return c.Controller.Name == "control-plane-kubeadm" })
 	if i < 0 {
 		return out
 	}
-	unclaimed := func(*checks.Object) bool { return false }
+	unclaimed := func(*model.Object) bool { return false }
 	for _, p := range pools.Find(pools.Input{Snapshot: in.Existing, Now: in.Parameters.Now, Controllers: in.Changes[i].From.String(), Claimed: unclaimed}) {
 		if p.Object.GroupKind() != pools.KubeadmPlaneKind || p.Object.Rendered() {
 			continue
 		}
 		p.Explain()
-		out[p.Object] = slices.ContainsFunc(p.Findings, func(f checks.Finding) bool { return f.Rule == "rollout/engine-newer" })
+		out[p.Object] = slices.ContainsFunc(p.Findings, func(f model.Finding) bool { return f.Rule == "rollout/engine-newer" })
 	}
 	return out
 }
@@ -102,7 +102,7 @@ func nodePools(in Input) []*pool {
 }
 
 // hasIPv6 is nil if the input does not tell.
-func hasIPv6(hostedCluster *checks.Object) *bool {
+func hasIPv6(hostedCluster *model.Object) *bool {
 	if hostedCluster == nil {
 		return nil
 	}
@@ -110,7 +110,7 @@ func hasIPv6(hostedCluster *checks.Object) *bool {
 }
 
 // proxyRoute is empty if the input does not tell.
-func proxyRoute(hostedCluster *checks.Object) string {
+func proxyRoute(hostedCluster *model.Object) string {
 	if hostedCluster == nil {
 		return ""
 	}

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -19,45 +19,45 @@ const procedure = "pause the clusters, upgrade, run `kubectl rollout-pin explain
 const namedPools = 5
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []checks.Rule[Assessment] { return []checks.Rule[Assessment]{changed, advised, unserved} }
+func Rules() []model.Rule[Assessment] { return []model.Rule[Assessment]{changed, advised, unserved} }
 
 // Result holds the findings, and the evidence that is missing.
-func (a Assessment) Result() checks.Result { return checks.Run(Rules(), a) }
+func (a Assessment) Result() model.Result { return model.Run(Rules(), a) }
 
 // Changed names the controllers that findings report as changed.
-func Changed(findings []checks.Finding) []string {
-	return lists.Set(lists.Pick(findings, func(f checks.Finding) (string, bool) {
+func Changed(findings []model.Finding) []string {
+	return lists.Set(lists.Pick(findings, func(f model.Finding) (string, bool) {
 		return strings.TrimPrefix(f.Subject, subjectPrefix), f.Rule == changed.ID
 	}))
 }
 
 const subjectPrefix = "controller/"
 
-var changed = checks.Rule[Assessment]{Meta: checks.Meta{
-	ID: "rollout/controller-changed", Severity: checks.Warning,
+var changed = model.Rule[Assessment]{Meta: model.Meta{
+	ID: "rollout/controller-changed", Severity: model.Warning,
 	Title:  "A controller that manages machines changes",
 	Why:    "A new version, image or argument of a controller can replace machines although no pool is edited: it may add a default, convert a field or compare more than before. It reaches all of its clusters at once.",
 	Fix:    "Read the release notes. Then " + procedure + ".",
 	Source: "upstream reports of rollouts after an upgrade; see docs/controller-upgrades.md",
 	Fails:  example("v1.10.8", "v1.11.4"),
 	Passes: example("v1.11.4", "v1.11.4"),
-}, Check: func(a Assessment, out *checks.Sink) {
+}, Check: func(a Assessment, out *model.Sink) {
 	for _, u := range a.upgrades {
 		f := u.finding(u.String(), procedure)
 		f.Subject = subjectPrefix + u.Controller.Name
 		switch {
 		case u.build == "" && len(u.edited) == 0:
-			f.Severity, f.Fix = checks.Info, nil
+			f.Severity, f.Fix = model.Info, nil
 		case len(u.pools) > 0:
 			f.Message += ", and it manages " + describe(u.pools)
 		case u.Object == nil: // a planned upgrade is about the pools that were asked for
-			f.Message, f.Severity, f.Fix = f.Message+", and it manages none of these pools", checks.Info, nil
+			f.Message, f.Severity, f.Fix = f.Message+", and it manages none of these pools", model.Info, nil
 		default:
 			f.Message += ", and the input has none of its pools"
 		}
-		if why := u.unchecked(); why != "" && f.Severity != checks.Info {
+		if why := u.unchecked(); why != "" && f.Severity != model.Info {
 			f.Message += "; " + why + ", so this upgrade is not known to be safe"
-			out.Skip(checks.NotEvaluated{ID: "provider", Object: f.Object, Because: why, How: "read the release notes, and try the upgrade on one cluster"})
+			out.Skip(model.NotEvaluated{ID: "provider", Object: f.Object, Because: why, How: "read the release notes, and try the upgrade on one cluster"})
 		}
 		out.Report(f)
 	}
@@ -66,15 +66,15 @@ var changed = checks.Rule[Assessment]{Meta: checks.Meta{
 // AdvisoryRule is the id of the finding about a matching advisory.
 const AdvisoryRule = "rollout/controller-advisory"
 
-var advised = checks.Rule[Assessment]{Meta: checks.Meta{
-	ID: AdvisoryRule, Severity: checks.Warning,
+var advised = model.Rule[Assessment]{Meta: model.Meta{
+	ID: AdvisoryRule, Severity: model.Warning,
 	Title:  "This change of a controller is known to replace machines",
 	Why:    "Upstream has confirmed that this upgrade replaces the machines of pools like these. Their verdict is yes or unknown, so a gate refuses the change.",
 	Fix:    "Take the release that the finding names, or apply its workaround. To accept the rollout, run `kubectl rollout-pin approve`.",
 	Source: "the advisories in docs/controller-upgrades.md",
 	Fails:  example("v1.10.8", "v1.11.3"),
 	Passes: example("v1.10.8", "v1.11.4"),
-}, Check: func(a Assessment, out *checks.Sink) {
+}, Check: func(a Assessment, out *model.Sink) {
 	type outcome struct {
 		*provider.Advisory
 		rolls rollout.Answer
@@ -94,7 +94,7 @@ var outcomes = map[rollout.Answer]string{
 }
 
 // report tells of matches with the same outcome.
-func (u upgrade) report(same []match, out *checks.Sink) {
+func (u upgrade) report(same []match, out *model.Sink) {
 	m := same[0]
 	pools := describe(lists.Map(same, func(m match) *pool { return m.pool }))
 	remedy := m.Remedy(u.To)
@@ -106,13 +106,13 @@ func (u upgrade) report(same []match, out *checks.Sink) {
 		f.Subject += "/" + string(m.rolls)
 	}
 	if m.rolls == rollout.No {
-		f.Severity, f.Fix = checks.Info, nil
+		f.Severity, f.Fix = model.Info, nil
 	}
 	out.Report(f)
 	if m.rolls != rollout.Unknown {
 		return
 	}
-	n := checks.NotEvaluated{ID: "provider", Object: f.Object, Because: "it is unknown whether advisory " + m.ID + " rolls " + pools, How: m.Remedy(u.To)}
+	n := model.NotEvaluated{ID: "provider", Object: f.Object, Because: "it is unknown whether advisory " + m.ID + " rolls " + pools, How: m.Remedy(u.To)}
 	if i := slices.IndexFunc(same, func(m match) bool { return m.lacks.what != "" }); i >= 0 {
 		n.Because, n.How = n.Because+": "+same[i].lacks.what, same[i].lacks.how
 	}
@@ -120,8 +120,8 @@ func (u upgrade) report(same []match, out *checks.Sink) {
 }
 
 // PoolFindings has a finding for each pool that a change rolls or may roll, by the pool's object.
-func (a Assessment) PoolFindings() map[*checks.Object][]checks.Finding {
-	out := map[*checks.Object][]checks.Finding{}
+func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
+	out := map[*model.Object][]model.Finding{}
 	for _, u := range a.upgrades {
 		for _, m := range u.matches {
 			if m.rolls == rollout.No {
@@ -138,9 +138,9 @@ func (a Assessment) PoolFindings() map[*checks.Object][]checks.Finding {
 }
 
 // RollsBy reads the answer back from the findings of one pool. It is No if they have none.
-func RollsBy(findings []checks.Finding) rollout.Answer {
+func RollsBy(findings []model.Finding) rollout.Answer {
 	for _, answer := range []rollout.Answer{rollout.Yes, rollout.Unknown} {
-		says := func(f checks.Finding) bool {
+		says := func(f model.Finding) bool {
 			return f.Rule == AdvisoryRule && strings.HasSuffix(f.Subject, "/"+string(answer))
 		}
 		if slices.ContainsFunc(findings, says) {
@@ -150,15 +150,15 @@ func RollsBy(findings []checks.Finding) rollout.Answer {
 	return rollout.No
 }
 
-func (u upgrade) advisoryFinding(a *provider.Advisory, consequence, remedy string) checks.Finding {
+func (u upgrade) advisoryFinding(a *provider.Advisory, consequence, remedy string) model.Finding {
 	message := fmt.Sprintf("%s%s: %s; %s", u, consequence, a.Summary, remedy)
 	f := u.finding(message, remedy+"; see "+a.Source)
 	f.Subject = "advisory/" + a.ID
 	return f
 }
 
-func (u upgrade) finding(message, fix string) checks.Finding {
-	f := checks.Finding{Message: message, About: u.identity(), Fix: &checks.Fix{Description: fix}}
+func (u upgrade) finding(message, fix string) model.Finding {
+	f := model.Finding{Message: message, About: u.identity(), Fix: &model.Fix{Description: fix}}
 	if u.Object != nil {
 		f.Object, f.Field, f.Position = u.Object.Ref(), u.Field.Path(), u.Object.At(u.Field)
 	}
@@ -185,8 +185,8 @@ func describe(pools []*pool) string {
 }
 
 // example upgrades the kubeadm control plane provider.
-func example(from, to string) checks.Example {
-	plane := checks.ExampleObject("controlplane.cluster.x-k8s.io/v1beta1", "KubeadmControlPlane", "prod", `spec:
+func example(from, to string) model.Example {
+	plane := model.ExampleObject("controlplane.cluster.x-k8s.io/v1beta1", "KubeadmControlPlane", "prod", `spec:
   replicas: 3
   version: v1.32.1
   machineTemplate:
@@ -196,8 +196,8 @@ func example(from, to string) checks.Example {
       apiServer: {timeoutForControlPlane: 20m}
 `)
 	side := func(version string) string {
-		operator := checks.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+version+"\n")
+		operator := model.ExampleObject("operator.cluster.x-k8s.io/v1alpha2", "ControlPlaneProvider", "kubeadm", "spec:\n  version: "+version+"\n")
 		return strings.Join([]string{operator, plane}, "---\n")
 	}
-	return checks.Example{Args: "check -f new.yaml --base base.yaml", Files: "-- new.yaml --\n" + side(to) + "-- base.yaml --\n" + side(from)}
+	return model.Example{Args: "check -f new.yaml --base base.yaml", Files: "-- new.yaml --\n" + side(to) + "-- base.yaml --\n" + side(from)}
 }

@@ -7,18 +7,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
 // stranded are the objects whose manifests use an API version that an upgrade stops serving.
 type stranded struct {
 	*provider.Removal
-	objects []*checks.Object
+	objects []*model.Object
 }
 
 func strandedBy(c Change, in Input) []stranded {
@@ -27,7 +27,7 @@ func strandedBy(c Change, in Input) []stranded {
 		if !c.passes(version.Read(removal.In)) {
 			continue
 		}
-		objects := lists.Filter(afterChange(in), func(o *checks.Object) bool {
+		objects := lists.Filter(afterChange(in), func(o *model.Object) bool {
 			return removal.Covers(o.Kind) && appliedAs(o, removal.APIVersion)
 		})
 		if len(objects) > 0 {
@@ -46,7 +46,7 @@ func (c Change) passes(release version.Version) bool {
 }
 
 // afterChange lists the objects as the change leaves them.
-func afterChange(in Input) []*checks.Object {
+func afterChange(in Input) []*model.Object {
 	if in.Desired == nil {
 		return in.Existing.All()
 	}
@@ -55,18 +55,18 @@ func afterChange(in Input) []*checks.Object {
 
 // appliedAs reports whether the manifest of an object has an API version. The API server
 // returns a stored object in any version, so there the records of who applied it tell.
-func appliedAs(o *checks.Object, apiVersion string) bool {
+func appliedAs(o *model.Object, apiVersion string) bool {
 	if o.Rendered() {
 		return o.APIVersion == apiVersion
 	}
 	var applied struct {
 		APIVersion string `json:"apiVersion"`
 	}
-	text, _ := o.Annotation(checks.LastApplied)
+	text, _ := o.Annotation(model.LastApplied)
 	if json.Unmarshal([]byte(text), &applied) == nil && applied.APIVersion == apiVersion {
 		return true
 	}
-	return slices.ContainsFunc(o.Get("metadata", "managedFields").Items(), func(m checks.Value) bool {
+	return slices.ContainsFunc(o.Get("metadata", "managedFields").Items(), func(m model.Value) bool {
 		if strings.HasPrefix(m.Get("manager").Text(), "capi-") { // the controllers migrate themselves
 			return false
 		}
@@ -76,12 +76,12 @@ func appliedAs(o *checks.Object, apiVersion string) bool {
 
 // Unserved reports the manifests whose API version a controller has stopped serving before the
 // change. Assess reports those that an upgrade strands. The base may be nil.
-func Unserved(base, desired *checks.Snapshot) checks.Result {
-	var before []*checks.Object
+func Unserved(base, desired *model.Snapshot) model.Result {
+	var before []*model.Object
 	if base != nil {
 		before = base.All()
 	}
-	var out checks.Result
+	var out model.Result
 	for _, c := range provider.Controllers() {
 		if len(c.Removals) == 0 {
 			continue
@@ -103,8 +103,8 @@ func removed(in *install.Installation, r *provider.Removal) bool {
 	return !in.Version.IsZero() && !version.Older(in.Version, version.Read(r.In), version.CoreOnly)
 }
 
-func unservedManifests(desired *checks.Snapshot, running *install.Installation, r *provider.Removal) []checks.Finding {
-	var out []checks.Finding
+func unservedManifests(desired *model.Snapshot, running *install.Installation, r *provider.Removal) []model.Finding {
+	var out []model.Finding
 	for _, o := range desired.All() {
 		if o.APIVersion != r.APIVersion || !r.Covers(o.Kind) {
 			continue
@@ -112,14 +112,14 @@ func unservedManifests(desired *checks.Snapshot, running *install.Installation, 
 		f := unserved.Finding(fmt.Sprintf("%s %s cannot be applied: %s runs %s (according to %s %s), which is announced not to serve %s",
 			o.Kind, o.Name, running.Controller.Name, running.Version, running.Object.Kind, running.Object.Name, r.APIVersion))
 		f.Object, f.Field, f.Position = o.Ref(), "apiVersion", o.At(o.Get("apiVersion"))
-		f.Fix = &checks.Fix{Description: "migrate it to " + r.Use}
+		f.Fix = &model.Fix{Description: "migrate it to " + r.Use}
 		out = append(out, *f)
 	}
 	return out
 }
 
-var unserved = checks.Rule[Assessment]{Meta: checks.Meta{
-	ID: "rollout/api-version-removed", Severity: checks.Warning,
+var unserved = model.Rule[Assessment]{Meta: model.Meta{
+	ID: "rollout/api-version-removed", Severity: model.Warning,
 	Title: "Cluster API stops serving the API version of manifests",
 	Why: "Cluster API has announced that v1.16 stops serving v1beta1. Stored objects keep running, but a manifest of that version can no longer be applied, " +
 		"so every sync that contains one fails. For a stored object, its last-applied annotation and its field managers tell the version of the manifest.",
@@ -127,10 +127,10 @@ var unserved = checks.Rule[Assessment]{Meta: checks.Meta{
 	Source: "Cluster API book, Version Support; issue 11920",
 	Fails:  example("v1.15.0", "v1.16.0"),
 	Passes: example("v1.14.2", "v1.15.0"),
-}, Check: func(a Assessment, out *checks.Sink) {
+}, Check: func(a Assessment, out *model.Sink) {
 	for _, u := range a.upgrades {
 		for _, s := range u.stranded {
-			names := lists.Map(s.objects, func(o *checks.Object) string { return o.Kind + " " + o.Name })
+			names := lists.Map(s.objects, func(o *model.Object) string { return o.Kind + " " + o.Name })
 			message := fmt.Sprintf("%s, which is announced to stop serving %s, the version of %s (%s)",
 				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.Few(names, namedPools))
 			f := u.finding(message, "migrate them to "+s.Use+" first")

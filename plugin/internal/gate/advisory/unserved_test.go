@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestManifestsOfARemovedVersion(t *testing.T) {
@@ -17,7 +17,7 @@ func TestManifestsOfARemovedVersion(t *testing.T) {
 	appliedBy := func(manager string) string {
 		return "resourceVersion: '1', managedFields: [{manager: " + manager + ", operation: Apply, apiVersion: " + beta1 + "}]"
 	}
-	lastApplied := "resourceVersion: '1', annotations: {" + checks.LastApplied + `: '{"apiVersion": "` + beta1 + `"}'}`
+	lastApplied := "resourceVersion: '1', annotations: {" + model.LastApplied + `: '{"apiVersion": "` + beta1 + `"}'}`
 	for name, v := range map[string]struct {
 		from, to, existing, desired string
 		want                        bool
@@ -38,7 +38,7 @@ func TestManifestsOfARemovedVersion(t *testing.T) {
 		if v.desired != "" {
 			in.Desired = snapshot(t, v.desired)
 		}
-		found := slices.ContainsFunc(Assess(in).Result().Findings, func(f checks.Finding) bool { return f.Rule == unserved.ID })
+		found := slices.ContainsFunc(Assess(in).Result().Findings, func(f model.Finding) bool { return f.Rule == unserved.ID })
 		assert.Equal(t, v.want, found, name)
 	}
 }

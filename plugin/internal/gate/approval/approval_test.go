@@ -10,26 +10,26 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var workers = rollout.Rollout{Kind: "MachineDeployment", Namespace: "default", Cluster: "c1", Pool: "md-0", Rolls: rollout.Yes}
 
-func parse(t *testing.T, text string) []*checks.Object {
+func parse(t *testing.T, text string) []*model.Object {
 	t.Helper()
-	var out []*checks.Object
+	var out []*model.Object
 	for doc := range strings.SplitSeq(text, "\n---\n") {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(doc), &node))
-		out = append(out, checks.NewObject(&node, checks.Origin{File: "in.yaml"}))
+		out = append(out, model.NewObject(&node, model.Origin{File: "in.yaml"}))
 	}
 	return out
 }
 
 // manifests are a Cluster, then its class and templates, after pairs of replacements.
-func manifests(t *testing.T, edits ...string) []*checks.Object {
+func manifests(t *testing.T, edits ...string) []*model.Object {
 	t.Helper()
 	data, err := os.ReadFile("../../../../testdata/cases/rollouts/c01-variable-in-worker-patch/base/all.yaml")
 	require.NoError(t, err)
@@ -40,13 +40,13 @@ func manifests(t *testing.T, edits ...string) []*checks.Object {
 }
 
 // live are those objects with what an API server adds.
-func live(t *testing.T) []*checks.Object {
+func live(t *testing.T) []*model.Object {
 	t.Helper()
 	return manifests(t, "\nspec:\n", "\n  resourceVersion: '1'\nspec:\n  defaulted: true\n")
 }
 
-func matcher(desired, base []*checks.Object, entries ...Entry) *Matcher {
-	empty := checks.NewBuilder().Snapshot()
+func matcher(desired, base []*model.Object, entries ...Entry) *Matcher {
+	empty := model.NewBuilder().Snapshot()
 	m := &Matcher{
 		Ledger: NewLedger(), Change: &gate.Input{New: empty.With(desired...), Base: empty.With(base...)},
 		Mask: func(text string) string { return text }, Live: base != nil,
@@ -58,7 +58,7 @@ func matcher(desired, base []*checks.Object, entries ...Entry) *Matcher {
 	return m
 }
 
-func approve(desired []*checks.Object) Entry {
+func approve(desired []*model.Object) Entry {
 	return matcher(desired, nil).PoolSubject(workers).Entry()
 }
 
@@ -121,16 +121,16 @@ func TestHookThatSeesSomeManifests(t *testing.T) {
 }
 
 func TestValuesByReference(t *testing.T) {
-	substituted := func(variable, value string, use checks.Use, secret bool) []*checks.Object {
+	substituted := func(variable, value string, use model.Use, secret bool) []*model.Object {
 		objects := manifests(t, "value: base", "value: "+value)
-		objects[0].Placeholders = []checks.Placeholder{{Name: variable, Text: "${" + variable + "}", Field: "spec.topology.variables[0].value", Use: use, Secret: secret}}
+		objects[0].Placeholders = []model.Placeholder{{Name: variable, Text: "${" + variable + "}", Field: "spec.topology.variables[0].value", Use: use, Secret: secret}}
 		return objects
 	}
-	entry := approve(substituted("A", "${A}", checks.Open, false))
-	assert.Equal(t, entry, approve(substituted("A", "hunter2", checks.Given, true)), "nothing stored depends on a secret")
-	assert.True(t, approved(matcher(substituted("A", "x", checks.Given, false), live(t), entry)), "a hook resolves it")
-	assert.False(t, approved(matcher(substituted("A", "x", checks.Given, false), nil, entry)), "git gained a value")
-	assert.False(t, approved(matcher(substituted("B", "x", checks.Given, true), live(t), entry)), "another variable")
+	entry := approve(substituted("A", "${A}", model.Open, false))
+	assert.Equal(t, entry, approve(substituted("A", "hunter2", model.Given, true)), "nothing stored depends on a secret")
+	assert.True(t, approved(matcher(substituted("A", "x", model.Given, false), live(t), entry)), "a hook resolves it")
+	assert.False(t, approved(matcher(substituted("A", "x", model.Given, false), nil, entry)), "git gained a value")
+	assert.False(t, approved(matcher(substituted("B", "x", model.Given, true), live(t), entry)), "another variable")
 	assert.False(t, approved(matcher(manifests(t), live(t), entry)), "a literal")
 
 	entry = approve(manifests(t, "value: base", "value: ENC[one]"))
@@ -141,10 +141,10 @@ func TestValuesByReference(t *testing.T) {
 func TestDigestIsOfWhatIsWritten(t *testing.T) {
 	cluster := manifests(t, "value: base", "value: ${A}")[0]
 	const field = "spec.topology.variables[0].value"
-	cluster.Placeholders = []checks.Placeholder{{Name: "A", Text: "${A}", Field: field, Use: checks.Open}}
-	digest := func(stored []*checks.Object, ciphertext string) string {
+	cluster.Placeholders = []model.Placeholder{{Name: "A", Text: "${A}", Field: field, Use: model.Open}}
+	digest := func(stored []*model.Object, ciphertext string) string {
 		m := matcher(stored[:1], nil)
-		m.Written = func(checks.Reference) Written {
+		m.Written = func(model.Reference) Written {
 			return Written{Object: cluster, Tokens: map[string]string{field: ciphertext}}
 		}
 		return m.PoolSubject(workers).Entry().Digest
@@ -192,7 +192,7 @@ func TestOrderOfEntries(t *testing.T) {
 	entry := func(digest string, generation int) Entry {
 		return Entry{Subject: "MachineDeployment/a/b", Digest: strings.Repeat(digest, 32), Generation: generation, Reason: "agreed"}
 	}
-	stored := func(entries []Entry) []*checks.Object {
+	stored := func(entries []Entry) []*model.Object {
 		if entries == nil {
 			return nil
 		}
@@ -221,7 +221,7 @@ func TestOrderOfEntries(t *testing.T) {
 	} {
 		l := NewLedger()
 		l.AddBase(stored(c.base))
-		l.History = func() []*checks.Object { return stored(c.removed) }
+		l.History = func() []*model.Object { return stored(c.removed) }
 		assert.Equal(t, c.spent, l.Spent(c.entry), name)
 		assert.False(t, l.Spent(l.Renew(c.entry, nil)), name)
 	}
@@ -233,7 +233,7 @@ func TestApprovalOfOneControllerUpgrade(t *testing.T) {
 		r.Upgrade = "kubeadm-bootstrap v1.10.8 -> " + to
 		return r
 	}
-	covers := func(e Entry, r rollout.Rollout, base []*checks.Object) bool {
+	covers := func(e Entry, r rollout.Rollout, base []*model.Object) bool {
 		return matcher(manifests(t), base, e).Pool(r).Reason != ""
 	}
 	entry := matcher(manifests(t), nil).PoolSubject(upgraded("v1.11.3")).Entry()

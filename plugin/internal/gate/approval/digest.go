@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // hash is the first 128 bits of a SHA-256 over an unambiguous encoding of the parts.
@@ -27,10 +27,10 @@ func hash(parts ...string) string {
 // excerpt is the fields of one object that decide about a pool, flattened so that key
 // order, quoting and comments do not count.
 type excerpt struct {
-	object *checks.Object
+	object *model.Object
 	fields map[string]field
 	// templates are the objects that those fields refer to.
-	templates []checks.Reference
+	templates []model.Reference
 	mask      func(string) string
 	tokens    map[string]string
 	hidden    []Supplement
@@ -52,9 +52,9 @@ func (e *excerpt) id() string {
 }
 
 // add takes a value in under a path, without the listed paths below it.
-func (e *excerpt) add(path string, v checks.Value, without ...string) {
-	var walk func(at string, v checks.Value)
-	walk = func(at string, v checks.Value) {
+func (e *excerpt) add(path string, v model.Value, without ...string) {
+	var walk func(at string, v model.Value)
+	walk = func(at string, v model.Value) {
 		switch {
 		case !v.Exists() || slices.Contains(without, strings.TrimPrefix(at[len(path):], ".")):
 		case v.IsList():
@@ -79,14 +79,14 @@ func (e *excerpt) add(path string, v checks.Value, without ...string) {
 }
 
 // follow notes a reference to a provider's object.
-func (e *excerpt) follow(ref checks.Value) {
+func (e *excerpt) follow(ref model.Value) {
 	name := ref.Get("name").Text()
-	if kind := checks.RefKind(ref); name != "" && strings.HasSuffix(kind.Group, "."+clusterKind.Group) {
-		e.templates = append(e.templates, checks.Reference{GroupKind: kind, Namespace: e.object.Namespace, Name: name})
+	if kind := model.RefKind(ref); name != "" && strings.HasSuffix(kind.Group, "."+clusterKind.Group) {
+		e.templates = append(e.templates, model.Reference{GroupKind: kind, Namespace: e.object.Namespace, Name: name})
 	}
 }
 
-func (e *excerpt) scalar(v checks.Value) field {
+func (e *excerpt) scalar(v model.Value) field {
 	text := v.Written()
 	f := field{value: text}
 	if plain, err := v.Plain(); err == nil {
@@ -104,7 +104,7 @@ func (e *excerpt) scalar(v checks.Value) field {
 			continue
 		}
 		f.template = p.Text
-		if p.Secret || p.Use == checks.Open || p.Use == checks.Named {
+		if p.Secret || p.Use == model.Open || p.Use == model.Named {
 			f.reference = masked
 		}
 		// Masking misses values that are very short, or that the substitution transformed.
@@ -173,5 +173,5 @@ func (e *excerpt) matches(s Source, resolved bool) bool {
 // substitutes reports whether the variable of a reference expanded to a list or a map.
 func (e *excerpt) substitutes(r Reference) bool {
 	_, scalar := e.fields[r.Field]
-	return !scalar && slices.ContainsFunc(e.object.Placeholders, func(p checks.Placeholder) bool { return hash(p.Text) == r.Template })
+	return !scalar && slices.ContainsFunc(e.object.Placeholders, func(p model.Placeholder) bool { return hash(p.Text) == r.Template })
 }

@@ -31,7 +31,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Action is what an entry allows.
@@ -64,7 +64,7 @@ type Entry struct {
 	// Sources let a hook match that sees only some of the manifests.
 	Sources []Source `yaml:"sources,omitempty"`
 
-	Position checks.Position `yaml:"-"`
+	Position model.Position `yaml:"-"`
 }
 
 // Source is the part of one manifest that decides about a pool's machines.

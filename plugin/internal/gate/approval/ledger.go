@@ -3,7 +3,7 @@ package approval
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Ledger holds the approvals of a revision, and those that its base already had.
@@ -12,7 +12,7 @@ type Ledger struct {
 
 	// History returns the manifests from which the base's history removed an entry. It is
 	// called at most once, when a subject has no entry in the base. It may be nil.
-	History func() []*checks.Object
+	History func() []*model.Object
 	// removed are the entries of History, nil until they are needed.
 	removed map[string][]Entry
 }
@@ -23,7 +23,7 @@ func NewLedger() *Ledger {
 }
 
 // Add takes in the approvals among the objects.
-func (l *Ledger) Add(objects []*checks.Object) error {
+func (l *Ledger) Add(objects []*model.Object) error {
 	for _, o := range objects {
 		if err := index(l.current, o); err != nil {
 			return err
@@ -34,7 +34,7 @@ func (l *Ledger) Add(objects []*checks.Object) error {
 
 // AddBase takes in the approvals of the base. Live objects are left out: an approval may
 // reach the cluster before the change that it is for.
-func (l *Ledger) AddBase(objects []*checks.Object) {
+func (l *Ledger) AddBase(objects []*model.Object) {
 	for _, o := range objects {
 		if o.Rendered() {
 			_ = index(l.base, o) // a change that repairs a manifest must be able to pass
@@ -42,7 +42,7 @@ func (l *Ledger) AddBase(objects []*checks.Object) {
 	}
 }
 
-func index(into map[string][]Entry, o *checks.Object) error {
+func index(into map[string][]Entry, o *model.Object) error {
 	if !IsManifest(o) {
 		return nil
 	}

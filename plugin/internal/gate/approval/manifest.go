@@ -11,7 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -24,17 +24,17 @@ const (
 )
 
 // Kind is the kind of the manifests.
-var Kind = checks.GroupKind{Kind: "ConfigMap"}
+var Kind = model.GroupKind{Kind: "ConfigMap"}
 
 // IsManifest reports whether an object holds approvals.
-func IsManifest(o *checks.Object) bool {
+func IsManifest(o *model.Object) bool {
 	_, labelled := o.Label(Label)
 	return labelled && o.GroupKind() == Kind
 }
 
 // Decode reads the entries of a manifest. Unknown fields are errors: a misspelt "until"
 // would approve for ever.
-func Decode(o *checks.Object) ([]Entry, error) {
+func Decode(o *model.Object) ([]Entry, error) {
 	data := o.Get("data", dataKey)
 	at := o.At(data)
 	fail := func(err error) ([]Entry, error) {

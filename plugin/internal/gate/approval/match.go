@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Matcher answers the gate's questions about the change of one target.
@@ -16,7 +16,7 @@ type Matcher struct {
 	// Mask replaces values that came from Secrets by the names of their variables.
 	Mask func(string) string
 	// Written finds the manifest of an object of Change.New. It may be nil.
-	Written func(checks.Reference) Written
+	Written func(model.Reference) Written
 	// MayDelete reports whether a pool that rolls may be deleted as well. It may be nil.
 	MayDelete func(rollout.Rollout) bool
 	// Generator gives the ApplicationSet whose approval covers an Application, or "". Both
@@ -25,7 +25,7 @@ type Matcher struct {
 	// Supplements gives those of a unit in a target. It may be nil.
 	Supplements func(target, unit string) []Supplement
 	// ChartDigests gives further digests under which the approval of its unit covers a pool. It may be nil.
-	ChartDigests func(pool checks.Reference) []string
+	ChartDigests func(pool model.Reference) []string
 	Now          time.Time
 	// Live is true when the base is a cluster. References may be resolved then, and the
 	// cluster does not know what the repository calls it.
@@ -38,7 +38,7 @@ type Matcher struct {
 // and the base at hand, which differ between CI and a hook.
 type Written struct {
 	// Object is nil when the snapshot has the object as it is written.
-	Object *checks.Object
+	Object *model.Object
 	// Tokens identify, by field, the ciphertext or source of variables without a value.
 	Tokens map[string]string
 	// Hidden stands for the branches of the object's template that hidden inputs may select.
@@ -153,7 +153,7 @@ func (m *Matcher) window(e Entry) gate.Approval {
 // deliveringUnits lists the units that deliver a pool's manifests, or did so.
 func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
 	var units []string
-	for _, side := range []*checks.Snapshot{m.Change.New, m.Change.Base} {
+	for _, side := range []*model.Snapshot{m.Change.New, m.Change.Base} {
 		if o := get(side, definition(r)); o != nil {
 			units = append(units, o.Origin.Unit)
 		}
@@ -189,6 +189,6 @@ func (m *Matcher) changedOutside(unit string, r rollout.Rollout, s Subject) bool
 	})
 }
 
-func canonical(v checks.Value) string {
-	return v.Canonical(func(string, checks.Value) bool { return false })
+func canonical(v model.Value) string {
+	return v.Canonical(func(string, model.Value) bool { return false })
 }

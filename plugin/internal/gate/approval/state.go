@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-var clusterKind = checks.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
+var clusterKind = model.GroupKind{Group: "cluster.x-k8s.io", Kind: "Cluster"}
 
 // A digest covers every field that is not listed here, so that a field which nobody knows
 // invalidates an approval instead of slipping through. Stored digests depend on these
@@ -50,28 +50,28 @@ func below(prefix string, paths []string) []string {
 
 // state collects the manifests that a pool's machines are made from.
 type state struct {
-	desired, base *checks.Snapshot
+	desired, base *model.Snapshot
 	mask          func(string) string
-	written       func(checks.Reference) Written
+	written       func(model.Reference) Written
 	excerpts      []*excerpt
 }
 
 // find returns an object as it will be.
-func (s *state) find(ref checks.Reference) *checks.Object {
+func (s *state) find(ref model.Reference) *model.Object {
 	if o := get(s.desired, ref); o != nil {
 		return cmp.Or(s.asWritten(ref).Object, o)
 	}
 	return get(s.base, ref)
 }
 
-func (s *state) asWritten(ref checks.Reference) Written {
+func (s *state) asWritten(ref model.Reference) Written {
 	if s.written == nil {
 		return Written{}
 	}
 	return s.written(ref)
 }
 
-func get(s *checks.Snapshot, ref checks.Reference) *checks.Object {
+func get(s *model.Snapshot, ref model.Reference) *model.Object {
 	if s == nil {
 		return nil
 	}
@@ -82,7 +82,7 @@ func get(s *checks.Snapshot, ref checks.Reference) *checks.Object {
 // include adds the fields that pick selects of an object, then the templates that they
 // name. An object that exists only in the cluster has defaults that git does not have: it
 // leads to its templates and counts by its name alone.
-func (s *state) include(ref checks.Reference, pick func(*excerpt)) {
+func (s *state) include(ref model.Reference, pick func(*excerpt)) {
 	o := s.find(ref)
 	if o == nil || slices.ContainsFunc(s.excerpts, func(e *excerpt) bool { return e.object.Reference() == ref }) {
 		return
@@ -118,18 +118,18 @@ func inTopology(r rollout.Rollout) bool {
 }
 
 // definition names the object in which a pool is written.
-func definition(r rollout.Rollout) checks.Reference {
+func definition(r rollout.Rollout) model.Reference {
 	switch {
 	case r.Kind == nodepool.NodePoolKind.Kind:
-		return checks.Reference{GroupKind: nodepool.NodePoolKind, Namespace: r.Namespace, Name: r.Name}
+		return model.Reference{GroupKind: nodepool.NodePoolKind, Namespace: r.Namespace, Name: r.Name}
 	case r.Group == "":
 		return clusterOf(r)
 	}
-	return checks.Reference{GroupKind: checks.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
+	return model.Reference{GroupKind: model.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
 }
 
-func clusterOf(r rollout.Rollout) checks.Reference {
-	return checks.Reference{GroupKind: clusterKind, Namespace: r.Namespace, Name: r.Cluster}
+func clusterOf(r rollout.Rollout) model.Reference {
+	return model.Reference{GroupKind: clusterKind, Namespace: r.Namespace, Name: r.Cluster}
 }
 
 // removed reports whether the desired state no longer has the pool.
@@ -142,7 +142,7 @@ func (s *state) removed(r rollout.Rollout) bool {
 	return inTopology(r) && r.Pool != "" && !r.TopologyEntry(o).Exists()
 }
 
-func (s *state) plainPool(ref checks.Reference, r rollout.Rollout) {
+func (s *state) plainPool(ref model.Reference, r rollout.Rollout) {
 	s.include(ref, func(e *excerpt) {
 		e.add("spec", e.object.Get("spec"), plainInPlace...)
 		e.addMetadata("metadata", e.object.Value, isHold)
@@ -168,7 +168,7 @@ func (s *state) hostedControlPlane(r rollout.Rollout) {
 		return
 	}
 	plane := cluster.Get("spec", "controlPlaneRef")
-	ref := checks.Reference{GroupKind: checks.RefKind(plane), Namespace: r.Namespace, Name: plane.Get("name").Text()}
+	ref := model.Reference{GroupKind: model.RefKind(plane), Namespace: r.Namespace, Name: plane.Get("name").Text()}
 	if kind, known := provider.Lookup(ref.Group, ref.Kind); known && kind.Role == provider.RoleHosted {
 		s.include(ref, func(e *excerpt) {
 			e.add("spec", e.object.Get("spec"), slices.Concat(scaling, []string{"replicas"})...)
@@ -179,7 +179,7 @@ func (s *state) hostedControlPlane(r rollout.Rollout) {
 
 func isHold(key string) bool { return slices.Contains(holds, key) }
 
-func (e *excerpt) addMetadata(path string, owner checks.Value, keep func(key string) bool) {
+func (e *excerpt) addMetadata(path string, owner model.Value, keep func(key string) bool) {
 	for _, section := range []string{"labels", "annotations"} {
 		for key, v := range owner.Get("metadata", section).Fields() {
 			if keep(key) {
@@ -189,13 +189,13 @@ func (e *excerpt) addMetadata(path string, owner checks.Value, keep func(key str
 	}
 }
 
-func (s *state) nodePool(ref checks.Reference) {
+func (s *state) nodePool(ref model.Reference) {
 	pool := s.find(ref)
 	if pool == nil {
 		return
 	}
-	sibling := func(kind checks.GroupKind, name checks.Value) checks.Reference {
-		return checks.Reference{GroupKind: kind, Namespace: ref.Namespace, Name: name.Text()}
+	sibling := func(kind model.GroupKind, name model.Value) model.Reference {
+		return model.Reference{GroupKind: kind, Namespace: ref.Namespace, Name: name.Text()}
 	}
 	hyperShift := func(key string) bool { return strings.HasPrefix(key, nodepool.NodePoolKind.Group+"/") }
 	s.include(ref, func(e *excerpt) {

@@ -5,18 +5,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // topologyPool includes the parts of the Cluster and its ClusterClass that apply to one
 // pool. Other pools are left out, so they can be added, edited and reordered.
-func (s *state) topologyPool(ref checks.Reference, r rollout.Rollout) {
+func (s *state) topologyPool(ref model.Reference, r rollout.Rollout) {
 	cluster := s.find(ref)
 	if cluster == nil {
 		return
 	}
-	entry, classRef := r.TopologyEntry(cluster), checks.ClassOf(cluster)
+	entry, classRef := r.TopologyEntry(cluster), model.ClassOf(cluster)
 	builtins := builtinsRead(s.find(classRef))
 	metadata := func(key string) bool { return isHold(key) || builtins.metadata && !deliveryMetadata.MatchString(key) }
 	s.include(ref, func(e *excerpt) {
@@ -44,16 +44,16 @@ func (s *state) topologyPool(ref checks.Reference, r rollout.Rollout) {
 }
 
 // worker finds an entry under "workers" of a topology or a class.
-func worker(parent checks.Value, r rollout.Rollout, key, name string) checks.Value {
+func worker(parent model.Value, r rollout.Rollout, key, name string) model.Value {
 	list := "machineDeployments"
 	if r.Kind == "MachinePool" {
 		list = "machinePools"
 	}
 	items := parent.Get("workers", list).Items()
-	if i := slices.IndexFunc(items, func(v checks.Value) bool { return v.Get(key).Text() == name }); i >= 0 {
+	if i := slices.IndexFunc(items, func(v model.Value) bool { return v.Get(key).Text() == name }); i >= 0 {
 		return items[i]
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // builtins says which otherwise harmless fields a class patches into its templates. With
@@ -62,12 +62,12 @@ type builtins struct{ replicas, metadata bool }
 
 var wholeBuiltin = regexp.MustCompile(`\bbuiltin(\.(cluster|controlPlane|machineDeployment|machinePool))?($|[^.\w])`)
 
-func builtinsRead(class *checks.Object) builtins {
+func builtinsRead(class *model.Object) builtins {
 	var out builtins
 	if class == nil {
 		return out
 	}
-	read := func(v checks.Value) {
+	read := func(v model.Value) {
 		if text := v.Text(); strings.Contains(text, "builtin") {
 			whole := wholeBuiltin.MatchString(text)
 			out.replicas = out.replicas || whole || strings.Contains(text, ".replicas")

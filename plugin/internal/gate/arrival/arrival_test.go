@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -19,10 +19,10 @@ import (
 // The tests in plugin/e2e/livetest follow whole changes. These cover the comparison of
 // fields, and the limits of time.
 
-func object(t *testing.T, text string) *checks.Object {
+func object(t *testing.T, text string) *model.Object {
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-	return checks.NewObject(node.Content[0], checks.Origin{})
+	return model.NewObject(node.Content[0], model.Origin{})
 }
 
 func TestFieldStates(t *testing.T) {
@@ -70,12 +70,12 @@ func TestFieldStates(t *testing.T) {
 }
 
 func TestFieldsThatCount(t *testing.T) {
-	deployment := func(version, annotations, spec string) *checks.Object {
+	deployment := func(version, annotations, spec string) *model.Object {
 		return object(t, `{apiVersion: cluster.x-k8s.io/`+version+`, kind: MachineDeployment, metadata: {name: web, annotations: {`+annotations+`}}, spec: {`+spec+`}}`)
 	}
 	const scaled = `cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "5"`
 	for name, c := range map[string]struct {
-		old, new *checks.Object
+		old, new *model.Object
 		want     []string
 	}{
 		"a size":             {deployment("v1beta2", "", "replicas: 1"), deployment("v1beta2", "note: a", "replicas: 2"), []string{"spec.replicas"}},
@@ -88,7 +88,7 @@ func TestFieldsThatCount(t *testing.T) {
 			[]string{"spec.template.spec.deletion.nodeDrainTimeoutSeconds"},
 		},
 	} {
-		o := &apply.Outcome{Entry: &target.Entry{Reference: c.new.Reference()}, Action: apply.Update, Old: []*checks.Object{c.old}, Desired: []*checks.Object{c.new}}
+		o := &apply.Outcome{Entry: &target.Entry{Reference: c.new.Reference()}, Action: apply.Update, Old: []*model.Object{c.old}, Desired: []*model.Object{c.new}}
 		var got []string
 		if e := newEdit(o, crd.NewCatalog(nil)); e != nil {
 			for _, f := range e.fields {
@@ -102,9 +102,9 @@ func TestFieldsThatCount(t *testing.T) {
 func TestAHiddenChangeToWhichNoPoolReacts(t *testing.T) {
 	pool := object(t, `{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: web, namespace: prod}}`)
 	f := NewFollower(&Plan{Pools: []*Pool{{Definition: pool.Reference(), Kind: pool.Kind, hidden: true}}}, History{})
-	in := Input{Snapshot: checks.NewBuilder().Snapshot().With(pool), Now: time.Unix(0, 0), Pools: []propagation.Pool{{Object: pool}}}
-	in.Fetch = func(context.Context, []checks.Reference, map[checks.GroupKind]string) (*checks.Snapshot, error) {
-		return checks.NewBuilder().Snapshot(), nil
+	in := Input{Snapshot: model.NewBuilder().Snapshot().With(pool), Now: time.Unix(0, 0), Pools: []propagation.Pool{{Object: pool}}}
+	in.Fetch = func(context.Context, []model.Reference, map[model.GroupKind]string) (*model.Snapshot, error) {
+		return model.NewBuilder().Snapshot(), nil
 	}
 	var got Result
 	for _, want := range []propagation.Stage{propagation.Unseen, propagation.Unseen, propagation.Arrived} {

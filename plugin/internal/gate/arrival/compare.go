@@ -7,14 +7,14 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
 // unset is true for what typed clients omit. An empty text is not: an annotation can act by
 // being there.
-func unset(v checks.Value) bool {
+func unset(v model.Value) bool {
 	if v.IsMap() || v.IsList() {
 		return v.Blank()
 	}
@@ -23,7 +23,7 @@ func unset(v checks.Value) bool {
 
 // holds reports whether a stored value has all that a manifest wants. Its maps may have more,
 // which are defaults.
-func holds(stored, want checks.Value) bool { return diff.Equal(stored, want, storedRules{}) }
+func holds(stored, want model.Value) bool { return diff.Equal(stored, want, storedRules{}) }
 
 // storedRules compare a stored value, as the old one, with what a manifest wants.
 type storedRules struct{}
@@ -46,7 +46,7 @@ func (storedRules) Same(p diff.Pair) bool {
 }
 
 // sameScalar allows for what a round trip through Go types and webhooks does to a spelling.
-func sameScalar(a, b checks.Value) bool {
+func sameScalar(a, b model.Value) bool {
 	x, y := a.Text(), b.Text()
 	if x == y || x == "v"+y && strings.Contains(y, ".") || y == "v"+x && strings.Contains(x, ".") {
 		return true
@@ -88,7 +88,7 @@ const (
 )
 
 // in finds the state of the field in a live object.
-func (f field) in(live *checks.Object) state {
+func (f field) in(live *model.Object) state {
 	stored := f.path.In(live.Value)
 	isOld, isNew := holds(stored, f.old), holds(stored, f.new)
 	switch {
@@ -118,9 +118,9 @@ func (f field) in(live *checks.Object) state {
 }
 
 // hasEntries reports whether a stored list has every entry of another.
-func hasEntries(stored, want checks.Value) bool {
+func hasEntries(stored, want model.Value) bool {
 	for _, entry := range want.Items() {
-		if !slices.ContainsFunc(stored.Items(), func(have checks.Value) bool { return holds(have, entry) }) {
+		if !slices.ContainsFunc(stored.Items(), func(have model.Value) bool { return holds(have, entry) }) {
 			return false
 		}
 	}

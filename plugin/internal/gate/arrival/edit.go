@@ -6,8 +6,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -19,7 +19,7 @@ import (
 
 // edit is what a change does to one object, as far as the cluster can show it.
 type edit struct {
-	ref checks.Reference
+	ref model.Reference
 	// version is the API version in which the object is best read.
 	version string
 	// created is true if the base lacks the object. Its fields are then all that it sets.
@@ -47,7 +47,7 @@ func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
 
 // comparableFields are the changed fields whose new value is known, and stays once it is applied.
 func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
-	old := &checks.Object{}
+	old := &model.Object{}
 	if len(o.Old) > 0 {
 		old = stored(o.Old[0], schemas)
 	}
@@ -72,7 +72,7 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 }
 
 // isIn reports whether a manifest gives every changed field its new value.
-func (e *edit) isIn(o *checks.Object) bool {
+func (e *edit) isIn(o *model.Object) bool {
 	for _, f := range e.fields {
 		if !diff.Equal(f.new, f.path.In(o.Value), manifestRules{}) {
 			return false
@@ -83,7 +83,7 @@ func (e *edit) isIn(o *checks.Object) bool {
 
 // changedFields leaves out the labels and annotations that no controller of machines acts on.
 // Delivery tools rewrite those.
-func changedFields(old, changed *checks.Object) []field {
+func changedFields(old, changed *model.Object) []field {
 	var out []field
 	for _, name := range []string{"spec", "data", "binaryData"} {
 		out = append(out, fieldsBelow(diff.PathOf(name), old, changed)...)
@@ -100,7 +100,7 @@ func changedFields(old, changed *checks.Object) []field {
 
 // stored gives an object one form, whichever version it was written or read in: Cluster API's
 // own kinds in v1beta2, and with the defaults of its CRD. It is nil if that fails.
-func stored(o *checks.Object, schemas *crd.Catalog) *checks.Object {
+func stored(o *model.Object, schemas *crd.Catalog) *model.Object {
 	if !crd.Relevant(o.GroupKind()) {
 		return o
 	}
@@ -112,7 +112,7 @@ func stored(o *checks.Object, schemas *crd.Catalog) *checks.Object {
 	return schemas.For(o).Default(crd.WithCurrentReferences(o))
 }
 
-func converted(o *checks.Object) *checks.Object {
+func converted(o *model.Object) *model.Object {
 	data, ok := crd.Unstructured(o)
 	if !ok {
 		return nil
@@ -126,11 +126,11 @@ func converted(o *checks.Object) *checks.Object {
 	if node.Encode(hub) != nil {
 		return nil
 	}
-	return checks.NewObject(&node, o.Origin)
+	return model.NewObject(&node, o.Origin)
 }
 
 // hidden reports whether a value of a manifest is a stand-in, or has one in it.
-func hidden(members []target.Member, o *checks.Object, v checks.Value) bool {
+func hidden(members []target.Member, o *model.Object, v model.Value) bool {
 	if !v.Exists() {
 		return false
 	}
@@ -168,7 +168,7 @@ func (f field) isSize() bool {
 	return rest == "replicas"
 }
 
-func (f field) autoscaled(o *checks.Object) bool {
+func (f field) autoscaled(o *model.Object) bool {
 	holder, _ := f.holder()
 	return poolspec.SizeIn(holder.In(o.Value)).Autoscaled()
 }

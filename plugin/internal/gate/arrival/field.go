@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
@@ -13,13 +13,13 @@ import (
 // field is a scalar that a change sets, edits or removes, or a list whose entries cannot be paired.
 type field struct {
 	path     diff.Path
-	old, new checks.Value
+	old, new model.Value
 	// oldHidden is true if the old value is a stand-in.
 	oldHidden bool
 }
 
 // fieldsBelow lists the fields below a path that differ between two manifests.
-func fieldsBelow(at diff.Path, old, changed *checks.Object) []field {
+func fieldsBelow(at diff.Path, old, changed *model.Object) []field {
 	var out []field
 	root := diff.Pair{Path: at, Old: at.In(old.Value), New: at.In(changed.Value)}
 	for p := range diff.Differences(root, manifestRules{}) {
@@ -35,10 +35,10 @@ type manifestRules struct{}
 var listKeys = []string{"name", "class", "key", "path"}
 
 func (manifestRules) Split(p diff.Pair) ([]diff.Part, bool) {
-	if bothAre(checks.Value.IsMap, p) {
+	if bothAre(model.Value.IsMap, p) {
 		return p.AllFields(), true
 	}
-	if !bothAre(checks.Value.IsList, p) {
+	if !bothAre(model.Value.IsList, p) {
 		return nil, false
 	}
 
@@ -47,7 +47,7 @@ func (manifestRules) Split(p diff.Pair) ([]diff.Part, bool) {
 			return parts, true
 		}
 	}
-	if slices.ContainsFunc(p.New.Items(), checks.Value.IsScalar) {
+	if slices.ContainsFunc(p.New.Items(), model.Value.IsScalar) {
 		return nil, false
 	}
 	return p.ItemsByIndex()
@@ -56,7 +56,7 @@ func (manifestRules) Split(p diff.Pair) ([]diff.Part, bool) {
 func (manifestRules) Same(p diff.Pair) bool { return holds(p.Old, p.New) && holds(p.New, p.Old) }
 
 // bothAre allows for one side to be absent.
-func bothAre(is func(checks.Value) bool, p diff.Pair) bool {
+func bothAre(is func(model.Value) bool, p diff.Pair) bool {
 	if !p.Old.Exists() {
 		return is(p.New)
 	}
@@ -67,7 +67,7 @@ func bothAre(is func(checks.Value) bool, p diff.Pair) bool {
 }
 
 // owner is what an object records about who applied the field.
-func (f field) owner(live *checks.Object) ownership.Fields {
+func (f field) owner(live *model.Object) ownership.Fields {
 	owned, reached := f.descend(ownership.Of(live, nil), live)
 	if !reached {
 		return ownership.Fields{}
@@ -76,7 +76,7 @@ func (f field) owner(live *checks.Object) ownership.Fields {
 }
 
 // writtenBy finds a manager of the field that has a role, and the time of its last write.
-func (f field) writtenBy(role ownership.Role, live *checks.Object) (at time.Time, found bool) {
+func (f field) writtenBy(role ownership.Role, live *model.Object) (at time.Time, found bool) {
 	for _, manager := range ownership.Managers(live) {
 		if manager.Role != role {
 			continue
@@ -89,7 +89,7 @@ func (f field) writtenBy(role ownership.Role, live *checks.Object) (at time.Time
 }
 
 // lastWritten is the latest write of any manager of the field, zero if it has none.
-func (f field) lastWritten(live *checks.Object) time.Time {
+func (f field) lastWritten(live *model.Object) time.Time {
 	var last time.Time
 	for _, manager := range ownership.Managers(live) {
 		if owned, _ := f.descend(manager.Fields, live); owned.Owned() && manager.Time.After(last) {
@@ -100,14 +100,14 @@ func (f field) lastWritten(live *checks.Object) time.Time {
 }
 
 // setByHand reports whether a person wrote the field, and the delivery tool has not since.
-func (f field) setByHand(live *checks.Object) bool {
+func (f field) setByHand(live *model.Object) bool {
 	_, manual := f.writtenBy(ownership.Manual, live)
 	_, applied := f.writtenBy(ownership.Applier, live)
 	return manual && !applied
 }
 
 // delivered reports whether a push wrote the field since an earlier reading of the object.
-func (f field) delivered(live, earlier *checks.Object) bool {
+func (f field) delivered(live, earlier *model.Object) bool {
 	if _, applied := f.writtenBy(ownership.Applier, live); applied {
 		return true
 	}
@@ -126,7 +126,7 @@ func (f field) delivered(live, earlier *checks.Object) bool {
 }
 
 // lastDelivery is when the delivery tool last changed an object, zero if that is not recorded.
-func lastDelivery(live *checks.Object) time.Time {
+func lastDelivery(live *model.Object) time.Time {
 	var last time.Time
 	for _, manager := range ownership.Managers(live) {
 		if manager.Role == ownership.Applier && manager.Time.After(last) {
@@ -137,7 +137,7 @@ func lastDelivery(live *checks.Object) time.Time {
 }
 
 // hasOwnDeliveryTool reports whether a program other than kubectl applies an object.
-func hasOwnDeliveryTool(live *checks.Object) bool {
+func hasOwnDeliveryTool(live *model.Object) bool {
 	for _, manager := range ownership.Managers(live) {
 		if manager.Role != ownership.Applier || strings.HasPrefix(manager.Name, "kubectl") {
 			continue
@@ -150,7 +150,7 @@ func hasOwnDeliveryTool(live *checks.Object) bool {
 }
 
 // descend follows the path in a record of ownership. It stops at a list without keys.
-func (f field) descend(owned ownership.Fields, live *checks.Object) (_ ownership.Fields, reached bool) {
+func (f field) descend(owned ownership.Fields, live *model.Object) (_ ownership.Fields, reached bool) {
 	v := live.Value
 	for _, s := range f.path {
 		v = s.Into(v)

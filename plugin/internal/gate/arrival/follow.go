@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
@@ -21,32 +21,32 @@ const reactionTime = 5 * time.Minute
 // Input is one reading of a management cluster.
 type Input struct {
 	// Snapshot has the Clusters, HostedClusters and pools of Plan.Clusters.
-	Snapshot *checks.Snapshot
+	Snapshot *model.Snapshot
 	Now      time.Time
 	Pools    []propagation.Pool
 	// Rolling are the pools that have outdated machines.
-	Rolling map[checks.Reference]bool
+	Rolling map[model.Reference]bool
 	Fetch   propagation.Fetch
 	// Units lists the objects of Flux, at least in some namespaces.
-	Units func(ctx context.Context, namespaces []string) (*checks.Snapshot, error)
+	Units func(ctx context.Context, namespaces []string) (*model.Snapshot, error)
 }
 
 // Result says where the change is.
 type Result struct {
 	// Pools has the existing pools that the change concerns, with no delay once it has arrived.
-	Pools map[checks.Reference]propagation.Delay
+	Pools map[model.Reference]propagation.Delay
 	// Absent has the delays of pools that do not exist, by their definition.
-	Absent map[checks.Reference]propagation.Delay
+	Absent map[model.Reference]propagation.Delay
 	// Growing are the Clusters that have the change, and lack one of its pools.
-	Growing []*checks.Object
+	Growing []*model.Object
 	// Gone are the deleted pools that no reading had.
 	Gone []*Pool
 	// Freed are those of Pools for which the change starts no rollout of its own.
-	Freed map[checks.Reference]bool
+	Freed map[model.Reference]bool
 	// Kept are those of Pools that the change neither creates nor deletes.
-	Kept map[checks.Reference]bool
+	Kept map[model.Reference]bool
 	// PausedByDesign are those of Pools with a pause that git declares, or that is older than the first reading.
-	PausedByDesign map[checks.Reference]bool
+	PausedByDesign map[model.Reference]bool
 	// Differences has a line for each object that is not as the files have it, if there is no base.
 	Differences []string
 	// RolledBack has a line for each object that had the change, and was given earlier values again.
@@ -75,7 +75,7 @@ type Follower struct {
 	// lostAt says since when an edit has lacked its values, while the delivery tool shows no reason.
 	lostAt map[*edit]time.Time
 	// pausedAllAlong are the pools that every reading showed paused.
-	pausedAllAlong map[checks.Reference]bool
+	pausedAllAlong map[model.Reference]bool
 	// rendered has the commits of the history that were needed, by their ids.
 	rendered map[string]manifests
 	// seen are the pools that some reading had.
@@ -83,7 +83,7 @@ type Follower struct {
 	// dropped are the absent pools that are not waited for.
 	dropped map[*Pool]bool
 	// baselines are the first sights of pools with hidden changes, nil once they have reacted.
-	baselines map[checks.Reference]*baseline
+	baselines map[model.Reference]*baseline
 }
 
 type baseline struct {
@@ -104,10 +104,10 @@ func NewFollower(plan *Plan, history History) *Follower {
 		dropped:   map[*Pool]bool{},
 		rendered:  map[string]manifests{},
 		seen:      map[*Pool]bool{},
-		baselines: map[checks.Reference]*baseline{},
+		baselines: map[model.Reference]*baseline{},
 		lostAt:    map[*edit]time.Time{},
 
-		pausedAllAlong: map[checks.Reference]bool{},
+		pausedAllAlong: map[model.Reference]bool{},
 	}
 }
 
@@ -116,7 +116,7 @@ type pass struct {
 	*Follower
 	Input
 	Result
-	fetched *checks.Snapshot
+	fetched *model.Snapshot
 	// delays are those of the edits that are not settled.
 	delays map[*edit]propagation.Delay
 }
@@ -124,9 +124,9 @@ type pass struct {
 // Follow compares one reading with the plan.
 func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 	p := &pass{Follower: f, Input: in, delays: map[*edit]propagation.Delay{}}
-	p.Result = Result{Pools: map[checks.Reference]propagation.Delay{}, Absent: map[checks.Reference]propagation.Delay{}}
-	p.Freed = map[checks.Reference]bool{}
-	p.Kept = map[checks.Reference]bool{}
+	p.Result = Result{Pools: map[model.Reference]propagation.Delay{}, Absent: map[model.Reference]propagation.Delay{}}
+	p.Freed = map[model.Reference]bool{}
+	p.Kept = map[model.Reference]bool{}
 	if err := p.compareEdits(ctx); err != nil {
 		return Result{}, err
 	}
@@ -162,12 +162,12 @@ func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
 }
 
 // listed reports whether a reading has the objects of a kind. The roles allow no get on them.
-func listed(kind checks.GroupKind) bool {
+func listed(kind model.GroupKind) bool {
 	return kinds.RoleOf(kind) == kinds.Cluster || kinds.RoleOf(kind) == kinds.Pool
 }
 
-func (p *pass) find(ref checks.Reference) *checks.Object {
-	for _, s := range []*checks.Snapshot{p.fetched, p.Snapshot} {
+func (p *pass) find(ref model.Reference) *model.Object {
+	for _, s := range []*model.Snapshot{p.fetched, p.Snapshot} {
 		if o, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 			return o
 		}
@@ -177,7 +177,7 @@ func (p *pass) find(ref checks.Reference) *checks.Object {
 
 // match finds the live pools of each planned one.
 func (p *pass) match() map[*Pool][]propagation.Pool {
-	candidates := map[checks.Reference][]propagation.Pool{}
+	candidates := map[model.Reference][]propagation.Pool{}
 	for _, live := range p.Input.Pools {
 		refs := append(configsOf(live), live.Reference(), clusterOf(live.Kind, live.Namespace, live.Cluster))
 		for _, ref := range refs {
@@ -226,7 +226,7 @@ func (p *pass) delayOfLive(pool *Pool, live propagation.Pool) propagation.Delay 
 	return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet")
 }
 
-func deleting(o *checks.Object) bool {
+func deleting(o *model.Object) bool {
 	return o != nil && o.Get("metadata", "deletionTimestamp").Exists()
 }
 
@@ -283,7 +283,7 @@ func (p *pass) awaitReaction(live propagation.Pool) propagation.Delay {
 }
 
 // Fingerprint changes with every edit of a pool, except for what scaling writes.
-func Fingerprint(pool *checks.Object) string {
+func Fingerprint(pool *model.Object) string {
 	parts := []string{pool.Get("metadata", "uid").Text()}
 	for name, v := range pool.Get("spec").Fields() {
 		if name != "replicas" && name != "providerIDList" {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -21,7 +21,7 @@ type unrolled struct {
 	pool    *Pool
 	verdict *rollout.Rollout
 	scope   *pipeline.Scope
-	inputs  []checks.Reference
+	inputs  []model.Reference
 }
 
 // addFreed selects the unrolled pools whose rollout the change may start or free.
@@ -101,14 +101,14 @@ func (f field) isDescriptive() bool {
 // since the roles of wait can read few of them.
 type supplies struct {
 	// content are Secrets and ConfigMaps.
-	content map[checks.Reference]bool
+	content map[model.Reference]bool
 	// stock are hosts and IP pools.
-	stock []checks.Reference
+	stock []model.Reference
 }
 
 // writtenSupplies lists those that the change adds or edits.
 func writtenSupplies(s *pipeline.Scope) supplies {
-	written := supplies{content: map[checks.Reference]bool{}}
+	written := supplies{content: map[model.Reference]bool{}}
 	for _, o := range s.Outcomes() {
 		switch {
 		case len(o.Desired) == 0, !o.Changes():
@@ -122,7 +122,7 @@ func writtenSupplies(s *pipeline.Scope) supplies {
 }
 
 // isStock is also true for the hosts and IP pools that no rule counts: they can free a rollout too.
-func isStock(gk checks.GroupKind) bool {
+func isStock(gk model.GroupKind) bool {
 	if capacity.Counts(gk) {
 		return true
 	}
@@ -130,7 +130,7 @@ func isStock(gk checks.GroupKind) bool {
 }
 
 // reads reports whether the pool's new machines need one of some Secrets or ConfigMaps.
-func (u unrolled) reads(content map[checks.Reference]bool) bool {
+func (u unrolled) reads(content map[model.Reference]bool) bool {
 	if len(content) == 0 {
 		return false
 	}
@@ -152,11 +152,11 @@ func (u unrolled) reads(content map[checks.Reference]bool) bool {
 }
 
 // takesFrom reports whether the pool's machines may take one of some hosts, or addresses of some IP pools.
-func (u unrolled) takesFrom(stock []checks.Reference) bool {
-	inReach := func(ref checks.Reference) bool {
+func (u unrolled) takesFrom(stock []model.Reference) bool {
+	inReach := func(ref model.Reference) bool {
 		return ref.Namespace == "" || ref.Namespace == u.pool.Definition.Namespace
 	}
-	makesClaims := func(ref checks.Reference) bool {
+	makesClaims := func(ref model.Reference) bool {
 		_, described := provider.ClaimsOf(ref.Kind)
 		return described
 	}

@@ -5,12 +5,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestEditsThatMayFreeAPoolOfATopology(t *testing.T) {
-	web := &Pool{Definition: checks.Reference{GroupKind: manifest.Cluster}, Kind: "MachineDeployment", Entry: "web"}
+	web := &Pool{Definition: model.Reference{GroupKind: manifest.Cluster}, Kind: "MachineDeployment", Entry: "web"}
 	entry := func(name, fields string) string {
 		return "workers: {machineDeployments: [{name: " + name + ", " + fields + "}]}"
 	}

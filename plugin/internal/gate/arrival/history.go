@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 )
@@ -58,12 +58,12 @@ func (h History) isPastLag(c Commit) bool {
 }
 
 // manifests are the followed objects as one commit has them. One that could not be rendered has no entry.
-type manifests map[checks.Reference]definition
+type manifests map[model.Reference]definition
 
 // definition is what a commit says about an object. The zero value stands for one that is as in the work tree.
 type definition struct {
 	// objects are in their stored form.
-	objects []*checks.Object
+	objects []*model.Object
 	absent  bool
 }
 
@@ -80,7 +80,7 @@ func (f *Follower) historyOf(ctx context.Context, e *edit) (History, error) {
 	}
 
 	d, readable := objects[e.ref]
-	differs := slices.ContainsFunc(d.objects, func(o *checks.Object) bool { return !e.isIn(o) })
+	differs := slices.ContainsFunc(d.objects, func(o *model.Object) bool { return !e.isIn(o) })
 	if !readable || d.absent || differs {
 		h.Head = Commit{}
 		h.Later = nil
@@ -163,7 +163,7 @@ func (f *Follower) revertOf(ctx context.Context, atBase sighting) (_ Commit, fou
 }
 
 // firstWithout finds the first of some commits that lacks an object.
-func (f *Follower) firstWithout(ctx context.Context, commits []Commit, ref checks.Reference) (_ Commit, found bool, err error) {
+func (f *Follower) firstWithout(ctx context.Context, commits []Commit, ref model.Reference) (_ Commit, found bool, err error) {
 	for _, commit := range commits {
 		objects, err := f.manifestsAt(ctx, commit)
 		if err != nil {
@@ -203,7 +203,7 @@ func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (manifests, e
 }
 
 // hiddenInBase reports whether the unit that has an object now has a gap in the base.
-func hiddenInBase(change *pipeline.Change, ref checks.Reference) bool {
+func hiddenInBase(change *pipeline.Change, ref model.Reference) bool {
 	for _, scope := range change.Scopes {
 		outcome := scope.Outcome(ref)
 		if outcome != nil && slices.ContainsFunc(outcome.Head, hadGap) {
@@ -215,7 +215,7 @@ func hiddenInBase(change *pipeline.Change, ref checks.Reference) bool {
 
 func hadGap(m target.Member) bool { return m.Unit.Peer != nil && target.MayHidePools(m.Unit.Peer.Unit) }
 
-func (f *Follower) definitionInBase(change *pipeline.Change, ref checks.Reference) definition {
+func (f *Follower) definitionInBase(change *pipeline.Change, ref model.Reference) definition {
 	var d definition
 	for _, scope := range change.Scopes {
 		outcome := scope.Outcome(ref)

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
@@ -79,8 +79,8 @@ func (p *Pool) hasOnlyRefusedEdits() bool {
 
 // verifyNamespaces is for pools that are gone with their Cluster, and leave only their namespace.
 func (p *pass) verifyNamespaces(ctx context.Context, pools []*Pool) error {
-	namespaceOf := func(pool *Pool) checks.Reference {
-		return checks.Reference{GroupKind: manifest.Namespace, Name: pool.Definition.Namespace}
+	namespaceOf := func(pool *Pool) model.Reference {
+		return model.Reference{GroupKind: manifest.Namespace, Name: pool.Definition.Namespace}
 	}
 	namespaces, err := p.Fetch(ctx, lists.Distinct(lists.Map(pools, namespaceOf)), nil)
 	if err != nil {
@@ -92,7 +92,7 @@ func (p *pass) verifyNamespaces(ctx context.Context, pools []*Pool) error {
 		if _, exists := namespaces.Get(manifest.Namespace, "", name); exists {
 			continue
 		}
-		if slices.ContainsFunc(p.Snapshot.All(), func(o *checks.Object) bool { return o.Namespace == name }) {
+		if slices.ContainsFunc(p.Snapshot.All(), func(o *model.Object) bool { return o.Namespace == name }) {
 			continue
 		}
 		if len(namespaces.Problems()) > 0 {

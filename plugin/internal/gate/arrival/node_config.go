@@ -3,7 +3,7 @@ package arrival
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -13,7 +13,7 @@ import (
 
 // addNodeConfigs selects the NodePools that use an edited MachineConfig or the like, where the
 // input has none. Only the cluster knows which they are.
-func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*checks.Object) bool) {
+func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*model.Object) bool) {
 	for _, o := range s.Outcomes() {
 		if !editsNodeConfig(o) || p.used[o] {
 			continue
@@ -46,7 +46,7 @@ func editsNodeConfig(o *apply.Outcome) bool {
 func (p *Pool) isNodeConfig() bool { return p.Definition.GroupKind == manifest.ConfigMap }
 
 // configsOf lists what a NodePool puts on its nodes. Other pools have none.
-func configsOf(live propagation.Pool) []checks.Reference {
+func configsOf(live propagation.Pool) []model.Reference {
 	if live.GroupKind() != manifest.NodePool {
 		return nil
 	}

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
@@ -35,8 +35,8 @@ func (p *pass) isOpen(e *edit) bool {
 
 func (p *pass) compareEdits(ctx context.Context) error {
 	var open []*edit
-	var refs []checks.Reference
-	versions := map[checks.GroupKind]string{}
+	var refs []model.Reference
+	versions := map[model.GroupKind]string{}
 	for _, e := range p.plan.edits() {
 		if !p.isOpen(e) {
 			continue
@@ -198,6 +198,6 @@ func notApplied(s sighting) propagation.Delay {
 	return notArrived(s.edit.ref, "NotApplied", "the change of "+s.paths(pending)+" is not applied yet")
 }
 
-func notArrived(ref checks.Reference, reason, message string) propagation.Delay {
+func notArrived(ref model.Reference, reason, message string) propagation.Delay {
 	return propagation.Delay{Stage: propagation.Unseen, Object: ref.Kind + "/" + ref.Name, Reason: reason, Message: message}
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
@@ -23,13 +23,13 @@ const clockSkew = time.Minute
 // sighting is an edited object in one reading.
 type sighting struct {
 	edit *edit
-	live *checks.Object
+	live *model.Object
 	// states and values are those of the edit's fields.
 	states []state
 	values []string
 }
 
-func (e *edit) sight(live *checks.Object) sighting {
+func (e *edit) sight(live *model.Object) sighting {
 	s := sighting{edit: e, live: live}
 	for _, f := range e.fields {
 		s.states = append(s.states, f.in(live))
@@ -74,7 +74,7 @@ func (s sighting) oddity() string {
 }
 
 // agreesWith reports whether a manifest gives every changed field the value that it has.
-func (s sighting) agreesWith(o *checks.Object) bool {
+func (s sighting) agreesWith(o *model.Object) bool {
 	for i, f := range s.edit.fields {
 		want := f.path.In(o.Value)
 		agrees := holds(f.path.In(s.live.Value), want)

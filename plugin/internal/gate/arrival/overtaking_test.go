@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
@@ -106,7 +106,7 @@ func TestBehindOrAhead(t *testing.T) {
 			Earlier: earlier, SameFiles: earlier, Later: []Commit{{ID: "later", Time: noon.Add(30 * time.Minute)}},
 		})
 		for id, spec := range map[string]string{"base": "a: 1, b: 1", "earlier": c.earlier, "head": c.head, "later": c.later} {
-			f.rendered[id] = manifests{e.ref: {objects: []*checks.Object{object(t, "spec: {"+spec+"}")}}}
+			f.rendered[id] = manifests{e.ref: {objects: []*model.Object{object(t, "spec: {"+spec+"}")}}}
 		}
 		if c.unreadable {
 			delete(f.rendered, "earlier")

@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
@@ -15,9 +15,9 @@ import (
 
 // pausedByDesign leaves out the pools that somebody has paused since the first reading, as one
 // does to stop a bad rollout.
-func (p *pass) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.Pool) map[checks.Reference]bool {
+func (p *pass) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.Pool) map[model.Reference]bool {
 	latest := sync.OnceValue(func() manifests { return p.latestManifests(ctx) })
-	byDesign := map[checks.Reference]bool{}
+	byDesign := map[model.Reference]bool{}
 	for _, pool := range p.plan.Pools {
 		for _, one := range live[pool] {
 			ref := one.Reference()
@@ -54,11 +54,11 @@ func (f *Follower) latestManifests(ctx context.Context) manifests {
 }
 
 // isPausedBy takes the pool and its Cluster or HostedCluster, live or as manifests. Any may be nil.
-func (p *Pool) isPausedBy(now time.Time, objects ...*checks.Object) bool {
-	return slices.ContainsFunc(objects, func(o *checks.Object) bool { return o != nil && p.hasPauseIn(o, now) })
+func (p *Pool) isPausedBy(now time.Time, objects ...*model.Object) bool {
+	return slices.ContainsFunc(objects, func(o *model.Object) bool { return o != nil && p.hasPauseIn(o, now) })
 }
 
-func (p *Pool) hasPauseIn(o *checks.Object, now time.Time) bool {
+func (p *Pool) hasPauseIn(o *model.Object, now time.Time) bool {
 	switch o.GroupKind() {
 	case manifest.HostedCluster:
 		return poolspec.PausedUntil(o, now).Active()
@@ -68,7 +68,7 @@ func (p *Pool) hasPauseIn(o *checks.Object, now time.Time) bool {
 	return poolspec.PauseOf(o, nil, now).Active()
 }
 
-func (p *Pool) hasPauseInTopology(cluster *checks.Object) bool {
+func (p *Pool) hasPauseInTopology(cluster *model.Object) bool {
 	if !p.inTopology() {
 		return false
 	}

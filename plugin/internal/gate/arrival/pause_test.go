@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -17,7 +17,7 @@ func TestWhatPausesAPool(t *testing.T) {
 		annotated  = ", metadata: {annotations: {cluster.x-k8s.io/paused: ''}}"
 		topology   = ", spec: {topology: {version: v1.33.0}}"
 	)
-	cluster := checks.Reference{GroupKind: manifest.Cluster}
+	cluster := model.Reference{GroupKind: manifest.Cluster}
 	plain := &Pool{Kind: "MachineDeployment"}
 	entry := &Pool{Kind: "MachineDeployment", Definition: cluster, Entry: "web"}
 	whole := &Pool{Kind: "Cluster", Definition: cluster}

@@ -7,9 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -17,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -40,9 +40,9 @@ const (
 type Pool struct {
 	// Definition is the pool, the Cluster whose topology has it, or a ConfigMap that stands for
 	// the NodePools which use it.
-	Definition checks.Reference
+	Definition model.Reference
 	// Cluster has no name if the input does not say it.
-	Cluster checks.Reference
+	Cluster model.Reference
 	Kind    string
 	// Entry is the name in the topology, "" for a control plane and outside a topology.
 	Entry string
@@ -51,7 +51,7 @@ type Pool struct {
 	// edits are those of the pool and its inputs.
 	edits []*edit
 	// declared are the manifests of the definition and of the Cluster after the change.
-	declared []*checks.Object
+	declared []*model.Object
 	// hidden is true if nothing that changes the pool can be compared.
 	hidden bool
 	// clusterDeleted is true if the change deletes the pool's Cluster or HostedCluster.
@@ -67,7 +67,7 @@ func (p *Pool) isCluster() bool {
 func (p *Pool) inTopology() bool { return p.Definition.GroupKind == manifest.Cluster && !p.isCluster() }
 
 // lacksEntry reports whether the pool is a worker of a topology that does not list it.
-func (p *Pool) lacksEntry(cluster *checks.Object) bool {
+func (p *Pool) lacksEntry(cluster *model.Object) bool {
 	entry := rollout.Rollout{Kind: p.Kind, Pool: p.Entry}.TopologyEntry(cluster)
 	return p.inTopology() && p.Entry != "" && !entry.Exists()
 }
@@ -100,13 +100,13 @@ func (p *Pool) String() string {
 	return "pool " + p.Entry + " of " + title(p.Definition)
 }
 
-func title(ref checks.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
+func title(ref model.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
 
-func clusterOf(poolKind, namespace, name string) checks.Reference {
+func clusterOf(poolKind, namespace, name string) model.Reference {
 	if poolKind == manifest.NodePool.Kind || poolKind == manifest.HostedCluster.Kind {
-		return checks.Reference{GroupKind: manifest.HostedCluster, Namespace: namespace, Name: name}
+		return model.Reference{GroupKind: manifest.HostedCluster, Namespace: namespace, Name: name}
 	}
-	return checks.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: name}
+	return model.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: name}
 }
 
 // Plan is what to wait for.
@@ -121,7 +121,7 @@ type Plan struct {
 
 	// refusals are the objects whose change check expects the cluster to refuse. Once the plan
 	// is made, only those are left about which the first reading decides.
-	refusals []checks.Reference
+	refusals []model.Reference
 	// withoutBase is true if the plan is for all pools of the input.
 	withoutBase bool
 }
@@ -131,8 +131,8 @@ func (p *Plan) edits() []*edit {
 }
 
 // references are those of the edited objects, and of the definitions and Clusters of the pools.
-func (p *Plan) references() []checks.Reference {
-	var refs []checks.Reference
+func (p *Plan) references() []model.Reference {
+	var refs []model.Reference
 	for _, e := range p.edits() {
 		refs = append(refs, e.ref)
 	}
@@ -157,18 +157,18 @@ type planner struct {
 	// unrendered are the units that may hide pools in the new revision.
 	unrendered map[*target.Unit]bool
 	// refused are the objects whose change check expects the cluster to refuse.
-	refused  map[checks.Reference]bool
+	refused  map[model.Reference]bool
 	unrolled []unrolled
 }
 
 // NewPlan selects the pools that a change creates, deletes, scales, may roll or may free; without a base,
 // all of the input. Selects is the user's selection of objects, and may be nil.
-func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*checks.Object) bool) (*Plan, error) {
+func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*model.Object) bool) (*Plan, error) {
 	p := &planner{
 		change: change, schemas: crd.NewCatalog(nil), edits: map[*apply.Outcome]*edit{},
 		unaccounted: map[string]evaluate.Change{}, doubted: map[string]bool{},
 		used: map[*apply.Outcome]bool{}, unrendered: map[*target.Unit]bool{},
-		refused: map[checks.Reference]bool{},
+		refused: map[model.Reference]bool{},
 	}
 	p.withoutBase = !change.HasBase()
 	for _, c := range result.Changes {
@@ -192,7 +192,7 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*che
 	}
 	p.readGaps(result.Gaps)
 
-	var sides []*checks.Snapshot
+	var sides []*model.Snapshot
 	for _, s := range change.Scopes {
 		sides = append(sides, s.Desired, s.Base)
 	}
@@ -225,7 +225,7 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*che
 	return &p.Plan, nil
 }
 
-func (p *planner) notEvaluated(at checks.Position, what, how string) {
+func (p *planner) notEvaluated(at model.Position, what, how string) {
 	if at.File != "" {
 		what = fmt.Sprintf("%s:%d: %s", at.File, at.Line, what)
 	}
@@ -246,7 +246,7 @@ func (p *planner) readGaps(gaps []evaluate.Gap) {
 			}
 		default:
 			p.unrendered[g.Unit] = true
-			p.notEvaluated(checks.Position{}, g.Message, "supply it as for check, name it with --unrelated if it makes no machines, or name the pools to wait for instead of --filename")
+			p.notEvaluated(model.Position{}, g.Message, "supply it as for check, name it with --unrelated if it makes no machines, or name the pools to wait for instead of --filename")
 		}
 	}
 }
@@ -280,7 +280,7 @@ func (p *planner) add(r *rollout.Rollout, s *pipeline.Scope) error {
 	pool.Cluster = clusterOf(r.Kind, r.Namespace, name)
 	pool.Fate = p.fateOf(r, own, s.Outcome(pool.Cluster))
 	pool.clusterDeleted = leaves(s.Outcome(pool.Cluster)) || pool.isCluster()
-	for _, ref := range []checks.Reference{pool.Definition, pool.Cluster} {
+	for _, ref := range []model.Reference{pool.Definition, pool.Cluster} {
 		if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
 			pool.declared = append(pool.declared, o)
 		}
@@ -326,8 +326,8 @@ func (p *planner) admit(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) error
 	return nil
 }
 
-func definitionOf(r *rollout.Rollout) checks.Reference {
-	ref := checks.Reference{GroupKind: checks.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
+func definitionOf(r *rollout.Rollout) model.Reference {
+	ref := model.Reference{GroupKind: model.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
 	switch {
 	case r.Kind == manifest.NodePool.Kind:
 		ref.GroupKind = manifest.NodePool
@@ -387,15 +387,15 @@ func leaves(o *apply.Outcome) bool {
 }
 
 // inputsOf lists the definition of a pool, and then all that its machines depend on.
-func inputsOf(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) []checks.Reference {
-	out := slices.Concat([]checks.Reference{pool.Definition, pool.Cluster}, r.Inputs)
+func inputsOf(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) []model.Reference {
+	out := slices.Concat([]model.Reference{pool.Definition, pool.Cluster}, r.Inputs)
 	if deps := s.Dependencies(); deps != nil {
 		out = append(out, slices.SortedFunc(maps.Keys(deps.Used(pool.Definition)), compareReferences)...)
 	}
 	return lists.Distinct(out)
 }
 
-func compareReferences(a, b checks.Reference) int { return strings.Compare(title(a), title(b)) }
+func compareReferences(a, b model.Reference) int { return strings.Compare(title(a), title(b)) }
 
 func (p *planner) editOf(o *apply.Outcome) *edit {
 	if e, known := p.edits[o]; known {
@@ -411,14 +411,14 @@ func (p *planner) editOf(o *apply.Outcome) *edit {
 }
 
 // openName finds a variable without a value in the name of an object, which no cluster then has.
-func openName(s *checks.Snapshot, ref checks.Reference) (at checks.Position, variable string, open bool) {
+func openName(s *model.Snapshot, ref model.Reference) (at model.Position, variable string, open bool) {
 	o, found := s.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	if !found {
 		return at, "", false
 	}
 	for _, p := range o.Placeholders {
 		identifies := p.Field == "metadata.name" || p.Field == "metadata.namespace"
-		if identifies && (p.Use == checks.Open || p.Use == checks.Named) {
+		if identifies && (p.Use == model.Open || p.Use == model.Named) {
 			return p.Position, p.String(), true
 		}
 	}
@@ -427,10 +427,10 @@ func openName(s *checks.Snapshot, ref checks.Reference) (at checks.Position, var
 
 // Clusters are those whose pools must be read, and the pools whose Cluster is not known. Without
 // a name, a reference means all pools of its kind in the namespace.
-func (p *Plan) Clusters() []checks.Reference {
-	return lists.Distinct(lists.Map(p.Pools, func(pool *Pool) checks.Reference {
+func (p *Plan) Clusters() []model.Reference {
+	return lists.Distinct(lists.Map(p.Pools, func(pool *Pool) model.Reference {
 		if pool.isNodeConfig() {
-			return checks.Reference{GroupKind: manifest.NodePool, Namespace: pool.Definition.Namespace}
+			return model.Reference{GroupKind: manifest.NodePool, Namespace: pool.Definition.Namespace}
 		}
 		if pool.Cluster.Name == "" {
 			return pool.Definition

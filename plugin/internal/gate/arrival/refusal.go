@@ -3,25 +3,25 @@ package arrival
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // check judges an edit as an update of the base. If the base was never created, the edit is a
 // creation, to which no rule about immutable fields applies. So the warning waits for the cluster.
 
-func refusalNote(ref checks.Reference) string {
+func refusalNote(ref model.Reference) string {
 	return "check expects the cluster to refuse the change of " + title(ref)
 }
 
 // noteRefusals warns of the refusals about which no reading will say more, and keeps the others.
 func (p *planner) noteRefusals() {
-	updated := map[checks.Reference]bool{}
+	updated := map[model.Reference]bool{}
 	for _, e := range p.Plan.edits() {
 		updated[e.ref] = !e.created
 	}
 
-	var open []checks.Reference
+	var open []model.Reference
 	for _, ref := range lists.Distinct(p.refusals) {
 		if updated[ref] {
 			open = append(open, ref)

@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestWarningOfARefusal(t *testing.T) {
-	ref := checks.Reference{Namespace: "prod", Name: "web"}
+	ref := model.Reference{Namespace: "prod", Name: "web"}
 	for name, c := range map[string]struct {
 		created, exists, dropped bool
 		outcome                  outcome
@@ -23,7 +23,7 @@ func TestWarningOfARefusal(t *testing.T) {
 	} {
 		e := &edit{ref: ref, created: c.created}
 		pool := &Pool{edits: []*edit{e}}
-		p := &planner{Plan: Plan{Pools: []*Pool{pool}, refusals: []checks.Reference{ref, ref}}}
+		p := &planner{Plan: Plan{Pools: []*Pool{pool}, refusals: []model.Reference{ref, ref}}}
 		p.noteRefusals()
 
 		first := &pass{Follower: NewFollower(&p.Plan, History{})}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 )
 
@@ -17,8 +17,8 @@ var errStatusPending = errors.New("it has earlier values again, and Flux shows n
 
 // toolWentBack is for an object to which its delivery tool has given earlier values. That is a
 // rollback unless the tool shows a later revision, such as a revert that the clone lacks.
-func (p *pass) toolWentBack(ctx context.Context, e *edit, live *checks.Object) (bool, error) {
-	namespaces := synced.Namespaces([]*checks.Object{live})
+func (p *pass) toolWentBack(ctx context.Context, e *edit, live *model.Object) (bool, error) {
+	namespaces := synced.Namespaces([]*model.Object{live})
 	if len(namespaces) == 0 || p.history.Precedes == nil {
 		return true, nil // nothing shows a later revision: that takes Flux, and a clone to compare with
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
@@ -139,7 +139,7 @@ func (f *Follower) laterCommits(ctx context.Context, e *edit) ([]Commit, error) 
 	return h.Later, err
 }
 
-func toolCanRollBack(live *checks.Object) bool {
+func toolCanRollBack(live *model.Object) bool {
 	return slices.ContainsFunc(ownership.Managers(live), func(m ownership.Manager) bool {
 		return m.Role == ownership.Applier && m.CanRollBack()
 	})

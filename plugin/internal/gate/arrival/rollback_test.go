@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestRollbackOrLaterPush(t *testing.T) {
@@ -48,7 +48,7 @@ func TestRollbackOrLaterPush(t *testing.T) {
 
 		f := NewFollower(&Plan{}, History{Earlier: []Commit{{ID: "earlier"}}, Later: []Commit{{ID: "later"}}})
 		for id, spec := range map[string]string{"earlier": earlier, "later": c.later} {
-			f.rendered[id] = manifests{e.ref: {objects: []*checks.Object{object(t, "spec: {"+spec+"}")}}}
+			f.rendered[id] = manifests{e.ref: {objects: []*model.Object{object(t, "spec: {"+spec+"}")}}}
 		}
 
 		got, err := (&pass{Follower: f}).isRollback(t.Context(), now)

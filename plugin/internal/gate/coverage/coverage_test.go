@@ -5,13 +5,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestOnlyACheckThatReportsIsComplete(t *testing.T) {
-	none := checks.NotEvaluated{ID: "input", Because: "no subject"}
-	refused := checks.NotEvaluated{ID: "workload-cluster", Because: "refused"}
-	unreadable := checks.NotEvaluated{ID: "render-check", Because: "unreadable"}
+	none := model.NotEvaluated{ID: "input", Because: "no subject"}
+	refused := model.NotEvaluated{ID: "workload-cluster", Because: "refused"}
+	unreadable := model.NotEvaluated{ID: "render-check", Because: "unreadable"}
 
 	var record Record
 	record.Open(Rollouts, none).Examined(2)
@@ -24,20 +24,20 @@ func TestOnlyACheckThatReportsIsComplete(t *testing.T) {
 	record.Entry(RenderVersions).Examined(1)
 
 	var report Holder
-	var result checks.Result
+	var result model.Result
 	record.Close(&report, &result)
-	assert.Equal(t, []checks.NotEvaluated{none, refused, unreadable}, result.NotEvaluated)
+	assert.Equal(t, []model.NotEvaluated{none, refused, unreadable}, result.NotEvaluated)
 	assert.Equal(t, "pool modules and drains were not evaluated; some render versions were not evaluated", Of(&report).Caveat())
 }
 
 func TestPrecedenceOfStatuses(t *testing.T) {
-	warning := []*checks.Finding{{Severity: checks.Warning}}
-	missing := []checks.NotEvaluated{{ID: "input"}}
+	warning := []*model.Finding{{Severity: model.Warning}}
+	missing := []model.NotEvaluated{{ID: "input"}}
 	strict := Policy{FailOn: "warning", RequireComplete: true}
 
-	assert.Equal(t, Broken, strict.Judge(warning, []checks.NotEvaluated{{ID: checks.InternalError}}).Status)
+	assert.Equal(t, Broken, strict.Judge(warning, []model.NotEvaluated{{ID: model.InternalError}}).Status)
 	assert.Equal(t, Failed, strict.Judge(warning, missing).Status)
 	assert.Equal(t, Incomplete, strict.Judge(nil, missing).Status)
-	assert.Equal(t, Passed, strict.Judge(nil, []checks.NotEvaluated{{ID: "capacity"}}).Status)
+	assert.Equal(t, Passed, strict.Judge(nil, []model.NotEvaluated{{ID: "capacity"}}).Status)
 	assert.Equal(t, Passed, Policy{FailOn: "error"}.Judge(warning, missing).Status)
 }

@@ -3,8 +3,8 @@ package coverage
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 )
 
@@ -26,8 +26,8 @@ const (
 // Outcome is a status with the findings and notes that lead to it.
 type Outcome struct {
 	Status   Status
-	Findings []*checks.Finding
-	Notes    []checks.NotEvaluated
+	Findings []*model.Finding
+	Notes    []model.NotEvaluated
 }
 
 // Policy has the values of --fail-on and --require-complete.
@@ -37,15 +37,15 @@ type Policy struct {
 }
 
 // Fails reports whether a finding fails the run.
-func (p Policy) Fails(f *checks.Finding) bool {
+func (p Policy) Fails(f *model.Finding) bool {
 	if f.Suppressed != nil || p.FailOn == "never" {
 		return false
 	}
-	return f.Severity.Rank() <= checks.Severity(p.FailOn).Rank()
+	return f.Severity.Rank() <= model.Severity(p.FailOn).Rank()
 }
 
 // Judge takes the findings and notes of a report whose record is closed.
-func (p Policy) Judge(findings []*checks.Finding, notes []checks.NotEvaluated) Outcome {
+func (p Policy) Judge(findings []*model.Finding, notes []model.NotEvaluated) Outcome {
 	failing := lists.Filter(findings, p.Fails)
 	switch {
 	case slices.ContainsFunc(notes, isBug):
@@ -58,4 +58,4 @@ func (p Policy) Judge(findings []*checks.Finding, notes []checks.NotEvaluated) O
 	return Outcome{Status: Passed}
 }
 
-func isBug(n checks.NotEvaluated) bool { return n.ID == checks.InternalError }
+func isBug(n model.NotEvaluated) bool { return n.ID == model.InternalError }

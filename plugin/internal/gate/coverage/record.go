@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Check names a check in a verdict, by what it examines.
@@ -43,7 +43,7 @@ const (
 type Entry struct {
 	check Check
 	// noSubject is the note of a check that reports nothing.
-	noSubject checks.NotEvaluated
+	noSubject model.NotEvaluated
 
 	examined  int
 	notNeeded bool
@@ -65,7 +65,7 @@ const (
 
 type gap struct {
 	reach Reach
-	note  checks.NotEvaluated
+	note  model.NotEvaluated
 }
 
 // Examined counts subjects, such as pins or modules.
@@ -75,10 +75,10 @@ func (e *Entry) Examined(subjects int) { e.examined += subjects }
 func (e *Entry) NotNeeded() { e.notNeeded = true }
 
 // Missed adds the subjects that the check could not see.
-func (e *Entry) Missed(notes ...checks.NotEvaluated) { e.AddGaps(Subject, notes...) }
+func (e *Entry) Missed(notes ...model.NotEvaluated) { e.AddGaps(Subject, notes...) }
 
 // AddGaps adds what keeps the check from being complete.
-func (e *Entry) AddGaps(reach Reach, notes ...checks.NotEvaluated) {
+func (e *Entry) AddGaps(reach Reach, notes ...model.NotEvaluated) {
 	for _, n := range notes {
 		e.gaps = append(e.gaps, gap{reach, n})
 	}
@@ -105,7 +105,7 @@ func (e *Entry) State() State {
 type Record struct{ entries []*Entry }
 
 // Open adds the entry of a check, with the note for the case that it finds no subject.
-func (r *Record) Open(check Check, noSubject checks.NotEvaluated) *Entry {
+func (r *Record) Open(check Check, noSubject model.NotEvaluated) *Entry {
 	e := &Entry{check: check, noSubject: noSubject}
 	r.entries = append(r.entries, e)
 	return e
@@ -128,17 +128,17 @@ func (r *Record) Lacks(check Check) bool {
 }
 
 // Gaps lists those of one reach. Only the notes of the report are masked, so take a text that quotes input from there.
-func (r *Record) Gaps(check Check, reach Reach) []checks.NotEvaluated {
+func (r *Record) Gaps(check Check, reach Reach) []model.NotEvaluated {
 	e := r.Entry(check)
 	if e == nil {
 		return nil
 	}
-	return checks.JoinNotEvaluated(lists.Pick(e.gaps, func(g gap) (checks.NotEvaluated, bool) { return g.note, g.reach == reach }))
+	return model.JoinNotEvaluated(lists.Pick(e.gaps, func(g gap) (model.NotEvaluated, bool) { return g.note, g.reach == reach }))
 }
 
 // Close gives the record to a report. Every gap becomes a note of its result, so the exit code
 // and a stored report have all that the verdict has.
-func (r *Record) Close(report Report, result *checks.Result) {
+func (r *Record) Close(report Report, result *model.Result) {
 	for _, e := range r.entries {
 		if e.Silent() {
 			e.Missed(e.noSubject)

@@ -1,25 +1,25 @@
 package delivery
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
 func machineTemplate(name string) string {
-	return checks.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "DockerMachineTemplate", name, "spec:\n  template:\n    spec: {}\n")
+	return model.ExampleObject("infrastructure.cluster.x-k8s.io/v1beta2", "DockerMachineTemplate", name, "spec:\n  template:\n    spec: {}\n")
 }
 
 // pointedAt adds the template prod-2, and gives the pool a reference.
-func pointedAt(name string) checks.Example {
-	return checks.Example{
+func pointedAt(name string) model.Example {
+	return model.Example{
 		Args: "check -f new.yaml --base base.yaml",
 		Files: "-- new.yaml --\n" + pool("prod-md-0", name) + "---\n" + machineTemplate("prod-2") +
 			"-- base.yaml --\n" + pool("prod-md-0", "prod-1") + "---\n" + machineTemplate("prod-1"),
 	}
 }
 
-var missingTemplate = checks.Meta{
-	ID: "rollout/missing-template", Severity: checks.Warning,
+var missingTemplate = model.Meta{
+	ID: "rollout/missing-template", Severity: model.Warning,
 	Title: "A pool, control plane or ClusterClass names a template that does not exist",
 	Why: "Admission does not look up references, so the change is applied. Running machines stay, but without the template nothing can roll, scale up or be remediated. " +
 		"A new reference is not reported if the input holds none of the object's templates, since they may come from elsewhere.",
@@ -47,18 +47,18 @@ const (
 // Unresolved is a reference to an object that is missing after the change.
 type Unresolved struct {
 	// From has the reference.
-	From    *checks.Object
+	From    *model.Object
 	Part    kinds.Part
 	Absence Absence
 	// Removed is the object as it was, and Similar a new one that may be meant. Both may be nil.
-	Removed, Similar *checks.Object
+	Removed, Similar *model.Object
 }
 
 // MissingTemplate reports such a reference.
-func MissingTemplate(u Unresolved) checks.Finding {
+func MissingTemplate(u Unresolved) model.Finding {
 	f := missingTemplate.Finding(u.message())
 	if u.Absence == Pruned || u.Absence == NotInCluster {
-		f.Severity = checks.Error
+		f.Severity = model.Error
 	}
 
 	name := u.Part.At.Get("name")
@@ -119,6 +119,6 @@ func (u Unresolved) similar() string {
 	return o.Kind + " " + o.Name
 }
 
-func related(o *checks.Object, message string) checks.Related {
-	return checks.Related{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Get("metadata", "name")), Message: message}
+func related(o *model.Object, message string) model.Related {
+	return model.Related{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Get("metadata", "name")), Message: message}
 }

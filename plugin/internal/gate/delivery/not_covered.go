@@ -1,20 +1,20 @@
 package delivery
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-func nodeClass(image string) checks.Example {
+func nodeClass(image string) model.Example {
 	files := func(image string) string {
 		return pool("prod-md-0", "prod") + "---\n" +
-			checks.ExampleObject("karpenter.k8s.aws/v1", "EC2NodeClass", "general", "spec:\n  amiSelectorTerms:\n  - alias: "+image+"\n")
+			model.ExampleObject("karpenter.k8s.aws/v1", "EC2NodeClass", "general", "spec:\n  amiSelectorTerms:\n  - alias: "+image+"\n")
 	}
-	return checks.Example{
+	return model.Example{
 		Args:  "check -f new.yaml --base base.yaml",
 		Files: "-- new.yaml --\n" + files(image) + "-- base.yaml --\n" + files("al2023@v20250101"),
 	}
 }
 
-var notCovered = checks.Meta{
-	ID: "rollout/not-covered", Severity: checks.Warning,
+var notCovered = model.Meta{
+	ID: "rollout/not-covered", Severity: model.Warning,
 	Title: "An object of another node manager changes",
 	Why: "Karpenter, the Machine Config Operator, the OpenShift Machine API, Hive, Gardener and Crossplane replace or restart nodes by their own rules. " +
 		"These are not evaluated, so the verdict says nothing about those nodes.",
@@ -25,7 +25,7 @@ var notCovered = checks.Meta{
 }
 
 // NotCovered reports a changed object of a node manager that is not evaluated.
-func NotCovered(o *checks.Object, why string) checks.Finding {
+func NotCovered(o *model.Object, why string) model.Finding {
 	f := notCovered.Finding(o.Kind + " " + o.Name + " is not evaluated: " + why)
 	f.Object, f.Position = o.Ref(), o.At(o.Value)
 	return *f

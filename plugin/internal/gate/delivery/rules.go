@@ -3,16 +3,16 @@
 package delivery
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []checks.Meta {
-	return []checks.Meta{unstable, onlyInBase, scaleDown, notCovered, disjointWindows, missingTemplate}
+func Rules() []model.Meta {
+	return []model.Meta{unstable, onlyInBase, scaleDown, notCovered, disjointWindows, missingTemplate}
 }
 
 func pool(name, template string) string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", name, `spec:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", name, `spec:
   clusterName: prod
   replicas: 4
   selector: {}
@@ -27,15 +27,15 @@ func pool(name, template string) string {
         name: `+template+"\n")
 }
 
-func chart(suffix string) checks.Example {
-	return checks.Example{
+func chart(suffix string) model.Example {
+	return model.Example{
 		Args:  "check -f chart --base none",
 		Files: "-- chart/Chart.yaml --\napiVersion: v2\nname: pools\nversion: 1.0.0\n-- chart/templates/pool.yaml --\n" + pool("prod-md-0", "prod-"+suffix),
 	}
 }
 
-var unstable = checks.Meta{
-	ID: "rollout/unstable-render", Severity: checks.Warning,
+var unstable = model.Meta{
+	ID: "rollout/unstable-render", Severity: model.Warning,
 	Title:  "A pool changes on every render",
 	Why:    "A template name that depends on a random value, the clock or the commit is different on every sync, so the pool rolls although nobody edited it.",
 	Fix:    "Derive the value only from what describes the machines, for example from a hash of the template's spec.",
@@ -45,21 +45,21 @@ var unstable = checks.Meta{
 }
 
 // Unstable reports a field that changes on every render. Reason says what it depends on.
-func Unstable(o *checks.Object, field, reason string) checks.Finding {
+func Unstable(o *model.Object, field, reason string) model.Finding {
 	f := unstable.Finding(field + " " + reason + ", so machines may be replaced on every sync")
 	f.Object, f.Field, f.Position = o.Ref(), field, o.At(o.Follow(field))
 	return *f
 }
 
-func renamed(name string) checks.Example {
-	return checks.Example{
+func renamed(name string) model.Example {
+	return model.Example{
 		Args:  "check -f new.yaml --base base.yaml --no-rollout",
 		Files: "-- new.yaml --\n" + pool(name, "prod") + "-- base.yaml --\n" + pool("prod-md-0", "prod"),
 	}
 }
 
-var onlyInBase = checks.Meta{
-	ID: "rollout/only-in-base", Severity: checks.Warning,
+var onlyInBase = model.Meta{
+	ID: "rollout/only-in-base", Severity: model.Warning,
 	Title:  "A pool exists only in the base",
 	Why:    "With --base FILE the input may be a part of the desired state, so a missing pool is assumed to stay. If the input is complete and is applied with pruning, the pool's machines are deleted.",
 	Fix:    "Use --prune to treat such pools as deleted.",
@@ -69,7 +69,7 @@ var onlyInBase = checks.Meta{
 }
 
 // OnlyInBase reports a pool that the input lacks.
-func OnlyInBase(o *checks.Object) checks.Finding {
+func OnlyInBase(o *model.Object) model.Finding {
 	f := onlyInBase.Finding(o.Kind + " " + o.Name + " exists only in the base, and is assumed to stay")
 	f.Object, f.Position = o.Ref(), o.At(o.Value)
 	return *f

@@ -3,21 +3,21 @@ package delivery
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-func scaledTo(replicas string) checks.Example {
+func scaledTo(replicas string) model.Example {
 	before := pool("prod-md-0", "prod")
-	return checks.Example{
+	return model.Example{
 		Args:  "check -f new.yaml --base base.yaml",
 		Files: "-- new.yaml --\n" + strings.Replace(before, "replicas: 4", "replicas: "+replicas, 1) + "-- base.yaml --\n" + before,
 	}
 }
 
-var scaleDown = checks.Meta{
-	ID: "rollout/scale-down", Severity: checks.Warning,
+var scaleDown = model.Meta{
+	ID: "rollout/scale-down", Severity: model.Warning,
 	Title: "A lower size deletes more machines than it may seem",
 	Why: "A lower size is no rollout, and passes the gate. But a pool at zero runs nothing, a smaller control plane tolerates fewer failures, " +
 		"a maximum below the current size takes effect at once, and replicas overrides the autoscaler on every apply.",
@@ -28,7 +28,7 @@ var scaleDown = checks.Meta{
 }
 
 // ScaleDown reports the size of a pool, which is written at a value of an object.
-func ScaleDown(o *checks.Object, at checks.Value, r *rollout.Rollout, why string) checks.Finding {
+func ScaleDown(o *model.Object, at model.Value, r *rollout.Rollout, why string) model.Finding {
 	f := scaleDown.Finding(wording.Pool(r.Owner(), r.Label()) + ": " + why)
 	f.Object, f.Field, f.Position = o.Ref(), at.Path(), o.At(at)
 	if o.Kind != r.Kind {
@@ -38,7 +38,7 @@ func ScaleDown(o *checks.Object, at checks.Value, r *rollout.Rollout, why string
 }
 
 // HiddenSize reports a size that may change to any number, such as an encrypted one.
-func HiddenSize(o *checks.Object, field string) checks.Finding {
+func HiddenSize(o *model.Object, field string) model.Finding {
 	f := scaleDown.Finding(o.Kind + " " + o.Name + ": " + field + " is a hidden value that may have changed, even to zero")
 	f.Object = o.Ref()
 	f.Field = field

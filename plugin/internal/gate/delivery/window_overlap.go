@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 )
 
 // twoWindows deletes two pools. The window of the first closes on 3 March.
-func twoWindows(secondOpens string) checks.Example {
-	approvals := checks.ExampleObject("v1", "ConfigMap", "approval-default-prod", `  labels:
+func twoWindows(secondOpens string) model.Example {
+	approvals := model.ExampleObject("v1", "ConfigMap", "approval-default-prod", `  labels:
     rollout-pin.dev/approval: v1
 data:
   approvals: |
@@ -23,15 +23,15 @@ data:
       notBefore: `+secondOpens+`
       digest: 9543935cfc9b40e758bf20472ee75d9e
 `)
-	return checks.Example{
+	return model.Example{
 		Args: "check -f new.yaml --base base.yaml --prune --require-approval --now 2030-03-01T00:00:00Z",
 		Files: "-- new.yaml --\n" + pool("prod-md-0", "prod") + "---\n" + approvals +
 			"-- base.yaml --\n" + pool("prod-md-0", "prod") + "---\n" + pool("prod-md-1", "prod") + "---\n" + pool("prod-md-2", "prod"),
 	}
 }
 
-var disjointWindows = checks.Meta{
-	ID: "rollout/disjoint-windows", Severity: checks.Warning,
+var disjointWindows = model.Meta{
+	ID: "rollout/disjoint-windows", Severity: model.Warning,
 	Title:  "The approval windows of one sync never overlap",
 	Why:    "A preflight blocks a whole sync until all its approvals are open. If one window closes before another opens, the change passes in CI and is never applied, and neither is any later commit.",
 	Fix:    "Approve the pools for one window, or make a pull request for each window.",
@@ -41,7 +41,7 @@ var disjointWindows = checks.Meta{
 }
 
 // DisjointWindows reports an approval that opens only after another has closed.
-func DisjointWindows(earlier, later approval.Entry) checks.Finding {
+func DisjointWindows(earlier, later approval.Entry) model.Finding {
 	f := disjointWindows.Finding(fmt.Sprintf(
 		"the approval of %s ends at %s, and that of %s opens at %s: the windows never overlap, so a preflight never lets this change sync",
 		earlier.Subject, earlier.Until.UTC().Format(time.RFC3339), later.Subject, later.NotBefore.UTC().Format(time.RFC3339)))

@@ -6,20 +6,20 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Pair is one place in both versions. Either value may be absent.
 type Pair struct {
 	Path     Path
-	Old, New checks.Value
+	Old, New model.Value
 }
 
 // Part is a field or an item of both versions.
 type Part struct {
 	Step     Step
-	Old, New checks.Value
+	Old, New model.Value
 	// Unmatched parts differ whatever they hold, as an item does that has moved.
 	Unmatched bool
 }
@@ -47,7 +47,7 @@ func First(root Pair, rules Rules) (first Pair, found bool) {
 }
 
 // Equal reports whether the rules find no difference between two values.
-func Equal(old, changed checks.Value, rules Rules) bool {
+func Equal(old, changed model.Value, rules Rules) bool {
 	_, found := First(Pair{Old: old, New: changed}, rules)
 	return !found
 }
@@ -81,7 +81,7 @@ func (p Pair) detached() Pair {
 }
 
 // Keys lists the keys of maps, each once, in the order in which they occur.
-func Keys(maps ...checks.Value) []string {
+func Keys(maps ...model.Value) []string {
 	var keys []string
 	for _, m := range maps {
 		for key := range m.Fields() {
@@ -141,7 +141,7 @@ func (p Pair) ItemsByKey(key string) ([]Part, bool) {
 	return parts, true
 }
 
-func keyedSteps(key string, list checks.Value) ([]Step, bool) {
+func keyedSteps(key string, list model.Value) ([]Step, bool) {
 	var steps []Step
 	for _, item := range list.Items() {
 		step := Step{Kind: ByKey, Name: key, Value: item.Find(key).Text()}

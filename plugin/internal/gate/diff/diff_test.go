@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-func value(t *testing.T, text string) checks.Value {
+func value(t *testing.T, text string) model.Value {
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-	return checks.NewValue(&node)
+	return model.NewValue(&node)
 }
 
 // byName pairs items by name or else by position, and compares scalars by their text.

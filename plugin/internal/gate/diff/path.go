@@ -3,8 +3,8 @@ package diff
 import (
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // StepKind says how a step finds its value.
@@ -28,7 +28,7 @@ type Step struct {
 }
 
 // Into takes the step. The result is absent if there is no such field or item.
-func (s Step) Into(v checks.Value) checks.Value {
+func (s Step) Into(v model.Value) model.Value {
 	if s.Kind == ByField {
 		return v.Find(s.Name)
 	}
@@ -40,7 +40,7 @@ func (s Step) Into(v checks.Value) checks.Value {
 			return item
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // Path leads from the root of an object to one of its values.
@@ -56,7 +56,7 @@ func PathOf(keys ...string) Path {
 }
 
 // In follows the path in any version of the object.
-func (p Path) In(v checks.Value) checks.Value {
+func (p Path) In(v model.Value) model.Value {
 	for _, s := range p {
 		v = s.Into(v)
 	}

@@ -7,9 +7,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -34,12 +34,12 @@ type Input struct {
 	// ReadCluster is called once for each cluster in which Nodes are drained.
 	ReadCluster func(workloadcluster.ID) (*workloadcluster.Cluster, error)
 	// ReadRules lists the MachineDrainRules of a namespace. It is nil unless the base is live.
-	ReadRules func(namespace string) ([]*checks.Object, error)
+	ReadRules func(namespace string) ([]*model.Object, error)
 }
 
 // Result has a finding, a line or an entry under "not evaluated" for each pool that loses machines.
 type Result struct {
-	checks.Result
+	model.Result
 	// Clear has a sentence for each pool without an obstacle, and Undrained for each whose machines go without a drain.
 	Clear     []string
 	Undrained []string
@@ -197,8 +197,8 @@ func (r *Result) skipCluster(p *pool, predicate string, missing *unavailable) {
 	r.notEvaluated(about.Ref(), "the drains of "+p.clusterID().String()+" "+predicate, missing)
 }
 
-func (r *Result) notEvaluated(about *checks.ObjectRef, what string, missing *unavailable) {
-	r.NotEvaluated = append(r.NotEvaluated, checks.NotEvaluated{
+func (r *Result) notEvaluated(about *model.ObjectRef, what string, missing *unavailable) {
+	r.NotEvaluated = append(r.NotEvaluated, model.NotEvaluated{
 		ID:      "workload-cluster",
 		Rules:   []string{atRisk.ID, blocked.ID},
 		Object:  about,

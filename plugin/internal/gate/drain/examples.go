@@ -3,13 +3,13 @@ package drain
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var drainable = example("maxUnavailable: 1", "True", "currentHealthy: 1, desiredHealthy: 0, disruptionsAllowed: 1")
 
-func example(limit, ready, status string) checks.Example {
-	return checks.Example{
+func example(limit, ready, status string) model.Example {
+	return model.Example{
 		Args: "check -f new.yaml --base base.yaml --workload prod=workload.yaml",
 		Files: "-- new.yaml --\n" + examplePool("v1.32.4") + "-- base.yaml --\n" + examplePool("v1.32.1") +
 			"-- workload.yaml --\n" + fmt.Sprintf(exampleWorkload, ready, limit, status),
@@ -17,7 +17,7 @@ func example(limit, ready, status string) checks.Example {
 }
 
 func examplePool(version string) string {
-	return checks.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", `spec:
+	return model.ExampleObject("cluster.x-k8s.io/v1beta2", "MachineDeployment", "prod-md-0", `spec:
   clusterName: prod
   replicas: 1
   selector: {}

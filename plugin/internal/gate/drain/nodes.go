@@ -10,7 +10,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/labels/format"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -74,12 +74,12 @@ func inWorkerPool(n *node) bool {
 }
 
 // machine is the Machine of a Node. It is absent unless the base has it.
-func (p *pool) machine(n *node) checks.Value {
-	kind := checks.GroupKind{Group: kinds.ClusterAPI, Kind: machine}
-	if o := p.sides.latest(checks.Reference{GroupKind: kind, Namespace: p.machineNamespace(), Name: n.Annotations[clusterv1.MachineAnnotation]}); o != nil {
+func (p *pool) machine(n *node) model.Value {
+	kind := model.GroupKind{Group: kinds.ClusterAPI, Kind: machine}
+	if o := p.sides.latest(model.Reference{GroupKind: kind, Namespace: p.machineNamespace(), Name: n.Annotations[clusterv1.MachineAnnotation]}); o != nil {
 		return o.Value
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // provenOwnerOf decides without looking at generated names, where that is possible.
@@ -139,7 +139,7 @@ func (p *pool) namePattern() string {
 }
 
 // entryPattern fills in the naming template of the class. One with functions matches no Node.
-func (p *pool) entryPattern(entry checks.Value) string {
+func (p *pool) entryPattern(entry model.Value) string {
 	values := map[string]string{
 		".cluster.name":                   p.Cluster,
 		".machineDeployment.topologyName": entry.Find("name").Text(),
@@ -174,7 +174,7 @@ func generated(prefix string) string {
 // siblingPatterns are the owner patterns of the cluster's other pools of the same kind.
 func (p *pool) siblingPatterns() []string {
 	var patterns []string
-	for _, o := range p.sides.listBefore(checks.GroupKind{Group: kinds.ClusterAPI, Kind: p.Kind}, p.Namespace) {
+	for _, o := range p.sides.listBefore(model.GroupKind{Group: kinds.ClusterAPI, Kind: p.Kind}, p.Namespace) {
 		if o.Name == p.Name || o.Find("spec", "clusterName").Text() != p.Cluster {
 			continue
 		}

@@ -7,9 +7,9 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -91,7 +91,7 @@ func (p *pool) pace(plan *forecast.Plan, by drainer) {
 	}
 }
 
-func (p *pool) infrastructureSetting(field string) checks.Value {
+func (p *pool) infrastructureSetting(field string) model.Value {
 	return first(p.specOf(p.setting(infrastructureFields)), field)
 }
 

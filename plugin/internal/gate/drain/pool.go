@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
@@ -21,9 +21,9 @@ type pool struct {
 	sides sides
 	// definition is the pool's object, or the Cluster whose topology has it. It is that after
 	// the change, whose timeout and labels reach the old Machines, unless the pool is deleted.
-	definition *checks.Object
+	definition *model.Object
 	// cluster is the Cluster or HostedCluster, and nil if the input lacks it.
-	cluster *checks.Object
+	cluster *model.Object
 	// clusterPools are all pools of that cluster, with this one.
 	clusterPools []*pool
 }
@@ -35,7 +35,7 @@ type sides struct {
 	onlyBefore bool
 }
 
-func (s sides) before(ref checks.Reference) *checks.Object {
+func (s sides) before(ref model.Reference) *model.Object {
 	if s.Base != nil {
 		if o, found := s.Base.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
 			return o
@@ -48,21 +48,21 @@ func (s sides) before(ref checks.Reference) *checks.Object {
 }
 
 // latest is the object after the change, or else before it.
-func (s sides) latest(ref checks.Reference) *checks.Object {
+func (s sides) latest(ref model.Reference) *model.Object {
 	if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found && !s.onlyBefore {
 		return o
 	}
 	return s.before(ref)
 }
 
-func (s sides) listBefore(kind checks.GroupKind, namespace string) []*checks.Object {
+func (s sides) listBefore(kind model.GroupKind, namespace string) []*model.Object {
 	if s.Base == nil {
 		return nil
 	}
 	return s.Base.List(kind, namespace)
 }
 
-func (s sides) action(ref checks.Reference) apply.Action {
+func (s sides) action(ref model.Reference) apply.Action {
 	if outcome := s.Outcome(ref); outcome != nil {
 		return outcome.Action
 	}
@@ -148,7 +148,7 @@ func (p *pool) clusterID() workloadcluster.ID {
 
 func groupByCluster(pools []*pool) [][]*pool {
 	var groups [][]*pool
-	places := map[checks.Reference]int{}
+	places := map[model.Reference]int{}
 	for _, p := range pools {
 		cluster := verdict.ClusterOf(p.Rollout)
 		if _, seen := places[cluster]; !seen {

@@ -5,13 +5,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 )
 
 // Rules lists the rules in the order of the documentation.
-func Rules() []checks.Meta { return []checks.Meta{blocked, atRisk} }
+func Rules() []model.Meta { return []model.Meta{blocked, atRisk} }
 
 // The ids of the rules.
 const (
@@ -21,8 +21,8 @@ const (
 
 const source = "the drain package of Cluster API, and the eviction API of Kubernetes"
 
-var blocked = checks.Meta{
-	ID: BlockedRule, Severity: checks.Error,
+var blocked = model.Meta{
+	ID: BlockedRule, Severity: model.Error,
 	Title: "The old machines cannot drain until a person acts",
 	Why: "A machine goes only after its pods are evicted. A PodDisruptionBudget that can never allow that, two budgets on one pod, " +
 		"pods that fit no Node after the change, or a wait for a pod that never completes stops a rollout, deletion or scale-down halfway. The rule needs --workload.",
@@ -32,8 +32,8 @@ var blocked = checks.Meta{
 	Passes: drainable,
 }
 
-var atRisk = checks.Meta{
-	ID: AtRiskRule, Severity: checks.Warning,
+var atRisk = model.Meta{
+	ID: AtRiskRule, Severity: model.Warning,
 	Title: "The drain of the old machines may hang",
 	Why: "The drain would hang now, as when unready pods use up a PodDisruptionBudget. Or it depends on an operator or on which " +
 		"machine goes, or it ends only by its timeout. The rule needs --workload.",
@@ -43,7 +43,7 @@ var atRisk = checks.Meta{
 	Passes: drainable,
 }
 
-func finding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) checks.Finding {
+func finding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) model.Finding {
 	rule := atRisk
 	if o.Outlook == forecast.Blocked {
 		rule = blocked
@@ -115,7 +115,7 @@ func outcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string {
 }
 
 // position is that of the edit that makes the machines go, or else of the pool.
-func (p *pool) position() checks.Position {
+func (p *pool) position() model.Position {
 	if size := p.layers()[0].Find("replicas"); size.Exists() && !p.losesAll() {
 		return p.definition.At(size)
 	}

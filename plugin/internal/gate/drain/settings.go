@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -29,30 +29,30 @@ var (
 )
 
 // first returns the first of the dotted paths that has a value.
-func first(in checks.Value, fields ...string) checks.Value {
+func first(in model.Value, fields ...string) model.Value {
 	for _, field := range fields {
 		if value := in.Find(strings.Split(field, ".")...); value.Exists() {
 			return value
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // layers are the places that describe the pool. An earlier one overrides a later one.
-func (p *pool) layers() []checks.Value {
+func (p *pool) layers() []model.Value {
 	if !p.inTopology() {
-		return []checks.Value{p.definition.Find("spec")}
+		return []model.Value{p.definition.Find("spec")}
 	}
 
 	entry := p.TopologyEntry(p.definition)
 	class := p.classEntry(entry)
 	if p.isControlPlane() {
-		return []checks.Value{entry, class, p.specOf(first(class, "templateRef", "ref"))}
+		return []model.Value{entry, class, p.specOf(first(class, "templateRef", "ref"))}
 	}
-	return []checks.Value{entry, class}
+	return []model.Value{entry, class}
 }
 
-func (p *pool) class() *checks.Object { return p.sides.latest(checks.ClassOf(p.definition)) }
+func (p *pool) class() *model.Object { return p.sides.latest(model.ClassOf(p.definition)) }
 
 // workerList is the key of the pool's kind below workers.
 func (p *pool) workerList() string {
@@ -63,10 +63,10 @@ func (p *pool) workerList() string {
 }
 
 // classEntry is the part of the ClusterClass for an entry of the pool's kind.
-func (p *pool) classEntry(entry checks.Value) checks.Value {
+func (p *pool) classEntry(entry model.Value) model.Value {
 	class := p.class()
 	if class == nil {
-		return checks.Value{}
+		return model.Value{}
 	}
 	if p.isControlPlane() {
 		return class.Find("spec", "controlPlane")
@@ -77,25 +77,25 @@ func (p *pool) classEntry(entry checks.Value) checks.Value {
 			return worker
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // specOf follows a reference. In a topology it is the class's, and leads to a template.
-func (p *pool) specOf(ref checks.Value) checks.Value {
-	target := checks.Reference{GroupKind: checks.RefKind(ref), Namespace: p.Namespace, Name: ref.Find("name").Text()}
+func (p *pool) specOf(ref model.Value) model.Value {
+	target := model.Reference{GroupKind: model.RefKind(ref), Namespace: p.Namespace, Name: ref.Find("name").Text()}
 	field := "spec"
 	if p.inTopology() {
-		target.Namespace = checks.ClassOf(p.definition).Namespace
+		target.Namespace = model.ClassOf(p.definition).Namespace
 		field = "spec.template.spec"
 	}
 
 	if o := p.sides.latest(target); o != nil {
 		return first(o.Value, field)
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
-func (p *pool) setting(fields []string) checks.Value {
+func (p *pool) setting(fields []string) model.Value {
 	for _, layer := range p.layers() {
 		if value := first(layer, fields...); value.Exists() {
 			return value
@@ -106,17 +106,17 @@ func (p *pool) setting(fields []string) checks.Value {
 			return value
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // retained is a field that someone set in the cluster, and that applying the manifest leaves there.
-func (s sides) retained(manifest *checks.Object, keys ...string) checks.Value {
+func (s sides) retained(manifest *model.Object, keys ...string) model.Value {
 	old := s.before(manifest.Reference())
 	if !ownership.Stored(old) || !old.Find(keys...).Exists() {
-		return checks.Value{}
+		return model.Value{}
 	}
 	if ownership.Removes(old, manifest, keys...) {
-		return checks.Value{}
+		return model.Value{}
 	}
 	return old.Find(keys...)
 }
@@ -130,7 +130,7 @@ func (p *pool) machineMetadata(part string) map[string]string {
 	return merged
 }
 
-func stringMap(value checks.Value) map[string]string {
+func stringMap(value model.Value) map[string]string {
 	texts := map[string]string{}
 	for key, field := range value.Fields() {
 		texts[key] = field.Text()
@@ -139,7 +139,7 @@ func stringMap(value checks.Value) map[string]string {
 }
 
 // parseTimeout reads seconds or a text such as 10m. It is zero for anything else.
-func parseTimeout(value checks.Value) time.Duration {
+func parseTimeout(value model.Value) time.Duration {
 	if seconds, isNumber := value.Int(); isNumber {
 		return max(0, time.Duration(seconds)*time.Second)
 	}

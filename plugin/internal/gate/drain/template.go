@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	capilabels "sigs.k8s.io/cluster-api/util/labels"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Where a pool describes its Nodes.
@@ -60,11 +60,11 @@ func (p *pool) nodeTemplate() nodeTemplate {
 	return t
 }
 
-func canonical(value checks.Value) string {
-	return value.Canonical(func(string, checks.Value) bool { return false })
+func canonical(value model.Value) string {
+	return value.Canonical(func(string, model.Value) bool { return false })
 }
 
-func (p *pool) bootstrapConfig() checks.Value {
+func (p *pool) bootstrapConfig() model.Value {
 	if p.isControlPlane() {
 		layers := p.layers()
 		spec := layers[len(layers)-1]
@@ -92,7 +92,7 @@ func (p *pool) isPatched() bool {
 func (p *pool) patchInputs() string {
 	entry := p.TopologyEntry(p.definition)
 	inputs := []string{
-		checks.ClassOf(p.definition).Name,
+		model.ClassOf(p.definition).Name,
 		entry.Find("class").Text(),
 		canonical(entry.Find("variables")),
 		canonical(p.definition.Find("spec", "topology", "variables")),
@@ -104,7 +104,7 @@ func (p *pool) patchInputs() string {
 	return strings.Join(inputs, "\n")
 }
 
-func (t *nodeTemplate) addManagedPool(spec checks.Value) {
+func (t *nodeTemplate) addManagedPool(spec model.Value) {
 	t.configuration = canonical(spec)
 	t.addLabels(first(spec, "nodeLabels", "labels"))
 	t.addTaints(spec.Find("taints"))
@@ -114,7 +114,7 @@ func (t *nodeTemplate) addManagedPool(spec checks.Value) {
 }
 
 // addBootstrap reads the configurations of kubeadm, EKS, RKE2 and k3s.
-func (t *nodeTemplate) addBootstrap(config checks.Value) {
+func (t *nodeTemplate) addBootstrap(config model.Value) {
 	t.configuration = canonical(config)
 	t.addLabels(first(config, "agentConfig.nodeLabels"))
 	t.addTaints(first(config, "joinConfiguration.nodeRegistration.taints", "agentConfig.nodeTaints"))
@@ -128,7 +128,7 @@ func (t *nodeTemplate) addBootstrap(config checks.Value) {
 	}
 }
 
-func (t *nodeTemplate) addKubeletFlag(flag string, value checks.Value) {
+func (t *nodeTemplate) addKubeletFlag(flag string, value model.Value) {
 	switch flag {
 	case "node-labels":
 		t.addLabels(value)
@@ -138,7 +138,7 @@ func (t *nodeTemplate) addKubeletFlag(flag string, value checks.Value) {
 }
 
 // addLabels takes a mapping, a list of key=value, or those with commas between them.
-func (t *nodeTemplate) addLabels(written checks.Value) {
+func (t *nodeTemplate) addLabels(written model.Value) {
 	maps.Copy(t.labels, stringMap(written))
 	for _, item := range written.Items() {
 		t.addLabels(item)
@@ -155,7 +155,7 @@ func (t *nodeTemplate) addLabels(written checks.Value) {
 }
 
 // addTaints takes a list of taints or of key=value:Effect, or those with commas between them.
-func (t *nodeTemplate) addTaints(written checks.Value) {
+func (t *nodeTemplate) addTaints(written model.Value) {
 	for _, item := range written.Items() {
 		t.addTaints(item)
 	}

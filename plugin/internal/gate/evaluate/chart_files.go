@@ -5,7 +5,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -54,8 +54,8 @@ func notInOutput(change *pipeline.Change, name string, machineKinds []kinds.Link
 	return ""
 }
 
-func outputOfReaders(units []*target.Unit, file string) []*checks.Object {
-	var out []*checks.Object
+func outputOfReaders(units []*target.Unit, file string) []*model.Object {
+	var out []*model.Object
 	for _, u := range units {
 		if !slices.Contains(u.Inputs, file) {
 			continue
@@ -68,14 +68,14 @@ func outputOfReaders(units []*target.Unit, file string) []*checks.Object {
 }
 
 // changesBetween pairs objects by their names. Those of one name are paired in their order.
-func changesBetween(before, after []*checks.Object) []*objectChange {
-	unpaired := map[checks.Reference][]*checks.Object{}
+func changesBetween(before, after []*model.Object) []*objectChange {
+	unpaired := map[model.Reference][]*model.Object{}
 	for _, o := range before {
 		unpaired[o.Reference()] = append(unpaired[o.Reference()], o)
 	}
 	var out []*objectChange
 	for _, o := range after {
-		var old *checks.Object
+		var old *model.Object
 		if same := unpaired[o.Reference()]; len(same) > 0 {
 			old = same[0]
 			unpaired[o.Reference()] = same[1:]
@@ -110,22 +110,22 @@ func (c *objectChange) showsIn(output *objectChange) bool {
 	return true
 }
 
-func sameKindAndName(objects []*checks.Object, o *checks.Object) bool {
-	return slices.ContainsFunc(objects, func(other *checks.Object) bool {
+func sameKindAndName(objects []*model.Object, o *model.Object) bool {
+	return slices.ContainsFunc(objects, func(other *model.Object) bool {
 		return other.GroupKind() == o.GroupKind() && other.Name == o.Name
 	})
 }
 
 // kindNotInOutput names a machine-related kind of which text that is no YAML has a manifest,
 // and the output has none.
-func kindNotInOutput(text []byte, output []*checks.Object) string {
+func kindNotInOutput(text []byte, output []*model.Object) string {
 	if slices.ContainsFunc(output, kinds.Embeds) {
 		return ""
 	}
 	holder := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.Set(holder, []string{"text"}, manifest.String(string(text)))
-	for _, held := range kinds.Embedded(checks.NewObject(holder, checks.Origin{})) {
-		if !slices.ContainsFunc(output, func(o *checks.Object) bool { return held.HasKind(o.GroupKind()) }) {
+	for _, held := range kinds.Embedded(model.NewObject(holder, model.Origin{})) {
+		if !slices.ContainsFunc(output, func(o *model.Object) bool { return held.HasKind(o.GroupKind()) }) {
 			return "a templated " + held.Kind
 		}
 	}

@@ -1,10 +1,10 @@
 package evaluate
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -18,7 +18,7 @@ import (
 type controllerChanges struct {
 	pools       []verdict.Pool
 	controllers advisory.Assessment
-	found       checks.Result
+	found       model.Result
 }
 
 // withControllerChanges adds what an upgraded controller does to pools that may not change themselves.

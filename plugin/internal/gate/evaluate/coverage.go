@@ -3,8 +3,8 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -14,11 +14,11 @@ import (
 
 // objectKey identifies an object among those of all management clusters.
 type objectKey struct {
-	checks.Reference
+	model.Reference
 	target target.Key
 }
 
-func objectKeyOf(sides scope.Sides, ref checks.Reference) objectKey {
+func objectKeyOf(sides scope.Sides, ref model.Reference) objectKey {
 	if o := sides.Delivery.Outcome(ref); o != nil {
 		return objectKey{ref, o.Target}
 	}
@@ -35,7 +35,7 @@ func findCoverage(judgements []judgement, changed []*objectChange) map[objectKey
 
 	out := map[objectKey]coverage{}
 	for _, j := range judgements {
-		visitCovered(j.sides, j.Verdicts, func(ref checks.Reference, how coverage) {
+		visitCovered(j.sides, j.Verdicts, func(ref model.Reference, how coverage) {
 			if names[ref.Name] {
 				key := objectKeyOf(j.sides, ref)
 				out[key] = max(out[key], how)
@@ -45,7 +45,7 @@ func findCoverage(judgements []judgement, changed []*objectChange) map[objectKey
 	return out
 }
 
-func visitCovered(sides scope.Sides, v Verdicts, visit func(checks.Reference, coverage)) {
+func visitCovered(sides scope.Sides, v Verdicts, visit func(model.Reference, coverage)) {
 	pools := v.pools(sides.Desired, sides.Base)
 	for i := range pools {
 		r := &pools[i]
@@ -53,7 +53,7 @@ func visitCovered(sides scope.Sides, v Verdicts, visit func(checks.Reference, co
 		if sides.IsNew(verdict.DefinitionOf(r)) {
 			continue // it says nothing about the machines that exist
 		}
-		for _, input := range append([]checks.Reference{verdict.ClusterOf(r)}, r.Inputs...) {
+		for _, input := range append([]model.Reference{verdict.ClusterOf(r)}, r.Inputs...) {
 			if r.How == rollout.Deleted && takesMachines(sides, input) {
 				visit(input, ownVerdict)
 			} else {
@@ -73,7 +73,7 @@ func visitCovered(sides scope.Sides, v Verdicts, visit func(checks.Reference, co
 
 // takesMachines reports whether an object is deleted, and verdicts count that as a deletion
 // of its users' machines.
-func takesMachines(sides scope.Sides, ref checks.Reference) bool {
+func takesMachines(sides scope.Sides, ref model.Reference) bool {
 	o := sides.Delivery.Outcome(ref)
 	if o == nil || o.Action < apply.MayDelete {
 		return false

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
@@ -58,17 +58,17 @@ type Change struct {
 	Target      string      `json:"target,omitempty"`
 	Disposition Disposition `json:"disposition"`
 	Reason      string      `json:"reason"`
-	checks.Position
+	model.Position
 	// OfUnit is true for a file that has the disposition of the unit which reads it.
 	OfUnit bool `json:"-"`
 	// PassesUnread is true for a file that passes only because no unit reads it, and is no documentation.
 	PassesUnread bool `json:"-"`
 	// Note says why the change was not evaluated, if it has no object by which to find that among
 	// the notes of the result.
-	Note *checks.NotEvaluated `json:"-"`
+	Note *model.NotEvaluated `json:"-"`
 
 	// object is nil unless an object changed.
-	object *checks.Object
+	object *model.Object
 	// subject is what an approval must name. It is nil unless the change is unaccounted,
 	// and where the subject of another change stands for it.
 	subject *subject
@@ -105,7 +105,7 @@ const unaccountedID = "unaccounted"
 const reviewIt = delivered.ReviewIt
 
 // describeChanges tells of the changes that were not evaluated, whether or not a gate is set.
-func describeChanges(changes []Change) (out checks.Result) {
+func describeChanges(changes []Change) (out model.Result) {
 	for _, c := range changes {
 		switch {
 		case c.Disposition == NotCovered && c.object != nil:
@@ -118,7 +118,7 @@ func describeChanges(changes []Change) (out checks.Result) {
 			if c.object.GroupKind() == manifest.ClusterClass {
 				id = "input" // as released
 			}
-			out.NotEvaluated = append(out.NotEvaluated, checks.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.subject.How})
+			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.subject.How})
 		}
 	}
 	return out

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
@@ -23,7 +23,7 @@ type Options struct {
 	// Groups limits the groups of rules that run; empty means all.
 	Groups []string
 	// Selects is the user's selection by namespace, label or field.
-	Selects func(*checks.Object) bool
+	Selects func(*model.Object) bool
 	// Affected adds the Clusters outside the input whose class or templates change.
 	Affected bool
 	// MachineKinds are in-house kinds from which a controller makes pools.
@@ -34,7 +34,7 @@ type Options struct {
 	// BaseUnknown is true if nobody said what exists, not even that nothing does.
 	BaseUnknown bool
 	// Missing is evidence that the caller could not get, without which a gate must not pass.
-	Missing []checks.Problem
+	Missing []model.Problem
 	// Store returns the change of one management cluster as its API server would store it.
 	Store func(apiserver.Change) (apiserver.Outcome, error)
 }
@@ -47,11 +47,11 @@ type Result struct {
 	// Gaps are the selected parts that could not be rendered, changed or not.
 	Gaps []Gap
 	// Doubts are the notes about missing evidence that any verdict may rest on.
-	Doubts []checks.NotEvaluated
+	Doubts []model.NotEvaluated
 	// Files is nil unless two revisions are compared.
 	Files *FileCounts
 	// OnlyInBase are the pools that the input lacks, and that are assumed to stay.
-	OnlyInBase []*checks.Object
+	OnlyInBase []*model.Object
 	// DeletionsUnchecked is that of the change.
 	DeletionsUnchecked bool
 	Notes              []string
@@ -114,13 +114,13 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result.Merge(describeChanges(changes))
 	result.Merge(describeAssumptions(gaps))
-	result.Merge(checks.Result{NotEvaluated: result.Doubts})
+	result.Merge(model.Result{NotEvaluated: result.Doubts})
 	return result, nil
 }
 
 // Written judges objects as they stand, without delivery and the API server's defaults, which
 // is how an admission policy sees them. Mode says what the base is.
-func Written(desired, base *checks.Snapshot, mode pipeline.Mode, options Options) []checks.Finding {
+func Written(desired, base *model.Snapshot, mode pipeline.Mode, options Options) []model.Finding {
 	sides := scope.Sides{
 		Desired:  desired,
 		Base:     base,

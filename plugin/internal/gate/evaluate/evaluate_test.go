@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
@@ -78,7 +78,7 @@ type option func(*evaluate.Options)
 func gateOptions(more ...option) evaluate.Options {
 	options := evaluate.Options{
 		Settings: topology.Settings{Profile: topology.CAEP}, Limits: noRollout, Affected: true, Now: today,
-		Selects: func(*checks.Object) bool { return true },
+		Selects: func(*model.Object) bool { return true },
 		Store: func(c apiserver.Change) (apiserver.Outcome, error) {
 			return apiserver.Apply(c, crd.NewCatalog(c.Definitions())), nil
 		},
@@ -94,7 +94,7 @@ func gateOptions(more ...option) evaluate.Options {
 func limits(l gate.Limits) option { return func(o *evaluate.Options) { o.Limits = l } }
 
 func leavingOut(name string) option {
-	return func(o *evaluate.Options) { o.Selects = func(object *checks.Object) bool { return object.Name != name } }
+	return func(o *evaluate.Options) { o.Selects = func(object *model.Object) bool { return object.Name != name } }
 }
 
 // scenario is a change with the answer that it must get. Unless it names an error or a fault,
@@ -286,10 +286,10 @@ func TestWrittenJudgesObjectsAsTheyStand(t *testing.T) {
 		"one that a partial base lacks may exist": {sides{webImage, web}, pipeline.Mode{}, []string{notKnown}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			read := func(text string) *checks.Snapshot { return pipelinetest.Side(t, file("a.yaml", text)).Snapshot() }
+			read := func(text string) *model.Snapshot { return pipelinetest.Side(t, file("a.yaml", text)).Snapshot() }
 			var rules []string
 			for _, f := range evaluate.Written(read(c.change.after), read(c.change.before), c.mode, gateOptions()) {
-				if f.Severity == checks.Error {
+				if f.Severity == model.Error {
 					rules = append(rules, f.Rule)
 				}
 			}

@@ -5,9 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -16,11 +16,11 @@ import (
 func refusing(group, kind, evidence string) comparison {
 	return func(t *testing.T, s sides) *pipeline.Change {
 		t.Helper()
-		live := checks.NewBuilder()
+		live := model.NewBuilder()
 		for _, o := range pipelinetest.Side(t, s.before).Snapshot().All() {
 			live.Add(o)
 		}
-		live.Problem(checks.Problem{Kind: checks.GroupKind{Group: group, Kind: kind}, Evidence: evidence, Message: "forbidden"})
+		live.Problem(model.Problem{Kind: model.GroupKind{Group: group, Kind: kind}, Evidence: evidence, Message: "forbidden"})
 		change, err := pipeline.Compare(pipelinetest.Side(t, s.after), &pipeline.Side{Plain: live.Snapshot()}, pipeline.Mode{Live: true})
 		require.NoError(t, err)
 		return change
@@ -53,7 +53,7 @@ func TestALiveReadThatIsRefused(t *testing.T) {
 func TestEvidenceThatTheCallerLacks(t *testing.T) {
 	missing := func(evidence string) option {
 		return func(o *evaluate.Options) {
-			o.Missing = []checks.Problem{{Evidence: evidence, Message: "the dump is cut off"}}
+			o.Missing = []model.Problem{{Evidence: evidence, Message: "the dump is cut off"}}
 		}
 	}
 	same := sides{file("pool.yaml", nodePool), file("pool.yaml", nodePool)}

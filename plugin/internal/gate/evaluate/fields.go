@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
@@ -17,7 +17,7 @@ import (
 type field struct {
 	// path has "*" for the item of a list.
 	path     []string
-	old, new checks.Value
+	old, new model.Value
 }
 
 // pattern is a path and everything below it. "*" stands for any key or item.
@@ -51,7 +51,7 @@ func paths(fields []field) []string {
 // changedFields compares two versions of an object, apart from its status and what a server
 // adds to its metadata. An object of a cluster has fields that no manifest set: those
 // count as removed only if an earlier apply owns them.
-func changedFields(old, changed *checks.Object) []field {
+func changedFields(old, changed *model.Object) []field {
 	if old.Value == changed.Value {
 		return nil
 	}
@@ -132,14 +132,14 @@ func (d differ) removes(path []string) bool {
 }
 
 // sameScalar tells false from "false" in free-form values, where a template takes the string for true.
-func (d differ) sameScalar(old, changed checks.Value) bool {
+func (d differ) sameScalar(old, changed model.Value) bool {
 	if poolspec.Text(old) != poolspec.Text(changed) {
 		return false
 	}
 	return d.typed || isNumberOrBool(old) == isNumberOrBool(changed)
 }
 
-func isNumberOrBool(v checks.Value) bool {
+func isNumberOrBool(v model.Value) bool {
 	_, isBool := poolspec.Bool(v)
 	return isBool || slices.Contains([]string{"!!int", "!!float"}, v.Tag())
 }
@@ -153,7 +153,7 @@ func pairItems(p diff.Pair) []diff.Part {
 
 	var parts []diff.Part
 	anyItem := diff.Step{Kind: diff.ByIndex}
-	unmatched := func(old, changed checks.Value) {
+	unmatched := func(old, changed model.Value) {
 		parts = append(parts, diff.Part{Step: anyItem, Old: old, New: changed, Unmatched: true})
 	}
 
@@ -164,11 +164,11 @@ func pairItems(p diff.Pair) []diff.Part {
 	}
 	for _, item := range p.Old.Items() {
 		if !remaining[itemName(item)] || itemName(item) == "" {
-			unmatched(item, checks.Value{})
+			unmatched(item, model.Value{})
 			continue
 		}
 		for len(after) > 0 && itemName(after[0]) != itemName(item) {
-			unmatched(checks.Value{}, after[0])
+			unmatched(model.Value{}, after[0])
 			after = after[1:]
 		}
 		if len(after) == 0 {
@@ -179,11 +179,11 @@ func pairItems(p diff.Pair) []diff.Part {
 		after = after[1:]
 	}
 	for _, item := range after {
-		unmatched(checks.Value{}, item)
+		unmatched(model.Value{}, item)
 	}
 	return parts
 }
 
-func itemName(item checks.Value) string {
+func itemName(item model.Value) string {
 	return cmp.Or(item.Find("name").Text(), item.Find("class").Text())
 }

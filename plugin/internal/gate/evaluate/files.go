@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -134,7 +134,7 @@ func (c fileChange) entry(name string, file pipeline.ChangedFile) Change {
 	}
 	if c.isSuspect() {
 		entry.subject = &subject{Unit: gate.Unit{
-			Kind: "File", Name: name, Position: checks.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
+			Kind: "File", Name: name, Position: model.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
 			Message: name + ": " + entry.Reason, How: how,
 		}}
 		entry.Note = entry.subject.note()
@@ -244,7 +244,7 @@ func strayObject(change *pipeline.Change, file pipeline.ChangedFile, machineKind
 	return ""
 }
 
-func objectsOf(file *manifest.File) []*checks.Object {
+func objectsOf(file *manifest.File) []*model.Object {
 	if file == nil {
 		return nil
 	}
@@ -252,7 +252,7 @@ func objectsOf(file *manifest.File) []*checks.Object {
 }
 
 // inBase reports whether the base has the same object.
-func inBase(change *pipeline.Change, o *checks.Object) bool {
+func inBase(change *pipeline.Change, o *model.Object) bool {
 	for _, s := range change.Scopes {
 		if old := scope.Find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) == 0 {
 			return true
@@ -261,7 +261,7 @@ func inBase(change *pipeline.Change, o *checks.Object) bool {
 	return false
 }
 
-func sameName(file *manifest.File, o *checks.Object) *checks.Object {
+func sameName(file *manifest.File, o *model.Object) *model.Object {
 	for _, other := range objectsOf(file) {
 		if other.Reference() == o.Reference() {
 			return other

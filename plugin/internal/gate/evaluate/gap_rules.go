@@ -7,14 +7,14 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file decides the disposition of a part that was not rendered.
@@ -132,21 +132,21 @@ func mayRoll(edit pipeline.ClassEdit) bool {
 	return c.doubt != "" || !c.harmless()
 }
 
-func (f *gapFinder) findInUse() []checks.Reference {
-	var out []checks.Reference
+func (f *gapFinder) findInUse() []model.Reference {
+	var out []model.Reference
 	for _, s := range f.Scopes {
 		out = slices.AppendSeq(out, maps.Keys(nodeContent(s)))
 		for _, o := range s.Desired.All() {
 			if kinds.OwnsMachines(o.GroupKind()) {
-				out = append(out, checks.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
+				out = append(out, model.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
 			}
 		}
 	}
 	return lists.Distinct(out)
 }
 
-func (f *gapFinder) findHostKinds() []checks.GroupKind {
-	objects := lists.Concat(f.Scopes, func(s *pipeline.Scope) []*checks.Object { return s.Desired.All() })
+func (f *gapFinder) findHostKinds() []model.GroupKind {
+	objects := lists.Concat(f.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
 	return kinds.NewInputs(objects).HostKinds()
 }
 
@@ -166,7 +166,7 @@ func (f *gapFinder) holdsInUse(u *target.Unit, holds []kinds.Link) bool {
 			return true
 		}
 		for _, named := range f.machineKinds {
-			if link.HasKind(checks.GroupKind{Group: cmp.Or(named.Group, link.Group), Kind: named.Kind}) {
+			if link.HasKind(model.GroupKind{Group: cmp.Or(named.Group, link.Group), Kind: named.Kind}) {
 				return true
 			}
 		}
@@ -182,7 +182,7 @@ func (f *gapFinder) namespaceInUse(gap render.Gap) (name string, holds bool) {
 	var names []string
 	for _, link := range gap.Holds {
 		if link.Kind == manifest.Namespace.Kind {
-			names = append(names, lists.Pick(f.inUse(), func(ref checks.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
+			names = append(names, lists.Pick(f.inUse(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
 		}
 	}
 	if len(names) == 0 {

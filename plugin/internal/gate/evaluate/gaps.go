@@ -5,8 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -15,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
@@ -48,18 +48,18 @@ type Gap struct {
 func (g Gap) Blocks() bool { return g.Disposition == Unaccounted }
 
 // Causes reports whether a finding is the gate's refusal of the part.
-func (g Gap) Causes(f *checks.Finding) bool { return g.Blocks() && f.About == g.approval }
+func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.approval }
 
 type gapFinder struct {
 	*pipeline.Change
 	classes      []pipeline.ClassEdit
 	machineKinds []kinds.Link
 	// inUse are the ConfigMaps, Secrets and Namespaces that pools depend on.
-	inUse func() []checks.Reference
+	inUse func() []model.Reference
 	// values are the ConfigMaps and Secrets from which units with machines take values.
 	values func() []unitValues
 	// hostKinds are those of the servers on which machines may run.
-	hostKinds func() []checks.GroupKind
+	hostKinds func() []model.GroupKind
 	// copies has the new files with the content of each removed one.
 	copies func() map[string][]string
 	found  []Gap

@@ -6,12 +6,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -103,7 +103,7 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 }
 
 // run holds each management cluster to the limits, then the change as a whole, and joins the verdicts.
-func (g *gatekeeper) run(judgements []judgement, missing []checks.Problem) (gated, error) {
+func (g *gatekeeper) run(judgements []judgement, missing []model.Problem) (gated, error) {
 	first := g.change.Scopes[0]
 	whole := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: missing}
 	if g.change.HasBase() {
@@ -150,7 +150,7 @@ func (g *gatekeeper) runEach(judgements []judgement) (gated, error) {
 }
 
 // limitMachines applies --max-machines to the sum of all management clusters.
-func (g *gatekeeper) limitMachines(joined Verdicts) checks.Result {
+func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	sum := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
 	if sum.Active() {
@@ -176,9 +176,9 @@ func (g *gatekeeper) runOne(j judgement, in *gate.Input) (gated, error) {
 	in.Unseen = slices.Concat(in.Unseen, j.lacks.unseen)
 
 	matcher := g.matcher(in)
-	matcher.Written = func(ref checks.Reference) approval.Written { return writtenManifest(sides, ref) }
+	matcher.Written = func(ref model.Reference) approval.Written { return writtenManifest(sides, ref) }
 	matcher.MayDelete = func(r rollout.Rollout) bool { return j.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
-	matcher.ChartDigests = func(pool checks.Reference) []string { return chartDigests(of, g.digests, pool) }
+	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigests(of, g.digests, pool) }
 	out, err := g.apply(j.Verdicts, in, matcher)
 	if err != nil {
 		return gated{}, err
@@ -190,7 +190,7 @@ func (g *gatekeeper) runOne(j judgement, in *gate.Input) (gated, error) {
 	return out, nil
 }
 
-func writtenManifest(sides scope.Sides, ref checks.Reference) approval.Written {
+func writtenManifest(sides scope.Sides, ref model.Reference) approval.Written {
 	object, tokens := sides.Delivery.Written(ref)
 	return approval.Written{Object: cmp.Or(object, scope.Find(ref, sides.Written)), Tokens: tokens, Hidden: hiddenBranches(sides, ref)}
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -42,7 +42,7 @@ func recorded(t *testing.T, entries []approval.Entry) option {
 	var document yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(approvalManifest(t, entries)), &document))
 	ledger := approval.NewLedger()
-	require.NoError(t, ledger.Add([]*checks.Object{checks.NewObject(document.Content[0], checks.Origin{File: "approvals.yaml"})}))
+	require.NoError(t, ledger.Add([]*model.Object{model.NewObject(document.Content[0], model.Origin{File: "approvals.yaml"})}))
 	return func(o *evaluate.Options) { o.Approvals.Ledger = ledger }
 }
 

@@ -8,15 +8,15 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file lists what is known to replace no machine. Whatever it does not list may.
@@ -110,7 +110,7 @@ var (
 )
 
 // hetznerHost is a server whose provider reads the disk hints only to choose, register and install it.
-var hetznerHost = checks.GroupKind{Group: "infrastructure." + kinds.ClusterAPI, Kind: "HetznerBareMetalHost"}
+var hetznerHost = model.GroupKind{Group: "infrastructure." + kinds.ClusterAPI, Kind: "HetznerBareMetalHost"}
 
 func below(prefix string, fields []string) []pattern {
 	return patterns(lists.Map(fields, func(field string) string { return prefix + field })...)
@@ -159,12 +159,12 @@ func (c *objectChange) addsUnusedVariables(f field) bool {
 	if f.old.Exists() || !f.within(patterns("spec.variables")) {
 		return false
 	}
-	var variables []checks.Value
+	var variables []model.Value
 	switch len(f.path) {
 	case len([]string{"spec", "variables"}):
 		variables = f.new.Items()
 	case len([]string{"spec", "variables", "item"}):
-		variables = []checks.Value{f.new}
+		variables = []model.Value{f.new}
 	default:
 		return false
 	}
@@ -208,7 +208,7 @@ func documentsVariable(f field) bool {
 }
 
 // hostedClusterRolls asks the rules about a NodePool that stands in for those not visible.
-func hostedClusterRolls(old, changed *checks.Object, now time.Time) bool {
+func hostedClusterRolls(old, changed *model.Object, now time.Time) bool {
 	pool := manifest.Edited(old, func(root *yaml.Node) {
 		root.Content = nil
 		for path, text := range map[string]string{
@@ -223,14 +223,14 @@ func hostedClusterRolls(old, changed *checks.Object, now time.Time) bool {
 		}
 	})
 	pool.Kind = manifest.NodePool.Kind
-	empty := checks.NewBuilder().Snapshot()
+	empty := model.NewBuilder().Snapshot()
 	verdicts, _ := predict.Evaluate(&predict.Input{
 		New: empty.With(changed, pool), Base: empty.With(old, pool), Whole: true, Parameters: nodepool.Parameters{Now: now},
 	})
 	return len(verdicts) != 1 || verdicts[0].Rolls != nodepool.No
 }
 
-func infrastructurePoolRolls(old, changed *checks.Object) bool {
+func infrastructurePoolRolls(old, changed *model.Object) bool {
 	before := provider.State{Object: manifest.Map(old)}
 	after := provider.State{Object: manifest.Map(changed)}
 	if before.Object == nil || after.Object == nil {

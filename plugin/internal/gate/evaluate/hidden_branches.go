@@ -4,11 +4,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
@@ -16,7 +16,7 @@ import (
 // hiddenBranches ties the approval of a pool to what its manifests do not show: the branches
 // that only hidden inputs select, and the text around a stand-in. It holds the inputs of the
 // unit, since the tokens of those fields may be digests of secrets.
-func hiddenBranches(sides scope.Sides, ref checks.Reference) []approval.Supplement {
+func hiddenBranches(sides scope.Sides, ref model.Reference) []approval.Supplement {
 	o := sides.Delivery.Outcome(ref)
 	if o == nil || len(o.Head) == 0 {
 		return nil

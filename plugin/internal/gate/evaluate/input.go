@@ -1,10 +1,10 @@
 package evaluate
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -21,12 +21,12 @@ type input struct {
 // lacks is what the input of a management cluster does not say.
 type lacks struct {
 	// unseen are assumptions and objects that had to be left out. They fail a gate.
-	unseen []checks.Problem
+	unseen []model.Problem
 	// doubts are the notes about those, and about the assumptions that a gate accepts.
-	doubts []checks.NotEvaluated
+	doubts []model.NotEvaluated
 	// onlyInBase are the pools that are assumed to stay.
-	onlyInBase []*checks.Object
-	checks.Result
+	onlyInBase []*model.Object
+	model.Result
 }
 
 // prepare brings both sides into the form in which the controllers see them.
@@ -55,7 +55,7 @@ func prepare(change *pipeline.Change, of *pipeline.Scope, kapp *kapp, options Op
 		lacking.onlyInBase = onlyInBase(sides)
 	}
 	if options.Limits.Active() {
-		lacking.Merge(checks.Result{Findings: lists.Map(lacking.onlyInBase, delivery.OnlyInBase)})
+		lacking.Merge(model.Result{Findings: lists.Map(lacking.onlyInBase, delivery.OnlyInBase)})
 	}
 
 	// A default that only one side spells out is no change, so both go through the API server.
@@ -66,7 +66,7 @@ func prepare(change *pipeline.Change, of *pipeline.Scope, kapp *kapp, options Op
 	sides.Written = sides.Desired
 	sides.Desired = stored.Desired
 	sides.Base = stored.Base
-	assumed := sides.Reported(checks.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired)
+	assumed := sides.Reported(model.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired)
 	lacking.doubts = append(lacking.doubts, assumed.NotEvaluated...)
 
 	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.Given, Unfounded: opened.Unfounded}
@@ -78,8 +78,8 @@ func serverChange(sides scope.Sides, kapp *kapp) apiserver.Change {
 		Desired: sides.Desired,
 		Base:    sides.Base,
 		Selects: sides.Reports,
-		Renamed: func(o *checks.Object) bool { return kapp.renamed(sides.Base, o) },
-		ServerSide: func(o *checks.Object) bool {
+		Renamed: func(o *model.Object) bool { return kapp.renamed(sides.Base, o) },
+		ServerSide: func(o *model.Object) bool {
 			outcome := sides.Delivery.Outcome(o.Reference())
 			return outcome != nil && outcome.ServerSide()
 		},

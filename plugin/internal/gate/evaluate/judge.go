@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
@@ -128,13 +128,13 @@ func doubtAmbiguous(objects []*apply.Outcome) {
 }
 
 // withSizeChanges marks the pools that are created, and counts the machines that a lower size removes.
-func withSizeChanges(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool) ([]verdict.Pool, checks.Result) {
+func withSizeChanges(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool) ([]verdict.Pool, model.Result) {
 	if sets := shrinkingMachineSets(sides, sizes); len(sets) > 0 {
 		pools = append(pools, sets...)
 		verdict.Sort(pools)
 	}
 
-	var found checks.Result
+	var found model.Result
 	for _, p := range pools {
 		if sides.Base != nil {
 			machines, warnings := sizes.ScaleDown(p.Rollout)

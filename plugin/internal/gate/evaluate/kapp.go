@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -21,7 +21,7 @@ type kapp struct {
 	// overlaidKinds get the annotation from a ytt overlay. Finding them reads every manifest.
 	overlaidKinds func() []string
 	// renames has the answers of renamed, which several rules ask for.
-	renames manifest.Memo[[2]*checks.Object, bool]
+	renames manifest.Memo[[2]*model.Object, bool]
 }
 
 func newKapp(change *pipeline.Change) *kapp {
@@ -29,7 +29,7 @@ func newKapp(change *pipeline.Change) *kapp {
 }
 
 // versions is for both sides of an edited template.
-func (k *kapp) versions(old, changed *checks.Object) bool {
+func (k *kapp) versions(old, changed *model.Object) bool {
 	_, before := old.Annotation(kappVersioned)
 	_, after := changed.Annotation(kappVersioned)
 	annotated := before || after
@@ -37,7 +37,7 @@ func (k *kapp) versions(old, changed *checks.Object) bool {
 }
 
 // renamed reports whether kapp creates an object of the desired state under a new name.
-func (k *kapp) renamed(base *checks.Snapshot, o *checks.Object) bool {
+func (k *kapp) renamed(base *model.Snapshot, o *model.Object) bool {
 	if kinds.RoleOf(o.GroupKind()) != kinds.Template {
 		return false
 	}
@@ -45,7 +45,7 @@ func (k *kapp) renamed(base *checks.Snapshot, o *checks.Object) bool {
 	if old == nil {
 		return false
 	}
-	return k.renames.Get([2]*checks.Object{old, o}, func() bool {
+	return k.renames.Get([2]*model.Object{old, o}, func() bool {
 		return len(changedFields(old, o)) > 0 && k.versions(old, o)
 	})
 }

@@ -7,8 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -22,19 +22,19 @@ import (
 // new ones.
 
 var (
-	machineSet        = checks.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineSet"}
-	machineDeployment = checks.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineDeployment"}
+	machineSet        = model.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineSet"}
+	machineDeployment = model.GroupKind{Group: kinds.ClusterAPI, Kind: "MachineDeployment"}
 )
 
 var harmlessInMachineSet = patterns("spec.template.spec", "spec.machineNaming", "spec.machineNamingStrategy")
 
 // standsAlone reports whether an object is a MachineSet that no MachineDeployment owns.
-func standsAlone(o *checks.Object) bool {
+func standsAlone(o *model.Object) bool {
 	if _, labeled := o.Label(kinds.ClusterAPI + "/deployment-name"); labeled || o.GroupKind() != machineSet {
 		return false
 	}
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
-		if kinds.RoleOf(checks.RefKind(owner)) == kinds.Pool {
+		if kinds.RoleOf(model.RefKind(owner)) == kinds.Pool {
 			return false
 		}
 	}
@@ -81,7 +81,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 }
 
 // remaining lists the objects of a kind as they are after the change.
-func remaining(sides scope.Sides, gk checks.GroupKind, namespace string) []*checks.Object {
+func remaining(sides scope.Sides, gk model.GroupKind, namespace string) []*model.Object {
 	out := slices.Clip(sides.Desired.List(gk, namespace))
 	for _, o := range sides.Base.List(gk, namespace) {
 		outcome := sides.Delivery.Outcome(o.Reference())
@@ -93,7 +93,7 @@ func remaining(sides scope.Sides, gk checks.GroupKind, namespace string) []*chec
 	return out
 }
 
-func replacesSet(pool, set *checks.Object) bool {
+func replacesSet(pool, set *model.Object) bool {
 	if !standsAlone(set) || !selectsSet(pool, set) {
 		return false
 	}
@@ -102,7 +102,7 @@ func replacesSet(pool, set *checks.Object) bool {
 
 // selectsSet reports whether a MachineDeployment, which may be nil, selects a MachineSet. Cluster API
 // asks for the set's own labels. Those of its template count too: the pool then selects its Machines.
-func selectsSet(pool, set *checks.Object) bool {
+func selectsSet(pool, set *model.Object) bool {
 	if pool == nil || pool.Find("spec", "clusterName").Text() != set.Find("spec", "clusterName").Text() {
 		return false
 	}
@@ -115,7 +115,7 @@ func selectsSet(pool, set *checks.Object) bool {
 	if err != nil || selector.Empty() { // an empty one gets the name of the pool
 		return false
 	}
-	for _, metadata := range []checks.Value{set.Find("metadata"), set.Find("spec", "template", "metadata")} {
+	for _, metadata := range []model.Value{set.Find("metadata"), set.Find("spec", "template", "metadata")} {
 		has := labels.Set{kinds.ClusterAPI + "/cluster-name": set.Find("spec", "clusterName").Text()}
 		for key, value := range metadata.Find("labels").Fields() {
 			has[key] = value.Text()

@@ -3,10 +3,10 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Deleting a Namespace deletes its pools. Package apply follows that for a Namespace that a unit
@@ -42,9 +42,9 @@ func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
 	return ""
 }
 
-func hasComputedName(o *checks.Object) bool {
-	return manifest.IsComputed(o.Name) || slices.ContainsFunc(o.Placeholders, func(p checks.Placeholder) bool {
-		return p.Field == "metadata.name" && p.Use >= checks.Open
+func hasComputedName(o *model.Object) bool {
+	return manifest.IsComputed(o.Name) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
+		return p.Field == "metadata.name" && p.Use >= model.Open
 	})
 }
 

@@ -5,12 +5,12 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
@@ -63,7 +63,7 @@ func (e objectEntries) of(c *objectChange, j judgement) Change {
 }
 
 // position is that of the first field that may matter.
-func (c *objectChange) position() checks.Position {
+func (c *objectChange) position() model.Position {
 	for _, f := range c.fields {
 		if c.mayAct(f) && !c.harmlessField(f) {
 			return c.new.At(f.new)
@@ -74,12 +74,12 @@ func (c *objectChange) position() checks.Position {
 }
 
 // classElsewhere tells of a Cluster that looks for a class of this name in another namespace.
-func classElsewhere(sides scope.Sides, clusters []upgrade.Judged, class *checks.Object) string {
+func classElsewhere(sides scope.Sides, clusters []upgrade.Judged, class *model.Object) string {
 	if class.GroupKind() != manifest.ClusterClass {
 		return ""
 	}
 	for _, c := range clusters {
-		wanted := checks.ClassOf(c.New.Object)
+		wanted := model.ClassOf(c.New.Object)
 		if wanted.Name == class.Name && sides.Latest(wanted) == nil {
 			return "; Cluster " + c.New.Namespace + "/" + c.New.Name + " looks for a class of this name in namespace " + wanted.Namespace
 		}
@@ -117,7 +117,7 @@ func (e objectEntries) digest(sides scope.Sides, c *objectChange) string {
 
 // deliveringUnit is the unit whose approval covers an object: it may not have rendered
 // where the approval was recorded.
-func (e objectEntries) deliveringUnit(sides scope.Sides, object *checks.Object) []gate.Unit {
+func (e objectEntries) deliveringUnit(sides scope.Sides, object *model.Object) []gate.Unit {
 	o := sides.Delivery.Outcome(object.Reference())
 	if o == nil {
 		return nil

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file decides the disposition of a changed object. objects.go finds the facts.
@@ -67,7 +67,7 @@ const (
 type objectChange struct {
 	action action
 	// old is nil if the object is created, and new if it is deleted.
-	old, new *checks.Object
+	old, new *model.Object
 	// fields are the differences of an update.
 	fields []field
 	// doubt, if set, says why the object may change in a way that cannot be seen.
@@ -103,7 +103,7 @@ type objectChange struct {
 	base     baseKind
 }
 
-func (c *objectChange) object() *checks.Object { return cmp.Or(c.new, c.old) }
+func (c *objectChange) object() *model.Object { return cmp.Or(c.new, c.old) }
 
 // isUnrelated reports whether neither its kind nor its use ties an object to machines.
 func (c *objectChange) isUnrelated() bool {

@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // parse reads "KIND GROUP FIELDS", where FIELDS is the content of a flow mapping.
-func parse(t *testing.T, text string) *checks.Object {
+func parse(t *testing.T, text string) *model.Object {
 	t.Helper()
 	kind, rest, _ := strings.Cut(text, " ")
 	group, fields, _ := strings.Cut(rest, " ")
@@ -23,7 +23,7 @@ func parse(t *testing.T, text string) *checks.Object {
 	}
 	var document yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte("{kind: "+kind+", apiVersion: "+group+", "+fields+"}"), &document))
-	return checks.NewObject(document.Content[0], checks.Origin{File: "a.yaml"})
+	return model.NewObject(document.Content[0], model.Origin{File: "a.yaml"})
 }
 
 const (

@@ -3,7 +3,7 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -16,7 +16,7 @@ import (
 // that they get the role which those of other providers have by their kind.
 
 func findRequired(judgements []judgement) *kinds.Required {
-	var referrers []*checks.Object
+	var referrers []*model.Object
 	for _, j := range judgements {
 		referrers = append(referrers, kinds.Referrers(j.sides.Desired, j.sides.Base)...)
 		referrers = append(referrers, j.sides.Delivery.Removed...)
@@ -24,12 +24,12 @@ func findRequired(judgements []judgement) *kinds.Required {
 	return kinds.NewRequired(referrers)
 }
 
-func (r *relations) isPart(ref checks.Reference) bool {
+func (r *relations) isPart(ref model.Reference) bool {
 	return !render.BuiltInGroup(ref.Group) && r.required().RoleOf(ref) != kinds.Unrelated
 }
 
 // definesOwnGroup reports whether an object is the CRD of such parts.
-func (r *relations) definesOwnGroup(ref checks.Reference) bool {
+func (r *relations) definesOwnGroup(ref model.Reference) bool {
 	if ref.GroupKind != manifest.CRD || kinds.InAPI(kinds.ParseKind(ref.Name).Group) {
 		return false
 	}
@@ -48,11 +48,11 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 		return "" // kubectl does not prune one that merely left a folder
 	}
 
-	isDeleted := func(ref checks.Reference) bool {
+	isDeleted := func(ref model.Reference) bool {
 		o := sides.Delivery.Outcome(ref)
 		return o != nil && o.Action >= apply.MayDelete
 	}
-	staying := slices.DeleteFunc(kinds.Referrers(sides.Desired), func(o *checks.Object) bool { return isDeleted(o.Reference()) })
+	staying := slices.DeleteFunc(kinds.Referrers(sides.Desired), func(o *model.Object) bool { return isDeleted(o.Reference()) })
 	for _, part := range kinds.NewRequired(staying).DefinedBy(crd.Reference) {
 		if !isDeleted(part) {
 			return "it is deleted, and with it " + part.Kind + " " + part.Name + ", which a pool or Cluster refers to"
@@ -62,8 +62,8 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 }
 
 // kindsOfOwnGroups finds the kinds of the parts that are in a provider's own API group.
-func kindsOfOwnGroups(sides ...*checks.Snapshot) map[checks.GroupKind]bool {
-	found := map[checks.GroupKind]bool{}
+func kindsOfOwnGroups(sides ...*model.Snapshot) map[model.GroupKind]bool {
+	found := map[model.GroupKind]bool{}
 	for _, o := range kinds.Referrers(sides...) {
 		for _, part := range kinds.Parts(o) {
 			if part.OwnGroup() {
@@ -75,9 +75,9 @@ func kindsOfOwnGroups(sides ...*checks.Snapshot) map[checks.GroupKind]bool {
 }
 
 // unreadParts lists the kinds of parts that the input was not searched for.
-func unreadParts(change *pipeline.Change, read func(checks.GroupKind) bool) []kinds.Link {
+func unreadParts(change *pipeline.Change, read func(model.GroupKind) bool) []kinds.Link {
 	var out []kinds.Link
-	seen := map[checks.GroupKind]bool{}
+	seen := map[model.GroupKind]bool{}
 	for _, s := range change.Scopes {
 		for _, o := range kinds.Referrers(s.Desired, s.Base) {
 			for _, part := range kinds.Parts(o) {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -42,6 +42,6 @@ func TestProviderWithItsOwnGroup(t *testing.T) {
 
 func TestUnreadKindsOfParts(t *testing.T) {
 	change := revisions(t, adding(reconciled(rackPools, ""), banner))
-	read := func(gk checks.GroupKind) bool { return kinds.InAPI(gk.Group) || kinds.LooksLikePart(gk) }
+	read := func(gk model.GroupKind) bool { return kinds.InAPI(gk.Group) || kinds.LooksLikePart(gk) }
 	assert.Equal(t, []kinds.Link{{Group: "racks.example.com", Kind: "RackCluster"}}, evaluate.UnreadKinds(change, read))
 }

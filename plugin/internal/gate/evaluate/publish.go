@@ -3,18 +3,18 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // publish ends the revision of verdicts, and gives them the form that reports read.
-func publish(sides scope.Sides, clusters []upgrade.Judged, pools []verdict.Pool, found checks.Result) Verdicts {
+func publish(sides scope.Sides, clusters []upgrade.Judged, pools []verdict.Pool, found model.Result) Verdicts {
 	rollouts, nodePools := verdict.Split(pools)
 	slices.SortStableFunc(nodePools, compareNodePools)
 	found.Merge(unknownNodePools(sides.Desired, nodePools, found.NotEvaluated))
@@ -41,8 +41,8 @@ func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]stri
 
 // unknownNodePools lists unknown verdicts as not evaluated, as the rules of Cluster API
 // do themselves, so that --require-complete sees them.
-func unknownNodePools(desired *checks.Snapshot, nodePools []predict.Change, listed []checks.NotEvaluated) (out checks.Result) {
-	explained := map[checks.Reference]bool{}
+func unknownNodePools(desired *model.Snapshot, nodePools []predict.Change, listed []model.NotEvaluated) (out model.Result) {
+	explained := map[model.Reference]bool{}
 	for _, n := range listed {
 		if n.Object != nil {
 			explained[n.Object.Reference()] = true
@@ -55,7 +55,7 @@ func unknownNodePools(desired *checks.Snapshot, nodePools []predict.Change, list
 			continue
 		}
 		if o := scope.Find(ref, desired); o != nil {
-			out.NotEvaluated = append(out.NotEvaluated, checks.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: reviewIt})
+			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: reviewIt})
 		}
 	}
 	return out

@@ -3,8 +3,8 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -19,21 +19,21 @@ var otherRefusalRules = []string{
 
 // IsRefusal reports whether a finding says that the API server, a webhook or a controller
 // rejects its object.
-func IsRefusal(f *checks.Finding) bool {
-	if f.Severity != checks.Error || f.Object == nil {
+func IsRefusal(f *model.Finding) bool {
+	if f.Severity != model.Error || f.Object == nil {
 		return false
 	}
 	if slices.Contains(refusalRules, f.Rule) || slices.Contains(otherRefusalRules, f.Rule) {
 		return true
 	}
-	return slices.ContainsFunc(f.Related, func(r checks.Related) bool { return slices.Contains(refusalRules, r.Rule) })
+	return slices.ContainsFunc(f.Related, func(r model.Related) bool { return slices.Contains(refusalRules, r.Rule) })
 }
 
 // refusedObjects are those whose update the API server refuses.
-func refusedObjects(findings []checks.Finding) map[checks.Reference]bool {
-	out := map[checks.Reference]bool{}
+func refusedObjects(findings []model.Finding) map[model.Reference]bool {
+	out := map[model.Reference]bool{}
 	for _, f := range findings {
-		if f.Severity != checks.Error || f.Object == nil {
+		if f.Severity != model.Error || f.Object == nil {
 			continue
 		}
 		if slices.Contains(refusalRules, f.Rule) {
@@ -44,11 +44,11 @@ func refusedObjects(findings []checks.Finding) map[checks.Reference]bool {
 }
 
 // isAboutEdit reports whether a finding is about what the change does to an object.
-func isAboutEdit(f *checks.Finding) bool {
+func isAboutEdit(f *model.Finding) bool {
 	if f.Object == nil {
 		return false
 	}
-	if f.Object.Reference().GroupKind == manifest.Cluster && topology.Refused([]checks.Finding{*f}) {
+	if f.Object.Reference().GroupKind == manifest.Cluster && topology.Refused([]model.Finding{*f}) {
 		return true
 	}
 	return IsRefusal(f) || f.Rule == "rollout/template-edited-in-place"

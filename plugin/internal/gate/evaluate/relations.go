@@ -5,13 +5,13 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // relation is what ties an object to machines although the rules do not read its API.
@@ -37,7 +37,7 @@ const (
 type relations struct {
 	machineKinds []kinds.Link
 	// nodeContent are the ConfigMaps and Secrets that HyperShift puts on nodes.
-	nodeContent map[checks.Reference]bool
+	nodeContent map[model.Reference]bool
 	// incomplete is true if a part that is not rendered may hold pools.
 	incomplete bool
 	// units are the keys of the units that a definition makes.
@@ -62,7 +62,7 @@ type unitLink struct {
 }
 
 func newRelations(change *pipeline.Change, judgements []judgement, machineKinds []kinds.Link) *relations {
-	r := &relations{machineKinds: machineKinds, nodeContent: map[checks.Reference]bool{}, units: map[string]bool{}}
+	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, units: map[string]bool{}}
 	for _, j := range judgements {
 		maps.Copy(r.nodeContent, nodeContent(j.sides.Delivery))
 	}
@@ -91,8 +91,8 @@ func newRelations(change *pipeline.Change, judgements []judgement, machineKinds 
 	return r
 }
 
-func existingObjects(judgements []judgement) []*checks.Object {
-	var out []*checks.Object
+func existingObjects(judgements []judgement) []*model.Object {
+	var out []*model.Object
 	for _, j := range judgements {
 		out = append(out, j.sides.Existing().All()...)
 		out = append(out, j.sides.Delivery.Deleted()...)
@@ -115,9 +115,9 @@ func renderedLinks(units []*target.Unit) []unitLink {
 }
 
 // nodeContent lists the ConfigMaps and Secrets of a scope whose content reaches nodes.
-func nodeContent(s *pipeline.Scope) map[checks.Reference]bool {
-	out := map[checks.Reference]bool{}
-	for _, side := range []*checks.Snapshot{s.Desired, s.Base} {
+func nodeContent(s *pipeline.Scope) map[model.Reference]bool {
+	out := map[model.Reference]bool{}
+	for _, side := range []*model.Snapshot{s.Desired, s.Base} {
 		if side == nil {
 			continue
 		}
@@ -130,7 +130,7 @@ func nodeContent(s *pipeline.Scope) map[checks.Reference]bool {
 	return out
 }
 
-func (r *relations) isUnit(o *checks.Object) bool {
+func (r *relations) isUnit(o *model.Object) bool {
 	return manifest.DefinesUnit(o.GroupKind()) && r.units[o.Kind+"/"+o.Namespace+"/"+o.Name]
 }
 
@@ -188,7 +188,7 @@ func (r *relations) indirectRelation(c *objectChange) (relation, string) {
 			return noRelation, "" // a cluster is never asked for the values, so each Secret would look changed
 		}
 	}
-	for _, o := range []*checks.Object{c.old, c.new} {
+	for _, o := range []*model.Object{c.old, c.new} {
 		if o == nil {
 			continue
 		}
@@ -203,7 +203,7 @@ func (r *relations) indirectRelation(c *objectChange) (relation, string) {
 	return noRelation, ""
 }
 
-func findLink(links []unitLink, names ...checks.Reference) (unitLink, bool) {
+func findLink(links []unitLink, names ...model.Reference) (unitLink, bool) {
 	for _, link := range links {
 		if slices.ContainsFunc(names, link.Names) {
 			return link, true
@@ -219,11 +219,11 @@ func (c *objectChange) isWrapper() bool {
 	return embeds(c.old) || embeds(c.new)
 }
 
-func embeds(o *checks.Object) bool { return o != nil && kinds.Embeds(o) }
+func embeds(o *model.Object) bool { return o != nil && kinds.Embeds(o) }
 
 // UnreadKinds lists what the pools, Clusters and unrendered units of a change refer to or define,
 // and what the input was not searched for. The caller reads it again with these kinds.
-func UnreadKinds(change *pipeline.Change, read func(checks.GroupKind) bool) []kinds.Link {
+func UnreadKinds(change *pipeline.Change, read func(model.GroupKind) bool) []kinds.Link {
 	out := unreadParts(change, read)
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
 		for _, gap := range u.Gaps {
@@ -231,7 +231,7 @@ func UnreadKinds(change *pipeline.Change, read func(checks.GroupKind) bool) []ki
 				continue
 			}
 			for _, link := range gap.Uses {
-				if link.Group != "" && !read(checks.GroupKind{Group: link.Group, Kind: link.Kind}) {
+				if link.Group != "" && !read(model.GroupKind{Group: link.Group, Kind: link.Kind}) {
 					out = append(out, kinds.Link{Group: link.Group, Kind: link.Kind})
 				}
 			}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -64,7 +64,7 @@ func TestUnreadKinds(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			change := wholeFolders(t, adding(synced(fleetDefinition, ""), banner))
-			assert.ElementsMatch(t, c.want, evaluate.UnreadKinds(change, func(checks.GroupKind) bool { return c.read }))
+			assert.ElementsMatch(t, c.want, evaluate.UnreadKinds(change, func(model.GroupKind) bool { return c.read }))
 		})
 	}
 }

@@ -3,9 +3,9 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -30,7 +30,7 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 }
 
 // repairOf finds the approval of a repair that makes all changes of an object, and of what it uses.
-func (a approver) repairOf(folder string, ref checks.Reference) gate.Approval {
+func (a approver) repairOf(folder string, ref model.Reference) gate.Approval {
 	change := a.gate.change
 	if len(change.Repairs) == 0 {
 		return gate.Approval{}
@@ -48,7 +48,7 @@ func (a approver) repairOf(folder string, ref checks.Reference) gate.Approval {
 
 // unitsBehind lists the units of the base that deliver the changes of an object and of what it
 // uses. An entry is nil for a unit that only the head has.
-func unitsBehind(change *pipeline.Change, folder string, ref checks.Reference) []*target.Unit {
+func unitsBehind(change *pipeline.Change, folder string, ref model.Reference) []*target.Unit {
 	var units []*target.Unit
 	for _, s := range change.Scopes {
 		if s.Folder != folder || s.Outcome(ref) == nil {

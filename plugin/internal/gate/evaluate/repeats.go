@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -45,18 +45,18 @@ func mayRepeat(s, other *pipeline.Scope) bool {
 }
 
 func withoutRepeatsOf(s, other scopeVerdicts) scopeVerdicts {
-	s.Rollouts = withoutRepeats(s.Rollouts, other.Rollouts, func(r rollout.Rollout) (checks.Reference, [6]string) {
+	s.Rollouts = withoutRepeats(s.Rollouts, other.Rollouts, func(r rollout.Rollout) (model.Reference, [6]string) {
 		return verdict.DefinitionOf(&r), [...]string{r.Kind, r.Pool, string(r.Rolls), r.How, r.Cause(), r.Allowed}
 	}, s.of, other.of)
-	s.NodePools = withoutRepeats(s.NodePools, other.NodePools, func(n predict.Change) (checks.Reference, [4]string) {
+	s.NodePools = withoutRepeats(s.NodePools, other.NodePools, func(n predict.Change) (model.Reference, [4]string) {
 		return verdict.NodePoolOf(n), [...]string{string(n.Rolls), n.How, n.Cause, n.Allowed}
 	}, s.of, other.of)
-	s.Clusters = withoutRepeats(s.Clusters, other.Clusters, func(c upgrade.Judged) (checks.Reference, bool) {
+	s.Clusters = withoutRepeats(s.Clusters, other.Clusters, func(c upgrade.Judged) (model.Reference, bool) {
 		return c.New.Reference(), c.Outcome.Refused
 	}, s.of, other.of)
-	s.Findings = withoutRepeats(s.Findings, other.Findings, func(f checks.Finding) (checks.Reference, [4]string) {
+	s.Findings = withoutRepeats(s.Findings, other.Findings, func(f model.Finding) (model.Reference, [4]string) {
 		if f.Object == nil {
-			return checks.Reference{}, [4]string{}
+			return model.Reference{}, [4]string{}
 		}
 		return f.Object.Reference(), [...]string{f.Rule, string(f.Severity), f.Subject, f.Message}
 	}, s.of, other.of)
@@ -64,9 +64,9 @@ func withoutRepeatsOf(s, other scopeVerdicts) scopeVerdicts {
 }
 
 // withoutRepeats drops the answers that the other scope gives too, about the same real object.
-func withoutRepeats[T any, A comparable](own, others []T, describe func(T) (checks.Reference, A), s, other *pipeline.Scope) []T {
+func withoutRepeats[T any, A comparable](own, others []T, describe func(T) (model.Reference, A), s, other *pipeline.Scope) []T {
 	type statement struct {
-		about  checks.Reference
+		about  model.Reference
 		answer A
 	}
 	said := map[statement]bool{}
@@ -81,7 +81,7 @@ func withoutRepeats[T any, A comparable](own, others []T, describe func(T) (chec
 }
 
 // repeats reports whether an object is the one that the other scope has under its name.
-func repeats(s, other *pipeline.Scope, ref checks.Reference) bool {
+func repeats(s, other *pipeline.Scope, ref model.Reference) bool {
 	own := s.Outcome(ref)
 	theirs := other.Outcome(ref)
 	switch {
@@ -112,5 +112,5 @@ func managesItself(s *pipeline.Scope, key target.Key) bool {
 	if !remote || !conventional {
 		return false
 	}
-	return s.Outcome(checks.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: cluster}) != nil
+	return s.Outcome(model.Reference{GroupKind: manifest.Cluster, Namespace: namespace, Name: cluster}) != nil
 }

@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
@@ -24,7 +24,7 @@ func judge(t *testing.T, before, after string, limits gate.Limits) *evaluate.Res
 	require.NoError(t, err)
 	result, err := evaluate.Run(change, evaluate.Options{
 		Settings: topology.Settings{Profile: topology.CAEP}, Limits: limits, Affected: true,
-		Selects: func(*checks.Object) bool { return true },
+		Selects: func(*model.Object) bool { return true },
 		Store: func(c apiserver.Change) (apiserver.Outcome, error) {
 			return apiserver.Apply(c, crd.NewCatalog(nil)), nil
 		},
@@ -37,7 +37,7 @@ func judge(t *testing.T, before, after string, limits gate.Limits) *evaluate.Res
 func errorsOf(result *evaluate.Result) string {
 	var out strings.Builder
 	for _, f := range result.Findings {
-		if f.Severity == checks.Error {
+		if f.Severity == model.Error {
 			out.WriteString(f.Rule + ": " + f.Message + "\n")
 		}
 	}

@@ -3,8 +3,8 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -22,8 +22,8 @@ type subject struct {
 	formerDigests []string
 }
 
-func (s *subject) note() *checks.NotEvaluated {
-	return &checks.NotEvaluated{ID: unaccountedID, Because: s.Message, How: s.How}
+func (s *subject) note() *model.NotEvaluated {
+	return &model.NotEvaluated{ID: unaccountedID, Because: s.Message, How: s.How}
 }
 
 // approver adds to the recorded approvals the other ways in which a subject is allowed.

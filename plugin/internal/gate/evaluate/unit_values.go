@@ -3,7 +3,7 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -78,7 +78,7 @@ func (f *gapFinder) findValues() []unitValues {
 	return out
 }
 
-func (f *gapFinder) reachesMachines(o *checks.Object) bool {
+func (f *gapFinder) reachesMachines(o *model.Object) bool {
 	if kinds.ShapesMachines(o, f.machineKinds) {
 		return true
 	}

@@ -8,16 +8,16 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
 // unwrapped is a wrapper taken apart.
 type unwrapped struct {
-	manifests []*checks.Object
+	manifests []*model.Object
 	// shell is a digest of the rest, with the place and the identity of each manifest.
 	shell string
 }
@@ -26,7 +26,7 @@ type unwrapped struct {
 var substitutions = []string{"{{", "{%", "${", "$(", "#@", "ENC["}
 
 // unwrap is not ok unless all manifests of a wrapper are plain YAML, each of another object.
-func unwrap(wrapper *checks.Object) (u unwrapped, ok bool) {
+func unwrap(wrapper *model.Object) (u unwrapped, ok bool) {
 	if len(wrapper.Placeholders) > 0 || slices.ContainsFunc(substitutions, wrapper.Mentions) {
 		return u, false
 	}
@@ -43,7 +43,7 @@ func unwrap(wrapper *checks.Object) (u unwrapped, ok bool) {
 			return u, false
 		}
 	}
-	seen := map[checks.Reference]bool{}
+	seen := map[model.Reference]bool{}
 	for _, o := range u.manifests {
 		if seen[o.Reference()] {
 			return u, false
@@ -53,7 +53,7 @@ func unwrap(wrapper *checks.Object) (u unwrapped, ok bool) {
 	return u, true
 }
 
-func (u *unwrapped) add(v checks.Value, origin checks.Origin) bool {
+func (u *unwrapped) add(v model.Value, origin model.Origin) bool {
 	u.shell = manifest.Hash(u.shell, v.Path())
 	switch {
 	case isManifest(v):
@@ -75,7 +75,7 @@ func (u *unwrapped) add(v checks.Value, origin checks.Origin) bool {
 	return true
 }
 
-func (u *unwrapped) addSecretData(secret *checks.Object, data checks.Value) bool {
+func (u *unwrapped) addSecretData(secret *model.Object, data model.Value) bool {
 	for _, value := range data.Fields() {
 		text, ok := kinds.DecodeData(secret, value)
 		if !ok || !value.IsScalar() {
@@ -89,7 +89,7 @@ func (u *unwrapped) addSecretData(secret *checks.Object, data checks.Value) bool
 	return true
 }
 
-func (u *unwrapped) addScalar(tag, text string, origin checks.Origin) bool {
+func (u *unwrapped) addScalar(tag, text string, origin model.Origin) bool {
 	if len(kinds.ManifestsInText(text)) == 0 {
 		u.shell = manifest.Hash(u.shell, tag, text)
 		return true
@@ -102,22 +102,22 @@ func (u *unwrapped) addScalar(tag, text string, origin checks.Origin) bool {
 	return u.addText(text, origin)
 }
 
-func isManifest(v checks.Value) bool {
+func isManifest(v model.Value) bool {
 	hasType := v.Find("apiVersion").Text() != "" && v.Find("kind").Text() != ""
 	return hasType && v.Find("metadata", "name").Text() != ""
 }
 
-func (u *unwrapped) addManifest(v checks.Value, origin checks.Origin) bool {
-	if len(checks.RepeatedKeys(v, origin)) > 0 {
+func (u *unwrapped) addManifest(v model.Value, origin model.Origin) bool {
+	if len(model.RepeatedKeys(v, origin)) > 0 {
 		return false // the tool that unwraps it may take either
 	}
-	o := checks.NewObject(v.Node(), origin) // its paths must not start at the wrapper
+	o := model.NewObject(v.Node(), origin) // its paths must not start at the wrapper
 	u.manifests = append(u.manifests, o)
 	u.shell = manifest.Hash(u.shell, o.Group(), o.Kind, o.Namespace, o.Name)
 	return true
 }
 
-func (u *unwrapped) addText(text string, origin checks.Origin) bool {
+func (u *unwrapped) addText(text string, origin model.Origin) bool {
 	if docsize.Check([]byte(text)) != nil {
 		return false
 	}
@@ -127,11 +127,11 @@ func (u *unwrapped) addText(text string, origin checks.Origin) bool {
 		if err := decoder.Decode(&document); err != nil {
 			return errors.Is(err, io.EOF)
 		}
-		parsed, err := (&tree.Preparer{Bounds: tree.Usual}).Tree(document.Content[0])
+		parsed, err := (&tree.Preparer{Bounds: *tree.Usual}).Tree(document.Content[0])
 		if err != nil {
 			return false
 		}
-		v := checks.ValueOf(parsed)
+		v := model.ValueOf(parsed)
 		if !v.Exists() {
 			continue
 		}

@@ -3,13 +3,13 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A chart that no unit installs is also rendered with the files that look like its values. Such a
@@ -56,7 +56,7 @@ func (f *gapFinder) evaluatedByVariant(of *target.Unit, file string) bool {
 // chartDigests is for approval.Matcher.ChartDigests. To approve an edit that a chart does not show
 // with its defaults is to approve what the edit does with the user's values, which variants show.
 // That does not extend to the pools of the defaults, which have always needed their own approval.
-func chartDigests(of *pipeline.Scope, digests *unitDigests, pool checks.Reference) []string {
+func chartDigests(of *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
 	variant := variantDelivering(of, pool)
 	if variant == nil {
 		return nil
@@ -106,7 +106,7 @@ func digestsWithoutVariants(g Gap) []string {
 }
 
 // variantDelivering is nil unless a variant has the object.
-func variantDelivering(of *pipeline.Scope, ref checks.Reference) *render.Variant {
+func variantDelivering(of *pipeline.Scope, ref model.Reference) *render.Variant {
 	o := of.Outcome(ref)
 	if o == nil {
 		return nil

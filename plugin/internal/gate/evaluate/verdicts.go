@@ -5,12 +5,12 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -24,7 +24,7 @@ type Verdicts struct {
 	NodePools []predict.Change
 	// Classes names the ClusterClass of Clusters, by namespace and name.
 	Classes map[[2]string]string
-	checks.Result
+	model.Result
 }
 
 // Decide marks the Clusters whose change the findings refuse, and joins each upgrade plan
@@ -35,7 +35,7 @@ func (v *Verdicts) Decide() {
 
 // Join adds the verdicts of another management cluster. Those about an ambiguous name get
 // its folder, and only the ones for which something changes are kept.
-func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(checks.Reference) bool) {
+func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Reference) bool) {
 	other.label(folder, ambiguous)
 	v.Merge(other.Result)
 	if v.Classes == nil {
@@ -53,7 +53,7 @@ func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(checks.Re
 		func(n predict.Change) bool { return n.Rolls == nodepool.No && n.ScaledDown == 0 })
 }
 
-func (v *Verdicts) label(folder string, ambiguous func(checks.Reference) bool) {
+func (v *Verdicts) label(folder string, ambiguous func(model.Reference) bool) {
 	for i := range v.Clusters {
 		if c := &v.Clusters[i]; ambiguous(c.New.Reference()) {
 			c.Folder = folder
@@ -95,7 +95,7 @@ func join[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []
 }
 
 // pools lists all verdicts in one form, NodePools last.
-func (v *Verdicts) pools(sides ...*checks.Snapshot) []rollout.Rollout {
+func (v *Verdicts) pools(sides ...*model.Snapshot) []rollout.Rollout {
 	out := slices.Clip(v.Rollouts)
 	for _, n := range v.NodePools {
 		out = append(out, *verdict.OfNodePool(n, sides...).Rollout)

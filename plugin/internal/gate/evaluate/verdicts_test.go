@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestJoiningTheVerdictsOfTwoTargets(t *testing.T) {
@@ -39,7 +39,7 @@ func TestJoiningTheVerdictsOfTwoTargets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var joined Verdicts
 			for i, a := range []answer{c.east, c.west} {
-				joined.Join(verdicts(a), fmt.Sprint(i), func(checks.Reference) bool { return true })
+				joined.Join(verdicts(a), fmt.Sprint(i), func(model.Reference) bool { return true })
 			}
 			var pools, nodePools []answer
 			for _, r := range joined.Rollouts {
@@ -66,8 +66,8 @@ func TestOnlyAnAmbiguousNameGetsItsFolder(t *testing.T) {
 			joined.Join(&Verdicts{
 				Clusters: []upgrade.Judged{{Change: &topology.Change{New: &topology.Cluster{Object: shop}}}},
 				Rollouts: []rollout.Rollout{{Group: "cluster.x-k8s.io", Kind: "MachineDeployment", Name: "web", Cluster: shop.Name}},
-				Result:   checks.Result{Findings: []checks.Finding{{Object: shop.Ref()}}},
-			}, "east", func(ref checks.Reference) bool { return ref.Kind == c.ambiguous })
+				Result:   model.Result{Findings: []model.Finding{{Object: shop.Ref()}}},
+			}, "east", func(ref model.Reference) bool { return ref.Kind == c.ambiguous })
 			assert.Equal(t, c.ofCluster, joined.Clusters[0].Folder)
 			assert.Equal(t, c.ofPool, joined.Rollouts[0].Folder)
 			assert.Equal(t, c.ofFinding, joined.Findings[0].Folder)

@@ -1,12 +1,12 @@
 package evaluate
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -23,8 +23,8 @@ type window struct {
 }
 
 // disjointWindows reports each sync whose last window opens after its first has closed.
-func disjointWindows(windows []window) []checks.Finding {
-	var out []checks.Finding
+func disjointWindows(windows []window) []model.Finding {
+	var out []model.Finding
 	for _, together := range lists.Groups(windows, func(w window) *target.Unit { return w.sync }) {
 		var closesFirst, opensLast approval.Entry
 		for _, w := range together {
@@ -68,7 +68,7 @@ func windowsOf(of *pipeline.Scope, in *gate.Input) []window {
 
 // syncOf is the Kustomization or Application that applies an object. A HelmRelease is checked
 // with the unit that delivers it.
-func syncOf(of *pipeline.Scope, ref checks.Reference) *target.Unit {
+func syncOf(of *pipeline.Scope, ref model.Reference) *target.Unit {
 	o := of.Outcome(ref)
 	if o == nil {
 		return nil

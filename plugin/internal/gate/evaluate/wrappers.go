@@ -3,9 +3,9 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -41,13 +41,13 @@ func judgeContents(c *objectChange, own judgement, all []judgement, options Opti
 }
 
 func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []judgement) bool {
-	for _, wrapper := range []*checks.Object{c.old, c.new} {
+	for _, wrapper := range []*model.Object{c.old, c.new} {
 		if wrapper == nil {
 			continue
 		}
 		for _, link := range kinds.Embedded(wrapper) {
 			switch {
-			case !kinds.IsTemplate(checks.GroupKind{Group: link.Group, Kind: link.Kind}):
+			case !kinds.IsTemplate(model.GroupKind{Group: link.Group, Kind: link.Kind}):
 				return false
 			case !slices.ContainsFunc(use.ofPools, link.Names):
 				return false // its users are elsewhere, and may be classes
@@ -65,7 +65,7 @@ func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []judgement)
 type templateUse struct {
 	// ofPools are the templates of pools and control planes after the change, and ofClasses
 	// those of ClusterClasses and their topologies on either side.
-	ofPools, ofClasses []checks.Reference
+	ofPools, ofClasses []model.Reference
 	// unseenClass is true if there is a ClusterClass whose templates are not known.
 	unseenClass bool
 	// embedded are the manifests in wrappers after the change.
@@ -78,7 +78,7 @@ func (u *templateUse) classMayUse(template kinds.Link) bool {
 
 func findTemplateUse(sides scope.Sides) *templateUse {
 	u := &templateUse{embedded: map[kinds.Link]bool{}}
-	for _, side := range []*checks.Snapshot{sides.Desired, sides.Base} {
+	for _, side := range []*model.Snapshot{sides.Desired, sides.Base} {
 		if side == nil {
 			continue
 		}
@@ -98,7 +98,7 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 		}
 	}
 	for _, o := range sides.Delivery.Outcomes() { // the sides lack the Clusters that are not reported
-		if slices.ContainsFunc(o.Desired, func(object *checks.Object) bool { return lacksClassOf(sides, object) }) {
+		if slices.ContainsFunc(o.Desired, func(object *model.Object) bool { return lacksClassOf(sides, object) }) {
 			u.unseenClass = true
 		}
 	}
@@ -111,12 +111,12 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 	return u
 }
 
-func lacksClassOf(sides scope.Sides, o *checks.Object) bool {
-	class := checks.ClassOf(o)
+func lacksClassOf(sides scope.Sides, o *model.Object) bool {
+	class := model.ClassOf(o)
 	return class.Name != "" && sides.Latest(class) == nil
 }
 
-func (u *templateUse) addWrapper(o *checks.Object) {
+func (u *templateUse) addWrapper(o *model.Object) {
 	for _, link := range kinds.Embedded(o) {
 		u.embedded[link] = true
 		u.unseenClass = u.unseenClass || link.HasKind(manifest.ClusterClass)
@@ -125,12 +125,12 @@ func (u *templateUse) addWrapper(o *checks.Object) {
 
 // goneForGood lists the classes and templates that leave, except the templates of pools that
 // move into a wrapper.
-func goneForGood(gone []*checks.Object, templates func() *templateUse) []*checks.Object {
+func goneForGood(gone []*model.Object, templates func() *templateUse) []*model.Object {
 	if len(gone) == 0 {
 		return nil
 	}
 	use := templates()
-	return slices.DeleteFunc(slices.Clone(gone), func(o *checks.Object) bool {
+	return slices.DeleteFunc(slices.Clone(gone), func(o *model.Object) bool {
 		link := kinds.Link{Group: o.Group(), Kind: o.Kind, Name: o.Name}
 		movesIntoWrapper := kinds.IsTemplate(o.GroupKind()) && use.embedded[link]
 		return movesIntoWrapper && !use.classMayUse(link)
@@ -152,8 +152,8 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 	if old.shell != changed.shell {
 		return false
 	}
-	before := checks.NewBuilder()
-	after := checks.NewBuilder()
+	before := model.NewBuilder()
+	after := model.NewBuilder()
 	for i, o := range changed.manifests {
 		if !editsPoolOnly(old.manifests[i], o) {
 			return false
@@ -171,14 +171,14 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 	if err != nil {
 		return false
 	}
-	everything := func(*checks.Object) bool { return true }
+	everything := func(*model.Object) bool { return true }
 	result, err := Run(change, Options{Settings: options.Settings, Selects: everything, Now: options.Now, Store: options.Store})
 	return err == nil && result.keepsEveryMachine()
 }
 
 // editsPoolOnly is false for the edit of an object that pools outside the wrapper may depend on.
-func editsPoolOnly(old, changed *checks.Object) bool {
-	nothing := func(string, checks.Value) bool { return false }
+func editsPoolOnly(old, changed *model.Object) bool {
+	nothing := func(string, model.Value) bool { return false }
 	if old.Canonical(nothing) == changed.Canonical(nothing) {
 		return true
 	}
@@ -208,7 +208,7 @@ func (r *Result) keepsEveryMachine() bool {
 		}
 	}
 	for _, f := range r.Findings {
-		if f.Severity == checks.Error || f.Rule == scaleDownRule {
+		if f.Severity == model.Error || f.Rule == scaleDownRule {
 			return false
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // released are the ids that failed --require-complete in aba6c137. The list must not grow.
@@ -43,10 +43,10 @@ func TestEveryKindIsClassified(t *testing.T) {
 }
 
 func TestIncomplete(t *testing.T) {
-	optional := checks.NotEvaluated{ID: "capacity"}
+	optional := model.NotEvaluated{ID: "capacity"}
 
 	assert.False(t, Incomplete(nil))
-	assert.False(t, Incomplete([]checks.NotEvaluated{optional}))
-	assert.True(t, Incomplete([]checks.NotEvaluated{optional, {ID: "template-missing"}}))
-	assert.True(t, Incomplete([]checks.NotEvaluated{{ID: "from-a-newer-release"}}))
+	assert.False(t, Incomplete([]model.NotEvaluated{optional}))
+	assert.True(t, Incomplete([]model.NotEvaluated{optional, {ID: "template-missing"}}))
+	assert.True(t, Incomplete([]model.NotEvaluated{{ID: "from-a-newer-release"}}))
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Kind describes one id of checks.NotEvaluated.
+// Kind describes one id of model.NotEvaluated.
 type Kind struct {
 	ID string `json:"id"`
 	// Label is what text reports print, if that is not the id.

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Routine are notes that do not affect the verdict. A report counts them in one line.
-type Routine []checks.NotEvaluated
+type Routine []model.NotEvaluated
 
 // NeedCluster counts the notes that the state of the cluster would answer.
 func (r Routine) NeedCluster() int {
@@ -25,12 +25,12 @@ func (r Routine) NeedCluster() int {
 }
 
 // Fold separates the routine notes from those to show in full.
-func Fold(notes []checks.NotEvaluated, pools []predict.Change) (shown []checks.NotEvaluated, routine Routine) {
+func Fold(notes []model.NotEvaluated, pools []predict.Change) (shown []model.NotEvaluated, routine Routine) {
 	// The version of its release may be what the verdict of a NodePool lacks.
-	unknown := map[checks.ObjectRef]bool{}
+	unknown := map[model.ObjectRef]bool{}
 	for _, pool := range pools {
 		if pool.Rolls == nodepool.Unknown {
-			unknown[checks.ObjectRef{Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}] = true
+			unknown[model.ObjectRef{Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}] = true
 		}
 	}
 
@@ -44,7 +44,7 @@ func Fold(notes []checks.NotEvaluated, pools []predict.Change) (shown []checks.N
 	return shown, routine
 }
 
-func needOf(n checks.NotEvaluated) need {
+func needOf(n model.NotEvaluated) need {
 	switch {
 	case n.InvalidBase:
 		return attention
@@ -63,9 +63,9 @@ func diagnosesNodePool(rule string) bool { return strings.HasPrefix(rule, "nodep
 
 // Unstated leaves out the notes whose whole text is in a finding of the gate. A note has no
 // position, so one about a file begins with it, in the form that place gives.
-func Unstated(notes []checks.NotEvaluated, findings []*checks.Finding, place func(checks.Position) string) []checks.NotEvaluated {
+func Unstated(notes []model.NotEvaluated, findings []*model.Finding, place func(model.Position) string) []model.NotEvaluated {
 	exact := map[string]bool{} // spares the search where thousands of files are unknown
-	stated := map[checks.ObjectRef][]string{}
+	stated := map[model.ObjectRef][]string{}
 	for _, f := range findings {
 		if !gate.Approvable(f.Rule) || f.Suppressed != nil {
 			continue
@@ -78,7 +78,7 @@ func Unstated(notes []checks.NotEvaluated, findings []*checks.Finding, place fun
 		stated[object] = append(stated[object], placed)
 	}
 
-	var rest []checks.NotEvaluated
+	var rest []model.NotEvaluated
 	for _, n := range notes {
 		quotesNote := func(text string) bool { return strings.Contains(text, n.Because) }
 		if !exact[n.Because] && !slices.ContainsFunc(stated[identity(n.Object)], quotesNote) {
@@ -88,9 +88,9 @@ func Unstated(notes []checks.NotEvaluated, findings []*checks.Finding, place fun
 	return rest
 }
 
-func identity(o *checks.ObjectRef) checks.ObjectRef {
+func identity(o *model.ObjectRef) model.ObjectRef {
 	if o == nil {
-		return checks.ObjectRef{}
+		return model.ObjectRef{}
 	}
-	return checks.ObjectRef{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
+	return model.ObjectRef{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 }

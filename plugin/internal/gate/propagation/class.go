@@ -8,10 +8,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
@@ -26,7 +26,7 @@ const (
 // class is a ClusterClass with its templates.
 type class struct {
 	// object is nil if it cannot be read.
-	object *checks.Object
+	object *model.Object
 	// edited is the latest time at which one of them can have been edited.
 	edited time.Time
 	// version changes with every edit.
@@ -38,13 +38,13 @@ type class struct {
 
 func (c *class) unseen() Delay { return unseen(c.object) }
 
-func (t *trace) readClasses(ctx context.Context, members []member) (map[checks.Reference]*class, error) {
-	refs := lists.Distinct(lists.Map(members, func(m member) checks.Reference { return checks.ClassOf(m.cluster) }))
+func (t *trace) readClasses(ctx context.Context, members []member) (map[model.Reference]*class, error) {
+	refs := lists.Distinct(lists.Map(members, func(m member) model.Reference { return model.ClassOf(m.cluster) }))
 	if err := t.fetch(ctx, refs); err != nil {
 		return nil, err
 	}
-	templates := map[checks.Reference][]checks.Reference{}
-	var all []checks.Reference
+	templates := map[model.Reference][]model.Reference{}
+	var all []model.Reference
 	for _, ref := range refs {
 		if o := t.fetched[ref]; o != nil {
 			templates[ref] = t.templatesIn(o.Get("spec"), o.Namespace)
@@ -54,7 +54,7 @@ func (t *trace) readClasses(ctx context.Context, members []member) (map[checks.R
 	if err := t.fetch(ctx, all); err != nil {
 		return nil, err
 	}
-	classes := map[checks.Reference]*class{}
+	classes := map[model.Reference]*class{}
 	for _, ref := range refs {
 		classes[ref] = t.newClass(ref, templates[ref])
 	}
@@ -62,8 +62,8 @@ func (t *trace) readClasses(ctx context.Context, members []member) (map[checks.R
 }
 
 // templatesIn lists the references of a class, and notes the API versions that they ask for.
-func (t *trace) templatesIn(v checks.Value, namespace string) []checks.Reference {
-	var out []checks.Reference
+func (t *trace) templatesIn(v model.Value, namespace string) []model.Reference {
+	var out []model.Reference
 	for key, field := range v.Fields() {
 		switch key {
 		case "patches", "variables":
@@ -81,9 +81,9 @@ func (t *trace) templatesIn(v checks.Value, namespace string) []checks.Reference
 	return out
 }
 
-func (t *trace) newClass(name checks.Reference, templates []checks.Reference) *class {
+func (t *trace) newClass(name model.Reference, templates []model.Reference) *class {
 	c := &class{object: t.fetched[name]}
-	for _, ref := range append([]checks.Reference{name}, templates...) {
+	for _, ref := range append([]model.Reference{name}, templates...) {
 		edited := t.unreadSince(ref)
 		if o := t.fetched[ref]; o != nil {
 			edited = t.editedAt(o)
@@ -101,7 +101,7 @@ func (t *trace) newClass(name checks.Reference, templates []checks.Reference) *c
 
 // unreadSince is when an object was first asked for. One that cannot be read may have been
 // edited just before.
-func (t *trace) unreadSince(ref checks.Reference) time.Time {
+func (t *trace) unreadSince(ref model.Reference) time.Time {
 	if _, known := t.firstSeen[ref]; !known {
 		t.firstSeen[ref] = sighting{at: t.Now}
 	}
@@ -110,12 +110,12 @@ func (t *trace) unreadSince(ref checks.Reference) time.Time {
 
 // generate computes what the topology controller makes of a Cluster, or says why it cannot.
 // Call it below engine.With.
-func (t *trace) generate(c *class, cluster *checks.Object, versions map[string]string) (_ *engine.Desired, opaque string) {
+func (t *trace) generate(c *class, cluster *model.Object, versions map[string]string) (_ *engine.Desired, opaque string) {
 	const beyond = "its ClusterClass cannot be evaluated here"
 	if c.opaque == "" && c.blueprint == nil {
 		var err error
 		c.blueprint, err = engine.NewBlueprint(content(c.object), func(kind schema.GroupKind, name string) engine.Object {
-			return content(t.fetched[checks.Reference{GroupKind: checks.GroupKind(kind), Namespace: c.object.Namespace, Name: name}])
+			return content(t.fetched[model.Reference{GroupKind: model.GroupKind(kind), Namespace: c.object.Namespace, Name: name}])
 		})
 		switch {
 		case err != nil || len(c.blueprint.Missing) > 0:
@@ -136,7 +136,7 @@ func (t *trace) generate(c *class, cluster *checks.Object, versions map[string]s
 }
 
 // content is nil for an object that is absent or unreadable.
-func content(o *checks.Object) engine.Object {
+func content(o *model.Object) engine.Object {
 	if o == nil {
 		return nil
 	}

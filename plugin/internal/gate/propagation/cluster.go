@@ -5,16 +5,16 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // workerList is a list of pools in a topology, with the label that names a pool's entry.
 type workerList struct {
-	kind         checks.GroupKind
+	kind         model.GroupKind
 	field, label string
 }
 
@@ -24,7 +24,7 @@ var workerLists = []workerList{
 }
 
 // EntryOf is the name of a worker pool in its topology. Control planes are no workers.
-func EntryOf(o *checks.Object) (entry string, worker bool) {
+func EntryOf(o *model.Object) (entry string, worker bool) {
 	for _, l := range workerLists {
 		if o.GroupKind() == l.kind {
 			entry, _ = o.Label(l.label)
@@ -34,14 +34,14 @@ func EntryOf(o *checks.Object) (entry string, worker bool) {
 	return "", false
 }
 
-func hasTopology(cluster *checks.Object) bool {
+func hasTopology(cluster *model.Object) bool {
 	return cluster.Get("spec", "topology").Exists() && !deleting(cluster)
 }
 
 // member is a pool that the topology of its Cluster manages.
 type member struct {
 	Pool
-	cluster *checks.Object
+	cluster *model.Object
 }
 
 func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
@@ -71,7 +71,7 @@ func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
 	}
 	var open []member
 	for _, m := range members {
-		d := first(classes[checks.ClassOf(m.cluster)].unseen(), topologyDelay(m.cluster), m.removed())
+		d := first(classes[model.ClassOf(m.cluster)].unseen(), topologyDelay(m.cluster), m.removed())
 		if poolspec.TopologyPause(m.cluster).Active() {
 			// The pause is itself an edit that nobody reconciles. The comparison shows any other.
 			d = whilePaused(first(m.removed(), m.pendingVersion()))
@@ -88,8 +88,8 @@ func (t *trace) clusterPools(ctx context.Context, list []Pool) error {
 	return err
 }
 
-func clusterOf(p Pool) checks.Reference {
-	return checks.Reference{GroupKind: pools.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}
+func clusterOf(p Pool) model.Reference {
+	return model.Reference{GroupKind: pools.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}
 }
 
 // ownEdit follows an edit of the pool itself, or of the instance group of a MachinePool.
@@ -105,7 +105,7 @@ func (t *trace) ownEdit(p Pool) Delay {
 	return d
 }
 
-func topologyCondition(cluster *checks.Object) (conditions.Condition, bool) {
+func topologyCondition(cluster *model.Object) (conditions.Condition, bool) {
 	c := conditions.Of(cluster).Get(conditions.TopologyReconciled)
 	return c, c.Type != ""
 }
@@ -113,7 +113,7 @@ func topologyCondition(cluster *checks.Object) (conditions.Condition, bool) {
 // topologyDelay reads TopologyReconciled, which the topology controller writes after the
 // pools. The Cluster's status.observedGeneration is written by another controller. Other
 // reasons for a false condition concern upgrades, which the health of a pool covers.
-func topologyDelay(cluster *checks.Object) Delay {
+func topologyDelay(cluster *model.Object) Delay {
 	c, found := topologyCondition(cluster)
 	switch {
 	case !found && !cluster.Get("spec", "controlPlaneRef").Exists():
@@ -161,7 +161,7 @@ func (m member) pendingVersion() Delay {
 	return delay(Underway, m.cluster, "UpgradePending", "version %s has not reached the pool yet", want)
 }
 
-func (l workerList) entries(cluster *checks.Object) []string {
+func (l workerList) entries(cluster *model.Object) []string {
 	var names []string
 	for _, entry := range cluster.Get("spec", "topology", "workers", l.field).Items() {
 		names = append(names, entry.Get("name").Text())
@@ -202,12 +202,12 @@ func (t *trace) newPools(ctx context.Context) error {
 	return nil
 }
 
-func planeOf(cluster *checks.Object) checks.Reference {
+func planeOf(cluster *model.Object) model.Reference {
 	return referenceIn(cluster.Namespace, cluster.Get("spec", "controlPlaneRef"))
 }
 
 // lacking names the first pool that a Cluster asks for and does not have.
-func (t *trace) lacking(cluster *checks.Object, exists map[entryKey]bool) Delay {
+func (t *trace) lacking(cluster *model.Object, exists map[entryKey]bool) Delay {
 	empty := t.NeedsPool && !t.populated[cluster.Reference()]
 	plane := planeOf(cluster)
 	absent := plane.Name != "" && t.find(plane) == nil

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // comparison is how a pool relates to what its class and Cluster give.
@@ -37,14 +37,14 @@ type candidate struct {
 }
 
 // compare finds the pools that the topology controller has yet to write.
-func (t *trace) compare(ctx context.Context, members []member, classes map[checks.Reference]*class) (map[checks.Reference]Delay, error) {
+func (t *trace) compare(ctx context.Context, members []member, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
 	candidates := t.candidates(members, classes)
-	if err := t.fetch(ctx, lists.Concat(candidates, func(c candidate) []checks.Reference { return templatesOf(c.Object) })); err != nil {
+	if err := t.fetch(ctx, lists.Concat(candidates, func(c candidate) []model.Reference { return templatesOf(c.Object) })); err != nil {
 		return nil, err
 	}
-	out := map[checks.Reference]Delay{}
+	out := map[model.Reference]Delay{}
 	err := engine.With(nil, func() {
-		for _, group := range lists.Groups(candidates, func(c candidate) *checks.Object { return c.cluster }) {
+		for _, group := range lists.Groups(candidates, func(c candidate) *model.Object { return c.cluster }) {
 			desired, opaque := t.generate(group[0].class, group[0].cluster, heldVersions(group))
 			for _, c := range group {
 				result := comparison{opaque: opaque}
@@ -60,10 +60,10 @@ func (t *trace) compare(ctx context.Context, members []member, classes map[check
 	return out, err
 }
 
-func (t *trace) candidates(members []member, classes map[checks.Reference]*class) []candidate {
+func (t *trace) candidates(members []member, classes map[model.Reference]*class) []candidate {
 	var out []candidate
 	for _, m := range members {
-		c := candidate{member: m, class: classes[checks.ClassOf(m.cluster)]}
+		c := candidate{member: m, class: classes[model.ClassOf(m.cluster)]}
 		c.edited, c.inputs = c.class.edited, fmt.Sprint(c.class.version, generation(m.cluster))
 		// Before Cluster API 1.9 the condition does not say which generation it is about.
 		if condition, _ := topologyCondition(m.cluster); condition.ObservedGeneration == 0 {
@@ -109,7 +109,7 @@ func heldVersions(group []candidate) map[string]string {
 	return out
 }
 
-func versionOf(o *checks.Object) string {
+func versionOf(o *model.Object) string {
 	return cmp.Or(o.Get("spec", "template", "spec", "version").Text(), o.Get("spec", "version").Text())
 }
 
@@ -118,8 +118,8 @@ var templatePaths = []string{
 	"spec.machineTemplate.spec.infrastructureRef", "spec.machineTemplate.infrastructureRef",
 }
 
-func templatesOf(o *checks.Object) []checks.Reference {
-	return lists.Map(templatePaths, func(path string) checks.Reference { return referenceIn(o.Namespace, o.Follow(path)) })
+func templatesOf(o *model.Object) []model.Reference {
+	return lists.Map(templatePaths, func(path string) model.Reference { return referenceIn(o.Namespace, o.Follow(path)) })
 }
 
 // comparePool compares a pool and its templates with what was computed for them.

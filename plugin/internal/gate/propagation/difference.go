@@ -7,27 +7,27 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
 // pair is a live object with what the topology controller would apply to it.
 type pair struct {
-	live    *checks.Object
+	live    *model.Object
 	desired engine.Object
 }
 
 // topologyEntry is the entry of the topology controller in managedFields.
-func topologyEntry(o *checks.Object) checks.Value {
+func topologyEntry(o *model.Object) model.Value {
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
 		if entry.Get("manager").Text() == "capi-topology" && entry.Get("operation").Text() == "Apply" {
 			return entry
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }
 
 // comparable reports whether both sides and the record of the last apply have one API version.
@@ -47,7 +47,7 @@ func (p pair) difference(rename *strings.Replacer) string {
 	}
 
 	rules := applyRules{owned: topologyEntry(p.live).Get("fieldsV1"), whole: wholeRules{rename}}
-	spec := diff.Pair{Path: diff.PathOf("spec"), Old: p.live.Get("spec"), New: checks.NewValue(&desired)}
+	spec := diff.Pair{Path: diff.PathOf("spec"), Old: p.live.Get("spec"), New: model.NewValue(&desired)}
 	first, _ := diff.First(spec, rules)
 	return strings.Join(first.Path.Keys(), ".")
 }
@@ -60,7 +60,7 @@ var ignored = []string{"metadata", "selector", "configRef", "infrastructureRef"}
 // with entries in owned, fields of other managers and defaults are ignored. Anything else is
 // replaced as a whole.
 type applyRules struct {
-	owned checks.Value
+	owned model.Value
 	whole wholeRules
 }
 
@@ -113,7 +113,7 @@ func (r wholeRules) Same(p diff.Pair) bool {
 }
 
 // scalarText spells a number in one way, and is empty for an absent value.
-func scalarText(v checks.Value) string {
+func scalarText(v model.Value) string {
 	plain, err := poolspec.Plain(v)
 	if err != nil || plain == nil {
 		return ""

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-var hostedPlaneKind = checks.GroupKind{Group: nodepool.NodePoolKind.Group, Kind: "HostedControlPlane"}
+var hostedPlaneKind = model.GroupKind{Group: nodepool.NodePoolKind.Group, Kind: "HostedControlPlane"}
 
 // validations stop the operator's pass over a HostedCluster while they are False.
 var validations = []string{"ValidConfiguration", "SupportedHostedCluster", "ValidReleaseImage"}
@@ -40,7 +40,7 @@ func (t *trace) hostedCluster(p Pool) Delay {
 }
 
 // refused is the delay of an edit that the operator does not take.
-func refused(hc *checks.Object) Delay {
+func refused(hc *model.Object) Delay {
 	if generation(hc) <= 1 {
 		return Delay{}
 	}
@@ -54,7 +54,7 @@ func refused(hc *checks.Object) Delay {
 }
 
 // refuses reports whether a False condition keeps the latest edit from the pools.
-func refuses(hc *checks.Object, c conditions.Condition) bool {
+func refuses(hc *model.Object, c conditions.Condition) bool {
 	switch c.Type {
 	case "Progressing":
 		return c.Reason == "Blocked" && releasePending(hc)
@@ -68,7 +68,7 @@ func refuses(hc *checks.Object, c conditions.Condition) bool {
 
 // unfinishedHostedPass finds a pass that has begun. The operator writes most conditions before
 // it updates the HostedControlPlane, and this one at the end.
-func unfinishedHostedPass(hc *checks.Object) Delay {
+func unfinishedHostedPass(hc *model.Object) Delay {
 	c := conditions.Of(hc).Get("ReconciliationSucceeded")
 	if c.ObservedGeneration == 0 || c.ObservedGeneration >= generation(hc) {
 		return Delay{}
@@ -76,7 +76,7 @@ func unfinishedHostedPass(hc *checks.Object) Delay {
 	return delay(Unseen, hc, "NotReconciled", "the operator has not finished reconciling generation %d", generation(hc))
 }
 
-func versionHistory(hc *checks.Object) []checks.Value {
+func versionHistory(hc *model.Object) []model.Value {
 	if history := hc.Get("status", "controlPlaneVersion", "history").Items(); len(history) > 0 {
 		return history
 	}
@@ -85,7 +85,7 @@ func versionHistory(hc *checks.Object) []checks.Value {
 
 // releasePending reports whether the control plane has yet to begin with the release of the
 // spec. The status can have a digest where the spec has a tag. Only the operator can compare those.
-func releasePending(hc *checks.Object) bool {
+func releasePending(hc *model.Object) bool {
 	version := hc.Get("status", "version")
 	want := hc.Get("spec", "release", "image").Text()
 	have := cmp.Or(version.Get("desired", "image").Text(), version.Follow("history[0].image").Text())
@@ -101,7 +101,7 @@ func releasePending(hc *checks.Object) bool {
 
 // upgrading is the delay of a control plane that moves to another release. The new
 // release can change the nodes' configuration until it is rolled out.
-func upgrading(hc *checks.Object) Delay {
+func upgrading(hc *model.Object) Delay {
 	history := versionHistory(hc)
 	progressing := conditions.Of(hc).Get("Progressing")
 	switch {

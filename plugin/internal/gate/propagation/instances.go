@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // The instance group behind a MachinePool, such as an AWSMachinePool, is replaced by the cloud.
@@ -39,14 +39,14 @@ type refresh struct {
 	pace  time.Duration
 }
 
-func newRefresh(group *checks.Object, instances []string, now time.Time) *refresh {
+func newRefresh(group *model.Object, instances []string, now time.Time) *refresh {
 	r := &refresh{written: groupEdited(group), original: instances, last: instances}
 	r.edited = earlier(r.written, now)
 	return r
 }
 
 // joinRefresh starts to follow a group whose last edit was before the first reading.
-func (t *trace) joinRefresh(group *checks.Object, instances []string) *refresh {
+func (t *trace) joinRefresh(group *model.Object, instances []string) *refresh {
 	r := newRefresh(group, instances, t.Now)
 
 	// A change after the longest possible refresh is an autoscaler's or a repair.
@@ -108,9 +108,9 @@ func (r *refresh) patience(left int) time.Duration {
 }
 
 // groupOf names the instance group of a MachinePool. Other pools have none.
-func groupOf(p Pool) checks.Reference {
+func groupOf(p Pool) model.Reference {
 	if p.GroupKind() != pools.MachinePoolKind {
-		return checks.Reference{}
+		return model.Reference{}
 	}
 	return referenceIn(p.Namespace, p.Get("spec", "template", "spec", "infrastructureRef"))
 }
@@ -126,7 +126,7 @@ func (t *trace) instanceGroup(p Pool) Delay {
 	case generation(group) <= 1:
 		return Delay{}
 	}
-	instances := lists.Set(lists.Map(group.Get("spec", "providerIDList").Items(), checks.Value.Text))
+	instances := lists.Set(lists.Map(group.Get("spec", "providerIDList").Items(), model.Value.Text))
 	r := t.refreshes[group.Reference()]
 	switch {
 	case r == nil:
@@ -139,7 +139,7 @@ func (t *trace) instanceGroup(p Pool) Delay {
 	return t.refreshDelay(group, r)
 }
 
-func (t *trace) refreshDelay(group *checks.Object, r *refresh) Delay {
+func (t *trace) refreshDelay(group *model.Object, r *refresh) Delay {
 	left := countIn(r.last, r.original)
 	replacing := left < len(r.original) && left < len(r.last)
 	if replacing && left == 0 {
@@ -164,7 +164,7 @@ func (t *trace) refreshDelay(group *checks.Object, r *refresh) Delay {
 }
 
 // instancesListed is when the provider last wrote the ids of the instances, zero if that is not recorded.
-func instancesListed(group *checks.Object) time.Time {
+func instancesListed(group *model.Object) time.Time {
 	for _, entry := range group.Get("metadata", "managedFields").Items() {
 		if entry.Get("fieldsV1", "f:spec", "f:providerIDList").Present() {
 			return entry.Get("time").Time()
@@ -173,7 +173,7 @@ func instancesListed(group *checks.Object) time.Time {
 	return time.Time{}
 }
 
-func reportsGeneration(o *checks.Object) bool {
+func reportsGeneration(o *model.Object) bool {
 	if o.Get("status", "observedGeneration").Exists() {
 		return true
 	}
@@ -181,7 +181,7 @@ func reportsGeneration(o *checks.Object) bool {
 }
 
 // groupEdited is when the spec was last written, except for the ids that the provider records there.
-func groupEdited(group *checks.Object) time.Time {
+func groupEdited(group *model.Object) time.Time {
 	var at time.Time
 	for _, entry := range group.Get("metadata", "managedFields").Items() {
 		for field := range entry.Get("fieldsV1", "f:spec").Fields() {

@@ -4,11 +4,11 @@ import (
 	"context"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // operatorTime is how long HyperShift gets to react to an edit of a HostedCluster or
@@ -31,11 +31,11 @@ func (t *trace) nodePools(ctx context.Context, list []Pool) error {
 	return nil
 }
 
-func configMapsOf(p Pool) []checks.Reference {
-	var out []checks.Reference
+func configMapsOf(p Pool) []model.Reference {
+	var out []model.Reference
 	for _, field := range []string{"config", "tuningConfig"} {
 		for _, ref := range p.Get("spec", field).Items() {
-			out = append(out, checks.Reference{GroupKind: nodepool.ConfigMapKind, Namespace: p.Namespace, Name: ref.Get("name").Text()})
+			out = append(out, model.Reference{GroupKind: nodepool.ConfigMapKind, Namespace: p.Namespace, Name: ref.Get("name").Text()})
 		}
 	}
 	return out
@@ -53,7 +53,7 @@ func (t *trace) configMaps(p Pool) Delay {
 }
 
 // operatorHold gives the operator its time after an edit of an object.
-func (t *trace) operatorHold(o *checks.Object, edited time.Time) Delay {
+func (t *trace) operatorHold(o *model.Object, edited time.Time) Delay {
 	if t.Now.Sub(edited) >= operatorTime {
 		return Delay{}
 	}

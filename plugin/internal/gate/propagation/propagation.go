@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
@@ -39,12 +39,12 @@ type Delay struct {
 	Hold time.Duration
 }
 
-func delay(stage Stage, o *checks.Object, reason, format string, args ...any) Delay {
+func delay(stage Stage, o *model.Object, reason, format string, args ...any) Delay {
 	return Delay{Stage: stage, Object: o.Kind + "/" + o.Name, Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
 // hold is a delay that ends with time.
-func hold(d time.Duration, o *checks.Object, format string, args ...any) Delay {
+func hold(d time.Duration, o *model.Object, format string, args ...any) Delay {
 	out := delay(Unseen, o, "JustEdited", format, args...)
 	out.Hold = d
 	return out
@@ -52,22 +52,22 @@ func hold(d time.Duration, o *checks.Object, format string, args ...any) Delay {
 
 // Pool is a pool with the name of its Cluster or HostedCluster.
 type Pool struct {
-	*checks.Object
+	*model.Object
 	Cluster string
 }
 
 // Fetch reads single objects, in the given API versions where there are any. It leaves
 // out what is absent or refused; a refusal is a problem of the result.
-type Fetch func(ctx context.Context, refs []checks.Reference, versions map[checks.GroupKind]string) (*checks.Snapshot, error)
+type Fetch func(ctx context.Context, refs []model.Reference, versions map[model.GroupKind]string) (*model.Snapshot, error)
 
 // Input is one reading of a management cluster.
 type Input struct {
-	Snapshot *checks.Snapshot
+	Snapshot *model.Snapshot
 	Now      time.Time
 	Pools    []Pool
 	// Whole are the Clusters of which every pool is wanted, also those that do not exist
 	// yet. Of Partly, a new pool may be wanted: that shows once it exists.
-	Whole, Partly []*checks.Object
+	Whole, Partly []*model.Object
 	// NeedsPool is true if a Cluster of Whole that has no pool is waited for until it has one.
 	NeedsPool bool
 	Fetch     Fetch
@@ -77,24 +77,24 @@ type Input struct {
 type Result struct {
 	// Pools has the delays of existing pools. Clusters has those of pools that are yet
 	// to be created.
-	Pools, Clusters map[checks.Reference]Delay
+	Pools, Clusters map[model.Reference]Delay
 	// Inputs are the objects through which an edit can reach the pools.
-	Inputs []*checks.Object
+	Inputs []*model.Object
 	// Notes say what could not be verified.
 	Notes []string
 }
 
 // Tracer follows edits over successive readings. The zero value is ready for use.
 type Tracer struct {
-	firstSeen map[checks.Reference]sighting
+	firstSeen map[model.Reference]sighting
 	// compared has the last comparison of each pool with its class.
-	compared map[checks.Reference]comparison
+	compared map[model.Reference]comparison
 	// lastBusy is when the operator was last seen to have work left on a HostedCluster.
-	lastBusy map[checks.Reference]time.Time
+	lastBusy map[model.Reference]time.Time
 	// refreshes are those of the instance groups of MachinePools.
-	refreshes map[checks.Reference]*refresh
+	refreshes map[model.Reference]*refresh
 	// populated are the Clusters that have had a pool.
-	populated map[checks.Reference]bool
+	populated map[model.Reference]bool
 }
 
 // sighting is when a version of an object was first read.
@@ -108,19 +108,19 @@ type trace struct {
 	*Tracer
 	Input
 	Result
-	fetched  map[checks.Reference]*checks.Object
-	versions map[checks.GroupKind]string
+	fetched  map[model.Reference]*model.Object
+	versions map[model.GroupKind]string
 }
 
 // Trace finds the delays of one reading.
 func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 	if t.firstSeen == nil {
-		t.firstSeen, t.compared = map[checks.Reference]sighting{}, map[checks.Reference]comparison{}
-		t.lastBusy, t.refreshes = map[checks.Reference]time.Time{}, map[checks.Reference]*refresh{}
-		t.populated = map[checks.Reference]bool{}
+		t.firstSeen, t.compared = map[model.Reference]sighting{}, map[model.Reference]comparison{}
+		t.lastBusy, t.refreshes = map[model.Reference]time.Time{}, map[model.Reference]*refresh{}
+		t.populated = map[model.Reference]bool{}
 	}
-	tr := &trace{Tracer: t, Input: in, fetched: map[checks.Reference]*checks.Object{}, versions: map[checks.GroupKind]string{}}
-	tr.Result = Result{Pools: map[checks.Reference]Delay{}, Clusters: map[checks.Reference]Delay{}}
+	tr := &trace{Tracer: t, Input: in, fetched: map[model.Reference]*model.Object{}, versions: map[model.GroupKind]string{}}
+	tr.Result = Result{Pools: map[model.Reference]Delay{}, Clusters: map[model.Reference]Delay{}}
 	var hosted, own []Pool
 	for _, p := range in.Pools {
 		if p.GroupKind() == nodepool.NodePoolKind {
@@ -143,8 +143,8 @@ func (t *Tracer) Trace(ctx context.Context, in Input) (Result, error) {
 }
 
 // inputs are the pools' Clusters and HostedClusters, and what was fetched.
-func (t *trace) inputs() []*checks.Object {
-	found := map[*checks.Object]bool{}
+func (t *trace) inputs() []*model.Object {
+	found := map[*model.Object]bool{}
 	for _, o := range t.fetched {
 		found[o] = true
 	}
@@ -157,7 +157,7 @@ func (t *trace) inputs() []*checks.Object {
 		found[owner] = true
 	}
 	delete(found, nil)
-	return slices.SortedFunc(maps.Keys(found), func(a, b *checks.Object) int {
+	return slices.SortedFunc(maps.Keys(found), func(a, b *model.Object) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 }
@@ -179,8 +179,8 @@ func first(delays ...Delay) Delay {
 }
 
 // fetch reads those of the objects that were not asked for yet.
-func (t *trace) fetch(ctx context.Context, refs []checks.Reference) error {
-	var wanted []checks.Reference
+func (t *trace) fetch(ctx context.Context, refs []model.Reference) error {
+	var wanted []model.Reference
 	for _, ref := range refs {
 		if _, asked := t.fetched[ref]; !asked && ref.Name != "" {
 			t.fetched[ref] = nil
@@ -201,7 +201,7 @@ func (t *trace) fetch(ctx context.Context, refs []checks.Reference) error {
 }
 
 // find takes an object from the reading or from those fetched, nil if neither has it.
-func (t *trace) find(ref checks.Reference) *checks.Object {
+func (t *trace) find(ref model.Reference) *model.Object {
 	if o, ok := t.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 		return o
 	}
@@ -209,20 +209,20 @@ func (t *trace) find(ref checks.Reference) *checks.Object {
 }
 
 // fetchMissing reads those of the objects that the reading lacks.
-func (t *trace) fetchMissing(ctx context.Context, refs []checks.Reference) error {
-	return t.fetch(ctx, slices.DeleteFunc(refs, func(ref checks.Reference) bool { return t.find(ref) != nil }))
+func (t *trace) fetchMissing(ctx context.Context, refs []model.Reference) error {
+	return t.fetch(ctx, slices.DeleteFunc(refs, func(ref model.Reference) bool { return t.find(ref) != nil }))
 }
 
-func referenceIn(namespace string, ref checks.Value) checks.Reference {
-	return checks.Reference{GroupKind: checks.RefKind(ref), Namespace: namespace, Name: ref.Get("name").Text()}
+func referenceIn(namespace string, ref model.Value) model.Reference {
+	return model.Reference{GroupKind: model.RefKind(ref), Namespace: namespace, Name: ref.Get("name").Text()}
 }
 
-func generation(o *checks.Object) int {
+func generation(o *model.Object) int {
 	n, _ := o.Get("metadata", "generation").Int()
 	return n
 }
 
-func deleting(o *checks.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
+func deleting(o *model.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }
 
 // whilePaused turns a delay into one that lasts as long as a pause.
 func whilePaused(d Delay) Delay {
@@ -234,7 +234,7 @@ func whilePaused(d Delay) Delay {
 
 // unseen is the delay of an object whose controller reports only earlier generations.
 // An object that reports no generation at all has none.
-func unseen(o *checks.Object) Delay {
+func unseen(o *model.Object) Delay {
 	if o == nil {
 		return Delay{}
 	}
@@ -248,13 +248,13 @@ func unseen(o *checks.Object) Delay {
 	return notObserved(o)
 }
 
-func notObserved(o *checks.Object) Delay {
+func notObserved(o *model.Object) Delay {
 	return delay(Unseen, o, "NotObserved", "its controller has not seen generation %d yet", generation(o))
 }
 
 // editedAt is the latest time at which an object can have been edited. Writes of the status
 // count, because an edit that only removes a field leaves no time of its own.
-func (t *trace) editedAt(o *checks.Object) time.Time {
+func (t *trace) editedAt(o *model.Object) time.Time {
 	version := o.Get("metadata", "uid").Text() + "/" + o.Get("metadata", "generation").Text()
 	if generation(o) == 0 {
 		version += o.Get("metadata", "resourceVersion").Text()
@@ -275,7 +275,7 @@ func (t *trace) editedAt(o *checks.Object) time.Time {
 }
 
 // lastWrite is the latest time in managedFields, if that is after the given one.
-func lastWrite(o *checks.Object, at time.Time) time.Time {
+func lastWrite(o *model.Object, at time.Time) time.Time {
 	for _, entry := range o.Get("metadata", "managedFields").Items() {
 		if written := entry.Get("time").Time(); written.After(at) {
 			at = written

@@ -10,16 +10,16 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The tests in hack/controllers cover what running controllers can show. These cover
 // the limits of time, and what cannot be computed.
 
-func object(t *testing.T, text string) *checks.Object {
+func object(t *testing.T, text string) *model.Object {
 	var node yaml.Node
 	require.NoError(t, yaml.Unmarshal([]byte(text), &node))
-	return checks.NewObject(node.Content[0], checks.Origin{})
+	return model.NewObject(node.Content[0], model.Origin{})
 }
 
 var noon = time.Date(2026, 9, 20, 12, 0, 0, 0, time.UTC)
@@ -52,12 +52,12 @@ func upgraded(condition string) string {
 // stageAt traces the first of the objects, some time after noon.
 func stageAt(t *testing.T, tracer *Tracer, after time.Duration, texts ...string) Stage {
 	t.Helper()
-	var all []*checks.Object
+	var all []*model.Object
 	for _, text := range texts {
 		all = append(all, object(t, text))
 	}
-	in := Input{Snapshot: checks.NewBuilder().Snapshot().With(all...), Now: noon.Add(after), Pools: []Pool{{all[0], "shop"}}}
-	in.Fetch = func(context.Context, []checks.Reference, map[checks.GroupKind]string) (*checks.Snapshot, error) {
+	in := Input{Snapshot: model.NewBuilder().Snapshot().With(all...), Now: noon.Add(after), Pools: []Pool{{all[0], "shop"}}}
+	in.Fetch = func(context.Context, []model.Reference, map[model.GroupKind]string) (*model.Snapshot, error) {
 		return in.Snapshot, nil
 	}
 	got, err := tracer.Trace(t.Context(), in)

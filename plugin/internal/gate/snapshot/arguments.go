@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -16,7 +16,7 @@ import (
 // an excerpt beside it, which takes the place of a patch that the base cannot supply.
 
 // WithArguments annotates an object with the excerpts of its patches, unless they hold a secret.
-func WithArguments(o *checks.Object, secret func(text string) bool) *checks.Object {
+func WithArguments(o *model.Object, secret func(text string) bool) *model.Object {
 	excerpts := provider.PatchExcerpts(o.Kind, fieldsOf(o))
 	if len(excerpts) == 0 {
 		return o
@@ -28,7 +28,7 @@ func WithArguments(o *checks.Object, secret func(text string) bool) *checks.Obje
 	return manifest.Edited(o, func(root *yaml.Node) { format.Annotate(root, format.ArgumentsAnnotation, string(text)) })
 }
 
-func fieldsOf(o *checks.Object) func(path ...string) any {
+func fieldsOf(o *model.Object) func(path ...string) any {
 	return func(path ...string) any {
 		plain, _ := o.Get(path...).Plain() // a value that cannot be decoded sets no argument
 		return plain
@@ -38,8 +38,8 @@ func fieldsOf(o *checks.Object) func(path ...string) any {
 func isChecksum(text string) bool { return strings.HasPrefix(text, format.ChecksumPrefix) }
 
 // restoreArguments is for the checksums that are left after restoreChecksums. The input still has its markers.
-func (s *Opened) restoreArguments(input, base *checks.Snapshot) {
-	var restored []*checks.Object
+func (s *Opened) restoreArguments(input, base *model.Snapshot) {
+	var restored []*model.Object
 	for _, o := range s.Objects.All() {
 		if !o.Mentions(format.ChecksumPrefix) {
 			continue
@@ -51,7 +51,7 @@ func (s *Opened) restoreArguments(input, base *checks.Snapshot) {
 		}
 
 		if hidesArguments(o) {
-			s.NotEvaluated = append(s.NotEvaluated, checks.NotEvaluated{
+			s.NotEvaluated = append(s.NotEvaluated, model.NotEvaluated{
 				ID: "arguments", Object: o.Ref(),
 				Because: "the snapshot holds only checksums of new or edited patches or arguments, so the flags and feature gates in them were not checked",
 				How:     "check the manifests themselves, or use the preflight command",
@@ -64,7 +64,7 @@ func (s *Opened) restoreArguments(input, base *checks.Snapshot) {
 }
 
 // checksumsInBase lists by field what a base that is a snapshot too has left out of an object.
-func checksumsInBase(o *checks.Object, base *checks.Snapshot) map[string]string {
+func checksumsInBase(o *model.Object, base *model.Snapshot) map[string]string {
 	old, found := base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !found || !old.Mentions(format.ChecksumPrefix) {
 		return nil
@@ -79,7 +79,7 @@ func checksumsInBase(o *checks.Object, base *checks.Snapshot) map[string]string 
 	return checksums
 }
 
-func withExcerpts(o *checks.Object, annotation string, inBase map[string]string) *checks.Object {
+func withExcerpts(o *model.Object, annotation string, inBase map[string]string) *model.Object {
 	var excerpts map[string][]json.RawMessage
 	if json.Unmarshal([]byte(annotation), &excerpts) != nil {
 		return o
@@ -103,13 +103,13 @@ func withExcerpts(o *checks.Object, annotation string, inBase map[string]string)
 	})
 }
 
-func hidesArguments(o *checks.Object) bool {
+func hidesArguments(o *model.Object) bool {
 	if o.GroupKind() != manifest.ClusterClass {
 		return provider.HidesArguments(o.Kind, fieldsOf(o), isChecksum)
 	}
 
 	// A patch of a class may write any part of a configuration.
 	hides := false
-	manifest.Leaves(o.Get("spec", "patches"), func(v checks.Value) { hides = hides || isChecksum(v.Text()) })
+	manifest.Leaves(o.Get("spec", "patches"), func(v model.Value) { hides = hides || isChecksum(v.Text()) })
 	return hides
 }

@@ -8,21 +8,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 )
 
 // Opened is an input whose snapshots are ready to be compared with the base.
 type Opened struct {
 	// Objects have what the snapshots left out filled in from the base.
-	Objects *checks.Snapshot
+	Objects *model.Snapshot
 	// Base has what it left out, if it is a snapshot, filled in from the input.
-	Base *checks.Snapshot
+	Base *model.Snapshot
 	// NotEvaluated says what was assumed for that.
-	NotEvaluated []checks.NotEvaluated
+	NotEvaluated []model.NotEvaluated
 	// Unproven are the assumptions that a gate must not accept.
-	Unproven []checks.Problem
+	Unproven []model.Problem
 
 	// partial is set if an object lacks fields that the base could not supply.
 	partial bool
@@ -33,15 +33,15 @@ var dataKey = regexp.MustCompile(`(^|[/\\:])desired-\d+\.yaml$`)
 
 // Open prepares an input for a comparison with the base, which may be nil. Ordinary
 // manifests pass through unchanged.
-func Open(input, base *checks.Snapshot) (*Opened, error) {
+func Open(input, base *model.Snapshot) (*Opened, error) {
 	out := &Opened{Base: base}
 	if base == nil {
-		base = checks.NewBuilder().Snapshot()
+		base = model.NewBuilder().Snapshot()
 	}
 	if err := format.RequireAllParts(input.Every()); err != nil {
 		return nil, err
 	}
-	var stripped, old []*checks.Object
+	var stripped, old []*model.Object
 	for _, o := range input.All() {
 		version, marked := o.Annotation(format.VersionAnnotation)
 		if marked && version != format.Version && version != format.Unversioned {
@@ -66,11 +66,11 @@ func Open(input, base *checks.Snapshot) (*Opened, error) {
 
 // Unfounded reports whether a finding may come from the fields that a snapshot lacks.
 // Admission validates whole objects, and a Cluster together with its class.
-func (s *Opened) Unfounded(f checks.Finding) bool {
+func (s *Opened) Unfounded(f model.Finding) bool {
 	return s.partial && strings.HasPrefix(f.Rule, "admission/")
 }
 
-func (s *Opened) fillFormat1(objects []*checks.Object, base *checks.Snapshot) {
+func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
 	lacksFields := false
 	for i, o := range objects {
 		old, ok := base.Get(o.GroupKind(), o.Namespace, o.Name)
@@ -82,39 +82,39 @@ func (s *Opened) fillFormat1(objects []*checks.Object, base *checks.Snapshot) {
 		objects[i], lacksFields = whole, lacksFields || filled
 	}
 	s.Objects = s.Objects.With(objects...)
-	note := checks.NotEvaluated{
+	note := model.NotEvaluated{
 		ID:      "snapshot-fields",
 		Because: "the snapshot is from an older release and has no templates, variables, patches or bootstrap configuration, so changes to those were not evaluated",
 		How:     "run snapshot again with this version",
 	}
 	s.NotEvaluated = append(s.NotEvaluated, note)
 	if lacksFields || s.partial {
-		s.Unproven = append(s.Unproven, checks.Problem{Position: objects[0].Origin.At(1, 1), Evidence: note.ID, Message: note.Because, How: note.How})
+		s.Unproven = append(s.Unproven, model.Problem{Position: objects[0].Origin.At(1, 1), Evidence: note.ID, Message: note.Because, How: note.How})
 	}
 }
 
-func isMarked(o *checks.Object) bool {
+func isMarked(o *model.Object) bool {
 	_, marked := o.Annotation(format.VersionAnnotation)
 	return marked
 }
 
-func (s *Opened) restoreChecksums(base *checks.Snapshot) {
-	var matched []*checks.ObjectRef
+func (s *Opened) restoreChecksums(base *model.Snapshot) {
+	var matched []*model.ObjectRef
 	s.Objects, matched = desired.RestoreMatching(s.Objects, base)
 	if slices.ContainsFunc(base.All(), isMarked) {
-		var inBase []*checks.ObjectRef
+		var inBase []*model.ObjectRef
 		s.Base, inBase = desired.RestoreMatching(base, s.Objects)
 		matched = append(matched, inBase...)
 	}
 
-	listed := map[checks.Reference]bool{}
+	listed := map[model.Reference]bool{}
 	for _, ref := range matched {
 		if listed[ref.Reference()] {
 			continue
 		}
 		listed[ref.Reference()] = true
 
-		s.NotEvaluated = append(s.NotEvaluated, checks.NotEvaluated{
+		s.NotEvaluated = append(s.NotEvaluated, model.NotEvaluated{
 			ID: "snapshot-checksums", Object: ref,
 			Because: "scripts, files or credentials were assumed unchanged because their 16-bit checksums match, which misses 1 in 65,536 edits and any deliberate collision",
 			How:     "check the manifests themselves, or use the preflight command; --require-complete makes this fail",

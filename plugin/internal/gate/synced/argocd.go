@@ -4,42 +4,42 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
-	applicationKind    = checks.GroupKind{Group: "argoproj.io", Kind: "Application"}
-	applicationSetKind = checks.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
+	applicationKind    = model.GroupKind{Group: "argoproj.io", Kind: "Application"}
+	applicationSetKind = model.GroupKind{Group: "argoproj.io", Kind: "ApplicationSet"}
 )
 
 // argoResources are the objects that an Application manages, whatever its tracking method.
-func argoResources(o *checks.Object) []checks.Reference {
-	return lists.Map(o.Get("status", "resources").Items(), func(r checks.Value) checks.Reference {
-		kind := checks.GroupKind{Group: r.Get("group").Text(), Kind: r.Get("kind").Text()}
-		return checks.Reference{GroupKind: kind, Namespace: r.Get("namespace").Text(), Name: r.Get("name").Text()}
+func argoResources(o *model.Object) []model.Reference {
+	return lists.Map(o.Get("status", "resources").Items(), func(r model.Value) model.Reference {
+		kind := model.GroupKind{Group: r.Get("group").Text(), Kind: r.Get("kind").Text()}
+		return model.Reference{GroupKind: kind, Namespace: r.Get("namespace").Text(), Name: r.Get("name").Text()}
 	})
 }
 
-func argoUnits(s *checks.Snapshot) []*unit {
+func argoUnits(s *model.Snapshot) []*unit {
 	return lists.Map(s.List(applicationKind, ""), application)
 }
 
 // oneOrMany reads a field that is a list, under its plural, in an Application with several sources.
-func oneOrMany(v checks.Value, field string) []checks.Value {
+func oneOrMany(v model.Value, field string) []model.Value {
 	if many := v.Get(field + "s").Items(); len(many) > 0 {
 		return many
 	}
-	return []checks.Value{v.Get(field)}
+	return []model.Value{v.Get(field)}
 }
 
-func application(o *checks.Object) *unit {
+func application(o *model.Object) *unit {
 	u := &unit{Object: o}
 	sync, operation := o.Get("status", "sync"), o.Get("status", "operationState")
 	synced, phase := sync.Get("status").Text() == "Synced", operation.Get("phase").Text()
 	// sync.revision is what was compared. It was applied only if nothing differs.
-	var results []checks.Value
+	var results []model.Value
 	if synced {
 		results = append(results, sync)
 	}
@@ -62,7 +62,7 @@ func application(o *checks.Object) *unit {
 	}
 	for _, owner := range o.Get("metadata", "ownerReferences").Items() {
 		if owner.Get("kind").Text() == applicationSetKind.Kind {
-			set := checks.Reference{GroupKind: applicationSetKind, Namespace: o.Namespace, Name: owner.Get("name").Text()}
+			set := model.Reference{GroupKind: applicationSetKind, Namespace: o.Namespace, Name: owner.Get("name").Text()}
 			u.above, u.unrecorded = append(u.above, set), "comes from ApplicationSet "+set.Name+", which records no commit"
 		}
 	}
@@ -85,12 +85,12 @@ func application(o *checks.Object) *unit {
 }
 
 // sameSources ignores empty fields, which Argo CD drops when it copies a source.
-func sameSources(a, b []checks.Value) bool {
-	return slices.EqualFunc(a, b, func(a, b checks.Value) bool { return contains(a, b) && contains(b, a) })
+func sameSources(a, b []model.Value) bool {
+	return slices.EqualFunc(a, b, func(a, b model.Value) bool { return contains(a, b) && contains(b, a) })
 }
 
 // contains reports whether a has every value that b sets.
-func contains(a, b checks.Value) bool {
+func contains(a, b model.Value) bool {
 	for key, field := range b.Fields() {
 		if !contains(a.Get(key), field) {
 			return false

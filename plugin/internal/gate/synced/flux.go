@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -13,38 +13,38 @@ import (
 const sourceGroup = "source.toolkit.fluxcd.io"
 
 var (
-	kustomizationKind = checks.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
-	releaseKind       = checks.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
-	chartKind         = checks.GroupKind{Group: sourceGroup, Kind: "HelmChart"}
-	repositoryKind    = checks.GroupKind{Group: sourceGroup, Kind: "GitRepository"}
-	artifactKind      = checks.GroupKind{Group: sourceGroup, Kind: "OCIRepository"}
+	kustomizationKind = model.GroupKind{Group: "kustomize.toolkit.fluxcd.io", Kind: "Kustomization"}
+	releaseKind       = model.GroupKind{Group: "helm.toolkit.fluxcd.io", Kind: "HelmRelease"}
+	chartKind         = model.GroupKind{Group: sourceGroup, Kind: "HelmChart"}
+	repositoryKind    = model.GroupKind{Group: sourceGroup, Kind: "GitRepository"}
+	artifactKind      = model.GroupKind{Group: sourceGroup, Kind: "OCIRepository"}
 )
 
 // Kinds are those that Check reads, by the name of their resource.
-func Kinds() map[string]checks.GroupKind {
-	return map[string]checks.GroupKind{
+func Kinds() map[string]model.GroupKind {
+	return map[string]model.GroupKind{
 		"kustomizations": kustomizationKind, "helmreleases": releaseKind, "helmcharts": chartKind,
 		"gitrepositories": repositoryKind, "ocirepositories": artifactKind, "applications": applicationKind,
 	}
 }
 
 // Dispensable reports whether Check can do without a kind. The role of earlier releases lacks it.
-func Dispensable(kind checks.GroupKind) bool { return kind == artifactKind }
+func Dispensable(kind model.GroupKind) bool { return kind == artifactKind }
 
 // fluxOwners reads the labels that Flux puts on what it applies.
-func fluxOwners(o *checks.Object) []checks.Reference {
-	var out []checks.Reference
-	for _, kind := range []checks.GroupKind{kustomizationKind, releaseKind} {
+func fluxOwners(o *model.Object) []model.Reference {
+	var out []model.Reference
+	for _, kind := range []model.GroupKind{kustomizationKind, releaseKind} {
 		if name, ok := o.Label(kind.Group + "/name"); ok {
 			namespace, _ := o.Label(kind.Group + "/namespace")
-			out = append(out, checks.Reference{GroupKind: kind, Namespace: namespace, Name: name})
+			out = append(out, model.Reference{GroupKind: kind, Namespace: namespace, Name: name})
 		}
 	}
 	return out
 }
 
 // Namespaces are those of the Flux objects that applied the objects.
-func Namespaces(objects []*checks.Object) []string {
+func Namespaces(objects []*model.Object) []string {
 	var out []string
 	for _, o := range objects {
 		for _, ref := range fluxOwners(o) {
@@ -57,7 +57,7 @@ func Namespaces(objects []*checks.Object) []string {
 // AttemptedID is the commit that an object's Kustomization applies now, or the digest of an
 // artifact that names none. It is "" if the Kustomization is not among the units, or shows neither.
 // Flux records an attempt before it writes anything.
-func AttemptedID(units *checks.Snapshot, o *checks.Object) string {
+func AttemptedID(units *model.Snapshot, o *model.Object) string {
 	for _, ref := range fluxOwners(o) {
 		owner, found := units.Get(ref.GroupKind, ref.Namespace, ref.Name)
 		if !found || ref.GroupKind != kustomizationKind {
@@ -76,7 +76,7 @@ func AttemptedID(units *checks.Snapshot, o *checks.Object) string {
 }
 
 // originOf is the commit from which an OCI artifact was built, "" if none is known.
-func originOf(units *checks.Snapshot, revision string) string {
+func originOf(units *model.Snapshot, revision string) string {
 	for _, repository := range units.List(artifactKind, "") {
 		if artifact := repository.Get("status", "artifact"); artifact.Get("revision").Text() == revision {
 			return idOf(artifact.Get("metadata", originRevision).Text())
@@ -85,7 +85,7 @@ func originOf(units *checks.Snapshot, revision string) string {
 	return ""
 }
 
-func fluxUnits(s *checks.Snapshot) []*unit {
+func fluxUnits(s *model.Snapshot) []*unit {
 	var out []*unit
 	for _, o := range s.List(kustomizationKind, "") {
 		out = append(out, kustomization(s, o))
@@ -100,13 +100,13 @@ func fluxUnits(s *checks.Snapshot) []*unit {
 }
 
 // unobserved reports whether the controller has yet to finish with the latest spec.
-func unobserved(o *checks.Object) bool {
+func unobserved(o *model.Object) bool {
 	observed, _ := o.Get("status", "observedGeneration").Int()
 	generation, _ := o.Get("metadata", "generation").Int()
 	return observed < generation
 }
 
-func fluxUnit(o *checks.Object) *unit {
+func fluxUnit(o *model.Object) *unit {
 	u := &unit{Object: o}
 	ready := conditions.Of(o).Get("Ready")
 	u.suspended = poolspec.IsTrue(o.Get("spec", "suspend"))
@@ -126,23 +126,23 @@ func fluxUnit(o *checks.Object) *unit {
 }
 
 // addSource gives a unit the source that a reference names, and the revisions that it has applied.
-func (u *unit) addSource(all *checks.Snapshot, ref checks.Value, applied ...string) *source {
+func (u *unit) addSource(all *model.Snapshot, ref model.Value, applied ...string) *source {
 	s := source{applied: present(applied...)}
-	s.object.GroupKind = checks.GroupKind{Group: sourceGroup, Kind: ref.Get("kind").Text()}
+	s.object.GroupKind = model.GroupKind{Group: sourceGroup, Kind: ref.Get("kind").Text()}
 	s.object.Namespace, s.object.Name = cmp.Or(ref.Get("namespace").Text(), u.Namespace), ref.Get("name").Text()
 	s.repository = title(s.object)
 	s.commitless = s.object.Kind == "HelmRepository" || s.object.Kind == "Bucket"
 	if o, found := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name); found {
 		s.read(o)
 	} else {
-		s.unreadable = slices.ContainsFunc(all.Problems(), func(p checks.Problem) bool { return p.Kind == s.object.GroupKind })
+		s.unreadable = slices.ContainsFunc(all.Problems(), func(p model.Problem) bool { return p.Kind == s.object.GroupKind })
 	}
 	u.sources, u.above = append(u.sources, s), append(u.above, s.object)
 	return &u.sources[len(u.sources)-1]
 }
 
 // read takes what a GitRepository or OCIRepository says.
-func (s *source) read(o *checks.Object) {
+func (s *source) read(o *model.Object) {
 	ref, artifact := o.Get("spec", "ref"), o.Get("status", "artifact")
 	s.repository, s.latest = repositoryOf(o.Get("spec", "url").Text()), artifact.Get("revision").Text()
 	for _, field := range []string{"commit", "digest", "name", "semver", "tag", "branch"} { // in Flux's order of precedence
@@ -181,7 +181,7 @@ func failure(c conditions.Condition) string {
 // originRevision is the annotation of an OCI artifact that names the commit from which it was built.
 const originRevision = "org.opencontainers.image.revision"
 
-func kustomization(s *checks.Snapshot, o *checks.Object) *unit {
+func kustomization(s *model.Snapshot, o *model.Object) *unit {
 	u, status := fluxUnit(o), o.Get("status")
 	var revisions []string
 	// Health checks run after the apply and before lastAppliedRevision is set. They may wait
@@ -211,7 +211,7 @@ func kustomization(s *checks.Snapshot, o *checks.Object) *unit {
 }
 
 // chart is applied once it is built. A failed build records the revision too, and keeps the old artifact.
-func chart(s *checks.Snapshot, o *checks.Object) *unit {
+func chart(s *model.Snapshot, o *model.Object) *unit {
 	u := fluxUnit(o)
 	u.addSource(s, o.Get("spec", "sourceRef"), o.Get("status", "observedSourceArtifactRevision").Text())
 	u.neverApplied = !o.Get("status", "artifact").Exists()
@@ -222,7 +222,7 @@ func chart(s *checks.Snapshot, o *checks.Object) *unit {
 }
 
 // healthCheck is the condition which shows that the last attempt got as far as its health checks.
-func healthCheck(o *checks.Object) (conditions.Condition, bool) {
+func healthCheck(o *model.Object) (conditions.Condition, bool) {
 	if ready := conditions.Of(o).Get("Ready"); ready.Reason == "HealthCheckFailed" {
 		return ready, true
 	}
@@ -232,13 +232,13 @@ func healthCheck(o *checks.Object) (conditions.Condition, bool) {
 
 // release has no revision of its own: its spec comes from a parent, its chart from a HelmChart
 // or an OCIRepository.
-func release(s *checks.Snapshot, o *checks.Object) *unit {
+func release(s *model.Snapshot, o *model.Object) *unit {
 	u, status, ready := fluxUnit(o), o.Get("status"), conditions.Of(o).Get("Ready")
 	var outdated bool
 	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == artifactKind.Kind {
 		outdated = u.addArtifact(s, ref)
 	} else {
-		name := checks.Reference{GroupKind: chartKind}
+		name := model.Reference{GroupKind: chartKind}
 		name.Namespace, name.Name, _ = strings.Cut(status.Get("helmChart").Text(), "/")
 		if ref.Get("kind").Text() == chartKind.Kind {
 			name.Namespace, name.Name = cmp.Or(ref.Get("namespace").Text(), o.Namespace), ref.Get("name").Text()
@@ -260,7 +260,7 @@ func release(s *checks.Snapshot, o *checks.Object) *unit {
 }
 
 // addArtifact gives a release its OCIRepository, and reports whether it has installed another digest.
-func (u *unit) addArtifact(all *checks.Snapshot, ref checks.Value) (outdated bool) {
+func (u *unit) addArtifact(all *model.Snapshot, ref model.Value) (outdated bool) {
 	s := u.addSource(all, ref)
 	s.behind = false
 	if s.latest == "" {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Commit is a full or abbreviated commit id, in lower case.
@@ -99,16 +99,16 @@ type Follower struct {
 	Relate func(id string) Relation
 
 	// reached are the objects that have shown the commit, and later the ids that they showed after it.
-	reached map[checks.Reference]bool
+	reached map[model.Reference]bool
 	later   map[string]bool
 }
 
 // Input is one reading.
 type Input struct {
 	// Snapshot holds the objects of Flux and Argo CD.
-	Snapshot *checks.Snapshot
+	Snapshot *model.Snapshot
 	// Objects are the pools and their inputs.
-	Objects []*checks.Object
+	Objects []*model.Object
 	Scope   Scope
 	Now     time.Time
 }
@@ -160,7 +160,7 @@ func (f *Follower) Check(in Input) (Answer, error) {
 // same objects, Flux keeps only the latest.
 func (f *Follower) learnOrder(units []*unit) {
 	if f.later == nil {
-		f.reached, f.later = map[checks.Reference]bool{}, map[string]bool{}
+		f.reached, f.later = map[model.Reference]bool{}, map[string]bool{}
 	}
 	for _, u := range units {
 		for _, s := range u.sources {

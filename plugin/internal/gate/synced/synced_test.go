@@ -8,17 +8,17 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 var commits = strings.NewReplacer("OLD", strings.Repeat("a", 40), "NEW", strings.Repeat("b", 40), "LATER", strings.Repeat("c", 40))
 
-func objects(t *testing.T, documents ...string) []*checks.Object {
-	var out []*checks.Object
+func objects(t *testing.T, documents ...string) []*model.Object {
+	var out []*model.Object
 	for _, text := range documents {
 		var node yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(commits.Replace(text)), &node))
-		out = append(out, checks.NewObject(node.Content[0], checks.Origin{}))
+		out = append(out, model.NewObject(node.Content[0], model.Origin{}))
 	}
 	return out
 }
@@ -89,7 +89,7 @@ status: {observedGeneration: 1, observedSourceArtifactRevision: "main@sha1:`+com
 
 func ask(t *testing.T, f *Follower, scope Scope, pools []string, units ...string) Answer {
 	t.Helper()
-	got, err := f.Check(Input{Snapshot: checks.NewBuilder().Snapshot().With(objects(t, units...)...), Objects: objects(t, pools...), Scope: scope})
+	got, err := f.Check(Input{Snapshot: model.NewBuilder().Snapshot().With(objects(t, units...)...), Objects: objects(t, pools...), Scope: scope})
 	require.NoError(t, err)
 	return got
 }

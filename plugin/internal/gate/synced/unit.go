@@ -7,17 +7,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 )
 
 // unit is a Flux or Argo CD object that applies sources.
 type unit struct {
-	*checks.Object
+	*model.Object
 	sources []source
 	// above are the other objects whose edits change what it applies: its source, its
 	// HelmChart, its ApplicationSet or the ConfigMaps with its values.
-	above []checks.Reference
+	above []model.Reference
 	// busy says why the unit's own latest spec is not applied yet, "" if it is.
 	busy string
 	// unrecorded names an input of which the status does not say whether it is applied.
@@ -29,7 +29,7 @@ type unit struct {
 	trouble string
 }
 
-func title(ref checks.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
+func title(ref model.Reference) string { return ref.Kind + " " + ref.Namespace + "/" + ref.Name }
 
 func (u *unit) String() string { return title(u.Reference()) }
 
@@ -52,7 +52,7 @@ type source struct {
 	applied []string
 
 	// The rest is about the object of a Flux source.
-	object     checks.Reference
+	object     model.Reference
 	unreadable bool
 	// latest is the revision of its artifact. Behind is true if the unit has applied another.
 	latest string
@@ -92,15 +92,15 @@ func present(revisions ...string) []string {
 
 // graph knows which unit applies what.
 type graph struct {
-	snapshot *checks.Snapshot
+	snapshot *model.Snapshot
 	units    []*unit
-	byName   map[checks.Reference]*unit
+	byName   map[model.Reference]*unit
 	// listing has the Applications that list an object.
-	listing map[checks.Reference][]*unit
+	listing map[model.Reference][]*unit
 }
 
-func newGraph(s *checks.Snapshot) *graph {
-	g := &graph{snapshot: s, units: append(fluxUnits(s), argoUnits(s)...), byName: map[checks.Reference]*unit{}, listing: map[checks.Reference][]*unit{}}
+func newGraph(s *model.Snapshot) *graph {
+	g := &graph{snapshot: s, units: append(fluxUnits(s), argoUnits(s)...), byName: map[model.Reference]*unit{}, listing: map[model.Reference][]*unit{}}
 	for _, u := range g.units {
 		g.byName[u.Reference()] = u
 		for _, ref := range argoResources(u.Object) {
@@ -111,7 +111,7 @@ func newGraph(s *checks.Snapshot) *graph {
 }
 
 // delivering finds the units that apply the objects, and those that apply these units or their sources.
-func (g *graph) delivering(objects ...*checks.Object) []*unit {
+func (g *graph) delivering(objects ...*model.Object) []*unit {
 	var out []*unit
 	taken := map[*unit]bool{nil: true}
 	var queue []*unit
@@ -132,7 +132,7 @@ func (g *graph) delivering(objects ...*checks.Object) []*unit {
 }
 
 // appliers are the units that apply an object, which is nil if only its name is known.
-func (g *graph) appliers(ref checks.Reference, o *checks.Object) []*unit {
+func (g *graph) appliers(ref model.Reference, o *model.Object) []*unit {
 	out := slices.Clone(g.listing[ref])
 	if o != nil {
 		for _, owner := range fluxOwners(o) {

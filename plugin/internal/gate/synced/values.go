@@ -11,29 +11,29 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // ConfigMaps lists those from which the units that deliver the objects take values. Check can
 // tell more if its snapshot has them.
-func ConfigMaps(units *checks.Snapshot, objects []*checks.Object) []checks.Reference {
-	above := lists.Concat(newGraph(units).delivering(objects...), func(u *unit) []checks.Reference { return u.above })
-	return lists.Distinct(lists.Filter(above, func(ref checks.Reference) bool { return ref.GroupKind == manifest.ConfigMap }))
+func ConfigMaps(units *model.Snapshot, objects []*model.Object) []model.Reference {
+	above := lists.Concat(newGraph(units).delivering(objects...), func(u *unit) []model.Reference { return u.above })
+	return lists.Distinct(lists.Filter(above, func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap }))
 }
 
 // configMapsIn reads a valuesFrom or a substituteFrom. Secrets are never read.
-func (u *unit) configMapsIn(from checks.Value) []checks.Reference {
-	return lists.Pick(from.Items(), func(item checks.Value) (checks.Reference, bool) {
-		ref := checks.Reference{GroupKind: manifest.ConfigMap, Namespace: u.Namespace, Name: item.Get("name").Text()}
+func (u *unit) configMapsIn(from model.Value) []model.Reference {
+	return lists.Pick(from.Items(), func(item model.Value) (model.Reference, bool) {
+		ref := model.Reference{GroupKind: manifest.ConfigMap, Namespace: u.Namespace, Name: item.Get("name").Text()}
 		return ref, item.Get("kind").Text() == ref.Kind
 	})
 }
 
 // compareValues finds out whether a release has the values that its valuesFrom gives now. By
 // default, helm-controller notices an edit of them only at the release's next interval.
-func (u *unit) compareValues(all *checks.Snapshot) {
+func (u *unit) compareValues(all *model.Snapshot) {
 	from := u.Get("spec", "valuesFrom")
 	if len(from.Items()) == 0 {
 		return
@@ -50,7 +50,7 @@ func (u *unit) compareValues(all *checks.Snapshot) {
 }
 
 // mergedValues are those of a HelmRelease, by the code that helm-controller uses.
-func mergedValues(all *checks.Snapshot, release *checks.Object) (map[string]any, error) {
+func mergedValues(all *model.Snapshot, release *model.Object) (map[string]any, error) {
 	var inline map[string]any
 	var refs []meta.ValuesReference
 	spec := release.Get("spec")
@@ -63,7 +63,7 @@ func mergedValues(all *checks.Snapshot, release *checks.Object) (map[string]any,
 // configMapClient serves a snapshot to Flux's library, which only calls Get.
 type configMapClient struct {
 	client.Client
-	all *checks.Snapshot
+	all *model.Snapshot
 }
 
 // errUnread is no NotFound, which would let the library skip an optional reference.

@@ -1,9 +1,9 @@
 package verdict
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -19,25 +19,25 @@ func KeyOf(r *rollout.Rollout) Key {
 }
 
 // DefinitionOf names the object in which a pool is written.
-func DefinitionOf(r *rollout.Rollout) checks.Reference {
+func DefinitionOf(r *rollout.Rollout) model.Reference {
 	switch {
 	case r.Kind == manifest.NodePool.Kind:
-		return checks.Reference{GroupKind: manifest.NodePool, Namespace: r.Namespace, Name: r.Name}
+		return model.Reference{GroupKind: manifest.NodePool, Namespace: r.Namespace, Name: r.Name}
 	case r.Group == "":
 		return ClusterOf(r)
 	}
-	return checks.Reference{GroupKind: checks.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
+	return model.Reference{GroupKind: model.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
 }
 
 // NodePoolOf names the NodePool that a verdict is about.
-func NodePoolOf(n predict.Change) checks.Reference {
-	return checks.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}
+func NodePoolOf(n predict.Change) model.Reference {
+	return model.Reference{GroupKind: manifest.NodePool, Namespace: n.Namespace, Name: n.Name}
 }
 
 // ClusterOf names the Cluster or HostedCluster of a pool.
-func ClusterOf(r *rollout.Rollout) checks.Reference {
+func ClusterOf(r *rollout.Rollout) model.Reference {
 	if r.Kind == manifest.NodePool.Kind {
-		return checks.Reference{GroupKind: manifest.HostedCluster, Namespace: r.Namespace, Name: r.Cluster}
+		return model.Reference{GroupKind: manifest.HostedCluster, Namespace: r.Namespace, Name: r.Cluster}
 	}
-	return checks.Reference{GroupKind: manifest.Cluster, Namespace: r.Namespace, Name: r.Cluster}
+	return model.Reference{GroupKind: manifest.Cluster, Namespace: r.Namespace, Name: r.Cluster}
 }

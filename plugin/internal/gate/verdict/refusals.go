@@ -3,23 +3,23 @@ package verdict
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Decide marks the Clusters whose change the findings refuse. It returns the rollouts joined with
 // the Clusters' upgrade plans, so that a pool has one verdict.
-func Decide(clusters []upgrade.Judged, rollouts []rollout.Rollout, findings []checks.Finding) []rollout.Rollout {
-	errorsOf := map[checks.ObjectRef][]checks.Finding{}
+func Decide(clusters []upgrade.Judged, rollouts []rollout.Rollout, findings []model.Finding) []rollout.Rollout {
+	errorsOf := map[model.ObjectRef][]model.Finding{}
 	for _, f := range findings {
-		if f.Object != nil && f.Severity == checks.Error {
+		if f.Object != nil && f.Severity == model.Error {
 			errorsOf[*f.Object] = append(errorsOf[*f.Object], f)
 		}
 	}
 
-	files := map[checks.ObjectRef][]string{}
+	files := map[model.ObjectRef][]string{}
 	for _, c := range clusters {
 		if ref := *c.New.Ref(); len(errorsOf[ref]) > 0 {
 			files[ref] = append(files[ref], c.New.Origin.File)
@@ -29,14 +29,14 @@ func Decide(clusters []upgrade.Judged, rollouts []rollout.Rollout, findings []ch
 	for i := range clusters {
 		c := &clusters[i]
 		ref := *c.New.Ref()
-		c.Judge(lists.Filter(errorsOf[ref], func(f checks.Finding) bool { return !aboutNamesake(f, c, files[ref]) }))
+		c.Judge(lists.Filter(errorsOf[ref], func(f model.Finding) bool { return !aboutNamesake(f, c, files[ref]) }))
 	}
 	return upgrade.Join(clusters, rollouts)
 }
 
 // aboutNamesake reports whether an error is about another Cluster of the same name, in
 // another folder or management cluster. Files are those of all Clusters of that name.
-func aboutNamesake(f checks.Finding, c *upgrade.Judged, files []string) bool {
+func aboutNamesake(f model.Finding, c *upgrade.Judged, files []string) bool {
 	if f.Folder != "" {
 		return f.Folder != c.Folder
 	}

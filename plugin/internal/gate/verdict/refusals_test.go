@@ -5,13 +5,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestAnErrorAboutANamesake(t *testing.T) {
-	judged := &upgrade.Judged{Change: &topology.Change{New: &topology.Cluster{Object: &checks.Object{Origin: checks.Origin{File: "a.yaml"}}}}}
+	judged := &upgrade.Judged{Change: &topology.Change{New: &topology.Cluster{Object: &model.Object{Origin: model.Origin{File: "a.yaml"}}}}}
 	judged.Folder = "east"
 	for name, c := range map[string]struct {
 		folder, file string
@@ -24,7 +24,7 @@ func TestAnErrorAboutANamesake(t *testing.T) {
 		"in a patch":                     {"", "patch.yaml", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			finding := checks.Finding{Folder: c.folder, Position: checks.Position{File: c.file}}
+			finding := model.Finding{Folder: c.folder, Position: model.Position{File: c.file}}
 			assert.Equal(t, c.want, aboutNamesake(finding, judged, []string{"a.yaml", "b.yaml"}))
 		})
 	}

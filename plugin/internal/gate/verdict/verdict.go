@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -28,7 +28,7 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 
 // OfNodePool converts the verdict about a NodePool. The first side that has the NodePool
 // supplies its HostedCluster and its autoscaling maximum; a side may be nil.
-func OfNodePool(n predict.Change, sides ...*checks.Snapshot) Pool {
+func OfNodePool(n predict.Change, sides ...*model.Snapshot) Pool {
 	r := &rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name,
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), Field: n.Field,
@@ -98,7 +98,7 @@ func (p Pool) recordReason(to Revision) {
 }
 
 // Join lists the verdicts of the rules in one form, NodePools last.
-func Join(rollouts []rollout.Rollout, nodePools []predict.Change, sides ...*checks.Snapshot) []Pool {
+func Join(rollouts []rollout.Rollout, nodePools []predict.Change, sides ...*model.Snapshot) []Pool {
 	out := make([]Pool, 0, len(rollouts)+len(nodePools))
 	for i := range rollouts {
 		out = append(out, Of(&rollouts[i]))

@@ -5,17 +5,17 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestNodePoolSurvivesConversion(t *testing.T) {
 	machines := 3
 	n := predict.Change{
 		Namespace: "clusters", Name: "workers", Change: "update", Rolls: nodepool.Yes, How: "Replace", Machines: &machines, ScaledDown: 1,
-		Inputs: []checks.Reference{{Name: "config"}}, Reasons: []string{"a", "b"}, Cause: "b", Allowed: "planned", Upgrade: "u", Forecast: &nodepool.Forecast{},
+		Inputs: []model.Reference{{Name: "config"}}, Reasons: []string{"a", "b"}, Cause: "b", Allowed: "planned", Upgrade: "u", Forecast: &nodepool.Forecast{},
 	}
 	rollouts, nodePools := Split(Join([]rollout.Rollout{{Name: "md-0"}}, []predict.Change{n}, nil))
 	assert.Equal(t, []rollout.Rollout{{Name: "md-0"}}, rollouts)

@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
@@ -29,7 +29,7 @@ type argoGate struct {
 	// instance is nil unless the address is that of a Service.
 	instance *inspect.ArgoCD
 	// app and project are nil if Argo CD runs in another cluster.
-	app, project *checks.Object
+	app, project *model.Object
 }
 
 func (e *examination) examineArgoCD(ctx context.Context) {
@@ -158,7 +158,7 @@ func (a *argoGate) checkLastSync() error {
 }
 
 func (a *argoGate) checkProject(ctx context.Context) (err error) {
-	ref := checks.Reference{GroupKind: checks.GroupKind{Group: a.Target.Group, Kind: "AppProject"}, Namespace: a.home(), Name: a.app.Get("spec", "project").Text()}
+	ref := model.Reference{GroupKind: model.GroupKind{Group: a.Target.Group, Kind: "AppProject"}, Namespace: a.home(), Name: a.app.Get("spec", "project").Text()}
 	if a.project, err = a.Read(ctx, ref); err != nil {
 		return err
 	} else if a.project == nil {
@@ -166,7 +166,7 @@ func (a *argoGate) checkProject(ctx context.Context) (err error) {
 		return nil
 	}
 	// Negated destinations are left to Argo CD, which names them in the sync's error.
-	permitted := slices.ContainsFunc(a.project.Get("spec", "destinations").Items(), func(destination checks.Value) bool {
+	permitted := slices.ContainsFunc(a.project.Get("spec", "destinations").Items(), func(destination model.Value) bool {
 		pattern := destination.Get("namespace").Text()
 		return strings.HasPrefix(pattern, "!") || matches(pattern, a.Job.Namespace)
 	})

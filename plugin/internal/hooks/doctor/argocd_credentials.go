@@ -13,8 +13,8 @@ import (
 
 	"k8s.io/client-go/util/cert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
@@ -68,20 +68,20 @@ func (a *argoGate) checkRole(token claims, file mount, fix string) {
 		a.problem(fmt.Sprintf("the token in %s belongs to project %s, and the Application to %s", file, project, a.project.Name), fix)
 		return
 	}
-	roles := lists.Filter(a.project.Get("spec", "roles").Items(), func(role checks.Value) bool { return role.Get("name").Text() == name })
+	roles := lists.Filter(a.project.Get("spec", "roles").Items(), func(role model.Value) bool { return role.Get("name").Text() == name })
 	if len(roles) == 0 {
 		a.problem(fmt.Sprintf("project %s has no role %s, which the token in %s belongs to", project, name, file), "create the role and a new token, as preflight init prints it")
 		return
 	}
 	issued := slices.Concat(roles[0].Get("jwtTokens").Items(), a.project.Get("status", "jwtTokensByRole", name, "items").Items())
-	if token.ID != "" && !slices.ContainsFunc(issued, func(t checks.Value) bool { return t.Get("id").Text() == token.ID }) {
+	if token.ID != "" && !slices.ContainsFunc(issued, func(t model.Value) bool { return t.Get("id").Text() == token.ID }) {
 		a.problem("the token in "+file.String()+" was revoked", fix)
 	}
 	object := a.app.Name
 	if a.app.Namespace != a.home() {
 		object = a.app.Namespace + "/" + object
 	}
-	if !slices.ContainsFunc(roles[0].Get("policies").Items(), func(policy checks.Value) bool { return allowsGet(policy.Text(), project+"/"+object) }) {
+	if !slices.ContainsFunc(roles[0].Get("policies").Items(), func(policy model.Value) bool { return allowsGet(policy.Text(), project+"/"+object) }) {
 		a.problem(fmt.Sprintf("role %s of project %s may not get the Application", name, project),
 			fmt.Sprintf("run argocd proj role add-policy %s %s --action get --permission allow --object %s", project, name, object))
 	}

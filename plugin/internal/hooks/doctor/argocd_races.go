@@ -10,7 +10,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -125,10 +125,10 @@ func (a *argoGate) syncedWithoutBarriers() bool {
 func (a *argoGate) checkWaves() {
 	var early []string
 	for _, resource := range a.app.Get("status", "resources").Items() {
-		kind := checks.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
+		kind := model.GroupKind{Group: resource.Get("group").Text(), Kind: resource.Get("kind").Text()}
 		shapesMachines := kinds.Describes(kind) && kinds.Purpose(kind) == ""
 		if shapesMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
-			ref := checks.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
+			ref := model.Reference{GroupKind: kind, Namespace: resource.Get("namespace").Text(), Name: resource.Get("name").Text()}
 			early = append(early, describe(ref))
 		}
 	}

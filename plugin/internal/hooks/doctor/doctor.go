@@ -11,7 +11,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
@@ -88,7 +88,7 @@ type examination struct {
 	check string
 	// gates are all known ones. covered are the units that some preflight looks at.
 	gates   []Gate
-	covered map[checks.Reference]bool
+	covered map[model.Reference]bool
 	// jobs are those of the cluster, followed by those of the files.
 	jobs []batchv1.Job
 	// approvalsDir must be in the artifacts of Flux.

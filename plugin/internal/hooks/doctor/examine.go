@@ -10,9 +10,9 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -22,7 +22,7 @@ import (
 type Options struct {
 	// Target is the gated Kustomization or Application, whose namespace may be empty.
 	// Without a name, all are examined, and so is what delivers machines without a gate.
-	Target checks.Reference
+	Target model.Reference
 	// Namespace limits the search for Jobs.
 	Namespace string
 	// Jobs are manifests. Each stands in for a Job that the cluster does not have yet.
@@ -39,7 +39,7 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	}
 	jobs := slices.Concat(live.Items, o.Jobs)
 	shared := examination{
-		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), covered: map[checks.Reference]bool{}, approvalsDir: o.ApprovalsDir,
+		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), covered: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
 		deliveries: sync.OnceValues(func() (*hooks.Deliveries, error) { return hooks.ReadDeliveries(ctx, cluster.Objects) }),
 	}
 	report := &Report{}
@@ -108,11 +108,11 @@ func (e *examination) checkCoverage(ctx context.Context) error {
 	return nil
 }
 
-func (e *examination) hasGate(ref checks.Reference) bool {
+func (e *examination) hasGate(ref model.Reference) bool {
 	return slices.ContainsFunc(e.gates, func(g Gate) bool { return g.guards(ref) })
 }
 
-func initCommand(ref checks.Reference) string {
+func initCommand(ref model.Reference) string {
 	switch ref.GroupKind {
 	case manifest.HelmRelease:
 		return "gate the Kustomization that applies it"
@@ -125,7 +125,7 @@ func initCommand(ref checks.Reference) string {
 // gatesOf returns one gate for each gated object, from the first Job that names it.
 func gatesOf(jobs []batchv1.Job) []Gate {
 	all := lists.Pick(jobs, gateOf)
-	gates := lists.Map(lists.Groups(all, func(g Gate) checks.Reference { return g.Target }), func(same []Gate) Gate { return same[0] })
+	gates := lists.Map(lists.Groups(all, func(g Gate) model.Reference { return g.Target }), func(same []Gate) Gate { return same[0] })
 	slices.SortFunc(gates, func(a, b Gate) int { return cmp.Compare(describe(a.Target), describe(b.Target)) })
 	return gates
 }

@@ -14,9 +14,9 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -25,9 +25,9 @@ import (
 // fluxGate is the examination of a gated Kustomization.
 type fluxGate struct {
 	*examination
-	target, source *checks.Object
+	target, source *model.Object
 	// runner is the Kustomization that runs the Job.
-	runner checks.Reference
+	runner model.Reference
 }
 
 func (e *examination) examineFlux(ctx context.Context) {
@@ -83,12 +83,12 @@ func (f *fluxGate) isRecreated() bool {
 	return cmp.Or(f.Job.Annotations[force], f.Job.Labels[force]) == "enabled"
 }
 
-func (f *fluxGate) checkRunner(runner *checks.Object) {
+func (f *fluxGate) checkRunner(runner *model.Object) {
 	name, spec := describe(f.runner), runner.Get("spec")
 	if own := hooks.SourceOf(runner); own != f.source.Reference() {
 		f.problem(name+" uses "+describe(own)+", so dependsOn does not compare revisions", "set its sourceRef to "+describe(f.source.Reference()))
 	}
-	waitsForJob := slices.ContainsFunc(spec.Get("healthChecks").Items(), func(check checks.Value) bool {
+	waitsForJob := slices.ContainsFunc(spec.Get("healthChecks").Items(), func(check model.Value) bool {
 		return check.Get("kind").Text() == "Job" && check.Get("name").Text() == f.Job.Name
 	})
 	if !manifest.True(spec.Get("wait")) && !waitsForJob {
@@ -117,7 +117,7 @@ func (f *fluxGate) installation(ctx context.Context) (*inspect.Flux, error) {
 	return f.Flux(ctx, cmp.Or(publisher.Namespace, install.FluxNamespace), f.source)
 }
 
-func (f *fluxGate) checkController(ctx context.Context, runner *checks.Object) error {
+func (f *fluxGate) checkController(ctx context.Context, runner *model.Object) error {
 	flux, err := f.installation(ctx)
 	if err != nil {
 		return err
@@ -196,7 +196,7 @@ func (f *fluxGate) checkSources(ctx context.Context) error {
 }
 
 // sources returns the sources and HelmCharts of the gated Kustomization and its nested units.
-func (f *fluxGate) sources(ctx context.Context) ([]*checks.Object, error) {
+func (f *fluxGate) sources(ctx context.Context) ([]*model.Object, error) {
 	units, err := hooks.UnitsOf(ctx, f.Read, f.target)
 	if err != nil {
 		return nil, err
@@ -205,10 +205,10 @@ func (f *fluxGate) sources(ctx context.Context) ([]*checks.Object, error) {
 	for _, unit := range units {
 		if chart := unit.Get("status", "helmChart").Text(); chart != "" {
 			namespace, name := splitName(chart, unit.Namespace)
-			refs = append(refs, checks.Reference{GroupKind: checks.GroupKind{Group: manifest.FluxSource, Kind: "HelmChart"}, Namespace: namespace, Name: name})
+			refs = append(refs, model.Reference{GroupKind: model.GroupKind{Group: manifest.FluxSource, Kind: "HelmChart"}, Namespace: namespace, Name: name})
 		}
 	}
-	var sources []*checks.Object
+	var sources []*model.Object
 	for _, ref := range lists.Distinct(refs) {
 		source, err := f.Read(ctx, ref)
 		if err != nil {

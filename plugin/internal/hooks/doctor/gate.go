@@ -9,7 +9,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
@@ -18,7 +18,7 @@ import (
 
 // Gate is a preflight Job, and the object that its arguments name.
 type Gate struct {
-	Target checks.Reference
+	Target model.Reference
 	Job    batchv1.Job
 	pod    inspect.Pod
 }
@@ -44,7 +44,7 @@ func gateOf(job batchv1.Job) (Gate, bool) {
 }
 
 // guards reports whether this is the gate of an object. An empty namespace matches any.
-func (g Gate) guards(ref checks.Reference) bool {
+func (g Gate) guards(ref model.Reference) bool {
 	if g.Target.Namespace == "" || ref.Namespace == "" {
 		ref.Namespace = g.Target.Namespace
 	}
@@ -71,6 +71,6 @@ func splitName(value, otherwise string) (namespace, name string) {
 	return otherwise, value
 }
 
-func nameOf(ref checks.Reference) string { return path.Join(ref.Namespace, ref.Name) }
+func nameOf(ref model.Reference) string { return path.Join(ref.Namespace, ref.Name) }
 
-func describe(ref checks.Reference) string { return ref.Kind + " " + nameOf(ref) }
+func describe(ref model.Reference) string { return ref.Kind + " " + nameOf(ref) }

@@ -10,7 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -35,13 +35,13 @@ type ArgoCD struct {
 }
 
 // Applications lists the Applications of all namespaces.
-func (c *Cluster) Applications(ctx context.Context) ([]*checks.Object, error) {
+func (c *Cluster) Applications(ctx context.Context) ([]*model.Object, error) {
 	return c.List(ctx, source.Resource{Group: "argoproj.io", Name: "applications", Kind: "Application"})
 }
 
 // SelfHeals reports whether Argo CD repairs the drift of an Application. Such a sync runs no
 // hooks, and a commit that arrives during another sync can be taken for drift.
-func SelfHeals(app *checks.Object) bool {
+func SelfHeals(app *model.Object) bool {
 	automated := app.Get("spec", "syncPolicy", "automated")
 	if enabled := automated.Get("enabled"); enabled.Exists() && !manifest.True(enabled) {
 		return false

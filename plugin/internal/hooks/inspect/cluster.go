@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -51,7 +51,7 @@ func Connect(ctx context.Context, getter source.Getter, objects *source.Cluster)
 }
 
 // List returns the objects of a resource in all namespaces, or none if it is not installed.
-func (c *Cluster) List(ctx context.Context, resource source.Resource) ([]*checks.Object, error) {
+func (c *Cluster) List(ctx context.Context, resource source.Resource) ([]*model.Object, error) {
 	return live.All(ctx, c.Objects, resource)
 }
 
@@ -102,7 +102,7 @@ func (c *Cluster) ProviderResources(ctx context.Context) (map[string][]string, e
 }
 
 // hasContractLabel reports whether Cluster API accepts references to a CRD's objects.
-func hasContractLabel(definition *checks.Object) bool {
+func hasContractLabel(definition *model.Object) bool {
 	for key := range definition.Get("metadata", "labels").Fields() {
 		if strings.HasPrefix(key, "cluster.x-k8s.io/v1") {
 			return true

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -33,7 +33,7 @@ type Flux struct {
 }
 
 // ArtifactService returns the Service that publishes a source's artifact, if it has one.
-func ArtifactService(source *checks.Object) (types.NamespacedName, bool) {
+func ArtifactService(source *model.Object) (types.NamespacedName, bool) {
 	if source == nil {
 		return types.NamespacedName{}, false
 	}
@@ -45,7 +45,7 @@ func ArtifactService(source *checks.Object) (types.NamespacedName, bool) {
 }
 
 // Flux describes the installation in a namespace. source may be nil.
-func (c *Cluster) Flux(ctx context.Context, namespace string, source *checks.Object) (*Flux, error) {
+func (c *Cluster) Flux(ctx context.Context, namespace string, source *model.Object) (*Flux, error) {
 	flux := &Flux{}
 	services, err := c.Kube.CoreV1().Services(namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -83,7 +83,7 @@ func publishesArtifacts(service string) bool {
 }
 
 // ShardLabels returns the labels of a Kustomization that decide which controller reconciles it.
-func (f *Flux) ShardLabels(kustomization *checks.Object) map[string]string {
+func (f *Flux) ShardLabels(kustomization *model.Object) map[string]string {
 	keys := []string{ShardLabel}
 	for _, controller := range f.controllers {
 		requirements, _ := labels.ParseToRequirements(controller.Flag("--watch-label-selector")) // the controller would not have started
@@ -101,7 +101,7 @@ func (f *Flux) ShardLabels(kustomization *checks.Object) map[string]string {
 }
 
 // Account returns the ServiceAccount that Flux impersonates for a Kustomization, if any.
-func (f *Flux) Account(kustomization *checks.Object) (types.NamespacedName, bool) {
+func (f *Flux) Account(kustomization *model.Object) (types.NamespacedName, bool) {
 	account := types.NamespacedName{Namespace: kustomization.Namespace, Name: kustomization.Get("spec", "serviceAccountName").Text()}
 	for _, controller := range f.controllers {
 		if account.Name == "" {
@@ -113,7 +113,7 @@ func (f *Flux) Account(kustomization *checks.Object) (types.NamespacedName, bool
 
 // LeftOut names the setting by which a source's artifact lacks a file, or returns "".
 // ignoreFile is the content of the repository's .sourceignore.
-func LeftOut(source *checks.Object, ignoreFile, file string) string {
+func LeftOut(source *model.Object, ignoreFile, file string) string {
 	folders := manifest.Texts(source.Get("spec", "sparseCheckout"))
 	if len(folders) > 0 && !slices.ContainsFunc(folders, func(folder string) bool { return revision.Within(file, path.Clean(folder)) }) {
 		return "spec.sparseCheckout"

@@ -12,8 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
@@ -117,7 +117,7 @@ func (c *completion) findArgoCD(ctx context.Context) (*corev1.Service, error) {
 }
 
 // findApplication returns nil if the Application does not exist yet.
-func (c *completion) findApplication(ctx context.Context) (*checks.Object, error) {
+func (c *completion) findApplication(ctx context.Context) (*model.Object, error) {
 	if c.cluster == nil {
 		return nil, nil
 	}
@@ -125,16 +125,16 @@ func (c *completion) findApplication(ctx context.Context) (*checks.Object, error
 	if c.unread(err, "the Application", "--project") {
 		return nil, nil
 	}
-	apps = lists.Filter(apps, func(app *checks.Object) bool { return app.Name == c.Target.Name })
+	apps = lists.Filter(apps, func(app *model.Object) bool { return app.Name == c.Target.Name })
 	wanted := cmp.Or(c.Target.Namespace, c.ArgoCD.Namespace)
-	if i := slices.IndexFunc(apps, func(app *checks.Object) bool { return app.Namespace == cmp.Or(wanted, stockNamespace) }); i >= 0 {
+	if i := slices.IndexFunc(apps, func(app *model.Object) bool { return app.Namespace == cmp.Or(wanted, stockNamespace) }); i >= 0 {
 		return apps[i], nil
 	}
 	switch {
 	case wanted != "" || len(apps) == 0:
 		return nil, nil
 	case len(apps) > 1:
-		namespaces := lists.Map(apps, func(app *checks.Object) string { return app.Namespace })
+		namespaces := lists.Map(apps, func(app *model.Object) string { return app.Namespace })
 		return nil, fmt.Errorf("several namespaces have an Application %s (%s): use --application NAMESPACE/NAME", c.Target.Name, strings.Join(namespaces, ", "))
 	}
 	return apps[0], nil

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"path"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
@@ -20,7 +20,7 @@ const FluxNamespace = "flux-system"
 func (c *completion) completeFlux(ctx context.Context) error {
 	flux := c.Flux
 	c.Namespace = cmp.Or(c.Namespace, c.Target.Namespace)
-	source := &checks.Object{}
+	source := &model.Object{}
 	if c.cluster != nil {
 		var err error
 		if source, err = c.discoverFlux(ctx); err != nil {
@@ -31,7 +31,7 @@ func (c *completion) completeFlux(ctx context.Context) error {
 	}
 	flux.Namespace = cmp.Or(flux.Namespace, FluxNamespace)
 	if flux.Source.Name == "" {
-		flux.Source = checks.Reference{GroupKind: checks.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}, Namespace: flux.Namespace, Name: flux.Namespace}
+		flux.Source = model.Reference{GroupKind: model.GroupKind{Group: manifest.FluxSource, Kind: "GitRepository"}, Namespace: flux.Namespace, Name: flux.Namespace}
 		c.note("Assuming --source GitRepository/%s/%[1]s.", flux.Namespace)
 	}
 	if len(c.Servers) == 0 {
@@ -42,7 +42,7 @@ func (c *completion) completeFlux(ctx context.Context) error {
 }
 
 // discoverFlux returns the live source, or an empty object if that is not known.
-func (c *completion) discoverFlux(ctx context.Context) (*checks.Object, error) {
+func (c *completion) discoverFlux(ctx context.Context) (*model.Object, error) {
 	flux, read := c.Flux, c.cluster.Read
 	live, err := read.Require(ctx, hooks.KustomizationRef(c.Target.Namespace, c.Target.Name))
 	if err != nil {
@@ -77,11 +77,11 @@ func (c *completion) discoverFlux(ctx context.Context) (*checks.Object, error) {
 			c.note("Warning: Flux applies the Job as ServiceAccount %s, which may not manage Jobs in namespace %s. Grant that, or pass another --service-account or --namespace.", account, c.Namespace)
 		}
 	}
-	return cmp.Or(source, &checks.Object{}), nil
+	return cmp.Or(source, &model.Object{}), nil
 }
 
 // warnAboutLockout warns if the gated Kustomization would deliver a repair of its own gate.
-func (c *completion) warnAboutLockout(gated *checks.Object) {
+func (c *completion) warnAboutLockout(gated *model.Object) {
 	if owner, found := hooks.AppliedBy(gated); found && owner == gated.Reference() {
 		c.note("Warning: Kustomization %s applies itself, so no commit could remove the gate while it blocks. Move the clusters to a Kustomization of their own, and gate that.", c.Target)
 		return
@@ -104,7 +104,7 @@ func (c *completion) assumeArtifactServers() {
 	}
 }
 
-func (c *completion) warnAboutArtifact(source *checks.Object) {
+func (c *completion) warnAboutArtifact(source *model.Object) {
 	flux := c.Flux
 	name := flux.Source.Kind + " " + path.Join(flux.Source.Namespace, flux.Source.Name)
 	if flux.Source.Kind != "GitRepository" {

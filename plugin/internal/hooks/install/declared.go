@@ -8,19 +8,19 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
 // Repository lists the objects of a kind in the user's repository.
-type Repository func(checks.GroupKind) ([]*checks.Object, error)
+type Repository func(model.GroupKind) ([]*model.Object, error)
 
 // declared finds the manifest of the gated object, or nil. Names lists what the hook takes from
 // it, and flags are the ones that say the same.
-func (c *completion) declared(kind checks.GroupKind, names func(*checks.Object) []string, flags string) *checks.Object {
+func (c *completion) declared(kind model.GroupKind, names func(*model.Object) []string, flags string) *model.Object {
 	objects, err := c.repository(kind)
 	if c.unread(err, "the repository", flags) {
 		return nil
@@ -48,7 +48,7 @@ func (c *completion) declared(kind checks.GroupKind, names func(*checks.Object) 
 	return first
 }
 
-func (c *completion) mayBeTarget(o *checks.Object) bool {
+func (c *completion) mayBeTarget(o *model.Object) bool {
 	if o.Name != c.Target.Name {
 		return false
 	}
@@ -57,14 +57,14 @@ func (c *completion) mayBeTarget(o *checks.Object) bool {
 }
 
 // writtenNamespace is empty for a manifest that leaves its namespace to whoever applies it.
-func writtenNamespace(o *checks.Object) string { return o.Get("metadata", "namespace").Text() }
+func writtenNamespace(o *model.Object) string { return o.Get("metadata", "namespace").Text() }
 
 func isInvalidName(name string) bool {
 	return name != "" && len(validation.IsDNS1123Subdomain(name)) > 0
 }
 
-func (c *completion) declaredApplication() *checks.Object {
-	names := func(app *checks.Object) []string {
+func (c *completion) declaredApplication() *model.Object {
+	names := func(app *model.Object) []string {
 		return []string{writtenNamespace(app), app.Get("spec", "project").Text(), app.Get("status", "controllerNamespace").Text()}
 	}
 	return c.declared(manifest.Application, names, "--project")
@@ -93,14 +93,14 @@ func (c *completion) readDeclaredKustomization() {
 	c.warnAboutLockout(gated)
 }
 
-func namesInKustomization(o *checks.Object) []string {
+func namesInKustomization(o *model.Object) []string {
 	source := hooks.SourceOf(o)
 	shard, _ := o.Label(inspect.ShardLabel)
 	account := o.Get("spec", "serviceAccountName").Text()
 	return append(substitutedSecrets(o), strings.ToLower(source.Kind), source.Namespace, source.Name, shard, account)
 }
 
-func substitutedSecrets(kustomization *checks.Object) []string {
+func substitutedSecrets(kustomization *model.Object) []string {
 	var names []string
 	for _, ref := range kustomization.Get("spec", "postBuild", "substituteFrom").Items() {
 		if ref.Get("kind").Text() == manifest.Secret.Kind {

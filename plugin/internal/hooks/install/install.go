@@ -20,7 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -82,7 +82,7 @@ const (
 
 // Flux holds the settings of a Flux preflight.
 type Flux struct {
-	Source checks.Reference
+	Source model.Reference
 	// Namespace is where source-controller runs.
 	Namespace string
 	// Labels assign the Kustomization that runs the Job to a shard.
@@ -223,7 +223,7 @@ func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
 	}
 	// A preflight gets its own units by name, and needs no list of all.
 	role.Rules = slices.DeleteFunc(role.Rules, func(rule rbacv1.PolicyRule) bool {
-		return slices.ContainsFunc(inventory.Kinds, func(gk checks.GroupKind) bool { return gk.Group == rule.APIGroups[0] })
+		return slices.ContainsFunc(inventory.Kinds, func(gk model.GroupKind) bool { return gk.Group == rule.APIGroups[0] })
 	})
 	// It forecasts no drains either.
 	for i, rule := range role.Rules {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -28,7 +28,7 @@ type dump struct {
 	path    string
 	builder *workloadcluster.Builder
 	// untyped are the items of the current list that leave their kind to it, as the API's do.
-	untyped []checks.Value
+	untyped []model.Value
 	scratch []byte
 	// objects counts those of any kind.
 	objects int
@@ -65,12 +65,12 @@ func (d *dump) addDocuments(text []byte, line int) error {
 	return nil
 }
 
-func (d *dump) addDocument(document checks.Value) error {
+func (d *dump) addDocument(document model.Value) error {
 	if document.IsList() {
 		return d.addList(document, "", "")
 	}
 
-	group := checks.GroupOf(document.Find("apiVersion").Text())
+	group := model.GroupOf(document.Find("apiVersion").Text())
 	kind := document.Find("kind").Text()
 	itemKind, isList := strings.CutSuffix(kind, "List")
 	items := document.Find("items")
@@ -94,7 +94,7 @@ func (d *dump) addDocument(document checks.Value) error {
 }
 
 // repeatsKey overlooks kubectl's warnings, which parse as keys.
-func repeatsKey(document checks.Value) bool {
+func repeatsKey(document model.Value) bool {
 	for _, repeat := range document.Repeats() {
 		if repeat.Key != "Warning" {
 			return true
@@ -103,7 +103,7 @@ func repeatsKey(document checks.Value) bool {
 	return false
 }
 
-func (d *dump) addList(items checks.Value, group, itemKind string) error {
+func (d *dump) addList(items model.Value, group, itemKind string) error {
 	for _, item := range items.Items() {
 		if err := d.addItem(item); err != nil {
 			return err
@@ -112,7 +112,7 @@ func (d *dump) addList(items checks.Value, group, itemKind string) error {
 	return d.endList(group, itemKind)
 }
 
-func (d *dump) addItem(item checks.Value) error {
+func (d *dump) addItem(item model.Value) error {
 	kind := item.Find("kind").Text()
 	if strings.HasSuffix(kind, "List") && item.Find("items").Present() {
 		return d.addDocument(item) // as from jq --slurp
@@ -121,7 +121,7 @@ func (d *dump) addItem(item checks.Value) error {
 		d.untyped = append(d.untyped, item)
 		return nil
 	}
-	return d.addObject(item, checks.GroupOf(item.Find("apiVersion").Text()), kind)
+	return d.addObject(item, model.GroupOf(item.Find("apiVersion").Text()), kind)
 }
 
 func (d *dump) endList(group, itemKind string) error {

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
@@ -46,7 +46,7 @@ var (
 )
 
 // addObject decodes by way of JSON, so that no string keeps the object's text in memory.
-func (d *dump) addObject(value checks.Value, group, kind string) error {
+func (d *dump) addObject(value model.Value, group, kind string) error {
 	d.objects++
 	if d.probing {
 		return errProbed
@@ -78,7 +78,7 @@ func (d *dump) addObject(value checks.Value, group, kind string) error {
 	return nil
 }
 
-func appendJSON(out []byte, value checks.Value, selected fields) []byte {
+func appendJSON(out []byte, value model.Value, selected fields) []byte {
 	switch {
 	case value.IsMap():
 		out = append(out, '{')
@@ -109,7 +109,7 @@ func appendJSON(out []byte, value checks.Value, selected fields) []byte {
 	return appendScalar(out, value)
 }
 
-func appendScalar(out []byte, value checks.Value) []byte {
+func appendScalar(out []byte, value model.Value) []byte {
 	if truth, ok := poolspec.Bool(value); ok {
 		return strconv.AppendBool(out, truth)
 	}

@@ -7,8 +7,8 @@ import (
 	"io"
 	"regexp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 var yamlAnchor = regexp.MustCompile(`&[\w-]+(\s|$)`)
@@ -122,27 +122,27 @@ func (c *yamlCutter) endItem() error {
 	return nil
 }
 
-func (c *yamlCutter) parseItem(text []byte) (item checks.Value, alone bool) {
+func (c *yamlCutter) parseItem(text []byte) (item model.Value, alone bool) {
 	options := tree.Options{Begin: c.dash + len("- "), Depth: tree.Usual.Depth}
 	if t, plain := c.scanner.Scan(text, options); plain {
-		return checks.ValueOf(t), true
+		return model.ValueOf(t), true
 	}
 	if yamlAnchor.Match(text) {
-		return checks.Value{}, false // a later item may refer to it
+		return model.Value{}, false // a later item may refer to it
 	}
 
 	// kubectl wraps long arguments and values, which only the much slower parser reads.
 	if t, plain := c.scanner.Scan(withoutContainers(text, options.Begin+len("  ")), options); plain {
-		return checks.ValueOf(t), true
+		return model.ValueOf(t), true
 	}
 
 	documents, err := c.dump.parse(text, c.itemLine)
 	if err != nil || len(documents) != 1 {
-		return checks.Value{}, false
+		return model.Value{}, false
 	}
 	items := documents[0].Items()
 	if len(items) != 1 {
-		return checks.Value{}, false
+		return model.Value{}, false
 	}
 	return items[0], true
 }
@@ -173,7 +173,7 @@ func (c *yamlCutter) endDocument() error {
 	if !plain {
 		return c.dump.addDocuments(c.document, c.documentLine)
 	}
-	if err := c.dump.addDocument(checks.ValueOf(t)); err != nil {
+	if err := c.dump.addDocument(model.ValueOf(t)); err != nil {
 		return c.dump.fault(c.documentLine, err.Error())
 	}
 	return nil

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/conceal"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -76,7 +76,7 @@ type CheckedCluster struct {
 }
 
 // New makes the document of judged changes with what was found in them.
-func New(profile string, clusters []CheckedCluster, found checks.Result) *Check {
+func New(profile string, clusters []CheckedCluster, found model.Result) *Check {
 	return &Check{Base: document.Base{Name: "check", Result: found}, Profile: profile, Clusters: clusters}
 }
 
@@ -106,7 +106,7 @@ func (d *Check) setVerdicts(v *evaluate.Verdicts) {
 
 // Join adds what was found in the environment of a folder. Several says which objects
 // have a namesake in another folder: of those the ones count for which something changes.
-func (d *Check) Join(other *Check, folder string, several func(checks.Reference) bool) {
+func (d *Check) Join(other *Check, folder string, several func(model.Reference) bool) {
 	v := d.verdictsSoFar()
 	v.Join(other.verdictsSoFar(), folder, several)
 	d.setVerdicts(v)
@@ -140,7 +140,7 @@ func (d *Check) Decide() {
 
 // SummaryLine says what rolls, and on a line of its own what was looked at and found.
 func (d *Check) SummaryLine() string {
-	groups := lists.Map(byRule(d.Findings()), func(g RuleGroup) []*checks.Finding { return g })
+	groups := lists.Map(byRule(d.Findings()), func(g RuleGroup) []*model.Finding { return g })
 	line := document.SummaryLine(&d.Base, groups)
 	if len(d.Rollouts) > 0 {
 		line += "; evaluated with Cluster API " + rollout.ClusterAPI
@@ -152,7 +152,7 @@ func (d *Check) SummaryLine() string {
 }
 
 // Merge adds what other rules said about the same input.
-func (d *Check) Merge(r checks.Result) {
+func (d *Check) Merge(r model.Result) {
 	d.Result.Merge(r)
 	d.verdict = nil
 }

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -130,7 +130,7 @@ var listIndex = regexp.MustCompile(`\[\d+\]`)
 // byCause groups pools by the line that reaches several Clusters, or else by the field
 // that each Cluster edits for itself.
 func byCause(list []rollout.Rollout) [][]rollout.Rollout {
-	first, shared := map[checks.Position]string{}, map[checks.Position]bool{}
+	first, shared := map[model.Position]string{}, map[model.Position]bool{}
 	for _, r := range list {
 		if len(r.Because) > 0 && r.Because[0].File != "" {
 			at := r.Because[0].Position

@@ -3,9 +3,9 @@ package check
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -50,7 +50,7 @@ func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change
 	}
 
 	if i := slices.IndexFunc(unknown, func(r rollout.Rollout) bool { return !mayBeDeleted(r) }); i >= 0 {
-		aboutPool := func(n checks.NotEvaluated) bool { return isAbout(n.Object, unknown[i]) }
+		aboutPool := func(n model.NotEvaluated) bool { return isAbout(n.Object, unknown[i]) }
 		if n, found := d.firstNote(poolNotes, aboutPool); found {
 			return missingOf(forPool, n)
 		}
@@ -63,7 +63,7 @@ func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change
 	}
 
 	for _, gap := range coverage.Of(d).Gaps(coverage.Rollouts, coverage.Whole) {
-		if n, found := d.firstNote([]string{gap.ID}, func(n checks.NotEvaluated) bool { return n.How == gap.How }); found {
+		if n, found := d.firstNote([]string{gap.ID}, func(n model.NotEvaluated) bool { return n.How == gap.How }); found {
 			return missingOf(forInput, n)
 		}
 	}
@@ -72,7 +72,7 @@ func (d *Check) findMissing(unknown []rollout.Rollout, changes []evaluate.Change
 
 // unapprovedFirst puts the units first for which the gate fails.
 func (d *Check) unapprovedFirst(units []Unit) []Unit {
-	refused := map[checks.ObjectRef]bool{}
+	refused := map[model.ObjectRef]bool{}
 	for _, f := range d.Findings() {
 		if f.Object != nil && f.Suppressed == nil && gate.Approvable(f.Rule) {
 			refused[identity(f.Object)] = true
@@ -90,7 +90,7 @@ func (d *Check) unapprovedFirst(units []Unit) []Unit {
 	return append(first, rest...)
 }
 
-func (d *Check) firstNote(ids []string, fits func(checks.NotEvaluated) bool) (checks.NotEvaluated, bool) {
+func (d *Check) firstNote(ids []string, fits func(model.NotEvaluated) bool) (model.NotEvaluated, bool) {
 	for _, id := range ids {
 		for _, n := range d.Result.NotEvaluated {
 			if n.ID == id && fits(n) {
@@ -98,19 +98,19 @@ func (d *Check) firstNote(ids []string, fits func(checks.NotEvaluated) bool) (ch
 			}
 		}
 	}
-	return checks.NotEvaluated{}, false
+	return model.NotEvaluated{}, false
 }
 
-func identity(o *checks.ObjectRef) checks.ObjectRef {
-	return checks.ObjectRef{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
+func identity(o *model.ObjectRef) model.ObjectRef {
+	return model.ObjectRef{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
 }
 
-func (u Unit) identity() checks.ObjectRef {
-	return checks.ObjectRef{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name}
+func (u Unit) identity() model.ObjectRef {
+	return model.ObjectRef{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name}
 }
 
-func identityOfChange(c evaluate.Change) checks.ObjectRef {
-	return checks.ObjectRef{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
+func identityOfChange(c evaluate.Change) model.ObjectRef {
+	return model.ObjectRef{Kind: c.Kind, Namespace: c.Namespace, Name: c.Name}
 }
 
 // longestBriefReason admits "its chart is remote", but not the error of a template.
@@ -126,7 +126,7 @@ func (u Unit) brief() string {
 }
 
 // noteOfUnit says why a unit was not rendered. A chart or a folder has no object to name it by.
-func (d *Check) noteOfUnit(u Unit) (checks.NotEvaluated, bool) {
+func (d *Check) noteOfUnit(u Unit) (model.NotEvaluated, bool) {
 	if n, found := d.firstNote(unitNotes, aboutObject(u.identity())); found {
 		return n, true
 	}
@@ -137,11 +137,11 @@ func (d *Check) noteOfUnit(u Unit) (checks.NotEvaluated, bool) {
 		}
 		return *c.Note, true
 	}
-	return checks.NotEvaluated{}, false
+	return model.NotEvaluated{}, false
 }
 
 // noteOfChange says why a changed object or file was not evaluated.
-func (d *Check) noteOfChange(c evaluate.Change) (checks.NotEvaluated, bool) {
+func (d *Check) noteOfChange(c evaluate.Change) (model.NotEvaluated, bool) {
 	if c.Note != nil {
 		return *c.Note, true
 	}
@@ -149,12 +149,12 @@ func (d *Check) noteOfChange(c evaluate.Change) (checks.NotEvaluated, bool) {
 }
 
 // aboutObject selects the notes about an object.
-func aboutObject(object checks.ObjectRef) func(checks.NotEvaluated) bool {
-	return func(n checks.NotEvaluated) bool { return n.Object != nil && identity(n.Object) == object }
+func aboutObject(object model.ObjectRef) func(model.NotEvaluated) bool {
+	return func(n model.NotEvaluated) bool { return n.Object != nil && identity(n.Object) == object }
 }
 
 // isAbout reports whether an object is the pool, or its Cluster.
-func isAbout(o *checks.ObjectRef, r rollout.Rollout) bool {
+func isAbout(o *model.ObjectRef, r rollout.Rollout) bool {
 	if o == nil || o.Namespace != r.Namespace {
 		return false
 	}
@@ -167,7 +167,7 @@ func isAbout(o *checks.ObjectRef, r rollout.Rollout) bool {
 // longestReason keeps the error of a patch from filling the verdict.
 const longestReason = 200
 
-func missingOf(about missingFor, n checks.NotEvaluated) missingInput {
+func missingOf(about missingFor, n model.NotEvaluated) missingInput {
 	what := display.WithoutMiddle(display.Clean(n.Because), longestReason)
 	return missingInput{about: about, what: what, step: display.Clean(n.How)}
 }

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
@@ -18,14 +18,14 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 	release := func(name string) check.Unit {
 		return check.Unit{Kind: "HelmRelease", Namespace: "prod", Name: name, Changed: true, Reason: "its chart is remote"}
 	}
-	remote := func(name string) checks.NotEvaluated {
-		return checks.NotEvaluated{
+	remote := func(name string) model.NotEvaluated {
+		return model.NotEvaluated{
 			ID: "patched", Object: reporttest.Object("HelmRelease", "prod", name),
 			Because: name + " has a remote chart", How: "run with --fetch, or give a local copy with --source",
 		}
 	}
-	class := func(cluster string) checks.NotEvaluated {
-		return checks.NotEvaluated{
+	class := func(cluster string) model.NotEvaluated {
+		return model.NotEvaluated{
 			ID: "cluster-class", Object: reporttest.Object("Cluster", "prod", cluster),
 			Because: "the class of " + cluster + " is not in the base, so its effect is unknown", How: "use --base live; or add the class",
 		}
@@ -35,37 +35,37 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 	for name, c := range map[string]struct {
 		rolls   rollout.Answer
 		units   []check.Unit
-		notes   []checks.NotEvaluated
-		refused *checks.ObjectRef
+		notes   []model.NotEvaluated
+		refused *model.ObjectRef
 		verdict string
 		step    string
 	}{
 		"chart": {
-			rolls: rollout.No, units: []check.Unit{release("dns")}, notes: []checks.NotEvaluated{remote("dns")},
+			rolls: rollout.No, units: []check.Unit{release("dns")}, notes: []model.NotEvaluated{remote("dns")},
 			refused: remote("dns").Object,
 			verdict: unknown + "HelmRelease prod/dns could not be evaluated: its chart is remote", step: remote("dns").How,
 		},
 		"the first of two charts is approved": {
-			rolls: rollout.No, units: []check.Unit{release("cni"), release("dns")}, notes: []checks.NotEvaluated{remote("cni"), remote("dns")},
+			rolls: rollout.No, units: []check.Unit{release("cni"), release("dns")}, notes: []model.NotEvaluated{remote("cni"), remote("dns")},
 			refused: remote("dns").Object,
 			verdict: unknown + "HelmRelease prod/dns could not be evaluated: its chart is remote; 1 more changed unit could not be rendered", step: remote("dns").How,
 		},
 		"approved": {
-			rolls: rollout.No, units: []check.Unit{release("dns")}, notes: []checks.NotEvaluated{remote("dns")},
+			rolls: rollout.No, units: []check.Unit{release("dns")}, notes: []model.NotEvaluated{remote("dns")},
 			verdict: "machines may roll, which is allowed: HelmRelease prod/dns could not be evaluated: its chart is remote",
 		},
 		"class of the pool's own Cluster": {
-			rolls: rollout.Unknown, notes: []checks.NotEvaluated{class("other"), class("shop")},
+			rolls: rollout.Unknown, notes: []model.NotEvaluated{class("other"), class("shop")},
 			refused: class("shop").Object,
 			verdict: unknown + "1 pool could not be evaluated: " + class("shop").Because, step: class("shop").How,
 		},
 		"pool without a status": {
 			rolls: rollout.Unknown, refused: class("shop").Object,
-			notes:   []checks.NotEvaluated{{ID: "unaccounted", Object: reporttest.Object("MachineDeployment", "prod", "web"), Because: "it has no status", How: "review it"}},
+			notes:   []model.NotEvaluated{{ID: "unaccounted", Object: reporttest.Object("MachineDeployment", "prod", "web"), Because: "it has no status", How: "review it"}},
 			verdict: unknown + "1 pool could not be evaluated: it has no status", step: "review it",
 		},
 		"a note that leaves no pool unknown": {
-			rolls: rollout.No, notes: []checks.NotEvaluated{class("shop")},
+			rolls: rollout.No, notes: []model.NotEvaluated{class("shop")},
 			verdict: "nothing rolls",
 		},
 	} {
@@ -75,7 +75,7 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 			result.NotEvaluated = c.notes
 			result.Gate.Targets = []*approval.Matcher{{}}
 			if c.refused != nil {
-				result.Findings = []checks.Finding{{Rule: "rollout/not-known", Severity: checks.Error, Object: c.refused}}
+				result.Findings = []model.Finding{{Rule: "rollout/not-known", Severity: model.Error, Object: c.refused}}
 			}
 			d := check.Of("", &result)
 			d.Units = c.units
@@ -90,8 +90,8 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 func TestUnknownVerdictTakesTheNoteOfItsOwnChart(t *testing.T) {
 	chart := func(name string) evaluate.Change {
 		return evaluate.Change{
-			Type: evaluate.Unit, Kind: "Chart", Name: name, Position: checks.Position{File: name + "/values.yaml", Line: 2},
-			Note: &checks.NotEvaluated{Because: "it fails with hunter2", How: "give the values of " + name},
+			Type: evaluate.Unit, Kind: "Chart", Name: name, Position: model.Position{File: name + "/values.yaml", Line: 2},
+			Note: &model.NotEvaluated{Because: "it fails with hunter2", How: "give the values of " + name},
 		}
 	}
 	d := check.Of("", &evaluate.Result{Changes: []evaluate.Change{chart("dns"), chart("pools")}})

@@ -3,8 +3,8 @@ package check
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -49,7 +49,7 @@ func notesOf(d *Check, style display.Style) Notes {
 	return notes
 }
 
-func assumesBase(n checks.NotEvaluated) bool { return n.ID == "persisted-is-live" }
+func assumesBase(n model.NotEvaluated) bool { return n.ID == "persisted-is-live" }
 
 // BriefNotes keeps one example where the same evidence is missing in many ways.
 func BriefNotes(d *Check, style display.Style) Notes {

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
@@ -17,14 +17,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
 )
 
-func note(id string) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func note(id string) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: id, Rules: []string{"pin/ceiling"}, Object: reporttest.Object("Cluster", "prod", "shop"),
 		Because: "it lacks " + id + ", so it is open", How: "add " + id + ", or do without",
 	}
 }
 
-func withNotes(rolls rollout.Answer, notes ...checks.NotEvaluated) *check.Check {
+func withNotes(rolls rollout.Answer, notes ...model.NotEvaluated) *check.Check {
 	var result evaluate.Result
 	result.Rollouts = []rollout.Rollout{reporttest.Pool("web", rolls)}
 	result.NotEvaluated = notes
@@ -62,7 +62,7 @@ func TestNotesThatAreNeverFolded(t *testing.T) {
 	deciding := note("release-version")
 	deciding.Object = reporttest.Object("NodePool", "prod", "gpu")
 
-	for name, n := range map[string]checks.NotEvaluated{
+	for name, n := range map[string]model.NotEvaluated{
 		"an id without a description": note("new"),
 		"an assumption":               note("class-assumed"),
 		"an invalid base":             invalid,

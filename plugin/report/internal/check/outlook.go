@@ -6,12 +6,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -136,7 +136,7 @@ func (s Outlook) creates() bool { return s.Change != nil && s.Change.Kind == top
 type reason struct {
 	Text string
 	Via  string
-	At   checks.Position
+	At   model.Position
 	// Inside is what differs in the templates that the cause names anew.
 	Inside   []rollout.Cause
 	Rollouts []rollout.Rollout
@@ -150,7 +150,7 @@ func (s Outlook) reasons() []reason {
 func reasons(list []rollout.Rollout) []reason {
 	type key struct {
 		text, via string
-		at        checks.Position
+		at        model.Position
 	}
 	first := func(r rollout.Rollout) key {
 		edits := r.Edits()

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -69,8 +69,8 @@ func (d *Check) page(style display.Style, pools, findings func(*display.Page)) s
 
 // repeatsCause reports whether the gate refuses several pools for one edited line.
 func (d *Check) repeatsCause(limit int) bool {
-	refusals := lists.Filter(d.Findings(), func(f *checks.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
-	return limit > 0 && len(lists.Groups(refusals, func(f *checks.Finding) checks.Position { return f.Position })) < len(refusals)
+	refusals := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
+	return limit > 0 && len(lists.Groups(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
 }
 
 // ApproveIntro is the sentence before the first approve command, or before another.
@@ -92,7 +92,7 @@ func writeParagraph(p *display.Page, lines ...string) {
 }
 
 func writeFullFindings(p *display.Page, d *Check) {
-	of := document.Apart(p.Style, func(f *checks.Finding) document.Gist {
+	of := document.Apart(p.Style, func(f *model.Finding) document.Gist {
 		if gate.Approvable(f.Rule) { // its message is the pool's name and size
 			return document.Gist{}
 		}

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // restingOnPins names the pools that a pin keeps from an upgrade, upgrades by itself, or gets
@@ -48,10 +48,10 @@ func raisedPins(c *topology.Change) (pools []string) {
 }
 
 // pinRefusals names, by Cluster, the pools that an error about pins concerns.
-func (d *Check) pinRefusals() map[checks.ObjectRef][]string {
-	out := map[checks.ObjectRef][]string{}
+func (d *Check) pinRefusals() map[model.ObjectRef][]string {
+	out := map[model.ObjectRef][]string{}
 	for _, f := range d.Findings() {
-		if f.Severity != checks.Error || f.Object == nil {
+		if f.Severity != model.Error || f.Object == nil {
 			continue
 		}
 		if strings.HasPrefix(f.Rule, "pin/") || f.Rule == "topology/skew-pinned-worker" {

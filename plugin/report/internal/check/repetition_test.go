@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -26,11 +26,11 @@ func unrenderedCharts(gated bool, names ...string) *check.Check {
 		object := reporttest.Object("HelmRelease", "prod", name)
 		reason := name + " has a remote chart"
 		units = append(units, check.Unit{Kind: "HelmRelease", Namespace: "prod", Name: name, Changed: true})
-		result.NotEvaluated = append(result.NotEvaluated, checks.NotEvaluated{ID: "patched", Object: object, Because: reason, How: longStep + alternative})
+		result.NotEvaluated = append(result.NotEvaluated, model.NotEvaluated{ID: "patched", Object: object, Because: reason, How: longStep + alternative})
 		if gated {
-			result.Findings = append(result.Findings, checks.Finding{
-				Rule: "rollout/not-known", Severity: checks.Error, Object: object, Message: reason,
-				Fix: &checks.Fix{Description: longStep + alternative},
+			result.Findings = append(result.Findings, model.Finding{
+				Rule: "rollout/not-known", Severity: model.Error, Object: object, Message: reason,
+				Fix: &model.Fix{Description: longStep + alternative},
 			})
 		}
 	}

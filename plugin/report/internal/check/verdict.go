@@ -3,12 +3,12 @@ package check
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
@@ -24,7 +24,7 @@ type Verdict struct {
 	waived bool
 	// failing counts the findings of the worst severity that fails the run.
 	failing  int
-	severity checks.Severity
+	severity model.Severity
 	// failedChecks are those of them that the verdict names.
 	failedChecks failedChecks
 	// record says what each requested check examined.
@@ -33,7 +33,7 @@ type Verdict struct {
 	// refusedClusters are those whose pools the change does not reach, since admission rejects it.
 	refusedClusters int
 	// refusedObjects are the other objects that it rejects.
-	refusedObjects []checks.ObjectRef
+	refusedObjects []model.ObjectRef
 	// replacements is 0 unless a chained upgrade replaces machines more than once.
 	replacements int
 	cannotStart  bool
@@ -143,15 +143,15 @@ func (d *Check) judge() *Verdict {
 func (v *Verdict) findStanding(d *Check) {
 	failOn := d.FailOn
 	if failOn == "" || failOn == "never" {
-		failOn = string(checks.Error)
+		failOn = string(model.Error)
 	}
 
 	switch outcome := d.outcome(failOn); {
 	case len(outcome.Findings) > 0:
-		worst := slices.MinFunc(outcome.Findings, func(a, b *checks.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
+		worst := slices.MinFunc(outcome.Findings, func(a, b *model.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
 		v.standing = failed
 		v.severity = worst.Severity
-		v.failing = len(lists.Filter(outcome.Findings, func(f *checks.Finding) bool { return f.Severity == worst.Severity }))
+		v.failing = len(lists.Filter(outcome.Findings, func(f *model.Finding) bool { return f.Severity == worst.Severity }))
 	case outcome.Status != coverage.Passed:
 		v.standing = incomplete
 	case d.gated:
@@ -166,14 +166,14 @@ func (d *Check) outcome(failOn string) coverage.Outcome {
 // findRefusals counts Clusters apart from their pools, which a changed class may roll all the same.
 func (v *Verdict) findRefusals(d *Check) {
 	clusters := map[string]bool{}
-	named := map[checks.ObjectRef]bool{}
+	named := map[model.ObjectRef]bool{}
 	addCluster := func(r rollout.Rollout) {
 		clusters[OwnerName(r)] = true
-		named[checks.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
+		named[model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}] = true
 	}
 	for _, r := range v.Impact[rollout.Refused] {
 		addCluster(r)
-		named[checks.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
+		named[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
 	}
 	for _, c := range d.Clusters {
 		if c.Refused && c.Stuck == "" {
@@ -185,7 +185,7 @@ func (v *Verdict) findRefusals(d *Check) {
 		if f.Suppressed != nil || !evaluate.IsRefusal(f) {
 			continue
 		}
-		ref := checks.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}
+		ref := model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}
 		if !named[ref] {
 			named[ref] = true
 			v.refusedObjects = append(v.refusedObjects, ref)
@@ -196,7 +196,7 @@ func (v *Verdict) findRefusals(d *Check) {
 // startRules report an error if the new machines of a rollout would not start.
 var startRules = []string{kubeflags.Rule, kubeflags.ValueRule, provider.NoImageForVersion, provider.KubernetesTooOld, provider.CannotJoin}
 
-func (v *Verdict) readFindings(findings []*checks.Finding) {
+func (v *Verdict) readFindings(findings []*model.Finding) {
 	for _, f := range findings {
 		if isUnknown(f) {
 			v.gateLacksEvidence = true
@@ -205,7 +205,7 @@ func (v *Verdict) readFindings(findings []*checks.Finding) {
 		case f.Suppressed != nil:
 		case gate.Enforces(f.Rule):
 			v.standing = blocked
-		case slices.Contains(startRules, f.Rule) && f.Severity == checks.Error:
+		case slices.Contains(startRules, f.Rule) && f.Severity == model.Error:
 			v.cannotStart = true
 		case f.Rule == drain.BlockedRule:
 			v.cannotDrain = true

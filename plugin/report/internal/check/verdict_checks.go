@@ -3,8 +3,8 @@ package check
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // failedChecks are the failures that are not about what a change does to machines.
@@ -15,7 +15,7 @@ type failedChecks struct {
 }
 
 // findFailedChecks looks at the findings of the severity that fails the run.
-func findFailedChecks(findings []*checks.Finding, severity checks.Severity) failedChecks {
+func findFailedChecks(findings []*model.Finding, severity model.Severity) failedChecks {
 	var out failedChecks
 	for _, f := range findings {
 		if f.Suppressed != nil || f.Severity != severity {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
@@ -16,14 +16,14 @@ import (
 
 func TestVerdict(t *testing.T) {
 	pool := func(rolls rollout.Answer) []rollout.Rollout { return []rollout.Rollout{reporttest.Pool("web", rolls)} }
-	finding := func(rule, kind, name string) checks.Finding {
-		return checks.Finding{Rule: rule, Severity: checks.Error, Object: reporttest.Object(kind, "prod", name)}
+	finding := func(rule, kind, name string) model.Finding {
+		return model.Finding{Rule: rule, Severity: model.Error, Object: reporttest.Object(kind, "prod", name)}
 	}
 	refusal := finding("admission/refused", "DockerMachineTemplate", "db")
 	explained := finding("rollout/selector", "DockerMachineTemplate", "db")
-	explained.Related = []checks.Related{{Rule: "admission/refused"}}
+	explained.Related = []model.Related{{Rule: "admission/refused"}}
 	accepted := refusal
-	accepted.Suppressed = &checks.Suppression{By: "config"}
+	accepted.Suppressed = &model.Suppression{By: "config"}
 	notKnown := finding("rollout/not-known", "MachineDeployment", "web")
 	empty := pool(rollout.Unknown)
 	empty[0].Machines = new(0)
@@ -34,46 +34,46 @@ func TestVerdict(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		pools    []rollout.Rollout
-		findings []checks.Finding
+		findings []model.Finding
 		gated    bool
 		failOn   string
 		want     string
 	}{
 		{name: "no pools"},
 		{name: "nothing", pools: pool(rollout.No), want: "nothing rolls"},
-		{name: "error", pools: pool(rollout.No), findings: []checks.Finding{finding("a/b", "Secret", "s")}, want: "the change has 1 error; nothing rolls"},
+		{name: "error", pools: pool(rollout.No), findings: []model.Finding{finding("a/b", "Secret", "s")}, want: "the change has 1 error; nothing rolls"},
 		{
-			name: "unknown field", pools: pool(rollout.Yes), findings: []checks.Finding{{Rule: "admission/unknown-field", Severity: checks.Warning, Field: "spec.colour"}},
+			name: "unknown field", pools: pool(rollout.Yes), findings: []model.Finding{{Rule: "admission/unknown-field", Severity: model.Warning, Field: "spec.colour"}},
 			want: rolls + "; the API server may refuse the unknown field spec.colour",
 		},
-		{name: "refusal", pools: pool(rollout.No), findings: []checks.Finding{refusal}, want: refused + "; nothing rolls"},
-		{name: "refusal and rollout", pools: pool(rollout.Yes), findings: []checks.Finding{refusal}, want: refused + "; " + rolls},
-		{name: "refusal that a rule explains", pools: pool(rollout.Yes), findings: []checks.Finding{explained}, want: refused + "; " + rolls},
+		{name: "refusal", pools: pool(rollout.No), findings: []model.Finding{refusal}, want: refused + "; nothing rolls"},
+		{name: "refusal and rollout", pools: pool(rollout.Yes), findings: []model.Finding{refusal}, want: refused + "; " + rolls},
+		{name: "refusal that a rule explains", pools: pool(rollout.Yes), findings: []model.Finding{explained}, want: refused + "; " + rolls},
 		{
-			name: "refusal by an operator", pools: pool(rollout.Yes), findings: []checks.Finding{finding("pin/nodepool-release-refused", "NodePool", "db")},
+			name: "refusal by an operator", pools: pool(rollout.Yes), findings: []model.Finding{finding("pin/nodepool-release-refused", "NodePool", "db")},
 			want: "the change would be refused for NodePool prod/db; " + rolls,
 		},
 		{
 			name: "everything at once", pools: slices.Concat(pool(rollout.Unknown), pool(rollout.Yes), deleted, pool(rollout.Refused)),
-			findings: []checks.Finding{refusal, notKnown}, gated: true,
+			findings: []model.Finding{refusal, notKnown}, gated: true,
 			want: "not allowed: the change would be refused for 1 Cluster and DockerMachineTemplate prod/db; deletes 3 machines in 1 pool; " +
 				rolls + "; 1 pool could not be evaluated",
 		},
 		{
-			name: "too old to start", pools: pool(rollout.Yes), findings: []checks.Finding{finding("rollout/kubernetes-too-old", "MachineDeployment", "web")},
+			name: "too old to start", pools: pool(rollout.Yes), findings: []model.Finding{finding("rollout/kubernetes-too-old", "MachineDeployment", "web")},
 			want: rolls + ", but new machines would not start",
 		},
-		{name: "suppressed refusal", pools: pool(rollout.Yes), findings: []checks.Finding{accepted}, want: rolls},
+		{name: "suppressed refusal", pools: pool(rollout.Yes), findings: []model.Finding{accepted}, want: rolls},
 		{
-			name: "refused pool", pools: pool(rollout.Refused), findings: []checks.Finding{finding("admission/refused", "MachineDeployment", "web")},
+			name: "refused pool", pools: pool(rollout.Refused), findings: []model.Finding{finding("admission/refused", "MachineDeployment", "web")},
 			want: "the change would be refused for 1 Cluster; nothing rolls",
 		},
 		{
-			name: "refusal and unknown", pools: pool(rollout.Unknown), findings: []checks.Finding{refusal, notKnown}, gated: true,
+			name: "refusal and unknown", pools: pool(rollout.Unknown), findings: []model.Finding{refusal, notKnown}, gated: true,
 			want: "not allowed: " + refused + "; unknown whether anything rolls, because 1 pool could not be evaluated",
 		},
 		{
-			name: "unknown that cannot fail", pools: pool(rollout.Unknown), findings: []checks.Finding{notKnown}, gated: true, failOn: "never",
+			name: "unknown that cannot fail", pools: pool(rollout.Unknown), findings: []model.Finding{notKnown}, gated: true, failOn: "never",
 			want: "not allowed: machines may roll: 1 pool could not be evaluated; passes only because of --fail-on never",
 		},
 		{name: "nothing that could fail", pools: pool(rollout.Yes), gated: true, failOn: "never", want: rolls},

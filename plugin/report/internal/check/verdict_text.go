@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -132,7 +132,7 @@ func (v *Verdict) refusalText() string {
 	if v.refusedClusters > 0 {
 		clusters = display.Count(v.refusedClusters, "Cluster")
 	}
-	objects := display.SomeOf(v.refusedObjects, 1, func(o checks.ObjectRef) string { return document.About(&o, "") })
+	objects := display.SomeOf(v.refusedObjects, 1, func(o model.ObjectRef) string { return document.About(&o, "") })
 	if clusters+objects == "" {
 		return ""
 	}

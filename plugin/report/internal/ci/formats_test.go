@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/printer"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
 )
@@ -90,7 +90,7 @@ func TestMarkdownIsLiteral(t *testing.T) {
 
 func TestInternalErrorIsNoPass(t *testing.T) {
 	d := reporttest.Empty()
-	d.Result.NotEvaluated = []checks.NotEvaluated{{ID: checks.InternalError, Rules: []string{"pin/ceiling"}, Because: "a bug"}}
+	d.Result.NotEvaluated = []model.NotEvaluated{{ID: model.InternalError, Rules: []string{"pin/ceiling"}, Because: "a bug"}}
 	assert.Contains(t, string(reporttest.Render(t, SARIF, d, reporttest.Context())), `"executionSuccessful": false`)
 	assert.Contains(t, string(reporttest.Render(t, JUnit, d, reporttest.Context())), `<error message="a bug" type="internal-error">`)
 	assert.Contains(t, string(reporttest.Render(t, PolicyReport, d, reporttest.Context())), "result: error")

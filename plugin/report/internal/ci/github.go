@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -35,8 +35,8 @@ type annotation struct {
 // GitHub writes an annotation for each finding that counts, the worst first, and
 // for what is missing.
 func GitHub(w io.Writer, doc document.Document, c document.Context) error {
-	open := lists.Filter(worstFirst(doc.Findings()), func(f *checks.Finding) bool { return f.Suppressed == nil })
-	findings := lists.Map(open, func(f *checks.Finding) annotation {
+	open := lists.Filter(worstFirst(doc.Findings()), func(f *model.Finding) bool { return f.Suppressed == nil })
+	findings := lists.Map(open, func(f *model.Finding) annotation {
 		return annotation{githubLevel(f.Severity), githubPlace(doc, f, c), f.Rule, githubText(f)}
 	})
 	for _, a := range within(findings, document.Notes(doc.NotEvaluated(), c.Style)) {
@@ -94,27 +94,27 @@ func inOne(missing []document.Note) []annotation {
 }
 
 // worstFirst orders findings by severity, those that are suppressed last.
-func worstFirst(list []*checks.Finding) []*checks.Finding {
-	rank := func(f *checks.Finding) int {
+func worstFirst(list []*model.Finding) []*model.Finding {
+	rank := func(f *model.Finding) int {
 		if f.Suppressed != nil {
-			return checks.Severity("").Rank()
+			return model.Severity("").Rank()
 		}
 		return f.Severity.Rank()
 	}
 	out := slices.Clone(list)
-	slices.SortStableFunc(out, func(a, b *checks.Finding) int { return cmp.Compare(rank(a), rank(b)) })
+	slices.SortStableFunc(out, func(a, b *model.Finding) int { return cmp.Compare(rank(a), rank(b)) })
 	return out
 }
 
-func githubLevel(s checks.Severity) string {
-	if s == checks.Info {
+func githubLevel(s model.Severity) string {
+	if s == model.Info {
 		return "notice"
 	}
 	return string(s)
 }
 
 // githubPlace is file, line and column, as far as they are known.
-func githubPlace(doc document.Document, f *checks.Finding, c document.Context) []string {
+func githubPlace(doc document.Document, f *model.Finding, c document.Context) []string {
 	if f.File == "" {
 		return nil
 	}
@@ -128,7 +128,7 @@ func githubPlace(doc document.Document, f *checks.Finding, c document.Context) [
 	return out
 }
 
-func githubText(f *checks.Finding) string {
+func githubText(f *model.Finding) string {
 	text := display.Joined(": ", document.About(f.Object, f.Subject), display.Clean(f.Message))
 	if len(f.Path) > 0 {
 		text += "\nflow: " + display.Clean(strings.Join(f.Path, " -> "))

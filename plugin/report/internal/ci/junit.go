@@ -7,7 +7,7 @@ import (
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -37,14 +37,14 @@ func JUnit(w io.Writer, doc document.Document, c document.Context) error {
 func junitRun(doc document.Document) junit.Testcase {
 	tc := junit.Testcase{Classname: "rollout-pin", Name: doc.Command() + " ran", Time: "0.000"}
 	for _, n := range doc.NotEvaluated() {
-		if n.ID == checks.InternalError {
+		if n.ID == model.InternalError {
 			tc.Error = &junit.Result{Message: display.Clean(n.Because), Type: n.ID}
 		}
 	}
 	return tc
 }
 
-func junitFinding(f *checks.Finding, c document.Context) junit.Testcase {
+func junitFinding(f *model.Finding, c document.Context) junit.Testcase {
 	tc := junit.Testcase{Classname: junitClass(f.Object, f.File), Name: display.Clean(f.Rule), Time: "0.000"}
 	if f.Subject != "" {
 		tc.Name += " " + display.Clean(f.Subject)
@@ -61,7 +61,7 @@ func junitFinding(f *checks.Finding, c document.Context) junit.Testcase {
 	return tc
 }
 
-func junitMissing(n checks.NotEvaluated) junit.Testcase {
+func junitMissing(n model.NotEvaluated) junit.Testcase {
 	return junit.Testcase{
 		Classname: junitClass(n.Object, ""),
 		Name:      "not evaluated: " + display.Clean(n.ID),
@@ -71,7 +71,7 @@ func junitMissing(n checks.NotEvaluated) junit.Testcase {
 }
 
 // junitClass groups test cases: by object, else by file.
-func junitClass(o *checks.ObjectRef, file string) string {
+func junitClass(o *model.ObjectRef, file string) string {
 	switch {
 	case o != nil:
 		return document.About(o, "")
@@ -82,7 +82,7 @@ func junitClass(o *checks.ObjectRef, file string) string {
 }
 
 // junitText is what the page for people says about the finding.
-func junitText(f *checks.Finding) string {
+func junitText(f *model.Finding) string {
 	p := &display.Page{Style: display.Style{Wide: true}}
 	document.WriteFinding(p, document.Entry{Finding: *f})
 	return strings.TrimSuffix(p.String(), "\n")

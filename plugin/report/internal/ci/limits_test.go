@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
 )
 
@@ -17,8 +17,8 @@ import (
 func TestGitHubShowsTheWorst(t *testing.T) {
 	doc := reporttest.Full()
 	for i := range 30 {
-		for _, s := range []checks.Severity{checks.Info, checks.Warning, checks.Error} {
-			doc.Add(checks.Finding{Rule: "a/b", Severity: s, Object: reporttest.Object("Cluster", "a", fmt.Sprint(i)), Message: "m"})
+		for _, s := range []model.Severity{model.Info, model.Warning, model.Error} {
+			doc.Add(model.Finding{Rule: "a/b", Severity: s, Object: reporttest.Object("Cluster", "a", fmt.Sprint(i)), Message: "m"})
 		}
 	}
 	doc.Seal()

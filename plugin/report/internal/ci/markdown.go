@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -19,8 +19,8 @@ import (
 
 // Markdown writes a section for a pull request or a job summary.
 func Markdown(w io.Writer, doc document.Document, c document.Context) error {
-	open := lists.Filter(doc.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil })
-	suppressed := lists.Filter(doc.Findings(), func(f *checks.Finding) bool { return f.Suppressed != nil })
+	open := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
+	suppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed != nil })
 	m := &markdown{Context: c}
 	m.printf("### rollout-pin %s\n\n", escapeMarkdown(doc.Command()))
 	if d, ok := doc.(*check.Check); ok {
@@ -49,8 +49,8 @@ type markdown struct {
 
 func (m *markdown) printf(format string, args ...any) { fmt.Fprintf(m, format, args...) }
 
-func (m *markdown) count(open []*checks.Finding) {
-	errors, warnings, infos := checks.Count(document.Values(open))
+func (m *markdown) count(open []*model.Finding) {
+	errors, warnings, infos := model.Count(document.Values(open))
 	if len(open) == 0 {
 		m.printf("No findings.\n")
 		return
@@ -58,7 +58,7 @@ func (m *markdown) count(open []*checks.Finding) {
 	m.printf("%s, %s, %s\n", display.Count(errors, "error"), display.Count(warnings, "warning"), display.Count(infos, "info"))
 }
 
-func (m *markdown) table(open []*checks.Finding) {
+func (m *markdown) table(open []*model.Finding) {
 	if len(open) == 0 {
 		return
 	}
@@ -68,8 +68,8 @@ func (m *markdown) table(open []*checks.Finding) {
 	}
 }
 
-func markdownSeverity(s checks.Severity) string {
-	if s == checks.Error {
+func markdownSeverity(s model.Severity) string {
+	if s == model.Error {
 		return "**error**"
 	}
 	return escapeMarkdown(string(s))
@@ -84,7 +84,7 @@ func (m *markdown) link(id string) string {
 }
 
 // all names one place, or the first of many.
-func (m *markdown) all(many document.Places, o *checks.ObjectRef, subject string, at checks.Position) string {
+func (m *markdown) all(many document.Places, o *model.ObjectRef, subject string, at model.Position) string {
 	if len(many) == 0 {
 		return m.where(o, subject, at)
 	}
@@ -94,12 +94,12 @@ func (m *markdown) all(many document.Places, o *checks.ObjectRef, subject string
 	return "**" + escapeMarkdown(many.String()) + "**<br>" + markdownLines(many.Named(m.Style.Limit))
 }
 
-func (m *markdown) where(o *checks.ObjectRef, subject string, at checks.Position) string {
+func (m *markdown) where(o *model.ObjectRef, subject string, at model.Position) string {
 	at.File = document.Relative(m.Context, at.File)
 	return display.Joined("<br>", escapeMarkdown(document.Place(at)), escapeMarkdown(document.About(o, "")), escapeMarkdown(subject))
 }
 
-func (m *markdown) what(f *checks.Finding) string {
+func (m *markdown) what(f *model.Finding) string {
 	out := escapeMarkdown(f.Message)
 	if len(f.Path) > 0 {
 		out += "<br>Flow: " + escapeMarkdown(strings.Join(f.Path, " → "))
@@ -110,17 +110,17 @@ func (m *markdown) what(f *checks.Finding) string {
 	return out
 }
 
-func (m *markdown) missing(list []checks.NotEvaluated) {
+func (m *markdown) missing(list []model.NotEvaluated) {
 	if len(list) == 0 {
 		return
 	}
 	m.printf("\n#### Not evaluated\n\n| Evidence | Where | Why | How to get it |\n|---|---|---|---|\n")
 	for _, n := range document.Notes(list, m.Style) {
-		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.all(n.Places, n.Object, "", checks.Position{}), escapeMarkdown(n.Because), escapeMarkdown(n.How))
+		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.all(n.Places, n.Object, "", model.Position{}), escapeMarkdown(n.Because), escapeMarkdown(n.How))
 	}
 }
 
-func (m *markdown) suppressed(list []*checks.Finding) {
+func (m *markdown) suppressed(list []*model.Finding) {
 	if len(list) == 0 {
 		return
 	}

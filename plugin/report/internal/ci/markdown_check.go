@@ -3,10 +3,10 @@ package ci
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -43,14 +43,14 @@ func (m *markdown) check(d *check.Check) {
 		switch rows := m.findingRows(g); {
 		case g[0].Suppressed != nil:
 			suppressed = append(suppressed, rows...)
-		case g[0].Severity == checks.Info:
+		case g[0].Severity == model.Info:
 			others = append(others, rows...)
 		default:
 			errors = append(errors, rows...)
 		}
 	}
 	const findingsHead = "| Severity | Rule | Where | Finding |\n|---|---|---|---|\n"
-	m.count(lists.Filter(d.Findings(), func(f *checks.Finding) bool { return f.Suppressed == nil }))
+	m.count(lists.Filter(d.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil }))
 	m.boundedTable(findingsHead, errorsBudget, errors)
 	const notesHead = "| Evidence | Where | Why | How to get it |\n|---|---|---|---|\n"
 	notes := check.BriefNotes(d, m.Style)
@@ -74,7 +74,7 @@ func (m *markdown) check(d *check.Check) {
 }
 
 func (m *markdown) noteRow(n document.Note) string {
-	return tableRow(escapeMarkdown(n.Label()), m.all(n.Places, n.Object, "", checks.Position{}), clipped(n.Because), clipped(n.How))
+	return tableRow(escapeMarkdown(n.Label()), m.all(n.Places, n.Object, "", model.Position{}), clipped(n.Because), clipped(n.How))
 }
 
 func (m *markdown) section(s check.Section) string {

@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -35,11 +35,11 @@ const policyLimit = 1000
 // warnings and infos are warn, what is suppressed is skip, and missing evidence is error:
 // the policy could not be evaluated.
 func (api policyAPI) write(w io.Writer, doc document.Document) error {
-	findings, missing := map[string][]*checks.Finding{}, map[string][]checks.NotEvaluated{}
+	findings, missing := map[string][]*model.Finding{}, map[string][]model.NotEvaluated{}
 	spaces := map[string]bool{}
 	if d, ok := doc.(interface{ Namespaces() []string }); ok {
 		for _, ns := range d.Namespaces() {
-			spaces[reportNamespace(&checks.ObjectRef{Namespace: ns})] = true
+			spaces[reportNamespace(&model.ObjectRef{Namespace: ns})] = true
 		}
 	}
 	for _, f := range doc.Findings() {
@@ -71,7 +71,7 @@ func (api policyAPI) write(w io.Writer, doc document.Document) error {
 
 // policyResults has every finding, the worst of very many, and once what is missing for
 // the same reason.
-func policyResults(findings []*checks.Finding, missing []checks.NotEvaluated) []fields {
+func policyResults(findings []*model.Finding, missing []model.NotEvaluated) []fields {
 	notes := document.Notes(missing, display.Style{Complete: true})
 	if room := max(policyLimit-len(notes), 1); len(findings) > room {
 		findings = worstFirst(findings)
@@ -108,19 +108,19 @@ func policyName(command string) string {
 
 // reportNamespace is the namespace of the report for an object: "" also for
 // names that no API server would take.
-func reportNamespace(o *checks.ObjectRef) string {
+func reportNamespace(o *model.ObjectRef) string {
 	if o == nil || len(validation.IsDNS1123Label(o.Namespace)) > 0 {
 		return ""
 	}
 	return o.Namespace
 }
 
-func policyFinding(f *checks.Finding) fields {
+func policyFinding(f *model.Finding) fields {
 	result := "warn"
 	switch {
 	case f.Suppressed != nil:
 		result = "skip"
-	case f.Severity == checks.Error:
+	case f.Severity == model.Error:
 		result = "fail"
 	}
 	group, _, _ := strings.Cut(f.Rule, "/")
@@ -144,27 +144,27 @@ func policyMissing(n document.Note) fields {
 
 // policySeverity uses the words that every release of the API takes; the first ones of
 // v1alpha2 know no "info".
-func policySeverity(s checks.Severity) string {
+func policySeverity(s model.Severity) string {
 	switch s {
-	case checks.Error:
+	case model.Error:
 		return "high"
-	case checks.Warning:
+	case model.Warning:
 		return "medium"
 	}
 	return "low"
 }
 
-func resources(o *checks.ObjectRef) []checks.ObjectRef {
+func resources(o *model.ObjectRef) []model.ObjectRef {
 	if o == nil {
 		return nil
 	}
-	return []checks.ObjectRef{{
+	return []model.ObjectRef{{
 		APIVersion: display.Clean(o.APIVersion), Kind: display.Clean(o.Kind), Namespace: display.Clean(o.Namespace), Name: display.Clean(o.Name),
 	}}
 }
 
 // policyProperties holds what the API has no field for.
-func policyProperties(f *checks.Finding) fields {
+func policyProperties(f *model.Finding) fields {
 	p := fields{"fingerprint": f.Fingerprint(), "subject": display.Clean(f.Subject), "field": display.Clean(f.Field), "file": display.Clean(f.File)}
 	if f.Line > 0 {
 		p["line"] = strconv.Itoa(f.Line)

@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/metrics"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -19,7 +19,7 @@ func Prometheus(w io.Writer, doc document.Document, _ document.Context) error {
 		return fmt.Errorf("%s has no metrics", doc.Command())
 	}
 	r := metrics.Reading{At: d.At, Pools: explain.Statuses(d), Unreadable: d.Unreadable, Findings: map[metrics.Finding]int{}}
-	r.Failed = slices.ContainsFunc(d.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == document.UnreachableContext })
+	r.Failed = slices.ContainsFunc(d.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == document.UnreachableContext })
 	for i := range r.Pools {
 		p := &r.Pools[i]
 		p.Context, p.Namespace, p.Name, p.Cluster = display.Clean(p.Context), display.Clean(p.Namespace), display.Clean(p.Name), display.Clean(p.Cluster)

@@ -10,8 +10,8 @@ import (
 
 	"github.com/blang/semver/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -34,7 +34,7 @@ func SARIF(w io.Writer, doc document.Document, c document.Context) error {
 		descriptors = append(descriptors, fields{"id": leftOutRule, "shortDescription": message("More findings than a report can hold")})
 	}
 	position := physicalPosition(doc)
-	results := lists.Map(findings, func(f *checks.Finding) fields {
+	results := lists.Map(findings, func(f *model.Finding) fields {
 		r := sarifResult(c, f)
 		r["locations"] = locations(c, f.Object, f.Subject, position(f))
 		r["ruleIndex"] = slices.Index(rules, f.Rule)
@@ -72,8 +72,8 @@ func sarifDriver(c document.Context, rules []fields) fields {
 
 // ruleIDs lists the rules that the document speaks of, sorted.
 func ruleIDs(doc document.Document) []string {
-	ids := lists.Map(doc.Findings(), func(f *checks.Finding) string { return f.Rule })
-	return lists.Set(append(ids, lists.Concat(doc.NotEvaluated(), func(n checks.NotEvaluated) []string { return n.Rules })...))
+	ids := lists.Map(doc.Findings(), func(f *model.Finding) string { return f.Rule })
+	return lists.Set(append(ids, lists.Concat(doc.NotEvaluated(), func(n model.NotEvaluated) []string { return n.Rules })...))
 }
 
 func descriptor(c document.Context, id string) fields {
@@ -107,9 +107,9 @@ func invocation(c document.Context, missing []document.Note) fields {
 		}
 		out := fields{
 			"level": "warning", "message": message(text), "descriptor": fields{"id": n.ID},
-			"locations": locations(c, n.Object, "", checks.Position{}), "properties": fields{"rules": n.Rules}.known(),
+			"locations": locations(c, n.Object, "", model.Position{}), "properties": fields{"rules": n.Rules}.known(),
 		}.known()
-		if n.ID == checks.InternalError {
+		if n.ID == model.InternalError {
 			out["level"], failed = "error", append(failed, out)
 		} else {
 			open = append(open, out)
@@ -120,8 +120,8 @@ func invocation(c document.Context, missing []document.Note) fields {
 	return out
 }
 
-func sarifLevel(s checks.Severity) string {
-	if s == checks.Error || s == checks.Warning {
+func sarifLevel(s model.Severity) string {
+	if s == model.Error || s == model.Warning {
 		return string(s)
 	}
 	return "note"
@@ -129,8 +129,8 @@ func sarifLevel(s checks.Severity) string {
 
 // physicalPosition returns a function that gives every finding a file: code scanning
 // rejects a whole upload for one result without.
-func physicalPosition(doc document.Document) func(*checks.Finding) checks.Position {
-	return func(f *checks.Finding) checks.Position {
+func physicalPosition(doc document.Document) func(*model.Finding) model.Position {
+	return func(f *model.Finding) model.Position {
 		at := f.Position
 		for _, r := range f.Related {
 			at = cmp.Or(at, r.Position)

@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -31,7 +31,7 @@ func (o fields) with(more fields) fields {
 
 func message(text string) fields { return fields{"text": text} }
 
-func sarifResult(c document.Context, f *checks.Finding) fields {
+func sarifResult(c document.Context, f *model.Finding) fields {
 	text := display.Clean(f.Message)
 	if f.Fix != nil && f.Fix.Description != "" {
 		text += "\nFix: " + display.Clean(f.Fix.Description)
@@ -39,7 +39,7 @@ func sarifResult(c document.Context, f *checks.Finding) fields {
 	r := fields{
 		"ruleId": f.Rule, "kind": "fail", "level": sarifLevel(f.Severity), "message": message(text),
 		"partialFingerprints": fields{"rolloutPin/v1": f.Fingerprint()},
-		"relatedLocations":    lists.Filter(lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r checks.Related) fields { return relatedLocation(c, r) }), func(l fields) bool { return len(l) > 0 }),
+		"relatedLocations":    lists.Filter(lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) fields { return relatedLocation(c, r) }), func(l fields) bool { return len(l) > 0 }),
 		"codeFlows":           codeFlows(c, f),
 		"properties":          fields{"field": display.Clean(f.Field), "assumed": f.Assumed}.known(),
 	}.known()
@@ -55,7 +55,7 @@ func sarifResult(c document.Context, f *checks.Finding) fields {
 }
 
 // locations is at most one location, never an empty one.
-func locations(c document.Context, o *checks.ObjectRef, subject string, at checks.Position) []fields {
+func locations(c document.Context, o *model.ObjectRef, subject string, at model.Position) []fields {
 	var parts []string
 	if o != nil {
 		parts = append(parts, o.Kind, document.Qualified(o))
@@ -74,7 +74,7 @@ func locations(c document.Context, o *checks.ObjectRef, subject string, at check
 }
 
 // physicalLocation is nil for no file; the region holds only numbers that are known.
-func physicalLocation(c document.Context, at checks.Position) fields {
+func physicalLocation(c document.Context, at model.Position) fields {
 	if at.File == "" {
 		return nil
 	}
@@ -86,16 +86,16 @@ func physicalLocation(c document.Context, at checks.Position) fields {
 }
 
 // relatedLocation is empty when the entry says nothing that a location can hold.
-func relatedLocation(c document.Context, r checks.Related) fields {
+func relatedLocation(c document.Context, r model.Related) fields {
 	l := fields{"physicalLocation": physicalLocation(c, r.Position)}.known()
-	if text := document.RelatedText(checks.Related{Subject: r.Subject, Rule: r.Rule, Message: r.Message}); text != "" {
+	if text := document.RelatedText(model.Related{Subject: r.Subject, Rule: r.Rule, Message: r.Message}); text != "" {
 		l["message"] = message(text)
 	}
 	return l
 }
 
 // codeFlows has the path of a proof as one thread flow.
-func codeFlows(c document.Context, f *checks.Finding) []fields {
+func codeFlows(c document.Context, f *model.Finding) []fields {
 	if len(f.Path) == 0 {
 		return nil
 	}
@@ -111,21 +111,21 @@ func codeFlows(c document.Context, f *checks.Finding) []fields {
 }
 
 // sarifFix groups the edits by file, in the order of their first edit.
-func sarifFix(c document.Context, f *checks.Fix) fields {
-	files := lists.Groups(f.Edits, func(e checks.Edit) string { return e.File })
-	return fields{"description": message(display.Clean(f.Description)), "artifactChanges": lists.Map(files, func(edits []checks.Edit) fields {
+func sarifFix(c document.Context, f *model.Fix) fields {
+	files := lists.Groups(f.Edits, func(e model.Edit) string { return e.File })
+	return fields{"description": message(display.Clean(f.Description)), "artifactChanges": lists.Map(files, func(edits []model.Edit) fields {
 		return fields{"artifactLocation": fields{"uri": document.URI(c, edits[0].File)}, "replacements": lists.Map(edits, replacement)}
 	})}
 }
 
-func replacement(e checks.Edit) fields {
+func replacement(e model.Edit) fields {
 	return fields{
 		"deletedRegion":   fields{"startLine": e.Line, "startColumn": e.Column, "endLine": e.EndLine, "endColumn": e.EndColumn},
 		"insertedContent": message(e.NewText),
 	}
 }
 
-func suppression(s *checks.Suppression) fields {
+func suppression(s *model.Suppression) fields {
 	kind := "external"
 	if s.By == "annotation" || s.By == "comment" {
 		kind = "inSource"
@@ -143,13 +143,13 @@ const sarifLimit = 5000
 const leftOutRule = "report/left-out"
 
 // leftOut is one finding in place of many, as bad as the worst of them and at its place.
-func leftOut(list []*checks.Finding, why string) *checks.Finding {
-	errors, warnings, infos := checks.Count(document.Values(list))
-	return &checks.Finding{
+func leftOut(list []*model.Finding, why string) *model.Finding {
+	errors, warnings, infos := model.Count(document.Values(list))
+	return &model.Finding{
 		Rule: leftOutRule, Severity: list[0].Severity, Object: list[0].Object, Position: list[0].Position, Suppressed: list[0].Suppressed,
 		Message: display.Thousands(len(list)) + " more findings are left out, because " + why + ": " +
 			display.Count(errors, "error") + ", " + display.Count(warnings, "warning") + ", " + display.Count(infos, "info") + ", " +
 			display.Thousands(len(list)-errors-warnings-infos) + " suppressed",
-		Fix: &checks.Fix{Description: "see all of them with -o json, or report fewer objects in a run"},
+		Fix: &model.Fix{Description: "see all of them with -o json, or report fewer objects in a run"},
 	}
 }

@@ -5,10 +5,10 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
@@ -17,14 +17,14 @@ var identityFields = []string{"About", "APIVersion", "File", "Kind", "Name", "Na
 
 // keyFields are those of some types by which a report groups and decides.
 var keyFields = map[reflect.Type][]string{
-	reflect.TypeFor[checks.Finding]():      {"Field"},
-	reflect.TypeFor[checks.NotEvaluated](): {"ID"},
-	reflect.TypeFor[rollout.Rollout]():     {"Cluster", "Folder", "Group", "How", "Pool"},
-	reflect.TypeFor[predict.Change]():      {"Change", "How"},
+	reflect.TypeFor[model.Finding]():      {"Field"},
+	reflect.TypeFor[model.NotEvaluated](): {"ID"},
+	reflect.TypeFor[rollout.Rollout]():    {"Cluster", "Folder", "Group", "How", "Pool"},
+	reflect.TypeFor[predict.Change]():     {"Change", "How"},
 }
 
 // inputTypes are what a document points at, and does not print.
-var inputTypes = []reflect.Type{reflect.TypeFor[checks.Object](), reflect.TypeFor[checks.Snapshot](), reflect.TypeFor[checks.Value]()}
+var inputTypes = []reflect.Type{reflect.TypeFor[model.Object](), reflect.TypeFor[model.Snapshot](), reflect.TypeFor[model.Value]()}
 
 // Find collects the texts behind pointers. It goes by reflection, so that a new field or
 // document cannot be forgotten.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/fatih/color"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Style says how text may look.
@@ -45,11 +45,11 @@ func (s Style) Green(text string) string { return s.paint(text, color.FgGreen) }
 func (s Style) Cyan(text string) string { return s.paint(text, color.FgCyan) }
 
 // Severity paints the word of a severity.
-func (s Style) Severity(v checks.Severity) string {
+func (s Style) Severity(v model.Severity) string {
 	switch v {
-	case checks.Error:
+	case model.Error:
 		return s.paint(string(v), color.FgRed, color.Bold)
-	case checks.Warning:
+	case model.Warning:
 		return s.paint(string(v), color.FgYellow, color.Bold)
 	}
 	return s.paint(string(v), color.FgCyan, color.Bold)

@@ -4,31 +4,31 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
 // Summary counts what a report holds. Suppressed findings do not count.
 type Summary struct {
-	Errors       int               `json:"errors"`
-	Warnings     int               `json:"warnings"`
-	Infos        int               `json:"infos"`
-	Suppressed   int               `json:"suppressed,omitempty"`
-	NotEvaluated int               `json:"notEvaluated"`
-	Objects      int               `json:"objects"`
-	Read         *checks.ReadStats `json:"read,omitempty"`
+	Errors       int              `json:"errors"`
+	Warnings     int              `json:"warnings"`
+	Infos        int              `json:"infos"`
+	Suppressed   int              `json:"suppressed,omitempty"`
+	NotEvaluated int              `json:"notEvaluated"`
+	Objects      int              `json:"objects"`
+	Read         *model.ReadStats `json:"read,omitempty"`
 }
 
 // Base is the part that reports of kind Report share. Commands embed it, and write their
 // own fields between the head and the tail.
 type Base struct {
-	Result  checks.Result
+	Result  model.Result
 	Summary Summary
 	Name    string
 	// groups are the findings that say the same, made when they are first asked for.
-	groups [][]*checks.Finding
+	groups [][]*model.Finding
 
 	covered //nolint:unused // coverage.Of calls its method
 }
@@ -45,9 +45,9 @@ type Head struct {
 
 // Tail is the end of a report in JSON.
 type Tail struct {
-	Findings     []checks.Finding      `json:"findings"`
-	NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
-	Summary      Summary               `json:"summary"`
+	Findings     []model.Finding      `json:"findings"`
+	NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
+	Summary      Summary              `json:"summary"`
 }
 
 // HeadOf names the kind and the command.
@@ -62,13 +62,13 @@ func TailOf(b *Base) Tail {
 func (b *Base) Command() string { return b.Name }
 
 // Findings points at the findings.
-func (b *Base) Findings() []*checks.Finding { return Pointers(b.Result.Findings) }
+func (b *Base) Findings() []*model.Finding { return Pointers(b.Result.Findings) }
 
 // Add appends a finding; Seal sorts it in.
-func (b *Base) Add(f checks.Finding) { b.Result.Findings = append(b.Result.Findings, f) }
+func (b *Base) Add(f model.Finding) { b.Result.Findings = append(b.Result.Findings, f) }
 
 // NotEvaluated lists the missing evidence.
-func (b *Base) NotEvaluated() []checks.NotEvaluated { return b.Result.NotEvaluated }
+func (b *Base) NotEvaluated() []model.NotEvaluated { return b.Result.NotEvaluated }
 
 // Seal sorts the findings and counts.
 func (b *Base) Seal() {
@@ -80,7 +80,7 @@ func (b *Base) Seal() {
 func Recount(b *Base) {
 	s, findings := &b.Summary, b.Result.Findings
 	b.groups = nil
-	s.Errors, s.Warnings, s.Infos = checks.Count(findings)
+	s.Errors, s.Warnings, s.Infos = model.Count(findings)
 	s.Suppressed = len(findings) - s.Errors - s.Warnings - s.Infos
 	s.NotEvaluated = len(b.Result.NotEvaluated)
 }
@@ -89,12 +89,12 @@ func Recount(b *Base) {
 func (b *Base) SummaryLine() string { return SummaryLine(b, b.said()) }
 
 // SummaryLine counts each group of findings as one kind.
-func SummaryLine(b *Base, groups [][]*checks.Finding) string {
+func SummaryLine(b *Base, groups [][]*model.Finding) string {
 	s := b.Summary
 	kinds := b.kinds(groups)
 	parts := []string{
-		display.Count(s.Errors, "error") + kinds.of(checks.Error, s.Errors), display.Count(s.Warnings, "warning") + kinds.of(checks.Warning, s.Warnings),
-		display.Count(s.Infos, "info") + kinds.of(checks.Info, s.Infos),
+		display.Count(s.Errors, "error") + kinds.of(model.Error, s.Errors), display.Count(s.Warnings, "warning") + kinds.of(model.Warning, s.Warnings),
+		display.Count(s.Infos, "info") + kinds.of(model.Info, s.Infos),
 	}
 	if s.Suppressed > 0 {
 		parts = append(parts, strconv.Itoa(s.Suppressed)+" suppressed")
@@ -119,9 +119,9 @@ func SummaryLine(b *Base, groups [][]*checks.Finding) string {
 
 // kinds counts entries that differ in more than their object, by severity; those of
 // missing evidence have none.
-type kinds map[checks.Severity]int
+type kinds map[model.Severity]int
 
-func (b *Base) kinds(groups [][]*checks.Finding) kinds {
+func (b *Base) kinds(groups [][]*model.Finding) kinds {
 	out := kinds{"": len(Alike(b.Result.NotEvaluated, noteGist))}
 	for _, same := range groups {
 		if same[0].Suppressed == nil {
@@ -131,7 +131,7 @@ func (b *Base) kinds(groups [][]*checks.Finding) kinds {
 	return out
 }
 
-func (b *Base) said() [][]*checks.Finding {
+func (b *Base) said() [][]*model.Finding {
 	if b.groups == nil {
 		b.groups = Alike(b.Findings(), FindingGist)
 	}
@@ -147,7 +147,7 @@ func BaseText(b *Base, style display.Style) string {
 }
 
 // of is " of 3 kinds" where that says much more than the number of entries.
-func (k kinds) of(s checks.Severity, n int) string {
+func (k kinds) of(s model.Severity, n int) string {
 	if n <= display.Few || k[s] == n {
 		return ""
 	}
@@ -155,8 +155,8 @@ func (k kinds) of(s checks.Severity, n int) string {
 }
 
 // Pointers returns a pointer to each element.
-func Pointers(list []checks.Finding) []*checks.Finding {
-	out := make([]*checks.Finding, len(list))
+func Pointers(list []model.Finding) []*model.Finding {
+	out := make([]*model.Finding, len(list))
 	for i := range list {
 		out[i] = &list[i]
 	}
@@ -164,8 +164,8 @@ func Pointers(list []checks.Finding) []*checks.Finding {
 }
 
 // Values are the findings that Pointers points at.
-func Values(list []*checks.Finding) []checks.Finding {
-	return lists.Map(list, func(f *checks.Finding) checks.Finding { return *f })
+func Values(list []*model.Finding) []model.Finding {
+	return lists.Map(list, func(f *model.Finding) model.Finding { return *f })
 }
 
 // NonNil returns the list, or an empty one that JSON shows as [].

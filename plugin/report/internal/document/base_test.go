@@ -5,11 +5,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestSummaryLineSaysWhatWasRead(t *testing.T) {
-	read := &checks.ReadStats{Files: 205}
+	read := &model.ReadStats{Files: 205}
 	for want, summary := range map[string]Summary{
 		"0 errors, 0 warnings, 0 infos":                           {},
 		"0 errors, 0 warnings, 0 infos in 9 objects":              {Objects: 9},

@@ -2,7 +2,7 @@
 package document
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -31,11 +31,11 @@ type Document interface {
 	Command() string
 	// Findings points at every finding, in report order, so that suppressions
 	// can be marked in place.
-	Findings() []*checks.Finding
+	Findings() []*model.Finding
 	// Add appends a finding about the run as a whole.
-	Add(checks.Finding)
+	Add(model.Finding)
 	// NotEvaluated lists missing evidence of the report and its items.
-	NotEvaluated() []checks.NotEvaluated
+	NotEvaluated() []model.NotEvaluated
 	// Seal computes the summary. It is called once, after the last Add.
 	Seal()
 	// Text is the page or table for people.
@@ -48,7 +48,7 @@ type Document interface {
 type Context struct {
 	Style display.Style
 	// Rules has the description of every rule.
-	Rules []checks.Meta
+	Rules []model.Meta
 	// Version of the program.
 	Version string
 	// FailOn is the severity from which findings fail the run, or "never".
@@ -63,6 +63,6 @@ type Context struct {
 }
 
 // Fails reports whether a finding fails the run.
-func (c Context) Fails(f *checks.Finding) bool {
+func (c Context) Fails(f *model.Finding) bool {
 	return coverage.Policy{FailOn: c.FailOn}.Fails(f)
 }

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -13,21 +13,21 @@ import (
 // Entry is a finding. With Places it is the common text of several that differ in
 // their object only.
 type Entry struct {
-	checks.Finding
+	model.Finding
 	Places Places `json:"places,omitempty"`
 }
 
 // Note is missing evidence. With Places it is missing for each of them.
 type Note struct {
-	checks.NotEvaluated
+	model.NotEvaluated
 	Places Places `json:"places,omitempty"`
 }
 
 // place is one of the objects, or their parts, that a text is true of.
 type place struct {
-	Object  *checks.ObjectRef `json:"object,omitempty"`
-	Subject string            `json:"subject,omitempty"`
-	checks.Position
+	Object  *model.ObjectRef `json:"object,omitempty"`
+	Subject string           `json:"subject,omitempty"`
+	model.Position
 }
 
 // Places are the objects that share a text.
@@ -35,11 +35,11 @@ type Places []place
 
 // Entries joins findings that differ in their object only, in the order of the first
 // of each.
-func Entries(list []*checks.Finding, style display.Style) []Entry {
+func Entries(list []*model.Finding, style display.Style) []Entry {
 	return lists.Map(Alike(list, Apart(style, FindingGist)), joinedEntry)
 }
 
-func joinedEntry(same []*checks.Finding) Entry {
+func joinedEntry(same []*model.Finding) Entry {
 	e := Entry{Finding: *same[0]}
 	if len(same) > 1 {
 		e.Places = make(Places, len(same))
@@ -55,12 +55,12 @@ func joinedEntry(same []*checks.Finding) Entry {
 // to none. What shows where a finding comes from belongs to the object.
 type Gist struct {
 	id, text, path, fix, suppressed string
-	severity                        checks.Severity
+	severity                        model.Severity
 	fixed                           bool
 }
 
 // FindingGist is what a finding says apart from its object.
-func FindingGist(f *checks.Finding) Gist {
+func FindingGist(f *model.Finding) Gist {
 	if f.Object == nil {
 		return Gist{}
 	}
@@ -75,7 +75,7 @@ func FindingGist(f *checks.Finding) Gist {
 	return g
 }
 
-func noteGist(n checks.NotEvaluated) Gist {
+func noteGist(n model.NotEvaluated) Gist {
 	if n.Object == nil {
 		return Gist{}
 	}
@@ -97,23 +97,23 @@ const likewise = " (likewise for the others)"
 func (p Places) others() string { return " (and " + display.Thousands(len(p)-1) + " more like it)" }
 
 // generalize lets the first finding stand for all.
-func (e *Entry) generalize(same []*checks.Finding) {
-	e.Object, e.Subject, e.Field, e.Position, e.Related = nil, "", "", checks.Position{}, nil
-	if slices.ContainsFunc(same, func(f *checks.Finding) bool { return f.Message != e.Message }) {
+func (e *Entry) generalize(same []*model.Finding) {
+	e.Object, e.Subject, e.Field, e.Position, e.Related = nil, "", "", model.Position{}, nil
+	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Message != e.Message }) {
 		e.Message += e.Places.others()
 	}
 	if e.Fix == nil {
 		return
 	}
 	text := e.Fix.Description
-	if slices.ContainsFunc(same, func(f *checks.Finding) bool { return f.Fix.Description != text }) {
+	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Fix.Description != text }) {
 		text += likewise
 	}
-	e.Fix = &checks.Fix{Description: text}
+	e.Fix = &model.Fix{Description: text}
 }
 
 // Notes joins missing evidence that differs in its object only.
-func Notes(list []checks.NotEvaluated, style display.Style) []Note {
+func Notes(list []model.NotEvaluated, style display.Style) []Note {
 	if !style.Wide && !style.Complete {
 		list = briefly(list)
 	}
@@ -128,13 +128,13 @@ func Notes(list []checks.NotEvaluated, style display.Style) []Note {
 	return out
 }
 
-func (n *Note) generalize(same []checks.NotEvaluated) {
-	n.Places = lists.Map(same, func(s checks.NotEvaluated) place { return place{Object: s.Object} })
+func (n *Note) generalize(same []model.NotEvaluated) {
+	n.Places = lists.Map(same, func(s model.NotEvaluated) place { return place{Object: s.Object} })
 	n.Object = nil
-	if slices.ContainsFunc(same, func(s checks.NotEvaluated) bool { return s.Because != n.Because }) {
+	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.Because != n.Because }) {
 		n.Because += n.Places.others()
 	}
-	if slices.ContainsFunc(same, func(s checks.NotEvaluated) bool { return s.How != n.How }) {
+	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.How != n.How }) {
 		n.How += likewise
 	}
 }
@@ -155,22 +155,22 @@ func Alike[T any](list []T, of func(T) Gist) [][]T {
 }
 
 // Each are the findings that an entry stands for.
-func (e Entry) Each() []checks.Finding {
+func (e Entry) Each() []model.Finding {
 	if len(e.Places) == 0 {
-		return []checks.Finding{e.Finding}
+		return []model.Finding{e.Finding}
 	}
-	return lists.Map(e.Places, func(p place) checks.Finding {
+	return lists.Map(e.Places, func(p place) model.Finding {
 		e.Object, e.Subject, e.Position = p.Object, p.Subject, p.Position
 		return e.Finding
 	})
 }
 
 // Each is the missing evidence that a note stands for.
-func (n Note) Each() []checks.NotEvaluated {
+func (n Note) Each() []model.NotEvaluated {
 	if len(n.Places) == 0 {
-		return []checks.NotEvaluated{n.NotEvaluated}
+		return []model.NotEvaluated{n.NotEvaluated}
 	}
-	return lists.Map(n.Places, func(p place) checks.NotEvaluated {
+	return lists.Map(n.Places, func(p place) model.NotEvaluated {
 		n.Object = p.Object
 		return n.NotEvaluated
 	})

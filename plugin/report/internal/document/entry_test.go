@@ -6,37 +6,37 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-func cluster(namespace, name string) *checks.ObjectRef {
-	return &checks.ObjectRef{Kind: "Cluster", Namespace: namespace, Name: name}
+func cluster(namespace, name string) *model.ObjectRef {
+	return &model.ObjectRef{Kind: "Cluster", Namespace: namespace, Name: name}
 }
 
 // TestOnlyTheObjectDiffers: what says something else stays an entry of its own.
 func TestOnlyTheObjectDiffers(t *testing.T) {
-	base := checks.Finding{Rule: "a/b", Severity: checks.Info, Object: cluster("a", "c1"), Message: "c1 has 3 machines"}
-	for what, change := range map[string]func(*checks.Finding){
-		"message":  func(f *checks.Finding) { f.Message = "c2 has 4 machines" },
-		"part":     func(f *checks.Finding) { f.Message = "c2-old has 3 machines of c1" },
-		"severity": func(f *checks.Finding) { f.Severity = checks.Error },
-		"rule":     func(f *checks.Finding) { f.Rule = "a/c" },
-		"fix":      func(f *checks.Finding) { f.Fix = &checks.Fix{Description: "do it"} },
-		"accepted": func(f *checks.Finding) { f.Suppressed = &checks.Suppression{Reason: "known", By: "config"} },
+	base := model.Finding{Rule: "a/b", Severity: model.Info, Object: cluster("a", "c1"), Message: "c1 has 3 machines"}
+	for what, change := range map[string]func(*model.Finding){
+		"message":  func(f *model.Finding) { f.Message = "c2 has 4 machines" },
+		"part":     func(f *model.Finding) { f.Message = "c2-old has 3 machines of c1" },
+		"severity": func(f *model.Finding) { f.Severity = model.Error },
+		"rule":     func(f *model.Finding) { f.Rule = "a/c" },
+		"fix":      func(f *model.Finding) { f.Fix = &model.Fix{Description: "do it"} },
+		"accepted": func(f *model.Finding) { f.Suppressed = &model.Suppression{Reason: "known", By: "config"} },
 	} {
 		other := base
 		other.Object, other.Message = cluster("b", "c2"), "c2 has 3 machines"
-		require.Len(t, Entries([]*checks.Finding{&base, &other}, display.Style{}), 1, "the object alone")
+		require.Len(t, Entries([]*model.Finding{&base, &other}, display.Style{}), 1, "the object alone")
 		change(&other)
-		assert.Len(t, Entries([]*checks.Finding{&base, &other}, display.Style{}), 2, what)
+		assert.Len(t, Entries([]*model.Finding{&base, &other}, display.Style{}), 2, what)
 	}
 }
 
 func TestObjectNamedLikeItsNamespace(t *testing.T) {
-	var list []checks.NotEvaluated
-	for _, o := range []*checks.ObjectRef{cluster("vault", "vault"), cluster("a", "b"), cluster("vault", "b"), cluster("a", "vault")} {
-		list = append(list, checks.NotEvaluated{ID: "class", Because: Qualified(o) + " has no class", Object: o})
+	var list []model.NotEvaluated
+	for _, o := range []*model.ObjectRef{cluster("vault", "vault"), cluster("a", "b"), cluster("vault", "b"), cluster("a", "vault")} {
+		list = append(list, model.NotEvaluated{ID: "class", Because: Qualified(o) + " has no class", Object: o})
 	}
 	joined := Notes(list, display.Style{})
 	require.Len(t, joined, 1)
@@ -58,13 +58,13 @@ func TestReplaceName(t *testing.T) {
 // TestManifestsInOneNote: what a comparison of manifests always lacks is one note,
 // unless it is asked for or the base itself is wrong.
 func TestManifestsInOneNote(t *testing.T) {
-	var list []checks.NotEvaluated
+	var list []model.NotEvaluated
 	for _, name := range []string{"c1", "c2"} {
 		for _, id := range []string{"persisted-is-live", "cluster-stability", "crd-serves-pin"} {
-			list = append(list, checks.NotEvaluated{ID: id, Because: id, How: "use --base live", Object: cluster("a", name)})
+			list = append(list, model.NotEvaluated{ID: id, Because: id, How: "use --base live", Object: cluster("a", name)})
 		}
 	}
-	list = append(list, checks.NotEvaluated{ID: "feature-gate-state", Because: "a gate"})
+	list = append(list, model.NotEvaluated{ID: "feature-gate-state", Because: "a gate"})
 	short := Notes(list, display.Style{})
 	require.Len(t, short, 2)
 	assert.Equal(t, "cluster-state", short[0].ID)

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -13,12 +13,12 @@ import (
 // FindingsText tells findings and missing evidence to people; the Text methods of
 // commands end with it. Both lists are taken in their order. Suppressed findings are only
 // counted, unless the style is wide. It is empty when there is nothing to say.
-func FindingsText(findings []*checks.Finding, missing []checks.NotEvaluated, style display.Style) string {
+func FindingsText(findings []*model.Finding, missing []model.NotEvaluated, style display.Style) string {
 	return GroupsText(Alike(findings, Apart(style, FindingGist)), missing, style)
 }
 
 // GroupsText is FindingsText for findings that are grouped already.
-func GroupsText(groups [][]*checks.Finding, missing []checks.NotEvaluated, style display.Style) string {
+func GroupsText(groups [][]*model.Finding, missing []model.NotEvaluated, style display.Style) string {
 	p := &display.Page{Style: style}
 	suppressed := 0
 	for _, same := range groups {
@@ -85,7 +85,7 @@ func writeStep(p *display.Page, i int, text string) {
 
 // stepPlace says where a step of the flow stands, as far as the finding's own
 // place does not say it.
-func stepPlace(f *checks.Finding, i int) string {
+func stepPlace(f *model.Finding, i int) string {
 	if i >= len(f.Related) || f.Related[i].File == "" || f.Related[i].Position == f.Position {
 		return ""
 	}
@@ -97,7 +97,7 @@ func stepPlace(f *checks.Finding, i int) string {
 	return " (" + Place(at) + ")"
 }
 
-func writeMissing(p *display.Page, list []checks.NotEvaluated) { WriteNotes(p, Notes(list, p.Style)) }
+func writeMissing(p *display.Page, list []model.NotEvaluated) { WriteNotes(p, Notes(list, p.Style)) }
 
 // WriteNotes writes the missing evidence.
 func WriteNotes(p *display.Page, list []Note) {
@@ -127,7 +127,7 @@ func WriteNotes(p *display.Page, list []Note) {
 
 // Place is "file:line:column", cleaned, without the parts that are unknown, and with
 // the template that the text came from.
-func Place(at checks.Position) string {
+func Place(at model.Position) string {
 	if at.File == "" {
 		return ""
 	}
@@ -146,7 +146,7 @@ func Place(at checks.Position) string {
 
 // About names an object and a part of it, cleaned: "Cluster default/c1,
 // MachineDeployment/md-0".
-func About(o *checks.ObjectRef, subject string) string {
+func About(o *model.ObjectRef, subject string) string {
 	if o == nil {
 		return display.Clean(subject)
 	}
@@ -154,7 +154,7 @@ func About(o *checks.ObjectRef, subject string) string {
 }
 
 // unnamedSubject is what a finding is about, or "" if its message begins with that.
-func unnamedSubject(f *checks.Finding) string {
+func unnamedSubject(f *model.Finding) string {
 	if f.Rule == drain.BlockedRule || f.Rule == drain.AtRiskRule {
 		return "" // the message names both the pool and the obstacle
 	}
@@ -174,7 +174,7 @@ func unnamedSubject(f *checks.Finding) string {
 
 // ObjectName is the name of an object as -o name prints it: kind in lower case,
 // group and name.
-func ObjectName(o *checks.ObjectRef) string {
+func ObjectName(o *model.ObjectRef) string {
 	kind := strings.ToLower(o.Kind)
 	if group, _, ok := strings.Cut(o.APIVersion, "/"); ok {
 		kind += "." + group
@@ -183,7 +183,7 @@ func ObjectName(o *checks.ObjectRef) string {
 }
 
 // Qualified is "namespace/name".
-func Qualified(o *checks.ObjectRef) string {
+func Qualified(o *model.ObjectRef) string {
 	if o.Namespace == "" {
 		return o.Name
 	}
@@ -191,7 +191,7 @@ func Qualified(o *checks.ObjectRef) string {
 }
 
 // RelatedText is "place: subject (rule): message" with what is known of it.
-func RelatedText(r checks.Related) string {
+func RelatedText(r model.Related) string {
 	who := r.Subject
 	if r.Rule != "" {
 		who = strings.TrimSpace(who + " (" + r.Rule + ")")
@@ -200,7 +200,7 @@ func RelatedText(r checks.Related) string {
 }
 
 // SuppressedText says who accepted a finding, until when and why.
-func SuppressedText(s *checks.Suppression) string {
+func SuppressedText(s *model.Suppression) string {
 	out := "by " + s.By
 	if s.Until != "" {
 		out += " until " + s.Until
@@ -212,12 +212,12 @@ func SuppressedText(s *checks.Suppression) string {
 }
 
 // WithSubject puts what a finding is about before its message, unless that begins with it.
-func WithSubject(f *checks.Finding) string {
+func WithSubject(f *model.Finding) string {
 	return display.Joined(": ", unnamedSubject(f), display.Clean(f.Message))
 }
 
 // Placed is the place of something in brackets.
-func Placed(at checks.Position) string {
+func Placed(at model.Position) string {
 	if text := Place(at); text != "" {
 		return " (" + text + ")"
 	}

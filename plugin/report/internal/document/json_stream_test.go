@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestListsInBatchesAreThoseOfMarshal(t *testing.T) {
@@ -18,7 +18,7 @@ func TestListsInBatchesAreThoseOfMarshal(t *testing.T) {
 			Lists [][]string `json:"lists,omitempty"`
 			Count *int       `json:"count,omitempty"`
 			Tail
-		}{Lists: make([][]string, n), Tail: Tail{Findings: make([]checks.Finding, n)}}
+		}{Lists: make([][]string, n), Tail: Tail{Findings: make([]model.Finding, n)}}
 		for i := range n {
 			report.Lists[i] = []string{}
 			report.Findings[i].Message = `<a> "[{,:\`

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -27,14 +27,14 @@ var clusterKnows = []question{
 
 // briefly tells once for each object what a comparison of manifests always leaves
 // open, instead of note by note.
-func briefly(list []checks.NotEvaluated) []checks.NotEvaluated {
-	open := map[checks.ObjectRef][]string{}
+func briefly(list []model.NotEvaluated) []model.NotEvaluated {
+	open := map[model.ObjectRef][]string{}
 	for _, n := range list {
 		if known(n) {
 			open[*n.Object] = append(open[*n.Object], n.ID)
 		}
 	}
-	out := make([]checks.NotEvaluated, 0, len(list))
+	out := make([]model.NotEvaluated, 0, len(list))
 	for _, n := range list {
 		if !known(n) || len(open[*n.Object]) < 2 || !slices.Contains(open[*n.Object], assumedBase) {
 			out = append(out, n)
@@ -46,16 +46,16 @@ func briefly(list []checks.NotEvaluated) []checks.NotEvaluated {
 }
 
 // known reports whether the cluster answers it. A base that is wrong is another matter.
-func known(n checks.NotEvaluated) bool {
+func known(n model.NotEvaluated) bool {
 	return n.Object != nil && !n.InvalidBase &&
 		slices.ContainsFunc(clusterKnows, func(k question) bool { return k.id == n.ID })
 }
 
-func onlyCluster(n checks.NotEvaluated, ids []string) checks.NotEvaluated {
+func onlyCluster(n model.NotEvaluated, ids []string) model.NotEvaluated {
 	known := lists.Filter(clusterKnows, func(k question) bool { return slices.Contains(ids, k.id) })
 	texts := lists.Map(known, func(k question) string { return k.text })
 	last := len(texts) - 1
-	return checks.NotEvaluated{
+	return model.NotEvaluated{
 		ID: "cluster-state", Object: n.Object,
 		Because: "manifests were compared with manifests, and only the cluster knows " + strings.Join(texts[:last], ", ") + " and " + texts[last],
 		How:     "use --base live; -o wide lists these " + display.Thousands(len(ids)) + " notes apart",

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // paths are the rules that a system has for names of files. Package filepath has only
@@ -42,10 +42,10 @@ func (p paths) relative(dir, file string) string {
 }
 
 // RuleOf finds the description of a rule.
-func RuleOf(c Context, id string) (checks.Meta, bool) {
-	i := slices.IndexFunc(c.Rules, func(m checks.Meta) bool { return m.ID == id })
+func RuleOf(c Context, id string) (model.Meta, bool) {
+	i := slices.IndexFunc(c.Rules, func(m model.Meta) bool { return m.ID == id })
 	if i < 0 {
-		return checks.Meta{}, false
+		return model.Meta{}, false
 	}
 	return c.Rules[i], true
 }

@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
 // general puts placeholders where a text names the object itself, so that texts about
 // different objects compare.
 func (p place) general(text string) string {
-	var object checks.ObjectRef
+	var object model.ObjectRef
 	if p.Object != nil {
 		object = *p.Object
 	}
@@ -41,7 +41,7 @@ func standIn(field, placeholder, written string) string {
 
 func (p place) generalWords(text string) string {
 	type name struct{ name, stand string }
-	object := cmp.Or(p.Object, new(checks.ObjectRef))
+	object := cmp.Or(p.Object, new(model.ObjectRef))
 	_, part, _ := strings.Cut(p.Subject, "/")
 	names := slices.DeleteFunc([]name{{cmp.Or(part, p.Subject), "PART"}, {object.Name, "NAME"}, {object.Namespace, "NAMESPACE"}}, func(n name) bool {
 		return !strings.Contains(text, n.name)

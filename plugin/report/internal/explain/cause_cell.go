@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -72,7 +72,7 @@ func (l *Line) plainCause() causeCell {
 		cell = causeCell{links: []string{l.Cause.Brief}}
 	}
 
-	if errors, _, _ := checks.Count(l.findings); len(cell.links) == 0 || errors > 0 {
+	if errors, _, _ := model.Count(l.findings); len(cell.links) == 0 || errors > 0 {
 		cell.issue = issueText(l)
 	}
 	return cell

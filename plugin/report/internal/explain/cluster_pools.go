@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -27,9 +27,9 @@ type clusterPool struct {
 func (p clusterPool) MarshalJSON() ([]byte, error) {
 	return json.Marshal(struct {
 		pools.Explanation
-		Past         *pools.Past           `json:"past,omitempty"`
-		Findings     []checks.Finding      `json:"findings"`
-		NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
+		Past         *pools.Past          `json:"past,omitempty"`
+		Findings     []model.Finding      `json:"findings"`
+		NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
 	}{p.Explanation, p.past, document.NonNil(p.Findings), document.NonNil(p.NotEvaluated)})
 }
 

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/since"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -28,11 +28,11 @@ type Explain struct {
 	ClusterPools []*pools.Pool
 	// Result is about the run as a whole, for example files that could not be
 	// read.
-	Result checks.Result
+	Result model.Result
 	// At is the time that the pools are judged at.
 	At time.Time
 	// Read says how much was read.
-	Read *checks.ReadStats
+	Read *model.ReadStats
 	Table
 	// Contexts tells that the pools are of several clusters.
 	Contexts bool
@@ -60,35 +60,35 @@ type Summary struct {
 	Infos        int                   `json:"infos"`
 	Suppressed   int                   `json:"suppressed,omitempty"`
 	NotEvaluated int                   `json:"notEvaluated"`
-	Read         *checks.ReadStats     `json:"read,omitempty"`
+	Read         *model.ReadStats      `json:"read,omitempty"`
 }
 
 // Command is "explain".
 func (d *Explain) Command() string { return "explain" }
 
 // Findings points at the findings of the run and of every pool.
-func (d *Explain) Findings() []*checks.Finding {
-	return append(document.Pointers(d.Result.Findings), lists.Concat(d.inOrder(), func(l *Line) []*checks.Finding { return document.Pointers(l.findings) })...)
+func (d *Explain) Findings() []*model.Finding {
+	return append(document.Pointers(d.Result.Findings), lists.Concat(d.inOrder(), func(l *Line) []*model.Finding { return document.Pointers(l.findings) })...)
 }
 
 // Add appends a finding about the run as a whole.
-func (d *Explain) Add(f checks.Finding) { d.Result.Findings = append(d.Result.Findings, f) }
+func (d *Explain) Add(f model.Finding) { d.Result.Findings = append(d.Result.Findings, f) }
 
 // NotEvaluated lists the missing evidence of the run and of every pool.
-func (d *Explain) NotEvaluated() []checks.NotEvaluated {
+func (d *Explain) NotEvaluated() []model.NotEvaluated {
 	return slices.Concat(d.lacks()...)
 }
 
 // lacks is NotEvaluated without a copy, which is large for many pools.
-func (d *Explain) lacks() [][]checks.NotEvaluated {
-	ofPools := lists.Map(d.inOrder(), func(l *Line) []checks.NotEvaluated { return l.missing })
-	return slices.Concat([][]checks.NotEvaluated{d.Result.NotEvaluated}, ofPools)
+func (d *Explain) lacks() [][]model.NotEvaluated {
+	ofPools := lists.Map(d.inOrder(), func(l *Line) []model.NotEvaluated { return l.missing })
+	return slices.Concat([][]model.NotEvaluated{d.Result.NotEvaluated}, ofPools)
 }
 
 // OnlyIssues leaves out the pools without errors or warnings that count.
 func (d *Explain) OnlyIssues() {
-	quiet := func(findings []checks.Finding) bool {
-		errors, warnings, _ := checks.Count(findings)
+	quiet := func(findings []model.Finding) bool {
+		errors, warnings, _ := model.Count(findings)
 		return errors+warnings == 0
 	}
 	d.Pools = slices.DeleteFunc(slices.Clone(d.Pools), func(p *nodepool.Pool) bool { return quiet(p.Findings) })
@@ -120,8 +120,8 @@ func (d *Explain) Seal() {
 	d.summary = s
 }
 
-func (s *Summary) count(findings []checks.Finding) {
-	errors, warnings, infos := checks.Count(findings)
+func (s *Summary) count(findings []model.Finding) {
+	errors, warnings, infos := model.Count(findings)
 	s.Errors += errors
 	s.Warnings += warnings
 	s.Infos += infos
@@ -168,30 +168,30 @@ type poolName struct {
 
 // explainItem is the JSON form of a pool.
 type explainItem struct {
-	NodePool              poolName              `json:"nodePool"`
-	Context               string                `json:"context,omitempty"`
-	HostedCluster         string                `json:"hostedCluster"`
-	ControlPlaneNamespace string                `json:"controlPlaneNamespace"`
-	Platform              string                `json:"platform"`
-	UpgradeType           string                `json:"upgradeType"`
-	OperatorGeneration    nodepool.Operator     `json:"operatorGeneration"`
-	State                 nodepool.State        `json:"state"`
-	Candidates            []nodepool.State      `json:"candidates"`
-	EffectiveHash         string                `json:"effectiveHash"`
-	Outdated              nodepool.Answer       `json:"outdated"`
-	Hashes                nodepool.Hashes       `json:"hashes"`
-	Versions              nodepool.Versions     `json:"versions"`
-	Why                   []pools.Cause         `json:"why"`
-	Decision              []nodepool.Step       `json:"decision"`
-	Gates                 nodepool.Gates        `json:"gates"`
-	Secrets               []nodepool.Verdict    `json:"secrets"`
-	Rollout               nodepool.Rollout      `json:"rollout"`
-	Payload               nodepool.Payload      `json:"payload"`
-	LastPass              nodepool.Pass         `json:"lastPass"`
-	Next                  []string              `json:"next"`
-	Past                  *pools.Past           `json:"past,omitempty"`
-	Findings              []checks.Finding      `json:"findings"`
-	NotEvaluated          []checks.NotEvaluated `json:"notEvaluated"`
+	NodePool              poolName             `json:"nodePool"`
+	Context               string               `json:"context,omitempty"`
+	HostedCluster         string               `json:"hostedCluster"`
+	ControlPlaneNamespace string               `json:"controlPlaneNamespace"`
+	Platform              string               `json:"platform"`
+	UpgradeType           string               `json:"upgradeType"`
+	OperatorGeneration    nodepool.Operator    `json:"operatorGeneration"`
+	State                 nodepool.State       `json:"state"`
+	Candidates            []nodepool.State     `json:"candidates"`
+	EffectiveHash         string               `json:"effectiveHash"`
+	Outdated              nodepool.Answer      `json:"outdated"`
+	Hashes                nodepool.Hashes      `json:"hashes"`
+	Versions              nodepool.Versions    `json:"versions"`
+	Why                   []pools.Cause        `json:"why"`
+	Decision              []nodepool.Step      `json:"decision"`
+	Gates                 nodepool.Gates       `json:"gates"`
+	Secrets               []nodepool.Verdict   `json:"secrets"`
+	Rollout               nodepool.Rollout     `json:"rollout"`
+	Payload               nodepool.Payload     `json:"payload"`
+	LastPass              nodepool.Pass        `json:"lastPass"`
+	Next                  []string             `json:"next"`
+	Past                  *pools.Past          `json:"past,omitempty"`
+	Findings              []model.Finding      `json:"findings"`
+	NotEvaluated          []model.NotEvaluated `json:"notEvaluated"`
 }
 
 func newExplainItem(p *nodepool.Pool) explainItem {
@@ -232,16 +232,16 @@ func (d *Explain) MarshalJSON() ([]byte, error) {
 		rows = document.NonNil(d.inOrder())
 	}
 	return json.Marshal(struct {
-		APIVersion   string                `json:"apiVersion"`
-		Kind         string                `json:"kind"`
-		Shard        *Shard                `json:"shard,omitempty"`
-		Overview     []pool.Status         `json:"overview"`
-		Items        []explainItem         `json:"items"`
-		Pools        []clusterPool         `json:"pools"`
-		Since        *since.Comparison     `json:"since,omitempty"`
-		Findings     []checks.Finding      `json:"findings,omitempty"`
-		NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
-		Summary      Summary               `json:"summary"`
+		APIVersion   string               `json:"apiVersion"`
+		Kind         string               `json:"kind"`
+		Shard        *Shard               `json:"shard,omitempty"`
+		Overview     []pool.Status        `json:"overview"`
+		Items        []explainItem        `json:"items"`
+		Pools        []clusterPool        `json:"pools"`
+		Since        *since.Comparison    `json:"since,omitempty"`
+		Findings     []model.Finding      `json:"findings,omitempty"`
+		NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
+		Summary      Summary              `json:"summary"`
 		// What shards tell those who merge them.
 		Contexts bool    `json:"contexts,omitempty"`
 		Rows     []*Line `json:"rows,omitempty"`

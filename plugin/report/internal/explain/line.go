@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -25,14 +25,14 @@ type Line struct {
 	Payload, Rollout, Release     string
 	generation, platform, upgrade string
 	candidates                    []nodepool.State
-	findings                      []checks.Finding
-	missing                       []checks.NotEvaluated
+	findings                      []model.Finding
+	missing                       []model.NotEvaluated
 	// secrets is what the possible states of a NodePool agree on, in a word or two.
 	secrets string
 	// now is the time at which the pool was explained.
 	now time.Time
 	// object is nil for a pool of which only this is known.
-	object *checks.Object
+	object *model.Object
 	// pool is nil for those of Cluster API, own for NodePools, both where only this is known.
 	pool *nodepool.Pool
 	own  *pools.Pool
@@ -118,7 +118,7 @@ func paintState(s display.Style, state nodepool.State) func(string) string {
 }
 
 func issuesCell(s display.Style, l *Line) display.Cell {
-	errors, warnings, infos := checks.Count(l.findings)
+	errors, warnings, infos := model.Count(l.findings)
 	paint := s.Faint
 	switch {
 	case errors > 0:
@@ -195,7 +195,7 @@ func issuesText(errors, warnings, infos int) string {
 }
 
 // worstRule is the name of the first rule, which is the worst, without group.
-func worstRule(findings []checks.Finding) string {
+func worstRule(findings []model.Finding) string {
 	for _, f := range findings {
 		if f.Suppressed == nil {
 			return strings.TrimPrefix(strings.TrimPrefix(f.Rule, "nodepool/"), "rollout/")

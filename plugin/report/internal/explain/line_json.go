@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -109,6 +109,6 @@ func (s *Shard) UnmarshalText(text []byte) (err error) {
 }
 
 // Restore gives a shard's row what the report has beside it.
-func Restore(l *Line, status pool.Status, findings []checks.Finding, missing []checks.NotEvaluated) {
+func Restore(l *Line, status pool.Status, findings []model.Finding, missing []model.NotEvaluated) {
 	l.Status, l.findings, l.missing = status, findings, missing
 }

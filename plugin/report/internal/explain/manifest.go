@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -26,7 +26,7 @@ type manifestFacts struct {
 	// secrets is the line about the Secrets of a NodePool.
 	secrets string
 
-	input *checks.Snapshot
+	input *model.Snapshot
 }
 
 func isManifest(r *health.Report) bool {
@@ -51,7 +51,7 @@ func (m *manifestFacts) sections(s display.Style) []pageSection {
 }
 
 // refers notes a reference, and returns the object if the input has it.
-func (m *manifestFacts) refers(gk checks.GroupKind, namespace, name string) *checks.Object {
+func (m *manifestFacts) refers(gk model.GroupKind, namespace, name string) *model.Object {
 	o, found := m.input.Get(gk, namespace, name)
 	if text := gk.Kind + " " + name; !found && name != "" && !slices.Contains(m.lacking, text) {
 		m.lacking = append(m.lacking, text)
@@ -62,7 +62,7 @@ func (m *manifestFacts) refers(gk checks.GroupKind, namespace, name string) *che
 // size is what a manifest asks for: replicas, or the bounds of an autoscaler.
 type size struct{ replicas, least, most string }
 
-func sizeOf(o *checks.Object) size {
+func sizeOf(o *model.Object) size {
 	written := poolspec.SizeOf(o)
 	return size{written.Replicas.Text(), written.Min.Text(), written.Max.Text()}
 }
@@ -113,7 +113,7 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 	if !strategy.InPlace() {
 		m.strategy = "Replace, " + m.strategy
 	}
-	var objects []checks.Reference
+	var objects []model.Reference
 	m.triggers, objects = predict.Triggers(p.Object, m.refers(nodepool.HostedClusterKind, p.Namespace, p.ClusterName))
 	for _, ref := range objects {
 		m.refers(ref.GroupKind, ref.Namespace, ref.Name)
@@ -122,7 +122,7 @@ func nodePoolManifest(p *nodepool.Pool) *manifestFacts {
 }
 
 // byName notes an object whose name is compared, but not its content.
-func (m *manifestFacts) byName(gk checks.GroupKind, namespace, name string) *checks.Object {
+func (m *manifestFacts) byName(gk model.GroupKind, namespace, name string) *model.Object {
 	if name == "" {
 		return nil
 	}
@@ -150,35 +150,35 @@ func clusterPoolManifest(p *pools.Pool) *manifestFacts {
 	return m
 }
 
-func rolloutAfter(o *checks.Object) string {
+func rolloutAfter(o *model.Object) string {
 	if o.Version() == "v1beta2" {
 		return "spec.rollout.after"
 	}
 	return "spec.rolloutAfter"
 }
 
-func (m *manifestFacts) workerTriggers(o *checks.Object) {
+func (m *manifestFacts) workerTriggers(o *model.Object) {
 	template := o.Find("spec", "template", "spec")
 	infra := template.Find("infrastructureRef")
 	if o.Kind == "MachinePool" {
 		m.triggers = []string{"spec.template.spec.version, spec.template.spec.bootstrap, spec.template.spec.infrastructureRef"}
-		gk := checks.RefKind(infra)
+		gk := model.RefKind(infra)
 		if fields := rollingFields(provider.MachinePool(gk.Group, gk.Kind)); len(fields) > 0 {
 			m.triggers = append(m.triggers, gk.Kind+" "+infra.Find("name").Text()+": "+strings.Join(fields, ", "))
 		}
 		m.refers(gk, o.Namespace, infra.Find("name").Text())
 	} else {
 		m.triggers = []string{"spec.template.spec.version, spec.template.spec.failureDomain, " + rolloutAfter(o)}
-		m.byName(checks.RefKind(infra), o.Namespace, infra.Find("name").Text())
+		m.byName(model.RefKind(infra), o.Namespace, infra.Find("name").Text())
 	}
 	m.byName(nodepool.SecretKind, o.Namespace, template.Find("bootstrap", "dataSecretName").Text())
 	ref := template.Find("bootstrap", "configRef")
-	if config := m.byName(checks.RefKind(ref), o.Namespace, ref.Find("name").Text()); config != nil {
+	if config := m.byName(model.RefKind(ref), o.Namespace, ref.Find("name").Text()); config != nil {
 		m.fileSecrets(o.Namespace, config.Find("spec", "template", "spec", "files"))
 	}
 }
 
-func (m *manifestFacts) planeTriggers(o *checks.Object) {
+func (m *manifestFacts) planeTriggers(o *model.Object) {
 	kind := provider.ControlPlane(o.Group(), o.Kind)
 	switch {
 	case o.GroupKind() == pools.KubeadmPlaneKind:
@@ -192,12 +192,12 @@ func (m *manifestFacts) planeTriggers(o *checks.Object) {
 	}
 	for _, path := range provider.TemplateRefs() {
 		ref := o.Find(path...)
-		m.byName(checks.RefKind(ref), o.Namespace, ref.Find("name").Text())
+		m.byName(model.RefKind(ref), o.Namespace, ref.Find("name").Text())
 	}
 }
 
 // fileSecrets notes the Secrets from which files are filled. Their content rolls nothing.
-func (m *manifestFacts) fileSecrets(namespace string, files checks.Value) {
+func (m *manifestFacts) fileSecrets(namespace string, files model.Value) {
 	for _, file := range files.Items() {
 		m.refers(nodepool.SecretKind, namespace, file.Find("contentFrom", "secret", "name").Text())
 	}
@@ -220,8 +220,8 @@ func rollingFields(kind *provider.Kind) []string {
 	return lists.Distinct(out)
 }
 
-func (m *manifestFacts) topologyTriggers(p *pools.Pool, cluster *checks.Object) {
-	class := checks.ClassOf(cluster)
+func (m *manifestFacts) topologyTriggers(p *pools.Pool, cluster *model.Object) {
+	class := model.ClassOf(cluster)
 	m.triggers = []string{"Cluster " + cluster.Name + ": spec.topology.version, and the variables that patch this pool's templates"}
 	if p.Entry != "" {
 		m.triggers = append(m.triggers, "its entry "+p.Entry+" in spec.topology.workers: class, failure domain and variable overrides")

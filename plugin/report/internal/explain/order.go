@@ -8,9 +8,9 @@ import (
 
 	"k8s.io/client-go/util/jsonpath"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
@@ -50,7 +50,7 @@ func (t Table) sort(lines []*Line) {
 }
 
 // fieldOf is the first value at a path of an object, nil when there is none.
-func fieldOf(o *checks.Object, path *jsonpath.JSONPath) any {
+func fieldOf(o *model.Object, path *jsonpath.JSONPath) any {
 	data, err := o.Plain()
 	if err != nil {
 		return nil
@@ -99,8 +99,8 @@ func compareFields(a, b any) int {
 // compareWorst puts the pool with the worst health first, then the one with the worst
 // findings, then the one whose state asks for attention.
 func compareWorst(a, b *Line) int {
-	ae, aw, ai := checks.Count(a.findings)
-	be, bw, bi := checks.Count(b.findings)
+	ae, aw, ai := model.Count(a.findings)
+	be, bw, bi := model.Count(b.findings)
 	return cmp.Or(
 		cmp.Compare(a.Health.Rank(), b.Health.Rank()),
 		cmp.Compare(be, ae), cmp.Compare(bw, aw),
@@ -115,7 +115,7 @@ func (d *Explain) sorted() []*nodepool.Pool {
 }
 
 // labelsText lists labels as kubectl does.
-func labelsText(o *checks.Object) string {
+func labelsText(o *model.Object) string {
 	var out []string
 	for key, v := range o.Get("metadata", "labels").Fields() {
 		out = append(out, key+"="+v.Text())

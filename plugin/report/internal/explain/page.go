@@ -8,13 +8,13 @@ import (
 
 	utilduration "k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -40,7 +40,7 @@ const (
 type poolPage struct {
 	pool.Status
 	now      time.Time
-	findings []checks.Finding
+	findings []model.Finding
 	// edits are the changes for which the pool rolls, and next is what the controllers do next.
 	edits, next []string
 	// wait is the oldest unmet step of a pool that has time left.
@@ -136,7 +136,7 @@ func (p poolPage) caveat() string {
 
 	var rules []string
 	for _, f := range p.findings {
-		if f.Severity == checks.Error && f.Suppressed == nil {
+		if f.Severity == model.Error && f.Suppressed == nil {
 			rules = append(rules, f.Rule)
 		}
 	}
@@ -293,7 +293,7 @@ func (l *Line) briefFindings(s display.Style) string {
 	return "\n" + sheet(s, []pageSection{list, footer}, findingLines-1)
 }
 
-func findingParagraph(f checks.Finding, text string, s display.Style) paragraph {
+func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 	rule := display.Clean(f.Rule)
 	return paragraph{
 		label: s.Severity(f.Severity) + "  " + s.Bold(rule) + "  ", labelWidth: len(f.Severity) + len(rule) + 4,

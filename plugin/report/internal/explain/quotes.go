@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
@@ -47,7 +47,7 @@ func (q quotes) omit(text string) string {
 }
 
 // omitFrom is a copy of a finding without the messages.
-func (q quotes) omitFrom(f checks.Finding) *checks.Finding {
+func (q quotes) omitFrom(f model.Finding) *model.Finding {
 	f.Message, f.Related = q.omit(f.Message), slices.Clone(f.Related)
 	for i, r := range f.Related {
 		f.Related[i].Message = q.omit(r.Message)

@@ -5,12 +5,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Rows are what a table shows of some pools. They keep nothing else of them.
@@ -103,7 +103,7 @@ func (m *RowMaker) alone(l *Line) *Row {
 }
 
 // counted is missing evidence as far as it is only counted.
-func (m *RowMaker) counted(list []checks.NotEvaluated) []checks.NotEvaluated {
+func (m *RowMaker) counted(list []model.NotEvaluated) []model.NotEvaluated {
 	var key strings.Builder
 	for _, n := range list {
 		key.WriteString(n.ID)
@@ -115,9 +115,9 @@ func (m *RowMaker) counted(list []checks.NotEvaluated) []checks.NotEvaluated {
 	}
 	same, seen := m.lists.Load(key.String())
 	if !seen {
-		same, _ = m.lists.LoadOrStore(key.String(), lists.Map(list, func(n checks.NotEvaluated) checks.NotEvaluated {
-			return checks.NotEvaluated{ID: n.ID, Rules: n.Rules}
+		same, _ = m.lists.LoadOrStore(key.String(), lists.Map(list, func(n model.NotEvaluated) model.NotEvaluated {
+			return model.NotEvaluated{ID: n.ID, Rules: n.Rules}
 		}))
 	}
-	return same.([]checks.NotEvaluated)
+	return same.([]model.NotEvaluated)
 }

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -61,7 +61,7 @@ func troubled(lines []*Line, limit int) string {
 	}
 	byName := map[string]trouble{}
 	for _, l := range lines {
-		errors, warnings, _ := checks.Count(l.findings)
+		errors, warnings, _ := model.Count(l.findings)
 		if errors+warnings > 0 {
 			t := byName[l.Context+l.Namespace+"/"+l.Cluster]
 			byName[l.Context+l.Namespace+"/"+l.Cluster] = trouble{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}
@@ -85,7 +85,7 @@ func releases(lines []*Line, limit int) string {
 }
 
 // undecided counts missing evidence by its id.
-func undecided(missing [][]checks.NotEvaluated) string {
+func undecided(missing [][]model.NotEvaluated) string {
 	counts := map[string]int{}
 	for _, list := range missing {
 		for _, n := range list {

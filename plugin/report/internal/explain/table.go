@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -264,7 +264,7 @@ func StateText(state string) string {
 func issueText(l *Line) string {
 	for _, f := range l.findings {
 		told := l.Failing() && slices.Contains(toldByCause, f.Rule)
-		if f.Suppressed == nil && f.Severity != checks.Info && !told {
+		if f.Suppressed == nil && f.Severity != model.Info && !told {
 			return string(f.Severity) + " " + f.Rule
 		}
 	}

@@ -3,9 +3,9 @@ package explain
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
@@ -37,7 +37,7 @@ func (d *Explain) one(style display.Style) string {
 	if !style.Wide {
 		return l.story(style) + l.briefFindings(style) + d.aboutRun(style)
 	}
-	var findings []*checks.Finding
+	var findings []*model.Finding
 	for _, f := range d.Findings() {
 		if f.Rule != hazards.UndeterminedRule { // the page itself says what is undetermined
 			findings = append(findings, quotesOf(l.Status).omitFrom(*f))
@@ -63,7 +63,7 @@ const fewUnread = 2
 // aboutRun has the findings and the missing evidence that belong to no pool.
 func (d *Explain) aboutRun(style display.Style) string {
 	findings, missing := document.Pointers(d.Result.Findings), d.Result.NotEvaluated
-	isUnread := func(n checks.NotEvaluated) bool { return n.ID == "unreadable-file" }
+	isUnread := func(n model.NotEvaluated) bool { return n.ID == "unreadable-file" }
 	unread := lists.Filter(missing, isUnread)
 	if len(unread) <= fewUnread || style.Complete {
 		return underneath(findings, missing, style)
@@ -73,7 +73,7 @@ func (d *Explain) aboutRun(style display.Style) string {
 }
 
 // underneath are findings that stand under other text.
-func underneath(findings []*checks.Finding, missing []checks.NotEvaluated, style display.Style) string {
+func underneath(findings []*model.Finding, missing []model.NotEvaluated, style display.Style) string {
 	if len(findings) == 0 && len(missing) == 0 {
 		return ""
 	}

@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	command "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
@@ -32,7 +32,7 @@ func manifests(t *testing.T) *explain.Explain {
 	t.Helper()
 	s, err := source.Load(t.Context(), source.Options{Filenames: []string{"testdata/manifests.yaml"}})
 	require.NoError(t, err)
-	doc := &explain.Explain{Pools: nodepool.NewFleet(s, nodepool.Parameters{}).Pools(), ClusterPools: pools.Find(pools.Input{Snapshot: s, Claimed: func(*checks.Object) bool { return false }})}
+	doc := &explain.Explain{Pools: nodepool.NewFleet(s, nodepool.Parameters{}).Pools(), ClusterPools: pools.Find(pools.Input{Snapshot: s, Claimed: func(*model.Object) bool { return false }})}
 	for _, p := range doc.Pools {
 		hazards.Explain(p)
 	}
@@ -86,7 +86,7 @@ func TestPagesAndTables(t *testing.T) {
 func TestManifests(t *testing.T) {
 	doc := manifests(t)
 	for _, chart := range []string{"dns", "logs", "mesh"} {
-		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, checks.NotEvaluated{ID: "unreadable-file", Because: "the chart of " + chart + " is remote"})
+		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{ID: "unreadable-file", Because: "the chart of " + chart + " is remote"})
 	}
 	assertPage(t, "manifests-80", doc, display.Style{Width: 80})
 	assert.Contains(t, doc.Text(display.Style{Wide: true}), "the chart of mesh is remote")
@@ -132,7 +132,7 @@ func TestPipedColumnsKeepTheirPositions(t *testing.T) {
 
 func TestTerminalShowsWhyAHealthyPoolFailsTheRun(t *testing.T) {
 	doc := demo(t, "kcp/pay-cp", "mp/pay-burst")
-	doc.ClusterPools[0].Findings = []checks.Finding{{Rule: "rollout/example", Severity: checks.Error}}
+	doc.ClusterPools[0].Findings = []model.Finding{{Rule: "rollout/example", Severity: model.Error}}
 	assert.Regexp(t, `kcp/pay-cp .* Healthy .* error rollout/example\n`, doc.Text(display.Style{Width: 120}))
 }
 

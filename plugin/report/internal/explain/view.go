@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -27,14 +27,14 @@ func (v View) NodePool() *nodepool.Pool { return v.pool }
 func (v View) ClusterPool() *pools.Pool { return v.own }
 
 // Findings are those about the pool.
-func (v View) Findings() []checks.Finding { return v.findings }
+func (v View) Findings() []model.Finding { return v.findings }
 
 // Issues counts the findings of the worst severity.
-func (v View) Issues() string { return issuesText(checks.Count(v.findings)) }
+func (v View) Issues() string { return issuesText(model.Count(v.findings)) }
 
 // Worst is the rule of the worst finding, empty if that only repeats the state.
 func (v View) Worst() string {
-	i := slices.IndexFunc(v.findings, func(f checks.Finding) bool { return f.Suppressed == nil })
+	i := slices.IndexFunc(v.findings, func(f model.Finding) bool { return f.Suppressed == nil })
 	if v.blocked() && i >= 0 && v.findings[i].Rule == "rollout/blocked" {
 		return ""
 	}

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
@@ -82,7 +82,7 @@ type fleetBuilder struct {
 }
 
 func (b *fleetBuilder) add(l explain.View) {
-	errors, warnings, _ := checks.Count(l.Findings())
+	errors, warnings, _ := model.Count(l.Findings())
 	row := fleetRow{
 		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.BriefState(),
 		Health: string(l.Health), Tone: healthTone(l.Health), Cause: l.BriefCause(),

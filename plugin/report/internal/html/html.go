@@ -14,9 +14,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -108,15 +108,15 @@ func Write(w io.Writer, doc document.Document, c document.Context) error {
 func htmlFuncs(style display.Style) template.FuncMap {
 	return template.FuncMap{
 		"ownVersion": explain.ClusterVersion, "causes": explain.CauseTexts,
-		"entries": func(list []checks.Finding) []document.Entry { return document.Entries(document.Pointers(list), style) },
-		"notes":   func(list []checks.NotEvaluated) []document.Note { return document.Notes(list, style) },
+		"entries": func(list []model.Finding) []document.Entry { return document.Entries(document.Pointers(list), style) },
+		"notes":   func(list []model.NotEvaluated) []document.Note { return document.Notes(list, style) },
 		"first":   firstNotes,
 		"named":   func(p document.Places) string { return p.String() + ": " + strings.Join(p.Named(style.Limit), "; ") },
 		"clean":   display.Clean, "plain": explain.Plain, "tone": healthTone, "fateTone": fateTone, "count": display.Count, "thousands": display.Thousands,
 		"place": document.Place, "about": document.About, "related": document.RelatedText, "release": explain.ReleaseText,
 		"sentence": display.Sentence, "prose": prose, "withCode": withCode, "stateText": explain.StateText,
-		"severityTone": func(s checks.Severity) string {
-			return map[checks.Severity]string{checks.Error: "alert", checks.Warning: "move"}[s]
+		"severityTone": func(s model.Severity) string {
+			return map[model.Severity]string{model.Error: "alert", model.Warning: "move"}[s]
 		},
 	}
 }
@@ -125,7 +125,7 @@ func htmlFuncs(style display.Style) template.FuncMap {
 func firstNotes(list []document.Note) []document.Note {
 	if more := len(list) - shownNotes; more > 0 {
 		text := display.Thousands(more) + " more notes, listed with each pool"
-		return append(list[:shownNotes:shownNotes], document.Note{NotEvaluated: checks.NotEvaluated{ID: "more", Because: text, How: "-o json has them all"}})
+		return append(list[:shownNotes:shownNotes], document.Note{NotEvaluated: model.NotEvaluated{ID: "more", Because: text, How: "-o json has them all"}})
 	}
 	return list
 }

@@ -3,10 +3,10 @@ package html
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
@@ -25,13 +25,13 @@ type manifestCard struct{ Row htmlRow }
 func (c manifestCard) Layout() string { return "manifest" }
 
 // Findings are those about the manifest.
-func (c manifestCard) Findings() []checks.Finding {
-	return lists.Filter(c.Row.Findings(), func(f checks.Finding) bool { return f.Rule != hazards.UndeterminedRule })
+func (c manifestCard) Findings() []model.Finding {
+	return lists.Filter(c.Row.Findings(), func(f model.Finding) bool { return f.Rule != hazards.UndeterminedRule })
 }
 
 // IssueTone is the colour family of the worst finding.
 func (r htmlRow) IssueTone() string {
-	errors, warnings, _ := checks.Count(r.Findings())
+	errors, warnings, _ := model.Count(r.Findings())
 	return issueTone(errors, warnings)
 }
 

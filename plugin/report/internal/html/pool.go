@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
@@ -30,8 +30,8 @@ func (c htmlCard) Layout() string { return "card" }
 func (c htmlCard) SecretSummary() string { return display.Clean(secretstate.Of(c.Pool).String()) }
 
 // Hazards are the findings; the card itself says what is undetermined.
-func (c htmlCard) Hazards() []checks.Finding {
-	return slices.DeleteFunc(slices.Clone(c.Findings), func(f checks.Finding) bool { return f.Rule == hazards.UndeterminedRule })
+func (c htmlCard) Hazards() []model.Finding {
+	return slices.DeleteFunc(slices.Clone(c.Findings), func(f model.Finding) bool { return f.Rule == hazards.UndeterminedRule })
 }
 
 // Outside is set for pools that the state machine says nothing about.

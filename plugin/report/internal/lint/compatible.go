@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
@@ -25,11 +25,11 @@ type compatibleReport struct {
 }
 
 type compatibleFinding struct {
-	ID       string          `json:"id"`
-	Severity checks.Severity `json:"severity"`
-	File     string          `json:"file"`
-	Line     int             `json:"line"`
-	Message  string          `json:"message"`
+	ID       string         `json:"id"`
+	Severity model.Severity `json:"severity"`
+	File     string         `json:"file"`
+	Line     int            `json:"line"`
+	Message  string         `json:"message"`
 }
 
 type compatibleSummary struct {
@@ -46,7 +46,7 @@ func WriteCompatible(w io.Writer, doc document.Document, _ document.Context) err
 	}
 	m := d.Modules[0]
 	out := compatibleReport{Module: m.Dir, Contract: d.Contract, Role: d.Role, Findings: []compatibleFinding{}}
-	out.Summary.Errors, out.Summary.Warnings, out.Summary.Infos = checks.Count(d.Result.Findings)
+	out.Summary.Errors, out.Summary.Warnings, out.Summary.Infos = model.Count(d.Result.Findings)
 	for _, f := range d.Result.Findings {
 		if f.Suppressed == nil {
 			file := strings.TrimPrefix(f.File, strings.TrimSuffix(m.Dir, "/")+"/")

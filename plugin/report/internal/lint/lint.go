@@ -7,9 +7,9 @@ import (
 	"path"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -54,9 +54,9 @@ func (d *Lint) Seal() {
 		m := moduleOf(f, modules)
 		switch {
 		case m == nil || f.Suppressed != nil:
-		case f.Severity == checks.Error:
+		case f.Severity == model.Error:
 			m.Errors++
-		case f.Severity == checks.Warning:
+		case f.Severity == model.Warning:
 			m.Warnings++
 		default:
 			m.Infos++
@@ -66,7 +66,7 @@ func (d *Lint) Seal() {
 
 // moduleOf finds the module that a finding lies in, by directory: the nearest one,
 // as one module can lie below another.
-func moduleOf(f *checks.Finding, modules map[string]*Module) *Module {
+func moduleOf(f *model.Finding, modules map[string]*Module) *Module {
 	if f.Object != nil {
 		return nil
 	}

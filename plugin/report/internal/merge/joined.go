@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -22,7 +22,7 @@ type Joined struct {
 	parts []part
 	// order says from which part each pool comes, NodePools first.
 	order []int
-	read  checks.ReadStats
+	read  model.ReadStats
 }
 
 // part is the report of a shard.
@@ -30,26 +30,26 @@ type part struct {
 	name  string
 	open  func() (io.ReadCloser, error)
 	shard explain.Shard
-	runs  []checks.Finding
+	runs  []model.Finding
 	rows  []explain.Line
 }
 
 // partJSON is what Take reads of a shard; the pools themselves are copied.
 type partJSON struct {
-	Shard        *explain.Shard        `json:"shard"`
-	Overview     []pool.Status         `json:"overview"`
-	Items        []partPool            `json:"items"`
-	Pools        []partPool            `json:"pools"`
-	Findings     []checks.Finding      `json:"findings"`
-	NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
-	Summary      explain.Summary       `json:"summary"`
-	Rows         []explain.Line        `json:"rows"`
-	Contexts     bool                  `json:"contexts"`
+	Shard        *explain.Shard       `json:"shard"`
+	Overview     []pool.Status        `json:"overview"`
+	Items        []partPool           `json:"items"`
+	Pools        []partPool           `json:"pools"`
+	Findings     []model.Finding      `json:"findings"`
+	NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
+	Summary      explain.Summary      `json:"summary"`
+	Rows         []explain.Line       `json:"rows"`
+	Contexts     bool                 `json:"contexts"`
 }
 
 type partPool struct {
-	Findings     []checks.Finding      `json:"findings"`
-	NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
+	Findings     []model.Finding      `json:"findings"`
+	NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
 }
 
 // IsShard reports whether a report is that of a shard.
@@ -80,7 +80,7 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 	j.parts = append(j.parts, part{name, open, *in.Shard, in.Findings, in.Rows})
 	j.Contexts = j.Contexts || in.Contexts
 	for _, n := range in.NotEvaluated {
-		if !slices.ContainsFunc(j.Result.NotEvaluated, func(o checks.NotEvaluated) bool { return o.ID == n.ID && o.Because == n.Because }) {
+		if !slices.ContainsFunc(j.Result.NotEvaluated, func(o model.NotEvaluated) bool { return o.ID == n.ID && o.Because == n.Because }) {
 			j.Result.NotEvaluated = append(j.Result.NotEvaluated, n)
 		}
 	}
@@ -90,7 +90,7 @@ func (j *Joined) Take(name string, data []byte, open func() (io.ReadCloser, erro
 
 // addRead sums up what was read. All shards read the same files, and each its own part
 // of a cluster.
-func (j *Joined) addRead(read *checks.ReadStats) {
+func (j *Joined) addRead(read *model.ReadStats) {
 	switch {
 	case read == nil:
 	case read.Files > 0:
@@ -109,7 +109,7 @@ func (j *Joined) Join() (whole bool, err error) {
 	if whole, err = j.complete(); err != nil {
 		return false, err
 	}
-	runs := make([][]checks.Finding, len(j.parts))
+	runs := make([][]model.Finding, len(j.parts))
 	type source struct{ part, at int }
 	var all []source
 	for i, p := range j.parts {
@@ -148,27 +148,27 @@ func (j *Joined) complete() (bool, error) {
 		missing = append(missing, fmt.Sprint(next))
 	}
 	if len(missing) > 0 {
-		j.Result.NotEvaluated = append(j.Result.NotEvaluated, checks.NotEvaluated{
+		j.Result.NotEvaluated = append(j.Result.NotEvaluated, model.NotEvaluated{
 			ID: document.MissingShard, Because: fmt.Sprintf("of %d shards these have no report: %s", j.parts[0].shard.Of, strings.Join(missing, ", ")),
 			How: "check their logs and run them again",
 		})
 	}
-	unread := slices.ContainsFunc(j.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == document.UnreachableContext })
+	unread := slices.ContainsFunc(j.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == document.UnreachableContext })
 	return len(missing) == 0 && !unread, nil
 }
 
 // Agreed are the findings of several runs about themselves: those about objects, and
 // once those about the settings that every run gave. A suppression that one run needs
 // is in use.
-func Agreed(runs [][]checks.Finding) []checks.Finding {
-	key := func(f checks.Finding) string { return f.Fingerprint() + f.Message }
+func Agreed(runs [][]model.Finding) []model.Finding {
+	key := func(f model.Finding) string { return f.Fingerprint() + f.Message }
 	count := map[string]int{}
 	for _, f := range slices.Concat(runs...) {
 		if f.Object == nil {
 			count[key(f)]++
 		}
 	}
-	var out []checks.Finding
+	var out []model.Finding
 	for _, f := range slices.Concat(runs...) {
 		if f.Object == nil {
 			if count[key(f)] < len(runs) {

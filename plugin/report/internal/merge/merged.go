@@ -10,8 +10,8 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
@@ -38,15 +38,15 @@ type input struct {
 	Findings     []document.Entry `json:"findings"`
 	NotEvaluated []document.Note  `json:"notEvaluated"`
 	Items        []struct {
-		NodePool     checks.ObjectRef      `json:"nodePool"`
-		Findings     []checks.Finding      `json:"findings"`
-		NotEvaluated []checks.NotEvaluated `json:"notEvaluated"`
+		NodePool     model.ObjectRef      `json:"nodePool"`
+		Findings     []model.Finding      `json:"findings"`
+		NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
 	} `json:"items"`
 	Pools   []partPool `json:"pools"`
 	Summary struct {
-		Objects int               `json:"objects"`
-		Pools   int               `json:"pools"`
-		Read    *checks.ReadStats `json:"read"`
+		Objects int              `json:"objects"`
+		Pools   int              `json:"pools"`
+		Read    *model.ReadStats `json:"read"`
 	} `json:"summary"`
 }
 
@@ -77,21 +77,21 @@ func (m *Merged) Merge(data []byte, name string) error {
 }
 
 // aboutPool names the pool that evidence of an item concerns.
-func aboutPool(pool checks.ObjectRef, list []checks.NotEvaluated) []checks.NotEvaluated {
+func aboutPool(pool model.ObjectRef, list []model.NotEvaluated) []model.NotEvaluated {
 	for i := range list {
 		if list[i].Object == nil {
-			list[i].Object = &checks.ObjectRef{APIVersion: "hypershift.openshift.io/v1beta1", Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}
+			list[i].Object = &model.ObjectRef{APIVersion: "hypershift.openshift.io/v1beta1", Kind: "NodePool", Namespace: pool.Namespace, Name: pool.Name}
 		}
 	}
 	return list
 }
 
-func (m *Merged) addRead(read *checks.ReadStats) {
+func (m *Merged) addRead(read *model.ReadStats) {
 	if read == nil {
 		return
 	}
 	if m.Summary.Read == nil {
-		m.Summary.Read = &checks.ReadStats{}
+		m.Summary.Read = &model.ReadStats{}
 	}
 	m.Summary.Read.Add(*read)
 }
@@ -101,17 +101,17 @@ func (m *Merged) addRead(read *checks.ReadStats) {
 // what is equal in every field is one finding.
 func (m *Merged) Seal() {
 	findings := m.Result.Findings
-	slices.SortStableFunc(findings, func(a, b checks.Finding) int {
+	slices.SortStableFunc(findings, func(a, b model.Finding) int {
 		return cmp.Or(cmp.Compare(a.Severity.Rank(), b.Severity.Rank()), cmp.Compare(document.About(a.Object, ""), document.About(b.Object, "")))
 	})
 	seen := map[string]bool{}
-	out := slices.DeleteFunc(findings, func(f checks.Finding) bool {
+	out := slices.DeleteFunc(findings, func(f model.Finding) bool {
 		key, err := json.Marshal(f)
 		twice := err == nil && seen[string(key)]
 		seen[string(key)] = true
 		return twice
 	})
-	m.Result = checks.Result{Findings: out, NotEvaluated: checks.JoinNotEvaluated(m.Result.NotEvaluated)}
+	m.Result = model.Result{Findings: out, NotEvaluated: model.JoinNotEvaluated(m.Result.NotEvaluated)}
 	document.Recount(&m.Base)
 }
 
@@ -122,8 +122,8 @@ func (m *Merged) Text(style display.Style) string {
 
 // Names lists the objects with findings.
 func (m *Merged) Names() []string {
-	open := lists.Filter(m.Findings(), func(f *checks.Finding) bool { return f.Object != nil && f.Suppressed == nil })
-	return lists.Set(lists.Map(open, func(f *checks.Finding) string { return document.ObjectName(f.Object) }))
+	open := lists.Filter(m.Findings(), func(f *model.Finding) bool { return f.Object != nil && f.Suppressed == nil })
+	return lists.Set(lists.Map(open, func(f *model.Finding) string { return document.ObjectName(f.Object) }))
 }
 
 // MarshalJSON writes the report.

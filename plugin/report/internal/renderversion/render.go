@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -39,7 +39,7 @@ type Render struct {
 
 // RenderObject is the verdict for one object.
 type RenderObject struct {
-	Object          *checks.ObjectRef   `json:"object"`
+	Object          *model.ObjectRef    `json:"object"`
 	Verdict         rendering.Verdict   `json:"verdict"`
 	Version         VersionPair         `json:"version"`
 	SemanticVersion SemanticVersionPair `json:"semanticVersion,omitzero"`
@@ -172,7 +172,7 @@ func (o RenderObject) keepsVersion() bool {
 // lacksBase reports whether all that differs are new documents, and the base could not be rendered for some.
 func (r *Render) lacksBase() bool {
 	edits := slices.ContainsFunc(r.Changes, func(c rendering.Change) bool { return c.Path != "" || c.Kind != rendering.Added })
-	return !edits && slices.ContainsFunc(r.Result.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == "base" })
+	return !edits && slices.ContainsFunc(r.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == "base" })
 }
 
 // chartEffect is rendering.Machines for a chart, whose output reaches machines through its releases.

@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 )
@@ -31,7 +31,7 @@ func Blocked() *check.Check {
 	jobs, web, gpu := Pool("jobs", rollout.Yes), Pool("web", rollout.Yes), Pool("gpu", rollout.No)
 	jobs.How, jobs.Why = rollout.Deleted, "HelmRelease prod/batch is removed"
 	web.How, web.Because = rollout.Replace, []rollout.Cause{
-		{Path: "spec.template.spec.type", From: "cx23", To: "cx33", Position: checks.Position{File: "values.yaml", Line: 3, Column: 7}},
+		{Path: "spec.template.spec.type", From: "cx23", To: "cx33", Position: model.Position{File: "values.yaml", Line: 3, Column: 7}},
 	}
 	gpu.New = true
 	const release = "spec.release.image 4.19.1 -> 4.19.2"
@@ -40,11 +40,11 @@ func Blocked() *check.Check {
 		Cause: release, Reasons: []string{release, "spec.taints changes, which does not roll nodes"},
 	}
 
-	d := check.New("", nil, checks.Result{})
+	d := check.New("", nil, model.Result{})
 	d.Rollouts, d.NodePools = []rollout.Rollout{Pool("db", rollout.No), gpu, jobs, web}, []predict.Change{workers}
 	d.Approve = []string{"kubectl rollout-pin approve -f . --reason 'WHY'"}
 	d.Merge(gate.Evaluate(&gate.Input{
-		Limits: gate.Limits{NoRollout: true}, New: &checks.Snapshot{},
+		Limits: gate.Limits{NoRollout: true}, New: &model.Snapshot{},
 		Rollouts: append(slices.Clone(d.Rollouts), *verdict.OfNodePool(workers).Rollout),
 	}))
 	d.Seal()

@@ -16,8 +16,8 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -37,7 +37,7 @@ type Cluster struct {
 	Read func(objects int)
 	// Versions are those in which FollowAll reads kinds, where the cluster serves them:
 	// providers rename fields from one to the next.
-	Versions map[checks.GroupKind]string
+	Versions map[model.GroupKind]string
 
 	client *rest.RESTClient
 	found  *discovered
@@ -89,15 +89,15 @@ type Listing struct {
 // Reading is what lists gave. It is complete for the kinds and namespaces that
 // were listed, and knows which could not be.
 type Reading struct {
-	objects  []*checks.Object
+	objects  []*model.Object
 	complete []scope
-	problems []checks.Problem
+	problems []model.Problem
 	absent   []Resource
 }
 
 // scope is a kind in a namespace of which a reading has every object.
 type scope struct {
-	checks.GroupKind
+	model.GroupKind
 	namespace string
 }
 
@@ -208,8 +208,8 @@ func (c *Cluster) fail(r Resource, err error) error {
 }
 
 // Objects are the objects of a kind.
-func (r *Reading) Objects(gk checks.GroupKind) []*checks.Object {
-	return lists.Filter(r.objects, func(o *checks.Object) bool { return o.GroupKind() == gk })
+func (r *Reading) Objects(gk model.GroupKind) []*model.Object {
+	return lists.Filter(r.objects, func(o *model.Object) bool { return o.GroupKind() == gk })
 }
 
 // Add takes over what another reading has.
@@ -221,9 +221,9 @@ func (r *Reading) Add(other *Reading) {
 }
 
 // Snapshot is the reading as an input of rules.
-func (r *Reading) Snapshot() *checks.Snapshot {
-	b := checks.NewBuilder()
-	b.Count(checks.ReadStats{Documents: len(r.objects)})
+func (r *Reading) Snapshot() *model.Snapshot {
+	b := model.NewBuilder()
+	b.Count(model.ReadStats{Documents: len(r.objects)})
 	for _, o := range r.objects {
 		b.Add(o)
 	}
@@ -240,7 +240,7 @@ func (r *Reading) problem(name string, res Resource, message, how string) {
 	if name != "" {
 		message = strings.Replace(message, "the cluster", "cluster "+name, 1)
 	}
-	r.problems = append(r.problems, checks.Problem{
-		Kind: checks.GroupKind{Group: res.Group, Kind: res.Kind}, Evidence: res.Evidence, Message: message, How: how,
+	r.problems = append(r.problems, model.Problem{
+		Kind: model.GroupKind{Group: res.Group, Kind: res.Kind}, Evidence: res.Evidence, Message: message, How: how,
 	})
 }

@@ -3,7 +3,7 @@ package cluster
 import (
 	"context"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // definitionResource are CRDs, read one by one: a list of all can be hundreds of megabytes.
@@ -14,7 +14,7 @@ var definitionResource = Resource{
 
 // Definition reads the CRD of a kind; ok is false when the cluster does not have it or
 // does not permit reading it.
-func (c *Cluster) Definition(ctx context.Context, gk checks.GroupKind) (o *checks.Object, ok bool, err error) {
+func (c *Cluster) Definition(ctx context.Context, gk model.GroupKind) (o *model.Object, ok bool, err error) {
 	served, err := c.found.find(ctx, Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }})
 	if err != nil || len(served) == 0 {
 		return nil, false, err

@@ -13,8 +13,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/jsonscan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
 )
@@ -26,7 +26,7 @@ const metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.i
 
 // pages adds one list to a reading.
 func (c *Cluster) pages(ctx context.Context, r Resource, namespace string, out *Reading) (err error) {
-	var list []*checks.Object
+	var list []*model.Object
 	if c.cache != nil {
 		list, err = c.cache.list(ctx, r, namespace)
 	} else {
@@ -44,7 +44,7 @@ func (c *Cluster) pages(ctx context.Context, r Resource, namespace string, out *
 
 // listed reads one list with its resource version. A list that expires between two pages is
 // read once more, in one piece: pages of different moments do not make a list.
-func (c *Cluster) listed(ctx context.Context, r Resource, namespace string) ([]*checks.Object, string, error) {
+func (c *Cluster) listed(ctx context.Context, r Resource, namespace string) ([]*model.Object, string, error) {
 	list, version, err := c.paged(ctx, r, namespace, pageSize)
 	if apierrors.IsResourceExpired(err) || apierrors.IsGone(err) {
 		return c.paged(ctx, r, namespace, 0)
@@ -52,8 +52,8 @@ func (c *Cluster) listed(ctx context.Context, r Resource, namespace string) ([]*
 	return list, version, err
 }
 
-func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit int) ([]*checks.Object, string, error) {
-	var out []*checks.Object
+func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit int) ([]*model.Object, string, error) {
+	var out []*model.Object
 	shapes := new(tree.Shapes)
 	for next := ""; ; {
 		req := selected(c.request(r, namespace), r)
@@ -85,7 +85,7 @@ func (c *Cluster) paged(ctx context.Context, r Resource, namespace string, limit
 }
 
 // isList accepts an empty list whose items are null, as in a list of metadata, or left out.
-func isList(page checks.Value) bool {
+func isList(page model.Value) bool {
 	return page.Get("items").Present() || strings.HasSuffix(page.Get("kind").Text(), "List")
 }
 
@@ -126,7 +126,7 @@ func resourcePath(r Resource, namespace string, name ...string) string {
 // read runs a request and makes a tree of the answer. The answer is streamed:
 // the client logs, at high verbosity, only answers that it reads itself, and
 // this one may hold secrets.
-func (c *Cluster) read(ctx context.Context, r Resource, req *rest.Request) (v checks.Value, err error) {
+func (c *Cluster) read(ctx context.Context, r Resource, req *rest.Request) (v model.Value, err error) {
 	body, err := req.Stream(ctx)
 	if err != nil {
 		return v, err
@@ -139,7 +139,7 @@ func (c *Cluster) read(ctx context.Context, r Resource, req *rest.Request) (v ch
 	return parseAnswer(r, data)
 }
 
-func parseAnswer(r Resource, data []byte) (v checks.Value, err error) {
+func parseAnswer(r Resource, data []byte) (v model.Value, err error) {
 	if !trim.KeepsManagers(r.Kind) {
 		data = jsonscan.WithoutManagedFields(data)
 	}
@@ -148,18 +148,18 @@ func parseAnswer(r Resource, data []byte) (v checks.Value, err error) {
 	if err != nil {
 		return v, err
 	}
-	return checks.ValueOf(t), nil
+	return model.ValueOf(t), nil
 }
 
 // object is an item of a list, which leaves out what the list says already.
-func (c *Cluster) object(r Resource, v checks.Value, shapes *tree.Shapes) *checks.Object {
+func (c *Cluster) object(r Resource, v model.Value, shapes *tree.Shapes) *model.Object {
 	v = v.Alone()
 	if r.Metadata {
 		v = metadataOnly(v, shapes)
 	} else if trim.KeepsManagers(r.Kind) {
 		v = withoutFieldsTypes(v, shapes)
 	}
-	o := checks.ObjectOf(v, checks.Origin{Context: c.Context})
+	o := model.ObjectOf(v, model.Origin{Context: c.Context})
 	o.APIVersion, o.Kind = path.Join(r.Group, r.Version), r.Kind
 	trim.Object(o, shapes)
 	return o
@@ -167,8 +167,8 @@ func (c *Cluster) object(r Resource, v checks.Value, shapes *tree.Shapes) *check
 
 // withoutFieldsTypes drops a constant from managedFields. Objects that were trimmed can
 // share their shapes, which take more memory than the text.
-func withoutFieldsTypes(v checks.Value, shapes *tree.Shapes) checks.Value {
-	var drop []checks.Value
+func withoutFieldsTypes(v model.Value, shapes *tree.Shapes) model.Value {
+	var drop []model.Value
 	for _, entry := range v.Find("metadata", "managedFields").Items() {
 		if constant := entry.Find("fieldsType"); constant.Present() {
 			drop = append(drop, constant)
@@ -181,8 +181,8 @@ func withoutFieldsTypes(v checks.Value, shapes *tree.Shapes) checks.Value {
 var metadataFields = []string{"name", "namespace", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels", "annotations"}
 
 // metadataOnly keeps what rules look at: there can be very many such objects.
-func metadataOnly(v checks.Value, shapes *tree.Shapes) checks.Value {
-	var drop []checks.Value
+func metadataOnly(v model.Value, shapes *tree.Shapes) model.Value {
+	var drop []model.Value
 	for key, field := range v.Fields() {
 		if key != "metadata" {
 			drop = append(drop, field)
@@ -197,7 +197,7 @@ func metadataOnly(v checks.Value, shapes *tree.Shapes) checks.Value {
 }
 
 // Get reads one object whole; ok is false when it is not there or refused.
-func (c *Cluster) Get(ctx context.Context, r Resource, namespace, name string) (o *checks.Object, ok bool, err error) {
+func (c *Cluster) Get(ctx context.Context, r Resource, namespace, name string) (o *model.Object, ok bool, err error) {
 	o, err = c.get(ctx, r, namespace, name)
 	if apierrors.IsForbidden(err) {
 		err = nil
@@ -206,14 +206,14 @@ func (c *Cluster) Get(ctx context.Context, r Resource, namespace, name string) (
 }
 
 // get returns nil for what is not there.
-func (c *Cluster) get(ctx context.Context, r Resource, namespace, name string) (*checks.Object, error) {
+func (c *Cluster) get(ctx context.Context, r Resource, namespace, name string) (*model.Object, error) {
 	if c.cache != nil {
 		return c.cache.get(ctx, r, namespace, name)
 	}
 	return c.fetch(ctx, r, namespace, name)
 }
 
-func (c *Cluster) fetch(ctx context.Context, r Resource, namespace, name string) (*checks.Object, error) {
+func (c *Cluster) fetch(ctx context.Context, r Resource, namespace, name string) (*model.Object, error) {
 	r.Metadata = false
 	v, err := c.read(ctx, r, c.request(r, namespace, name))
 	if apierrors.IsNotFound(err) {

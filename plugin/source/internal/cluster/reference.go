@@ -7,7 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 )
 
@@ -16,7 +16,7 @@ const followers = 16
 
 // Follow reads an object that another one refers to, by its kind; ok is false when
 // it is not there, refused, or of a kind that the cluster does not have.
-func (c *Cluster) Follow(ctx context.Context, ref checks.Reference) (o *checks.Object, ok bool, err error) {
+func (c *Cluster) Follow(ctx context.Context, ref model.Reference) (o *model.Object, ok bool, err error) {
 	o, err = c.follow(ctx, ref)
 	if apierrors.IsForbidden(err) {
 		err = nil
@@ -26,9 +26,9 @@ func (c *Cluster) Follow(ctx context.Context, ref checks.Reference) (o *checks.O
 
 // FollowAll reads objects that others refer to. Those that are not there are left out;
 // what is refused becomes a problem of the reading, one for each kind.
-func (c *Cluster) FollowAll(ctx context.Context, refs []checks.Reference, evidence string) (*Reading, error) {
-	found, refused := make([]*checks.Object, len(refs)), make([]error, len(refs))
-	err := parallel.UntilError(ctx, followers, refs, func(ctx context.Context, i int, ref checks.Reference) error {
+func (c *Cluster) FollowAll(ctx context.Context, refs []model.Reference, evidence string) (*Reading, error) {
+	found, refused := make([]*model.Object, len(refs)), make([]error, len(refs))
+	err := parallel.UntilError(ctx, followers, refs, func(ctx context.Context, i int, ref model.Reference) error {
 		o, err := c.follow(ctx, ref)
 		if found[i] = o; apierrors.IsForbidden(err) {
 			refused[i], err = err, nil
@@ -38,7 +38,7 @@ func (c *Cluster) FollowAll(ctx context.Context, refs []checks.Reference, eviden
 	if err != nil {
 		return nil, err
 	}
-	out, told := &Reading{}, map[checks.GroupKind]bool{}
+	out, told := &Reading{}, map[model.GroupKind]bool{}
 	for i, ref := range refs {
 		if found[i] != nil {
 			out.objects = append(out.objects, found[i])
@@ -53,7 +53,7 @@ func (c *Cluster) FollowAll(ctx context.Context, refs []checks.Reference, eviden
 }
 
 // follow returns nil for what is not there.
-func (c *Cluster) follow(ctx context.Context, ref checks.Reference) (*checks.Object, error) {
+func (c *Cluster) follow(ctx context.Context, ref model.Reference) (*model.Object, error) {
 	served, err := c.found.find(ctx, Resource{Group: ref.Group, Name: "*", Prefer: c.Versions[ref.GroupKind], Matches: func(kind string) bool { return kind == ref.Kind }})
 	if err != nil || len(served) == 0 {
 		return nil, err

@@ -7,11 +7,11 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/selection"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Resource is a kind that a command reads from clusters. The requests of the
@@ -61,7 +61,7 @@ func (r Resource) OfClusters(names []string) Resource {
 }
 
 // GroupKind of the resource.
-func (r Resource) GroupKind() checks.GroupKind { return checks.GroupKind{Group: r.Group, Kind: r.Kind} }
+func (r Resource) GroupKind() model.GroupKind { return model.GroupKind{Group: r.Group, Kind: r.Kind} }
 
 // String names the resource as errors of the API do: "nodepools.hypershift.openshift.io".
 func (r Resource) String() string {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Watch reads one cluster for a long time, in rounds. What a round lists or gets is kept and
@@ -31,9 +31,9 @@ type Watch struct {
 // Change tells that an object came, changed or went. Without a Name it stands for all objects
 // of the kind in the namespace, and the zero value for everything.
 type Change struct {
-	checks.Reference
+	model.Reference
 	// Object is the version from before or after the change, nil if none is known.
-	Object *checks.Object
+	Object *model.Object
 }
 
 const (

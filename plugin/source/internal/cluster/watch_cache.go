@@ -11,8 +11,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/rest"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const (
@@ -69,7 +69,7 @@ type watchStream struct {
 	resource Resource
 	start    sync.Once
 	// objects are sorted by namespace and name.
-	objects []*checks.Object
+	objects []*model.Object
 	// err is that of the list.
 	err  error
 	used time.Time
@@ -89,7 +89,7 @@ type singleKey struct {
 // single is an object that was asked for by name. It is nil if absent or refused.
 type single struct {
 	start  sync.Once
-	object *checks.Object
+	object *model.Object
 	err    error
 	used   time.Time
 }
@@ -135,7 +135,7 @@ func (w *watchCache) stream(key streamKey, r Resource) *watchStream {
 }
 
 // list asks the server only the first time. The result must not be changed.
-func (w *watchCache) list(ctx context.Context, r Resource, namespace string) ([]*checks.Object, error) {
+func (w *watchCache) list(ctx context.Context, r Resource, namespace string) ([]*model.Object, error) {
 	w.mu.Lock()
 	s := w.stream(streamKey{group: r.Group, version: r.Version, resource: r.Name, namespace: namespace, labels: r.Labels, name: r.Suffices, metadata: r.Metadata}, r)
 	w.mu.Unlock()
@@ -149,13 +149,13 @@ func (w *watchCache) list(ctx context.Context, r Resource, namespace string) ([]
 	return s.objects, s.err
 }
 
-func byName(a, b *checks.Object) int {
+func byName(a, b *model.Object) int {
 	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 }
 
 // get asks the server again only after the object has changed. A watch of the metadata of
 // its kind tells that. It starts first, so that it misses no deletion.
-func (w *watchCache) get(ctx context.Context, r Resource, namespace, name string) (*checks.Object, error) {
+func (w *watchCache) get(ctx context.Context, r Resource, namespace, name string) (*model.Object, error) {
 	r.Metadata, r.Labels, r.Suffices = true, "", ""
 	w.mu.Lock()
 	s := w.stream(w.singlesKey(r, namespace), r)
@@ -270,7 +270,7 @@ func (w *watchCache) outdate(e streamEvent) []Change {
 	return []Change{{e.object.Reference(), e.object}}
 }
 
-func resourceVersion(o *checks.Object) string { return o.Get("metadata", "resourceVersion").Text() }
+func resourceVersion(o *model.Object) string { return o.Get("metadata", "resourceVersion").Text() }
 
 func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsNotFound(err) }
 
@@ -293,7 +293,7 @@ func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 		s.end()
 		delete(w.streams, key)
 		if !key.singles {
-			changes = append(changes, Change{Reference: checks.Reference{GroupKind: s.resource.GroupKind(), Namespace: key.namespace}})
+			changes = append(changes, Change{Reference: model.Reference{GroupKind: s.resource.GroupKind(), Namespace: key.namespace}})
 		}
 	}
 	w.mu.Lock()
@@ -305,7 +305,7 @@ func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 		}
 		if !keep || now.Sub(one.used) >= leaseTime {
 			delete(w.singles, key)
-			changes = append(changes, Change{checks.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}, one.object})
+			changes = append(changes, Change{model.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}, one.object})
 		}
 	}
 	return changes

@@ -18,8 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/tools/cache"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 type streamEventKind int
@@ -37,7 +37,7 @@ const (
 type streamEvent struct {
 	stream *watchStream
 	kind   streamEventKind
-	object *checks.Object
+	object *model.Object
 }
 
 func (e streamEvent) single() singleKey {
@@ -213,7 +213,7 @@ func (w *watchCache) open(ctx context.Context, s *watchStream, version string, l
 // watchedObject shows the reflector the resource version of a trimmed object.
 type watchedObject struct {
 	metav1.PartialObjectMetadata
-	object *checks.Object
+	object *model.Object
 }
 
 // eventDecoder trims the objects of events as those of lists are.

@@ -8,7 +8,7 @@ import (
 
 	"sigs.k8s.io/kustomize/api/konfig"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
@@ -39,7 +39,7 @@ func patchOf(name string) string {
 }
 
 // patchFiles lists the files that a kustomization applies as patches.
-func patchFiles(kustomization checks.Value) []string {
+func patchFiles(kustomization model.Value) []string {
 	var out []string
 	for _, field := range []string{"patches", "patchesJson6902", "patchesStrategicMerge"} {
 		for _, patch := range kustomization.Get(field).Items() {

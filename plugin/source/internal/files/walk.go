@@ -12,9 +12,9 @@ import (
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
@@ -141,7 +141,7 @@ const escapes = "escapes from parent"
 func (w *walker) strays(prefix string) []*input.Error {
 	return lists.Map(w.outside, func(name string) *input.Error {
 		return &input.Error{
-			Position: checks.Position{File: path.Clean(prefix + name)}, Problem: "a symlink that points outside the folder is not followed",
+			Position: model.Position{File: path.Clean(prefix + name)}, Problem: "a symlink that points outside the folder is not followed",
 			How: "add its target with another -f",
 		}
 	})

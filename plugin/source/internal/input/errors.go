@@ -6,8 +6,8 @@ import (
 	"io/fs"
 	"strconv"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -27,7 +27,7 @@ func TooMany(limit int, what string) error {
 // Error says which place of the input cannot be used and why. Its text never
 // holds content of the file: that could be a secret.
 type Error struct {
-	checks.Position
+	model.Position
 	// Problem is what is wrong, in words of this program.
 	Problem string
 	// How says what to do, where that is not to repair the file.
@@ -70,5 +70,5 @@ func FileError(name string, err error) error {
 	case errors.As(err, &path):
 		problem = path.Err.Error()
 	}
-	return &Error{Position: checks.Position{File: name}, Problem: problem, Err: err}
+	return &Error{Position: model.Position{File: name}, Problem: problem, Err: err}
 }

@@ -5,7 +5,7 @@ package input
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // Limits bound what input may cost, so that a hostile or a mistaken file ends
@@ -47,7 +47,7 @@ func WithDefaults(l Limits) Limits {
 		DocumentBytes: cmp.Or(l.DocumentBytes, 256<<20),
 		ParseBytes:    cmp.Or(l.ParseBytes, 32<<20),
 		Documents:     cmp.Or(l.Documents, 4_000_000),
-		Bounds:        cmp.Or(l.Bounds, tree.Usual),
+		Bounds:        cmp.Or(l.Bounds, *tree.Usual),
 		ArchiveRatio:  cmp.Or(l.ArchiveRatio, 200),
 		ArchiveFloor:  cmp.Or(l.ArchiveFloor, 64<<20),
 		ArchiveLevels: cmp.Or(l.ArchiveLevels, 2),

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
@@ -35,7 +35,7 @@ func Mentions(text []byte, drop DropFunc) bool {
 		seen[string(m)] = true
 		for _, kind := range kinds {
 			// Other node managers are only named in the report.
-			if !drop(string(m), kind, nil) && machine.RoleOf(checks.GroupKind{Group: group, Kind: kind}) != machine.NodeManager {
+			if !drop(string(m), kind, nil) && machine.RoleOf(model.GroupKind{Group: group, Kind: kind}) != machine.NodeManager {
 				return true
 			}
 		}

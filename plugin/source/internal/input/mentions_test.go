@@ -6,11 +6,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestMentions(t *testing.T) {
-	drop := Unwanted(func(gk checks.GroupKind) bool {
+	drop := Unwanted(func(gk model.GroupKind) bool {
 		return strings.HasSuffix(gk.Group, "cluster.x-k8s.io") || gk.Group == "hypershift.openshift.io" && gk.Kind == "NodePool" || gk.Kind == "ConfigMap"
 	})
 	for text, want := range map[string]bool{

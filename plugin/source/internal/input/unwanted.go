@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
@@ -18,7 +18,7 @@ type DropFunc func(apiVersion, kind string, text []byte) bool
 
 // Unwanted is the DropFunc of a selection of kinds. What lists hold, and what a
 // packed desired state carries, is another matter: they are never dropped.
-func Unwanted(kinds func(checks.GroupKind) bool) DropFunc {
+func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 	if kinds == nil {
 		return nil
 	}
@@ -28,7 +28,7 @@ func Unwanted(kinds func(checks.GroupKind) bool) DropFunc {
 		if !found {
 			group = ""
 		}
-		return !strings.HasSuffix(kind, "List") && !kinds(checks.GroupKind{Group: group, Kind: kind}) &&
+		return !strings.HasSuffix(kind, "List") && !kinds(model.GroupKind{Group: group, Kind: kind}) &&
 			!bytes.Contains(text, []byte(DesiredLabel)) &&
 			(!wrappers || !machine.MayEmbed(text)) &&
 			(kind != "Deployment" || !install.Mentioned(text)) // see wantedManager in package source
@@ -37,6 +37,6 @@ func Unwanted(kinds func(checks.GroupKind) bool) DropFunc {
 
 // ReadsWrappers reports whether a selection has the known kinds that embed pools. Then it
 // also gets an object of any other kind that does.
-func ReadsWrappers(kinds func(checks.GroupKind) bool) bool {
-	return kinds(checks.GroupKind{Group: "work.open-cluster-management.io", Kind: "ManifestWork"})
+func ReadsWrappers(kinds func(model.GroupKind) bool) bool {
+	return kinds(model.GroupKind{Group: "work.open-cluster-management.io", Kind: "ManifestWork"})
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/dumptest"
 )
 
@@ -46,8 +46,8 @@ func AliasBomb() string {
 }
 
 // OnlyNodePools wants one kind.
-func OnlyNodePools(gk checks.GroupKind) bool {
-	return gk == checks.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
+func OnlyNodePools(gk model.GroupKind) bool {
+	return gk == model.GroupKind{Group: "hypershift.openshift.io", Kind: "NodePool"}
 }
 
 // ListWithFalseItem has 2,500 items, and a text across lines that looks like one more.

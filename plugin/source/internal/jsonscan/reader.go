@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -78,7 +78,7 @@ func (r *Reader) Next() (*tree.Tree, error) {
 func (r *Reader) document() (*tree.Tree, error) {
 	start, drop, items := r.pos, r.drop, r.items
 	t, err := r.one(start)
-	if err == nil && r.items > items && !strings.HasSuffix(checks.ValueOf(t).Get("kind").Text(), "List") {
+	if err == nil && r.items > items && !strings.HasSuffix(model.ValueOf(t).Get("kind").Text(), "List") {
 		r.pos, r.drop = start, nil
 		t, err = r.one(start)
 		r.drop = drop
@@ -118,7 +118,7 @@ func (r *Reader) space() byte {
 
 func (r *Reader) fail(offset int, problem error) error {
 	line, column := r.position(offset)
-	return &manifest.Error{Position: checks.Position{File: r.file, Line: line, Column: column}, Problem: problem.Error(), Err: problem}
+	return &manifest.Error{Position: model.Position{File: r.file, Line: line, Column: column}, Problem: problem.Error(), Err: problem}
 }
 
 // unexpected is the error about the byte at the current place.

@@ -12,13 +12,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-func readJSON(text string) ([]checks.Value, error) {
+func readJSON(text string) ([]model.Value, error) {
 	r := NewReader([]byte(text), Options{File: "x.json", Line: 1, Depth: 200})
-	var out []checks.Value
+	var out []model.Value
 	for {
 		t, err := r.Next()
 		if errors.Is(err, io.EOF) {
@@ -27,7 +27,7 @@ func readJSON(text string) ([]checks.Value, error) {
 		if err != nil {
 			return out, err
 		}
-		out = append(out, checks.ValueOf(t))
+		out = append(out, model.ValueOf(t))
 	}
 }
 
@@ -83,7 +83,7 @@ func TestJSONItemsOfSomethingElseStay(t *testing.T) {
 	r := NewReader([]byte(`{"items": [{"apiVersion": "v1", "kind": "Pod"}], "kind": "Bundle"}`), Options{Line: 1, Depth: 200, Drop: dropPods})
 	bundle, err := r.Next()
 	require.NoError(t, err)
-	require.Len(t, checks.ValueOf(bundle).Get("items").Items(), 1)
+	require.Len(t, model.ValueOf(bundle).Get("items").Items(), 1)
 }
 
 func TestSkim(t *testing.T) {

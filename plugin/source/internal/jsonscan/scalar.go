@@ -6,7 +6,7 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // text reads a string. Escapes, which are rare, are left to the standard

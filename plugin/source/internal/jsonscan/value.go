@@ -1,6 +1,6 @@
 package jsonscan
 
-import "github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 
 func (r *Reader) value(depth int) error {
 	first := r.space()

@@ -4,15 +4,15 @@ package trim
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 // edited reports whether rules ask when a field of the object was edited. Of
 // ConfigMaps, which are many, those that hold what goes to nodes count.
-func edited(o *checks.Object) bool {
+func edited(o *model.Object) bool {
 	return KeepsManagers(o.Kind) && (o.Kind != "ConfigMap" || o.Get("data", "config").Exists() || o.Get("data", "tuning").Exists())
 }
 
@@ -27,7 +27,7 @@ func KeepsManagers(kind string) bool {
 
 // keepsApplied reports whether kubectl's copy of the manifest is needed: it tells which
 // fields and annotations the next apply removes.
-func keepsApplied(o *checks.Object) bool {
+func keepsApplied(o *model.Object) bool {
 	return o.Group() != "" && o.Group() != "apps" && o.Kind != "CustomResourceDefinition"
 }
 
@@ -37,7 +37,7 @@ func keepsSchema(name string) bool {
 }
 
 // Object lets go of what no rule reads and what makes dumps large.
-func Object(o *checks.Object, shapes *tree.Shapes) {
+func Object(o *model.Object, shapes *tree.Shapes) {
 	if o.Trimmed() {
 		return
 	}
@@ -46,7 +46,7 @@ func Object(o *checks.Object, shapes *tree.Shapes) {
 		return
 	}
 	o.Value = o.Trim(drop, replace, shapes)
-	now := checks.ObjectOf(o.Value, o.Origin)
+	now := model.ObjectOf(o.Value, o.Origin)
 	renew(&o.APIVersion, now.APIVersion)
 	renew(&o.Kind, now.Kind)
 	renew(&o.Namespace, now.Namespace)
@@ -56,22 +56,22 @@ func Object(o *checks.Object, shapes *tree.Shapes) {
 // Excess does so while a document is being parsed. An item of a list can lack its kind:
 // it is trimmed when that is known.
 func Excess(t *tree.Tree) (drop []int, replace []tree.Replacement, ok bool) {
-	o := checks.ObjectOf(checks.ValueOf(t), checks.Origin{})
+	o := model.ObjectOf(model.ValueOf(t), model.Origin{})
 	if o.APIVersion == "" || o.Kind == "" {
 		return nil, nil, false
 	}
-	drop, replace = checks.Excess(excess(o))
+	drop, replace = model.Excess(excess(o))
 	return drop, replace, true
 }
 
 // excess lists most field managers, the copy of the manifest that kubectl apply leaves,
 // and what nobody asks of the payloads of Secrets. The keys stay of all but the first.
-func excess(o *checks.Object) (drop []checks.Value, replace []checks.Replacement) {
+func excess(o *model.Object) (drop []model.Value, replace []model.Replacement) {
 	if fields := o.Find("metadata", "managedFields"); fields.Present() && !edited(o) {
 		drop = append(drop, fields)
 	}
-	if applied := o.Find("metadata", "annotations", checks.LastApplied); applied.IsScalar() && !keepsApplied(o) {
-		replace = append(replace, checks.Replacement{Value: applied})
+	if applied := o.Find("metadata", "annotations", model.LastApplied); applied.IsScalar() && !keepsApplied(o) {
+		replace = append(replace, model.Replacement{Value: applied})
 	}
 	if spec := o.Find("spec"); spec.Present() && o.Kind == "CustomResourceDefinition" && !keepsSchema(o.Name) {
 		drop = append(drop, spec)
@@ -82,7 +82,7 @@ func excess(o *checks.Object) (drop []checks.Value, replace []checks.Replacement
 	for _, field := range []string{"data", "stringData"} {
 		for key, value := range o.Find(field).Fields() {
 			if text, shorter := gist(o, field, key, value); shorter && value.IsScalar() {
-				replace = append(replace, checks.Replacement{Value: value, By: text})
+				replace = append(replace, model.Replacement{Value: value, By: text})
 			} else if shorter {
 				drop = append(drop, value)
 			}
@@ -102,7 +102,7 @@ func renew(name *string, now string) {
 // gist is what is kept of a value in a Secret, if that is shorter. Nobody reads those of
 // Helm releases and service accounts; of those that HyperShift makes for nodes, which
 // are many, rules read a part.
-func gist(secret *checks.Object, field, key string, value checks.Value) (text string, shorter bool) {
+func gist(secret *model.Object, field, key string, value model.Value) (text string, shorter bool) {
 	kind := secret.Find("type").Text()
 	if strings.HasPrefix(kind, "helm.sh/") || kind == "kubernetes.io/service-account-token" {
 		return "", true

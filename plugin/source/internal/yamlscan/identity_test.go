@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
@@ -65,7 +65,7 @@ func FuzzIdentify(f *testing.F) {
 	f.Add("apiVersion: v1\nkind: ConfigMap\n? kind\n: NodePool\n")
 	f.Add("a: \"\nkind: B\n\"\nkind: NodePool\napiVersion: hypershift.openshift.io/v1\n")
 	f.Fuzz(func(t *testing.T, text string) {
-		kinds := func(gk checks.GroupKind) bool { return gk.Kind == "NodePool" }
+		kinds := func(gk model.GroupKind) bool { return gk.Kind == "NodePool" }
 		data := []byte(text)
 		if _, dropped := identify(data, input.Unwanted(kinds)); !dropped {
 			return

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -104,7 +104,7 @@ func (l *textList) frame(c chunk) chunk {
 }
 
 // items parses items of a list, each by itself.
-func (p parser) items(items []textItem, c chunk, file string) (out []checks.Value, err error) {
+func (p parser) items(items []textItem, c chunk, file string) (out []model.Value, err error) {
 	for _, t := range items {
 		v, err := p.item(t, chunk{data: t.data, line: c.line + t.line, rendered: c.rendered}, file)
 		if err != nil {
@@ -115,7 +115,7 @@ func (p parser) items(items []textItem, c chunk, file string) (out []checks.Valu
 	return out, nil
 }
 
-func (p parser) item(t textItem, c chunk, file string) (v checks.Value, err error) {
+func (p parser) item(t textItem, c chunk, file string) (v model.Value, err error) {
 	if err := validText(c, file); err != nil {
 		return v, err
 	}
@@ -132,7 +132,7 @@ func (p parser) item(t textItem, c chunk, file string) (v checks.Value, err erro
 		return v, err
 	}
 	if len(docs) != 1 || len(docs[0].Items()) != 1 {
-		return v, &input.Error{Position: checks.Position{File: file, Line: c.line}, Problem: "invalid list item", Err: errors.ErrUnsupported}
+		return v, &input.Error{Position: model.Position{File: file, Line: c.line}, Problem: "invalid list item", Err: errors.ErrUnsupported}
 	}
 	return docs[0].Items()[0].Alone(), nil
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
@@ -78,7 +78,7 @@ func TestItemsOfATypedListNeedNoKind(t *testing.T) {
 	l, ok := findItems([]byte("apiVersion: v1\nkind: ConfigMapList\nitems:\n- metadata: {name: a}\n- metadata: {name: b}\n"))
 	require.True(t, ok)
 	require.Empty(t, l.keep(input.Unwanted(inputtest.OnlyNodePools)))
-	require.Len(t, l.keep(input.Unwanted(func(gk checks.GroupKind) bool { return gk.Kind == "ConfigMap" })), 2)
+	require.Len(t, l.keep(input.Unwanted(func(gk model.GroupKind) bool { return gk.Kind == "ConfigMap" })), 2)
 }
 
 func FuzzCutList(f *testing.F) {
@@ -100,7 +100,7 @@ func FuzzCutList(f *testing.F) {
 			return
 		}
 		want := whole[0].Get("items").Items()
-		var got []checks.Value
+		var got []model.Value
 		for i := range l.items {
 			part, err := p.items(l.items[i:i+1], chunk{line: 1}, "x.yaml")
 			if err != nil {

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
@@ -19,7 +19,7 @@ type Merger struct {
 
 	// Beside is the first error about a text that mentions nothing wanted.
 	Beside error
-	Stats  checks.ReadStats
+	Stats  model.ReadStats
 
 	parser    parser
 	documents int

@@ -11,8 +11,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/jsonscan"
@@ -32,11 +32,11 @@ type parser struct {
 
 // Document is one parsed document.
 type Document struct {
-	checks.Value
+	model.Value
 	// index counts the documents of its text.
 	index int
 	// CutItems are those of a list that was cut; they are not in the value.
-	CutItems []checks.Value
+	CutItems []model.Value
 	Cut      bool
 	// Template is where Helm says that the text came from.
 	Template string
@@ -103,7 +103,7 @@ func (p parser) plain(c chunk, column int) (doc Document, ok bool) {
 	if !ok {
 		return doc, false
 	}
-	return Document{Value: checks.ValueOf(t)}, true
+	return Document{Value: model.ValueOf(t)}, true
 }
 
 // further returns the error of the reader that understood more of the text.
@@ -126,7 +126,7 @@ func (p parser) json(c chunk, file string) (out []Document, documents int, err e
 		if err != nil {
 			return out, len(out) + reader.Dropped(), input.PublicError(err)
 		}
-		v := checks.ValueOf(t)
+		v := model.ValueOf(t)
 		if reader.MayRepeatKeys() {
 			if err := checkSize(); err != nil {
 				return out, len(out) + reader.Dropped(), sizeError(err, c, file)
@@ -165,7 +165,7 @@ var (
 // decode runs the YAML parser; restore, unless nil, is applied to every text.
 func (p parser) decode(c chunk, file string, restore *strings.Replacer) (out []Document, err error) {
 	fail := func(problem error) error {
-		return &input.Error{Position: checks.Position{File: file, Line: c.line}, Problem: problem.Error(), Err: problem}
+		return &input.Error{Position: model.Position{File: file, Line: c.line}, Problem: problem.Error(), Err: problem}
 	}
 	if limit := p.limits.ParseBytes; int64(len(c.data)) > limit {
 		return nil, fail(refused(limit))
@@ -201,15 +201,15 @@ func (p parser) decode(c chunk, file string, restore *strings.Replacer) (out []D
 }
 
 // prepare makes what the YAML parser read fit for rules.
-func (p parser) prepare(root *yaml.Node, file string, prep tree.Preparer) (checks.Value, error) {
+func (p parser) prepare(root *yaml.Node, file string, prep tree.Preparer) (model.Value, error) {
 	prep.Bounds = p.limits.Bounds
 	t, err := prep.Tree(root)
 	var fault *tree.Fault
 	if errors.As(err, &fault) {
-		at := checks.Position{File: file, Line: fault.Line, Column: fault.Column}
-		return checks.Value{}, &input.Error{Position: at, Problem: fault.Problem.Error(), Err: fault.Problem}
+		at := model.Position{File: file, Line: fault.Line, Column: fault.Column}
+		return model.Value{}, &input.Error{Position: at, Problem: fault.Problem.Error(), Err: fault.Problem}
 	}
-	return checks.ValueOf(t), nil
+	return model.ValueOf(t), nil
 }
 
 // empty reports whether a document has no content, or null.
@@ -226,7 +226,7 @@ func validText(c chunk, file string) error {
 	}
 	before := c.data[:at]
 	return &input.Error{
-		Position: checks.Position{
+		Position: model.Position{
 			File: file, Line: c.line + bytes.Count(before, []byte{'\n'}),
 			Column: utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:]) + 1,
 		},

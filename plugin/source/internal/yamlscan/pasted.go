@@ -8,8 +8,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/falsespace"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -29,7 +29,7 @@ var (
 func pasteError(c chunk, file string, parseErr error) error {
 	at := func(line, column int, problem string) error {
 		line, column = newLineMap(c).position(line, column)
-		return &input.Error{Position: checks.Position{File: file, Line: line, Column: column}, Problem: problem, Err: parseErr}
+		return &input.Error{Position: model.Position{File: file, Line: line, Column: column}, Problem: problem, Err: parseErr}
 	}
 	if parseErr == nil {
 		if n := misreadNode(c.data); n != nil {

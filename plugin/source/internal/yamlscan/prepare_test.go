@@ -8,18 +8,18 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/inputtest"
 )
 
-func prepared(t testing.TB, text string) (checks.Value, error) {
+func prepared(t testing.TB, text string) (model.Value, error) {
 	t.Helper()
 	p := parser{limits: input.WithDefaults(input.Limits{})}
 	trees, _, err := p.parse(chunk{data: []byte(text), line: 1}, "x.yaml")
 	if err != nil {
-		return checks.Value{}, err
+		return model.Value{}, err
 	}
 	require.Len(t, trees, 1)
 	return trees[0].Value, nil

@@ -7,8 +7,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
@@ -65,7 +65,7 @@ func HasLoneVariable(text []byte) bool { return loneVariable.Match(text) }
 
 // yamlError says where the parser failed, and why if that is known.
 func yamlError(err error, c chunk, file string) error {
-	e := &input.Error{Position: checks.Position{File: file}, Problem: "not valid YAML", Err: err}
+	e := &input.Error{Position: model.Position{File: file}, Problem: "not valid YAML", Err: err}
 	m := yamlLine.FindStringSubmatch(err.Error())
 	text := lineless(err)
 	line := 1

@@ -11,8 +11,8 @@ import (
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/semaphore"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
@@ -59,7 +59,7 @@ type piece struct {
 // itself, the whole decides; there is none if the list is too long for that.
 type group struct {
 	whole chunk
-	items []checks.Value
+	items []model.Value
 	err   error
 }
 
@@ -67,7 +67,7 @@ type group struct {
 type outcome struct {
 	docs      []Document
 	documents int
-	items     []checks.Value
+	items     []model.Value
 	err       error
 	// beside is set when the text that cannot be parsed mentions nothing wanted.
 	beside bool

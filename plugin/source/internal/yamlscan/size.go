@@ -3,7 +3,7 @@ package yamlscan
 import (
 	"errors"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -14,6 +14,6 @@ func sizeError(err error, c chunk, file string) error {
 	if !ok {
 		return err
 	}
-	at := checks.Position{File: file, Line: c.line + tooLarge.Line - 1}
+	at := model.Position{File: file, Line: c.line + tooLarge.Line - 1}
 	return &input.Error{Position: at, Problem: err.Error(), Err: err}
 }

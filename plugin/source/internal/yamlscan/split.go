@@ -7,7 +7,7 @@ import (
 	"io"
 	"runtime/debug"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/firstline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -84,7 +84,7 @@ func newSplitter(r io.Reader, limit int64) *splitter {
 
 // error says where and why next failed.
 func (s *splitter) error(file string, err error) error {
-	at := checks.Position{File: file, Line: s.start}
+	at := model.Position{File: file, Line: s.start}
 	switch {
 	case errors.Is(err, errTooLong):
 		err = input.TooLong(s.max)

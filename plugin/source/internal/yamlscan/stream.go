@@ -6,7 +6,7 @@ import (
 	"errors"
 	"io"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
@@ -109,7 +109,7 @@ func (l *Stream) long(ctx context.Context, p piece, long *longList) error {
 	}
 	if !long.find(p.chunk.data) || long.list.identity().doubt {
 		err := refused(l.parser.limits.ParseBytes)
-		return &input.Error{Position: checks.Position{File: p.file.Name, Line: long.line}, Problem: err.Error(), Err: err}
+		return &input.Error{Position: model.Position{File: p.file.Name, Line: long.line}, Problem: err.Error(), Err: err}
 	}
 	long.list.items = long.keep()
 	long.list.head[0].line = long.line - p.chunk.line

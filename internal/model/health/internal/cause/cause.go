@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -40,12 +40,12 @@ type Diagnosis struct {
 	// StepCause is the cause that this step shows by itself.
 	StepCause chain.Link
 	// Outside is an object outside the machines whose failure explains the step, or nil.
-	Outside *checks.Object
+	Outside *model.Object
 	// FailingPool is another pool that fails while this one waits for it, or nil.
-	FailingPool *checks.Object
+	FailingPool *model.Object
 
 	// Controllers are the Deployments that were looked up for the cause.
-	Controllers []checks.Reference
+	Controllers []model.Reference
 }
 
 // Find gives a pool its health, and explains it.

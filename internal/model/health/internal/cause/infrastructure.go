@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -30,7 +30,7 @@ func needsProvider(in Input, u steps.Unmet) bool {
 }
 
 // isProviders reports whether an object is the infrastructure of a step's Machine or MachinePool, or behind it.
-func isProviders(in Input, u steps.Unmet, o *checks.Object) bool {
+func isProviders(in Input, u steps.Unmet, o *model.Object) bool {
 	parts := cmp.Or(u.Object.Infrastructure, in.Infrastructure).Subtree()
 	return slices.ContainsFunc(parts, func(part *tree.Object) bool { return part.Object == o })
 }

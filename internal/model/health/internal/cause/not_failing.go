@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
@@ -68,7 +68,7 @@ func explainProgress(in Input) Diagnosis {
 	unexplained := in.Work == tree.Rollout && !in.Attributed
 	if unexplained && !d.Since.IsZero() {
 		controller := in.ControllerOf(in.Tree.Pool.Reference())
-		d.Controllers = []checks.Reference{controller}
+		d.Controllers = []model.Reference{controller}
 		d.Chain = append(controllerUpgrade(in, in.Controller(controller), d.Since), d.Chain...)
 	}
 	return d

@@ -3,7 +3,7 @@ package cause
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
@@ -15,7 +15,7 @@ const longestLag = 30 * time.Minute
 
 // outsideCause finds a failure outside the pool's machines that explains a step which has no
 // fault of its own to show. It also returns the controllers that it looked up.
-func outsideCause(in Input, u steps.Unmet, cause chain.Link) ([]chain.Link, []checks.Reference) {
+func outsideCause(in Input, u steps.Unmet, cause chain.Link) ([]chain.Link, []model.Reference) {
 	pool := in.Tree.Pool
 	if conflict := pool.Condition("ClusterNetworkCIDRConflict"); u.Step == steps.JoinNode && conflict.True() {
 		return []chain.Link{linkOf(pool, conflict)}, nil

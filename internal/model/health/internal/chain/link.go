@@ -8,17 +8,17 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
 // Link is what one object on the way to the cause reports. Its texts are masked.
 type Link struct {
-	Object *checks.Object
+	Object *model.Object
 	// Type and Status are those of a condition, or empty.
 	Type, Status    string
 	Reason, Message string
@@ -26,7 +26,7 @@ type Link struct {
 	Alike int
 
 	// At is the place in Object.
-	At checks.Value
+	At model.Value
 	// Since is when the object began to report it, zero if that is not recorded.
 	Since  time.Time
 	Weight Weight
@@ -48,7 +48,7 @@ const (
 )
 
 // LinkOf is a condition of an object as a link.
-func LinkOf(o *checks.Object, c conditions.Condition) Link {
+func LinkOf(o *model.Object, c conditions.Condition) Link {
 	return Link{
 		Object:  o,
 		Type:    c.Type,

@@ -9,10 +9,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
@@ -124,8 +124,8 @@ func explainsDeletion(c tree.Condition) bool {
 }
 
 // HeldByFinalizers continues a sentence with what keeps a deleted object in the API.
-func HeldByFinalizers(o *checks.Object) string {
-	names := lists.Map(o.Find("metadata", "finalizers").Items(), checks.Value.Text)
+func HeldByFinalizers(o *model.Object) string {
+	names := lists.Map(o.Find("metadata", "finalizers").Items(), model.Value.Text)
 	if len(names) == 0 {
 		return ""
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -82,7 +82,7 @@ func stageOf(list conditions.List) (stage, tree.Condition) {
 }
 
 // Draining finds the condition with which a deleted Machine waits for its pods to be evicted.
-func Draining(m *checks.Object) (tree.Condition, bool) {
+func Draining(m *model.Object) (tree.Condition, bool) {
 	if s, c := stageOf(conditions.Of(m)); s.step == Drain {
 		return c, conditions.Deleting(m)
 	}

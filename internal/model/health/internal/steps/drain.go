@@ -3,7 +3,7 @@ package steps
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -51,7 +51,7 @@ func mirroredDrain(p *Pool, u Unmet) (Unmet, bool) {
 }
 
 // judgeWithTimeout judges a step of a deletion for which a Machine can have a timeout.
-func judgeWithTimeout(p *Pool, u Unmet, k stepClock, machineSpec checks.Value) Unmet {
+func judgeWithTimeout(p *Pool, u Unmet, k stepClock, machineSpec model.Value) Unmet {
 	u.Since, u.State = k.judge(p.Clock, deletionLimit(machineSpec, u.Step), limits.MachineFault)
 	if u.IsLate() || !p.late(u.Since, usualDeletionLimit(u.Step)) {
 		return u
@@ -64,7 +64,7 @@ func judgeWithTimeout(p *Pool, u Unmet, k stepClock, machineSpec checks.Value) U
 }
 
 // deletionLimit leaves a step the time that its owner has given it.
-func deletionLimit(machineSpec checks.Value, step Step) time.Duration {
+func deletionLimit(machineSpec model.Value, step Step) time.Duration {
 	return max(usualDeletionLimit(step).Duration(), timeoutOf(machineSpec, step)+limits.AfterTimeout.Duration())
 }
 
@@ -75,6 +75,6 @@ func usualDeletionLimit(step Step) limits.Limit {
 	return limits.Deletion
 }
 
-func timeoutOf(machineSpec checks.Value, step Step) time.Duration {
+func timeoutOf(machineSpec model.Value, step Step) time.Duration {
 	return tree.Timeout(machineSpec, "deletion", TimeoutFields[step])
 }

@@ -3,7 +3,7 @@ package steps
 import (
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
@@ -12,7 +12,7 @@ import (
 // operator, or a missing Secret. health.Fault documents the fields.
 type Fault struct {
 	Step      Step
-	Object    *checks.Object
+	Object    *model.Object
 	Condition tree.Condition
 	Remedy    string
 	Limit     time.Duration

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -27,10 +27,10 @@ const (
 // Hold is a wait by design.
 type Hold struct {
 	Kind      HoldKind
-	Object    *checks.Object
+	Object    *model.Object
 	Condition tree.Condition
 	// Others are the pools that go first.
-	Others []*checks.Object
+	Others []*model.Object
 	// Until completes "waiting for", and Advice says how to end the wait.
 	Until, Advice string
 	// Ends is when the wait ends by itself, zero if it does not.

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -139,7 +139,7 @@ func wrongKubelet(p *Pool) []chain.Link {
 }
 
 // DownController finds a controller that an object needs, and that has long been unavailable.
-func (p *Pool) DownController(o *checks.Object) (chain.Link, bool) {
+func (p *Pool) DownController(o *model.Object) (chain.Link, bool) {
 	for _, ref := range p.ControllersNeededBy(o) {
 		deployment := p.Controller(ref)
 		if c := deployment.Condition("Available"); c.False() && p.Lasts(c, limits.ClusterFailure) {

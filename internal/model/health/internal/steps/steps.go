@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -22,7 +22,7 @@ type Pool struct {
 	Requested   time.Time
 	InputEdited time.Time
 	// Other assesses a pool that this one waits for.
-	Other func(*checks.Object) OtherPool
+	Other func(*model.Object) OtherPool
 }
 
 // Chains reads what objects report, at the pool's time.

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Advice never sends a reader to logs without saying where they are. expand fills in these placeholders.
@@ -284,7 +284,7 @@ func remedyTemplate(t *tree.Tree, u steps.Unmet) string {
 	return situationAdvice[u.Situation]
 }
 
-func adviceForHolds(holds []steps.Hold, failingPool *checks.Object) []string {
+func adviceForHolds(holds []steps.Hold, failingPool *model.Object) []string {
 	advice := lists.Distinct(lists.Map(holds, func(h steps.Hold) string { return h.Advice }))
 	if failingPool != nil {
 		advice = slices.Insert(advice, 0, "repair "+name(failingPool)+", which this pool waits for")
@@ -309,4 +309,4 @@ func adviceForUnknown(t *tree.Tree, d cause.Diagnosis) []string {
 	return nil
 }
 
-func name(o *checks.Object) string { return o.Kind + " " + o.Name }
+func name(o *model.Object) string { return o.Kind + " " + o.Name }

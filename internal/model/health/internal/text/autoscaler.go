@@ -3,7 +3,7 @@ package text
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -41,7 +41,7 @@ func resizes(in cause.Input, h cause.Health) bool {
 }
 
 // topologyEntry is the pool's entry in its Cluster. It is absent without one.
-func topologyEntry(t *tree.Tree) checks.Value {
+func topologyEntry(t *tree.Tree) model.Value {
 	list := "machineDeployments"
 	label := "topology.cluster.x-k8s.io/deployment-name"
 	if t.Pool.Kind == "MachinePool" {
@@ -51,7 +51,7 @@ func topologyEntry(t *tree.Tree) checks.Value {
 
 	wanted, inTopology := t.Pool.Label(label)
 	if !inTopology || t.Cluster == nil {
-		return checks.Value{}
+		return model.Value{}
 	}
 
 	for _, entry := range t.Cluster.Find("spec", "topology", "workers", list).Items() {
@@ -59,5 +59,5 @@ func topologyEntry(t *tree.Tree) checks.Value {
 			return entry
 		}
 	}
-	return checks.Value{}
+	return model.Value{}
 }

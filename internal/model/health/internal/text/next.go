@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -154,7 +154,7 @@ func Hold(t *tree.Tree, u steps.Unmet) steps.Hold {
 }
 
 // OnDeleteHold is the wait of a pool with the strategy OnDelete, whose Machines are in a namespace.
-func OnDeleteHold(pool *checks.Object, namespace string) steps.Hold {
+func OnDeleteHold(pool *model.Object, namespace string) steps.Hold {
 	return steps.Hold{
 		Kind:      steps.HoldOnDelete,
 		Object:    pool,

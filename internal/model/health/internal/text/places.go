@@ -7,7 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -23,7 +23,7 @@ func expand(t *tree.Tree, u steps.Unmet, advice string) string {
 		machines := cmp.Or(t.Workload, u.Object)
 		label, _ := machines.Label("cluster.x-k8s.io/cluster-name")
 		advice = strings.ReplaceAll(advice, clusterName, cmp.Or(machines.Find("spec", "clusterName").Text(), label, "CLUSTER"))
-		advice = strings.ReplaceAll(advice, coreLogs, logsOf(t, checks.Reference{GroupKind: tree.ClusterAPI("Machine"), Namespace: machines.Namespace}))
+		advice = strings.ReplaceAll(advice, coreLogs, logsOf(t, model.Reference{GroupKind: tree.ClusterAPI("Machine"), Namespace: machines.Namespace}))
 	}
 	if strings.Contains(advice, host) {
 		advice = strings.ReplaceAll(advice, host, hostOf(u.Object))
@@ -69,7 +69,7 @@ func staticPod(u steps.Unmet) string {
 }
 
 // responsible names the object whose controller knows most about a step. The input need not have it.
-func responsible(t *tree.Tree, u steps.Unmet) checks.Reference {
+func responsible(t *tree.Tree, u steps.Unmet) model.Reference {
 	cause := u.Cause().Object.Reference()
 	if u.Situation == steps.ControlPlaneHook {
 		return t.Pool.Reference()
@@ -79,7 +79,7 @@ func responsible(t *tree.Tree, u steps.Unmet) checks.Reference {
 	}
 
 	// Cluster API and HyperShift only wait at these steps, so their logs do not tell.
-	var awaited checks.Reference
+	var awaited model.Reference
 	switch {
 	case u.Step == steps.ClusterInfrastructure:
 		awaited = t.ClusterInfrastructureReference()
@@ -95,7 +95,7 @@ func responsible(t *tree.Tree, u steps.Unmet) checks.Reference {
 
 // logsOf continues a sentence with the command that shows the logs of an object's controller
 // or, if that is not known, with one that finds it.
-func logsOf(t *tree.Tree, o checks.Reference) string {
+func logsOf(t *tree.Tree, o model.Reference) string {
 	if controller := t.ControllerOf(o); controller.Name != "" {
 		return ": kubectl logs -n " + controller.Namespace + " deployment/" + controller.Name
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -14,8 +14,8 @@ import (
 const clusterGroup = "cluster.x-k8s.io"
 
 // ClusterAPI is a kind of Cluster API's core group.
-func ClusterAPI(kind string) checks.GroupKind {
-	return checks.GroupKind{Group: clusterGroup, Kind: kind}
+func ClusterAPI(kind string) model.GroupKind {
+	return model.GroupKind{Group: clusterGroup, Kind: kind}
 }
 
 // Build reads the objects of a pool, and follows their references.
@@ -25,7 +25,7 @@ func Build(in Input) *Tree {
 	}
 	in.Relations.index(in.Snapshot)
 
-	t := &Tree{Facts: in.Facts, in: in, objects: map[*checks.Object]*Object{}}
+	t := &Tree{Facts: in.Facts, in: in, objects: map[*model.Object]*Object{}}
 	b := builder{t}
 	b.addPool()
 	b.addMachines()
@@ -111,13 +111,13 @@ func (b builder) addCluster() {
 }
 
 // addParts adds the bootstrap config and the infrastructure object of a Machine or MachinePool.
-func (b builder) addParts(o *Object, spec checks.Value) {
+func (b builder) addParts(o *Object, spec model.Value) {
 	o.BootstrapConfig = b.follow(o, reference(o, spec.Find("bootstrap", "configRef")))
 	o.Infrastructure = b.follow(o, reference(o, spec.Find("infrastructureRef")))
 }
 
 // add reads an object, which may be nil, unless the tree has it.
-func (b builder) add(source *checks.Object) *Object {
+func (b builder) add(source *model.Object) *Object {
 	o, known := b.objects[source]
 	if !known && source != nil {
 		o = b.in.read(source)
@@ -127,7 +127,7 @@ func (b builder) add(source *checks.Object) *Object {
 }
 
 // addWithChildren also adds what a provider's object names or owns, at any depth.
-func (b builder) addWithChildren(source *checks.Object) *Object {
+func (b builder) addWithChildren(source *model.Object) *Object {
 	o := b.add(source)
 	if o == nil || o.expanded {
 		return o
@@ -171,7 +171,7 @@ func (b builder) addAddressPool(claim *Object) {
 }
 
 // follow adds the object that a reference names, or records that the input lacks it.
-func (b builder) follow(from *Object, ref checks.Reference) *Object {
+func (b builder) follow(from *Object, ref model.Reference) *Object {
 	if target, found := b.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name); found && ref.Name != "" {
 		return b.addWithChildren(target)
 	}
@@ -180,25 +180,25 @@ func (b builder) follow(from *Object, ref checks.Reference) *Object {
 }
 
 // reference reads a reference of Cluster API. It is zero if it names nothing.
-func reference(from *Object, v checks.Value) checks.Reference {
-	return named(checks.RefKind(v), from.Namespace, v.Find("name").Text())
+func reference(from *Object, v model.Value) model.Reference {
+	return named(model.RefKind(v), from.Namespace, v.Find("name").Text())
 }
 
-func named(kind checks.GroupKind, namespace, name string) checks.Reference {
+func named(kind model.GroupKind, namespace, name string) model.Reference {
 	if name == "" {
-		return checks.Reference{}
+		return model.Reference{}
 	}
-	return checks.Reference{GroupKind: kind, Namespace: namespace, Name: name}
+	return model.Reference{GroupKind: kind, Namespace: namespace, Name: name}
 }
 
 // linkReference is where a provider's link leads. That to owned objects has no name.
-func linkReference(from *Object, link provider.Link) checks.Reference {
+func linkReference(from *Object, link provider.Link) model.Reference {
 	kind := targetOf(link)
 	field := from.Find(link.Ref...)
 
 	switch {
 	case link.Owned:
-		return checks.Reference{GroupKind: kind, Namespace: from.Namespace}
+		return model.Reference{GroupKind: kind, Namespace: from.Namespace}
 	case len(link.Ref) == 0:
 		return named(kind, from.Namespace, from.Name)
 	case field.IsMap():
@@ -209,7 +209,7 @@ func linkReference(from *Object, link provider.Link) checks.Reference {
 	return named(kind, namespace, name)
 }
 
-func classReference(cluster *Object) checks.Reference {
+func classReference(cluster *Object) model.Reference {
 	topology := cluster.Find("spec", "topology")
 	namespace := cmp.Or(topology.Find("classRef", "namespace").Text(), topology.Find("classNamespace").Text(), cluster.Namespace)
 	name := cmp.Or(topology.Find("classRef", "name").Text(), topology.Find("class").Text())
@@ -233,7 +233,7 @@ func (s Set) empty() bool {
 }
 
 // read parses one object without following its references.
-func (in *Input) read(source *checks.Object) *Object {
+func (in *Input) read(source *model.Object) *Object {
 	o := &Object{
 		Object:   source,
 		Created:  source.Find("metadata", "creationTimestamp").Time(),
@@ -254,7 +254,7 @@ func (o *Object) setConditions(all conditions.List) {
 }
 
 // meaningless is true for conditions that stay abnormal on a pool that is in order.
-func (in *Input) meaningless(o *checks.Object, c Condition) bool {
+func (in *Input) meaningless(o *model.Object, c Condition) bool {
 	// HyperShift gives Machines the version of OpenShift, which no kubelet has.
 	if in.Pool.Kind == "NodePool" && c.KubeletDiffers() {
 		return c.Role() == conditions.Progress

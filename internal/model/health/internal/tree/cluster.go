@@ -5,21 +5,21 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // ClusterInfrastructureReference names the Cluster's infrastructure object. It is zero without a Cluster.
-func (t *Tree) ClusterInfrastructureReference() checks.Reference {
+func (t *Tree) ClusterInfrastructureReference() model.Reference {
 	return t.clusterReference("infrastructureRef")
 }
 
 // ControlPlaneReference names the Cluster's control plane. It is zero without a Cluster.
-func (t *Tree) ControlPlaneReference() checks.Reference { return t.clusterReference("controlPlaneRef") }
+func (t *Tree) ControlPlaneReference() model.Reference { return t.clusterReference("controlPlaneRef") }
 
-func (t *Tree) clusterReference(field string) checks.Reference {
+func (t *Tree) clusterReference(field string) model.Reference {
 	if t.Cluster == nil {
-		return checks.Reference{}
+		return model.Reference{}
 	}
 	return reference(t.Cluster, t.Cluster.Find("spec", field))
 }

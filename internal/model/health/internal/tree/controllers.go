@@ -3,20 +3,20 @@ package tree
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // DeploymentKind is that of the controllers' Deployments.
-var DeploymentKind = checks.GroupKind{Group: "apps", Kind: "Deployment"}
+var DeploymentKind = model.GroupKind{Group: "apps", Kind: "Deployment"}
 
 type installedController struct {
 	*provider.Controller
-	deployment checks.Reference
+	deployment model.Reference
 }
 
-func (r *Relations) addController(deployment *checks.Object) {
+func (r *Relations) addController(deployment *model.Object) {
 	label, _ := deployment.Label("cluster.x-k8s.io/provider")
 	if c := provider.ControllerLabelled(label); c != nil {
 		r.controllers = append(r.controllers, installedController{c, deployment.Reference()})
@@ -24,7 +24,7 @@ func (r *Relations) addController(deployment *checks.Object) {
 }
 
 // ControllerOf names the Deployment that reconciles an object. It is zero if that is not known.
-func (t *Tree) ControllerOf(o checks.Reference) checks.Reference {
+func (t *Tree) ControllerOf(o model.Reference) model.Reference {
 	group := o.Group
 
 	// Each hosted cluster runs its own Cluster API.
@@ -42,10 +42,10 @@ func (t *Tree) ControllerOf(o checks.Reference) checks.Reference {
 		deployment = relations.findController(o.Kind, group)
 		relations.reconcilers.Store(o.GroupKind, deployment)
 	}
-	return deployment.(checks.Reference)
+	return deployment.(model.Reference)
 }
 
-func (r *Relations) findController(kind, group string) checks.Reference {
+func (r *Relations) findController(kind, group string) model.Reference {
 	if group == clusterGroup {
 		kind = "MachineDeployment" // one controller has all core kinds
 	}
@@ -78,8 +78,8 @@ func reconciles(c *provider.Controller, kind, group string) bool {
 }
 
 // ControllersNeededBy names the Deployments without which an object of the pool does not advance.
-func (t *Tree) ControllersNeededBy(o *checks.Object) []checks.Reference {
-	refs := make([]checks.Reference, 0, 2+len(conditions.HostedComponents))
+func (t *Tree) ControllersNeededBy(o *model.Object) []model.Reference {
+	refs := make([]model.Reference, 0, 2+len(conditions.HostedComponents))
 	refs = append(refs, t.ControllerOf(o.Reference()), t.ControllerOf(t.Pool.Reference()))
 	if t.IsNodePool() && t.Workload != nil {
 		for _, name := range conditions.HostedComponents {
@@ -91,7 +91,7 @@ func (t *Tree) ControllersNeededBy(o *checks.Object) []checks.Reference {
 
 // Controller reads a Deployment, nil when the input lacks it. Build leaves these out, because
 // only the cause tells which one matters.
-func (t *Tree) Controller(ref checks.Reference) *Object {
+func (t *Tree) Controller(ref model.Reference) *Object {
 	source, found := t.in.Snapshot.Get(ref.GroupKind, ref.Namespace, ref.Name)
 	if !found {
 		return nil

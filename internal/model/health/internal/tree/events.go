@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // EventKind is that of Events. The group events.k8s.io serves the same objects.
-var EventKind = checks.GroupKind{Kind: "Event"}
+var EventKind = model.GroupKind{Kind: "Event"}
 
 // Event is a Warning Event, of either API.
 type Event struct {
@@ -20,26 +20,26 @@ type Event struct {
 	Count int
 }
 
-func isEvent(kind checks.GroupKind) bool {
-	return kind == EventKind || kind == checks.GroupKind{Group: "events.k8s.io", Kind: "Event"}
+func isEvent(kind model.GroupKind) bool {
+	return kind == EventKind || kind == model.GroupKind{Group: "events.k8s.io", Kind: "Event"}
 }
 
 // IsRoutineEvent is true for an Event that no cause can use: one that is no warning, or about a Pod.
-func IsRoutineEvent(o *checks.Object) bool {
+func IsRoutineEvent(o *model.Object) bool {
 	if o.Kind != "Event" || !isEvent(o.GroupKind()) {
 		return false
 	}
 	return o.Find("type").Text() != "Warning" || regarding(o).Find("kind").Text() == "Pod"
 }
 
-func regarding(event *checks.Object) checks.Value {
+func regarding(event *model.Object) model.Value {
 	if v := event.Find("involvedObject"); v.Exists() {
 		return v
 	}
 	return event.Find("regarding")
 }
 
-func (r *Relations) addEvent(event *checks.Object) {
+func (r *Relations) addEvent(event *model.Object) {
 	if IsRoutineEvent(event) {
 		return
 	}
@@ -53,7 +53,7 @@ func (r *Relations) addEvent(event *checks.Object) {
 	r.events[key] = append(r.events[key], event)
 }
 
-func (r *Relations) warningsOf(o *checks.Object) []Event {
+func (r *Relations) warningsOf(o *model.Object) []Event {
 	var warnings []Event
 	for _, event := range r.events[keyOf(o)] {
 		if !aboutPredecessor(event, o) {
@@ -64,7 +64,7 @@ func (r *Relations) warningsOf(o *checks.Object) []Event {
 }
 
 // aboutPredecessor reports whether an Event is about an earlier object of the same name.
-func aboutPredecessor(event, o *checks.Object) bool {
+func aboutPredecessor(event, o *model.Object) bool {
 	about := regarding(event).Find("uid").Text()
 	own := o.Find("metadata", "uid").Text()
 	if about == "" || own == "" {
@@ -73,7 +73,7 @@ func aboutPredecessor(event, o *checks.Object) bool {
 	return about != own
 }
 
-func readEvent(e *checks.Object) Event {
+func readEvent(e *model.Object) Event {
 	created := e.Find("metadata", "creationTimestamp").Time()
 	happened := e.Find("eventTime").Time()
 	count, _ := e.Find("count").Int()

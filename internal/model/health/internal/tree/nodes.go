@@ -4,33 +4,33 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // MachineConfig begins the annotations in which OpenShift reports the update of a Node.
 const MachineConfig = "machineconfiguration.openshift.io/"
 
-var nodeKind = checks.GroupKind{Kind: "Node"}
+var nodeKind = model.GroupKind{Kind: "Node"}
 
 // nodeIndex finds the Node of a Machine. Names and private addresses repeat between clusters, and
 // a dump can have the Nodes of any of them, so neither is enough.
 type nodeIndex struct {
-	byName    map[string]*checks.Object
-	byAddress map[string][]*checks.Object
+	byName    map[string]*model.Object
+	byAddress map[string][]*model.Object
 	// claims are the Machines that name a Node or, without naming any, have its address.
-	claims map[*checks.Object][]*checks.Object
+	claims map[*model.Object][]*model.Object
 }
 
-func indexNodes(nodes, machines []*checks.Object) nodeIndex {
+func indexNodes(nodes, machines []*model.Object) nodeIndex {
 	if len(nodes) == 0 {
 		return nodeIndex{}
 	}
 
 	x := nodeIndex{
-		byName:    map[string]*checks.Object{},
-		byAddress: map[string][]*checks.Object{},
-		claims:    map[*checks.Object][]*checks.Object{},
+		byName:    map[string]*model.Object{},
+		byAddress: map[string][]*model.Object{},
+		claims:    map[*model.Object][]*model.Object{},
 	}
 	for _, node := range nodes {
 		x.byName[node.Name] = node
@@ -48,13 +48,13 @@ func indexNodes(nodes, machines []*checks.Object) nodeIndex {
 }
 
 // of is the Node that can only be this Machine's, or nil.
-func (x nodeIndex) of(m *Object) *checks.Object {
+func (x nodeIndex) of(m *Object) *model.Object {
 	if len(x.byName) == 0 {
 		return nil
 	}
 
 	for _, node := range x.candidates(m.Object) {
-		if !slices.ContainsFunc(x.claims[node], func(other *checks.Object) bool { return contests(other, m) }) {
+		if !slices.ContainsFunc(x.claims[node], func(other *model.Object) bool { return contests(other, m) }) {
 			return node
 		}
 	}
@@ -62,7 +62,7 @@ func (x nodeIndex) of(m *Object) *checks.Object {
 }
 
 // contests reports whether another Machine has as good a claim to a Node. A name beats an address.
-func contests(other *checks.Object, m *Object) bool {
+func contests(other *model.Object, m *Object) bool {
 	if other == m.Object {
 		return false
 	}
@@ -70,7 +70,7 @@ func contests(other *checks.Object, m *Object) bool {
 }
 
 // candidates are the Nodes that nothing shows to be another Machine's.
-func (x nodeIndex) candidates(m *checks.Object) []*checks.Object {
+func (x nodeIndex) candidates(m *model.Object) []*model.Object {
 	if name := nodeName(m); name != "" {
 		node := x.byName[name]
 		if node == nil || annotatedForAnother(node, m) {
@@ -79,10 +79,10 @@ func (x nodeIndex) candidates(m *checks.Object) []*checks.Object {
 		if contradicts(ProviderID(node), ProviderID(m)) {
 			return nil
 		}
-		return []*checks.Object{node}
+		return []*model.Object{node}
 	}
 
-	var found []*checks.Object
+	var found []*model.Object
 	for _, address := range addresses(m) {
 		for _, node := range x.byAddress[address] {
 			if !annotatedForAnother(node, m) && !predates(node, m) {
@@ -94,7 +94,7 @@ func (x nodeIndex) candidates(m *checks.Object) []*checks.Object {
 }
 
 // annotatedForAnother reads what Cluster API writes on a Node once it has found its Machine.
-func annotatedForAnother(node, m *checks.Object) bool {
+func annotatedForAnother(node, m *model.Object) bool {
 	own := map[string]string{
 		"cluster-name":      m.Find("spec", "clusterName").Text(),
 		"cluster-namespace": m.Namespace,
@@ -117,17 +117,17 @@ func contradicts(a, b string) bool {
 }
 
 // predates is true for the Node of an earlier holder of an address.
-func predates(node, m *checks.Object) bool {
+func predates(node, m *model.Object) bool {
 	registered := node.Find("metadata", "creationTimestamp").Time()
 	return !registered.IsZero() && registered.Before(m.Find("metadata", "creationTimestamp").Time())
 }
 
-func nodeName(m *checks.Object) string { return m.Find("status", "nodeRef", "name").Text() }
+func nodeName(m *model.Object) string { return m.Find("status", "nodeRef", "name").Text() }
 
 // ProviderID is that of a Machine or Node.
-func ProviderID(o *checks.Object) string { return o.Find("spec", "providerID").Text() }
+func ProviderID(o *model.Object) string { return o.Find("spec", "providerID").Text() }
 
-func addresses(o *checks.Object) []string {
+func addresses(o *model.Object) []string {
 	var all []string
 	for _, item := range o.Find("status", "addresses").Items() {
 		if address := item.Find("address").Text(); address != "" {

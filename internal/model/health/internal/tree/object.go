@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -17,7 +17,7 @@ type Condition = conditions.Condition
 // Object is a Kubernetes object with its status parsed and its references resolved.
 // Times are zero when they are not recorded.
 type Object struct {
-	*checks.Object
+	*model.Object
 
 	Created  time.Time
 	Deleted  time.Time
@@ -41,7 +41,7 @@ type Object struct {
 
 	conditions conditions.List
 	abnormal   conditions.List
-	missing    []checks.Reference
+	missing    []model.Reference
 	expanded   bool
 	edited     time.Time
 	readEdited sync.Once
@@ -89,7 +89,7 @@ func (o *Object) Subject() string { return o.Kind + "/" + o.Name }
 func (o *Object) HasStatus() bool { return conditions.HasStatus(o.Object) }
 
 // Pause is the annotation that stops the object's controller. It is absent if there is none.
-func (o *Object) Pause() checks.Value { return poolspec.PauseAnnotation(o.Value) }
+func (o *Object) Pause() model.Value { return poolspec.PauseAnnotation(o.Value) }
 
 // Generation is that of the spec.
 func (o *Object) Generation() int {
@@ -113,7 +113,7 @@ func (o *Object) Edited() time.Time {
 }
 
 // HostState is where a physical host is in its provisioning, "" for other objects.
-func HostState(o *checks.Object) string {
+func HostState(o *model.Object) string {
 	return cmp.Or(o.Find("status", "provisioning", "state").Text(), o.Find("spec", "status", "provisioningState").Text())
 }
 

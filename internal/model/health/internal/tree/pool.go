@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -59,7 +59,7 @@ func (t *Tree) wantsNoMachines() bool {
 }
 
 // MachineSpec is the part of the pool's spec that its Machines get.
-func (t *Tree) MachineSpec() checks.Value {
+func (t *Tree) MachineSpec() model.Value {
 	spec := t.Pool.Find("spec")
 	for _, path := range [][]string{{"template", "spec"}, {"machineTemplate", "spec"}, {"machineTemplate"}} {
 		if v := spec.Find(path...); v.Exists() {
@@ -89,7 +89,7 @@ func (t *Tree) BareMetal() bool {
 
 // InstanceReference names the provider's object that makes the instances of a Machine or of the
 // pool. It is zero if nothing shows which provider that is.
-func (t *Tree) InstanceReference(o *Object) checks.Reference {
+func (t *Tree) InstanceReference(o *Object) model.Reference {
 	if o.IsMachine() {
 		return reference(o, o.Find("spec", "infrastructureRef"))
 	}
@@ -102,12 +102,12 @@ func (t *Tree) InstanceReference(o *Object) checks.Reference {
 	if t.Workload != nil {
 		namespace = t.Workload.Namespace
 	}
-	kind := checks.GroupKind{Group: "infrastructure." + clusterGroup, Kind: t.Pool.Find("spec", "platform", "type").Text() + "Machine"}
-	return checks.Reference{GroupKind: kind, Namespace: namespace}
+	kind := model.GroupKind{Group: "infrastructure." + clusterGroup, Kind: t.Pool.Find("spec", "platform", "type").Text() + "Machine"}
+	return model.Reference{GroupKind: kind, Namespace: namespace}
 }
 
 // BootstrapReference names the bootstrap config of a Machine. It is zero without one.
-func (o *Object) BootstrapReference() checks.Reference {
+func (o *Object) BootstrapReference() model.Reference {
 	return reference(o, o.Find("spec", "bootstrap", "configRef"))
 }
 
@@ -198,7 +198,7 @@ func (t *Tree) initialized() (initialized, known bool) {
 	}
 
 	status := t.Pool.Find("status")
-	for _, field := range []checks.Value{status.Find("initialization", "controlPlaneInitialized"), status.Find("initialized")} {
+	for _, field := range []model.Value{status.Find("initialization", "controlPlaneInitialized"), status.Find("initialized")} {
 		if value, isSet := poolspec.Bool(field); isSet {
 			return value || remembered.True(), true
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -13,10 +13,10 @@ type Relations struct {
 	once sync.Once
 
 	// owned and events are by the owner, and by the object that the Event is about.
-	owned  map[objectKey][]*checks.Object
-	events map[objectKey][]*checks.Object
+	owned  map[objectKey][]*model.Object
+	events map[objectKey][]*model.Object
 	// healthChecks are by their Cluster.
-	healthChecks map[objectKey][]*checks.Object
+	healthChecks map[objectKey][]*model.Object
 	nodes        nodeIndex
 	// controllers are the Deployments that have the label of a known provider.
 	controllers []installedController
@@ -26,17 +26,17 @@ type Relations struct {
 
 type objectKey struct{ kind, namespace, name string }
 
-func keyOf(o *checks.Object) objectKey { return objectKey{o.Kind, o.Namespace, o.Name} }
+func keyOf(o *model.Object) objectKey { return objectKey{o.Kind, o.Namespace, o.Name} }
 
-func clusterKeyOf(o *checks.Object) objectKey {
+func clusterKeyOf(o *model.Object) objectKey {
 	return objectKey{"Cluster", o.Namespace, o.Find("spec", "clusterName").Text()}
 }
 
-func (r *Relations) index(s *checks.Snapshot) {
+func (r *Relations) index(s *model.Snapshot) {
 	r.once.Do(func() {
-		r.owned = map[objectKey][]*checks.Object{}
-		r.events = map[objectKey][]*checks.Object{}
-		r.healthChecks = map[objectKey][]*checks.Object{}
+		r.owned = map[objectKey][]*model.Object{}
+		r.events = map[objectKey][]*model.Object{}
+		r.healthChecks = map[objectKey][]*model.Object{}
 		r.nodes = indexNodes(s.List(nodeKind, ""), s.List(ClusterAPI("Machine"), ""))
 
 		for _, kind := range s.Kinds() {
@@ -47,7 +47,7 @@ func (r *Relations) index(s *checks.Snapshot) {
 	})
 }
 
-func (r *Relations) add(kind checks.GroupKind, o *checks.Object) {
+func (r *Relations) add(kind model.GroupKind, o *model.Object) {
 	switch {
 	case isEvent(kind):
 		r.addEvent(o)
@@ -64,7 +64,7 @@ func (r *Relations) add(kind checks.GroupKind, o *checks.Object) {
 	}
 }
 
-func (r *Relations) addOwned(o *checks.Object) {
+func (r *Relations) addOwned(o *model.Object) {
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {
 		key := objectKey{owner.Find("kind").Text(), o.Namespace, owner.Find("name").Text()}
 		r.owned[key] = append(r.owned[key], o)
@@ -72,19 +72,19 @@ func (r *Relations) addOwned(o *checks.Object) {
 }
 
 // Reads reports whether a kind outside Cluster API and HyperShift can hold a cause.
-func Reads(kind checks.GroupKind) bool {
+func Reads(kind model.GroupKind) bool {
 	return isEvent(kind) || slices.ContainsFunc(provider.Links(), func(l provider.Link) bool { return targetOf(l) == kind })
 }
 
-func targetOf(link provider.Link) checks.GroupKind {
+func targetOf(link provider.Link) model.GroupKind {
 	group, kind := link.Target()
-	return checks.GroupKind{Group: group, Kind: kind}
+	return model.GroupKind{Group: group, Kind: kind}
 }
 
 // Lacking picks the references whose objects are not in the input, but may exist. A reference
 // without a name stands for all objects of the kind in the namespace.
-func (t *Tree) Lacking(refs ...checks.Reference) []checks.Reference {
-	lacking := make([]checks.Reference, 0, len(refs))
+func (t *Tree) Lacking(refs ...model.Reference) []model.Reference {
+	lacking := make([]model.Reference, 0, len(refs))
 	for _, ref := range refs {
 		if ref.Kind == "" || t.in.Snapshot.Complete(ref.GroupKind, ref.Namespace) {
 			continue
@@ -97,8 +97,8 @@ func (t *Tree) Lacking(refs ...checks.Reference) []checks.Reference {
 }
 
 // Missing lists what some objects refer to, and the input lacks.
-func Missing(objects ...*Object) []checks.Reference {
-	var missing []checks.Reference
+func Missing(objects ...*Object) []model.Reference {
+	var missing []model.Reference
 	for _, o := range objects {
 		missing = append(missing, o.missing...)
 	}

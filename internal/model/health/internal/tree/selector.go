@@ -4,8 +4,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // HealthChecksOf lists the MachineHealthChecks that select a Machine.
@@ -40,13 +40,13 @@ func (o *Object) Selector() (labels.Selector, error) {
 		selector.MatchExpressions = append(selector.MatchExpressions, metav1.LabelSelectorRequirement{
 			Key:      e.Find("key").Text(),
 			Operator: metav1.LabelSelectorOperator(e.Find("operator").Text()),
-			Values:   lists.Map(e.Find("values").Items(), checks.Value.Text),
+			Values:   lists.Map(e.Find("values").Items(), model.Value.Text),
 		})
 	}
 	return metav1.LabelSelectorAsSelector(&selector)
 }
 
-func stringMap(v checks.Value) map[string]string {
+func stringMap(v model.Value) map[string]string {
 	out := map[string]string{}
 	for key, value := range v.Fields() {
 		out[key] = value.Text()

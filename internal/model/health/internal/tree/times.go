@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Latest is the last of some times.
@@ -44,7 +44,7 @@ func LastActivity(objects ...*Object) time.Time {
 }
 
 // Timeout reads a duration of both API versions: nameSeconds in a group of fields, or name.
-func Timeout(spec checks.Value, group, name string) time.Duration {
+func Timeout(spec model.Value, group, name string) time.Duration {
 	seconds, _ := spec.Find(group, name+"Seconds").Int()
 	older, _ := time.ParseDuration(spec.Find(name).Text())
 	return max(time.Duration(seconds)*time.Second, older)

@@ -4,34 +4,34 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Input is a pool with the objects that the caller has linked to it. health.Input documents the fields.
 type Input struct {
 	Facts
 
-	Snapshot  *checks.Snapshot
+	Snapshot  *model.Snapshot
 	Relations *Relations
 	// WorkloadCluster replaces the Nodes of Snapshot, unless it is nil.
 	WorkloadCluster *WorkloadCluster
 
-	Pool           *checks.Object
-	Workload       *checks.Object
-	Cluster        *checks.Object
-	Infrastructure *checks.Object
-	Parent         *checks.Object
+	Pool           *model.Object
+	Workload       *model.Object
+	Cluster        *model.Object
+	Infrastructure *model.Object
+	Parent         *model.Object
 	Sets           []InputSet
-	Machines       []*checks.Object
+	Machines       []*model.Object
 
-	Current  map[*checks.Object]bool
-	Advanced map[checks.Reference]time.Time
+	Current  map[*model.Object]bool
+	Advanced map[model.Reference]time.Time
 }
 
 // InputSet is a MachineSet with its Machines.
 type InputSet struct {
-	Object   *checks.Object
-	Machines []*checks.Object
+	Object   *model.Object
+	Machines []*model.Object
 	// Counted is how many machines its status reports.
 	Counted int
 }
@@ -118,7 +118,7 @@ type Tree struct {
 	Availability Availability
 
 	healthChecks []*Object
-	objects      map[*checks.Object]*Object
+	objects      map[*model.Object]*Object
 	in           Input
 }
 
@@ -132,7 +132,7 @@ type Set struct {
 
 // Of finds an object in the tree. One that belongs to another pool, or a controller's
 // Deployment, is read for the occasion.
-func (t *Tree) Of(source *checks.Object) *Object {
+func (t *Tree) Of(source *model.Object) *Object {
 	if o, found := t.objects[source]; found {
 		return o
 	}

@@ -3,7 +3,7 @@ package tree
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -73,18 +73,18 @@ type fieldCheck struct {
 }
 
 // expect names a field that is set, but is not what is wanted.
-func (f *fieldCheck) expect(readable bool, v checks.Value, wanted string) {
+func (f *fieldCheck) expect(readable bool, v model.Value, wanted string) {
 	if !readable && v.Exists() {
 		f.notes = append(f.notes, fmt.Sprintf("%s %s: %s is not %s", f.object.Kind, f.object.Name, v.Path(), wanted))
 	}
 }
 
-func (f *fieldCheck) number(v checks.Value) {
+func (f *fieldCheck) number(v model.Value) {
 	_, readable := v.Int()
 	f.expect(readable, v, "a number, and was ignored")
 }
 
-func (f *fieldCheck) timestamp(v checks.Value) {
+func (f *fieldCheck) timestamp(v model.Value) {
 	f.expect(!v.Time().IsZero(), v, "an RFC 3339 time, so it cannot show that a step is in time")
 }
 

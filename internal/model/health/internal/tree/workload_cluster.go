@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
@@ -16,9 +16,9 @@ import (
 type WorkloadCluster struct {
 	*workloadcluster.Cluster
 	// DrainRules are the MachineDrainRules of a live management cluster. Those of files are in the snapshot.
-	DrainRules []*checks.Object
+	DrainRules []*model.Object
 
-	nodes []*checks.Object
+	nodes []*model.Object
 }
 
 // NewWorkloadCluster prepares a cluster for all its pools.
@@ -29,7 +29,7 @@ func NewWorkloadCluster(c *workloadcluster.Cluster) (*WorkloadCluster, error) {
 		if err := document.Encode(nodeFields(n)); err != nil {
 			return nil, fmt.Errorf("reading Node %s: %w", n.Name, err)
 		}
-		w.nodes = append(w.nodes, checks.NewObject(&document, checks.Origin{}))
+		w.nodes = append(w.nodes, model.NewObject(&document, model.Origin{}))
 	}
 	return w, nil
 }

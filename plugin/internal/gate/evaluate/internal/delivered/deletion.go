@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -28,12 +28,12 @@ type deletion struct {
 type deletions struct {
 	of *pipeline.Scope
 	// refused are the objects whose update the API server refuses.
-	refused map[checks.Reference]bool
+	refused map[model.Reference]bool
 	// failing are the units that deliver a refused object or pool.
 	failing map[*target.Unit]bool
 }
 
-func newDeletions(of *pipeline.Scope, pools []verdict.Pool, refused map[checks.Reference]bool) deletions {
+func newDeletions(of *pipeline.Scope, pools []verdict.Pool, refused map[model.Reference]bool) deletions {
 	refs := slices.Collect(maps.Keys(refused))
 	for _, p := range pools {
 		if p.Rolls == rollout.Refused {
@@ -58,7 +58,7 @@ func (d deletions) deletedOwner(r *rollout.Rollout) deletion {
 	if own != nil && own.Action == apply.Create {
 		return worst
 	}
-	owners := []checks.Reference{verdict.ClusterOf(r)}
+	owners := []model.Reference{verdict.ClusterOf(r)}
 	for _, input := range r.Inputs {
 		if role := kinds.RoleOfPart(input.GroupKind); role == kinds.InfrastructurePool || role == kinds.InfrastructureCluster {
 			owners = append(owners, input)
@@ -119,8 +119,8 @@ func markMayBeDeleted(r verdict.Pool, owner deletion) {
 	}
 }
 
-func possibleDeletion(owner deletion) checks.NotEvaluated {
-	return checks.NotEvaluated{
+func possibleDeletion(owner deletion) model.NotEvaluated {
+	return model.NotEvaluated{
 		ID: removedID, Object: owner.Old[0].Ref(), Because: "its machines may be deleted: " + owner.why,
 		How: "make sure that this is intended; to keep it, make two commits: first switch pruning off for it, and after that has synced, move or remove it",
 	}
@@ -141,8 +141,8 @@ func removal(o *apply.Outcome, why string) []rollout.Cause {
 
 // DeletedRequirements lists the Secrets, hosts and IP pools that are, or may be, deleted.
 // New machines may need them.
-func DeletedRequirements(of *pipeline.Scope, lost LostUnits) []*checks.Object {
-	var out []*checks.Object
+func DeletedRequirements(of *pipeline.Scope, lost LostUnits) []*model.Object {
+	var out []*model.Object
 	for _, o := range of.Outcomes() {
 		leaves := o.Action >= apply.MayDelete && len(o.Desired) == 0
 		if !leaves || lost.Hold(o) {

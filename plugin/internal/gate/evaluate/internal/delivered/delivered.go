@@ -6,8 +6,8 @@ package delivered
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -18,16 +18,16 @@ type Input struct {
 	Sides scope.Sides
 	// Pools and Found are used up: read those of the Result afterwards.
 	Pools []verdict.Pool
-	Found checks.Result
+	Found model.Result
 	// Refused are the objects whose update the API server refuses.
-	Refused map[checks.Reference]bool
+	Refused map[model.Reference]bool
 	Lost    LostUnits
 }
 
 // Result is the input as delivery amends it.
 type Result struct {
 	Pools   []verdict.Pool
-	Found   checks.Result
+	Found   model.Result
 	Remarks Remarks
 }
 
@@ -36,7 +36,7 @@ type Remarks struct {
 	// MayBeDeleted has the pools that may be deleted, also if their verdict is that they roll.
 	MayBeDeleted map[verdict.Key]bool
 	// Remedies say how to make a pool known that hidden values leave unknown, by its definition.
-	Remedies map[checks.Reference]string
+	Remedies map[model.Reference]string
 	// Notes tell of the pools that stay without a manifest.
 	Notes []string
 }
@@ -53,7 +53,7 @@ func Amend(in Input) Result {
 
 	// The rules could only guess what becomes of a removed pool.
 	found := in.Found
-	found.NotEvaluated = slices.DeleteFunc(found.NotEvaluated, func(n checks.NotEvaluated) bool { return n.ID == removedID })
+	found.NotEvaluated = slices.DeleteFunc(found.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == removedID })
 	found.Findings = append(found.Findings, unstableObjects(sides)...)
 	found.Findings = append(found.Findings, hiddenSizes(sides)...)
 
@@ -69,12 +69,12 @@ func Amend(in Input) Result {
 }
 
 // revise applies to each pool the first rule that fits, and lists what that leaves open.
-func revise(sides scope.Sides, pools []verdict.Pool, refused map[checks.Reference]bool) (Remarks, []checks.NotEvaluated) {
+func revise(sides scope.Sides, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
 	deletions := newDeletions(sides.Delivery, pools, refused)
 	doubts := doubtsByUser(sides.Delivery)
 
-	remarks := Remarks{MayBeDeleted: map[verdict.Key]bool{}, Remedies: map[checks.Reference]string{}}
-	var open []checks.NotEvaluated
+	remarks := Remarks{MayBeDeleted: map[verdict.Key]bool{}, Remedies: map[model.Reference]string{}}
+	var open []model.NotEvaluated
 	for _, p := range pools {
 		ref := verdict.DefinitionOf(p.Rollout)
 		own := sides.Delivery.Outcome(ref)

@@ -3,11 +3,11 @@ package delivered
 import (
 	"cmp"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -17,8 +17,8 @@ import (
 const ReviewIt = "review the change and approve it"
 
 // doubtsByUser finds the objects with hidden values, by everything that depends on them.
-func doubtsByUser(of *pipeline.Scope) map[checks.Reference]*apply.Outcome {
-	doubts := map[checks.Reference]*apply.Outcome{}
+func doubtsByUser(of *pipeline.Scope) map[model.Reference]*apply.Outcome {
+	doubts := map[model.Reference]*apply.Outcome{}
 	for _, o := range of.Outcomes() {
 		if o.Doubt == "" {
 			continue
@@ -30,17 +30,17 @@ func doubtsByUser(of *pipeline.Scope) map[checks.Reference]*apply.Outcome {
 	return doubts
 }
 
-func hiddenValue(doubt *apply.Outcome) checks.NotEvaluated {
+func hiddenValue(doubt *apply.Outcome) model.NotEvaluated {
 	how := ReviewIt + ", or check the decrypted and rendered manifests with -f -"
 	if doubt.Remedy != "" {
 		how = doubt.Remedy + ", or " + ReviewIt
 	}
-	return checks.NotEvaluated{ID: "opaque-value", Object: doubt.Head[0].Ref(), Because: doubt.Doubt, How: how}
+	return model.NotEvaluated{ID: "opaque-value", Object: doubt.Head[0].Ref(), Because: doubt.Doubt, How: how}
 }
 
 // unstableObjects reports those that differ with every render.
-func unstableObjects(sides scope.Sides) []checks.Finding {
-	var out []checks.Finding
+func unstableObjects(sides scope.Sides) []model.Finding {
+	var out []model.Finding
 	for _, o := range sides.Delivery.Outcomes() {
 		if o.Unstable != nil && isReported(sides, o) {
 			out = append(out, delivery.Unstable(scope.LastManifest(o), o.Unstable.Field, o.Unstable.Reason))
@@ -51,8 +51,8 @@ func unstableObjects(sides scope.Sides) []checks.Finding {
 
 // hiddenSizes warns of the sizes that change unseen. Their objects look unchanged, so isReported
 // would leave them out under --changed-only.
-func hiddenSizes(sides scope.Sides) []checks.Finding {
-	var out []checks.Finding
+func hiddenSizes(sides scope.Sides) []model.Finding {
+	var out []model.Finding
 	for _, o := range sides.Delivery.Outcomes() {
 		for _, field := range lists.Distinct(o.HiddenSizes) {
 			object := scope.LastManifest(o)

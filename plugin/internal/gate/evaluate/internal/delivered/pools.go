@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -84,7 +84,7 @@ func nameHostedClusters(of *pipeline.Scope, pools []verdict.Pool) {
 
 // keptPools tells of the pools that stay without a manifest, unless they go with their owner.
 func keptPools(sides scope.Sides, pools []verdict.Pool) []string {
-	deleted := map[checks.Reference]bool{}
+	deleted := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.How == rollout.Deleted {
 			deleted[verdict.DefinitionOf(p.Rollout)] = true
@@ -106,7 +106,7 @@ func keptPools(sides scope.Sides, pools []verdict.Pool) []string {
 // withoutPlainClusters leaves out a Cluster without a topology if its pools are listed: it has
 // no other machines.
 func withoutPlainClusters(of *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
-	hasPools := map[checks.Reference]bool{}
+	hasPools := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.Kind != manifest.Cluster.Kind {
 			hasPools[verdict.ClusterOf(p.Rollout)] = true
@@ -121,6 +121,6 @@ func withoutPlainClusters(of *pipeline.Scope, pools []verdict.Pool) []verdict.Po
 		if o == nil || len(o.Old) == 0 {
 			return false
 		}
-		return checks.ClassOf(o.Old[0]).Name == ""
+		return model.ClassOf(o.Old[0]).Name == ""
 	})
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
@@ -64,14 +64,14 @@ func (c clues) inText(e edit) bool {
 }
 
 // valuesAt joins the texts at and below a path; without a path, those of whole objects.
-func valuesAt(objects []*checks.Object, field string) string {
+func valuesAt(objects []*model.Object, field string) string {
 	if len(objects) == 0 {
 		return ""
 	}
 	return texts(objects[0].Follow(field))
 }
 
-func texts(v checks.Value) string {
+func texts(v model.Value) string {
 	var out strings.Builder
 	out.WriteString(v.Text() + "\n")
 	for _, field := range v.Fields() {

@@ -6,10 +6,10 @@ import (
 
 	"github.com/pmezard/go-difflib/difflib"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // fileDiffs compares each changed file once.
@@ -26,7 +26,7 @@ type fileDiff struct {
 
 // edit is a line that a change adds, or the place of one that it removes.
 type edit struct {
-	checks.Position
+	model.Position
 	added, removed string
 	// context are the keys and names around the line.
 	context []string
@@ -72,7 +72,7 @@ func compareFile(name string, f pipeline.ChangedFile) *fileDiff {
 		}
 		for i := range max(op.I2-op.I1, op.J2-op.J1) {
 			at := min(op.J1+i, op.J2, last)
-			e := edit{Position: checks.Position{File: name, Line: at + 1, Column: indent(now[at]) + 1}, context: enclosing(now, at)}
+			e := edit{Position: model.Position{File: name, Line: at + 1, Column: indent(now[at]) + 1}, context: enclosing(now, at)}
 			if op.J1+i < op.J2 {
 				e.added = now[op.J1+i]
 			}

@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -24,7 +24,7 @@ type Locator struct {
 	sides scope.Sides
 	diffs *fileDiffs
 	// inText has the results of insideText. A fleet has few causes.
-	inText map[checks.Position]checks.Position
+	inText map[model.Position]model.Position
 }
 
 // New compares no file until it is asked.
@@ -32,7 +32,7 @@ func New(sides scope.Sides) *Locator {
 	return &Locator{
 		sides:  sides,
 		diffs:  &fileDiffs{files: sides.Change.Files, diffs: map[string]*fileDiff{}},
-		inText: map[checks.Position]checks.Position{},
+		inText: map[model.Position]model.Position{},
 	}
 }
 
@@ -47,7 +47,7 @@ func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 
 		at, known := l.inText[cause.Position]
 		if !known {
-			at = l.insideText(cause, slices.Concat([]checks.Reference{verdict.DefinitionOf(r)}, r.Inputs)...)
+			at = l.insideText(cause, slices.Concat([]model.Reference{verdict.DefinitionOf(r)}, r.Inputs)...)
 			l.inText[cause.Position] = at
 		}
 		if at != causes[i].Position {
@@ -59,13 +59,13 @@ func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 }
 
 // Finding returns the position of the edit behind a finding about an object, such as a refusal.
-func (l *Locator) Finding(f *checks.Finding) checks.Position {
+func (l *Locator) Finding(f *model.Finding) model.Position {
 	ref := f.Object.Reference()
 	return l.insideText(rollout.Cause{Path: f.Field, Position: l.editBehind(f, ref)}, ref)
 }
 
 // editBehind keeps a line whose value is wrong without being edited: that is the one to correct.
-func (l *Locator) editBehind(f *checks.Finding, ref checks.Reference) checks.Position {
+func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Position {
 	o := l.sides.Delivery.Outcome(ref)
 	changes := o != nil && o.Changes()
 	if !l.sides.Change.ComparesRevisions() || !changes {
@@ -89,16 +89,16 @@ func (l *Locator) editBehind(f *checks.Finding, ref checks.Reference) checks.Pos
 
 // GateFindings moves into the diff the gate's findings about pools that have a reason
 // in words and no list of causes, as every NodePool does.
-func (l *Locator) GateFindings(findings []checks.Finding, pools []rollout.Rollout) []checks.Finding {
+func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout) []model.Finding {
 	if !l.sides.Change.ComparesRevisions() {
 		return findings
 	}
-	inWords := map[checks.ObjectRef]*rollout.Rollout{}
+	inWords := map[model.ObjectRef]*rollout.Rollout{}
 	for i := range pools {
 		r := &pools[i]
 		hasOnlyWords := len(r.Because) == 0 && r.Why != ""
 		if hasOnlyWords && !r.UnderWay {
-			inWords[checks.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
+			inWords[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
 		}
 	}
 	for i := range findings {
@@ -106,7 +106,7 @@ func (l *Locator) GateFindings(findings []checks.Finding, pools []rollout.Rollou
 		if !gate.Approvable(f.Rule) || f.Object == nil {
 			continue
 		}
-		r := inWords[checks.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
+		r := inWords[model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
 		if r == nil {
 			continue
 		}
@@ -118,24 +118,24 @@ func (l *Locator) GateFindings(findings []checks.Finding, pools []rollout.Rollou
 	return findings
 }
 
-func (l *Locator) inDiff(at checks.Position) bool {
+func (l *Locator) inDiff(at model.Position) bool {
 	_, changed := l.sides.Change.Files[l.sides.Change.WithoutRevision(at.File)]
 	return changed
 }
 
 // likeliestEdit keeps the position of the cause if no changed file leads to the pool.
-func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) checks.Position {
+func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.Position {
 	outcomes := l.changedInputs(r)
 	clues := l.cluesOf(r, cause, outcomes)
 	best := cause.Position
 	most := -1
-	files := lists.Filter(l.filesBehind(outcomes), func(file string) bool { return l.inDiff(checks.Position{File: file}) })
+	files := lists.Filter(l.filesBehind(outcomes), func(file string) bool { return l.inDiff(model.Position{File: file}) })
 	if len(files) == 0 {
 		files = l.ignoreFilesAbove(l.sides.Change.WithoutRevision(cause.File))
 	}
 	for _, file := range files {
 		if most < 0 { // an archive has no lines
-			best = checks.Position{File: file}
+			best = model.Position{File: file}
 			most = 0
 		}
 		for _, e := range l.diffs.editsOf(file) {
@@ -152,7 +152,7 @@ func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) checks.
 // changedInputs are the objects behind a verdict that change. The pool itself is always one.
 func (l *Locator) changedInputs(r *rollout.Rollout) []*apply.Outcome {
 	var out []*apply.Outcome
-	for i, ref := range lists.Distinct(slices.Concat([]checks.Reference{verdict.DefinitionOf(r), verdict.ClusterOf(r)}, r.Inputs)) {
+	for i, ref := range lists.Distinct(slices.Concat([]model.Reference{verdict.DefinitionOf(r), verdict.ClusterOf(r)}, r.Inputs)) {
 		o := l.sides.Delivery.Outcome(ref)
 		if o == nil {
 			continue

@@ -5,14 +5,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestWhichEditedLineIsTheLikelierCause(t *testing.T) {
-	cause := rollout.Cause{From: "image-1", To: "image-2", Position: checks.Position{File: "pool.yaml"}}
+	cause := rollout.Cause{From: "image-1", To: "image-2", Position: model.Position{File: "pool.yaml"}}
 	r := &rollout.Rollout{Name: "shop-web", Cluster: "shop", Because: []rollout.Cause{cause, {From: "small", To: "large"}}}
-	in := func(file string) checks.Position { return checks.Position{File: file} }
+	in := func(file string) model.Position { return model.Position{File: file} }
 	unrelated := edit{added: "note: two", removed: "note: one"}
 	for name, c := range map[string]struct{ likelier, other edit }{
 		"one that adds the new value":         {edit{added: "image: image-2"}, unrelated},
@@ -45,7 +45,7 @@ func TestTheKeysAroundALine(t *testing.T) {
 }
 
 func TestWhichEditedLineAClueFavors(t *testing.T) {
-	at := checks.Position{File: "envs/prod/kustomization.yaml"}
+	at := model.Position{File: "envs/prod/kustomization.yaml"}
 	deleted, moved, values := clues{paths: []string{"envs/pools/web.yaml"}}, clues{moved: []string{"envs/prod/next.yaml"}}, clues{before: "small\nfleet", after: "large\nfleet"}
 	for name, c := range map[string]struct {
 		clues           clues

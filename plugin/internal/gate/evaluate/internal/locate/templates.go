@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -44,7 +44,7 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 
 // editInUnit finds the likeliest edit among the sources of a unit. A cause that has a line of
 // its own gives way only to an edit with its value.
-func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.Cause) checks.Position {
+func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.Cause) model.Position {
 	best := u.Position()
 	most := -1
 	if cause.Line > 0 && !outside(u, cause) {
@@ -102,7 +102,7 @@ func isFromChart(cause rollout.Cause) bool { return cause.Template != "" && caus
 
 func producedByUnitOf(pool target.Member, cause rollout.Cause) bool {
 	u := pool.Unit
-	isCause := func(p checks.Placeholder) bool { return p.Position == cause.Position }
+	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
 	switch {
 	case isFromChart(cause):
 		return u.Chart != "" && u.Changed()

@@ -6,8 +6,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -15,7 +15,7 @@ import (
 
 // insideText keeps the position of a cause unless a text of several lines begins there. The diff
 // knows the line in any style of text. Without one, the values of the objects must tell.
-func (l *Locator) insideText(cause rollout.Cause, objects ...checks.Reference) checks.Position {
+func (l *Locator) insideText(cause rollout.Cause, objects ...model.Reference) model.Position {
 	at := cause.Position
 	if at.Line == 0 {
 		return at
@@ -80,7 +80,7 @@ func firstChangedLine(old, now string) int {
 var textStart = regexp.MustCompile(`^([&!]\S+ +)*([|>"']|[\w/$]([^:]|:\S)*$)`)
 
 // firstEditInText keeps a position where no text begins, or whose own line is edited.
-func (d *fileDiffs) firstEditInText(at checks.Position, file pipeline.ChangedFile) checks.Position {
+func (d *fileDiffs) firstEditInText(at model.Position, file pipeline.ChangedFile) model.Position {
 	edited := d.diffOf(at.File, file)
 	text, found := textAt(edited.lines, at)
 	if !found {
@@ -106,7 +106,7 @@ type textBlock struct {
 	depth, last int
 }
 
-func textAt(lines []string, at checks.Position) (text textBlock, found bool) {
+func textAt(lines []string, at model.Position) (text textBlock, found bool) {
 	if at.Line > len(lines) {
 		return text, false
 	}

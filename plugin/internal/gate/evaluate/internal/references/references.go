@@ -21,8 +21,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -47,7 +47,7 @@ type Input struct {
 // Result has the revised verdicts, and what there is to say about references.
 type Result struct {
 	Pools []verdict.Pool
-	Found checks.Result
+	Found model.Result
 }
 
 type follower struct {
@@ -55,8 +55,8 @@ type follower struct {
 	// The rest is found when first needed, since most changes leave all references alone.
 	before, after func() *holdings
 	unused        func() unusedObjects
-	deleted       func() map[checks.Reference]bool
-	clusters      func() checks.Clusters
+	deleted       func() map[model.Reference]bool
+	clusters      func() model.Clusters
 }
 
 // Follow looks at each reference that exists after the change.
@@ -66,10 +66,10 @@ func Follow(in Input) Result {
 	f.before = sync.OnceValue(func() *holdings { return newHoldings(sides.Base) })
 	f.after = sync.OnceValue(func() *holdings { return newHoldings(sides.Desired) })
 	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(sides) })
-	f.deleted = sync.OnceValue(func() map[checks.Reference]bool { return deletedPools(in.Pools) })
-	f.clusters = sync.OnceValue(func() checks.Clusters { return findClusters(sides) })
+	f.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
+	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(sides) })
 
-	var found checks.Result
+	var found model.Result
 	var supplied []supply
 	for _, from := range f.referrers() {
 		old := kinds.Parts(scope.Find(from.Reference(), sides.Base))
@@ -89,8 +89,8 @@ func Follow(in Input) Result {
 }
 
 // referrers lists the reported objects whose references people write, as they are after the change.
-func (f *follower) referrers() []*checks.Object {
-	var out []*checks.Object
+func (f *follower) referrers() []*model.Object {
+	var out []*model.Object
 	for _, o := range kinds.Referrers(f.Sides.Desired, f.Sides.Base) {
 		switch {
 		case generated(o), f.Sides.Untouched(o.Reference()):
@@ -103,7 +103,7 @@ func (f *follower) referrers() []*checks.Object {
 }
 
 // generated reports whether a controller writes the references of an object.
-func generated(o *checks.Object) bool {
+func generated(o *model.Object) bool {
 	if _, owned := o.Label("topology.cluster.x-k8s.io/owned"); owned {
 		return true
 	}
@@ -114,12 +114,12 @@ func generated(o *checks.Object) bool {
 }
 
 // leaves reports whether an object is, or may be, deleted, by itself or with its Cluster.
-func (f *follower) leaves(o *checks.Object) bool {
+func (f *follower) leaves(o *model.Object) bool {
 	if f.deleted()[o.Reference()] || o.Find("metadata", "deletionTimestamp").Exists() {
 		return true
 	}
 
-	cluster := checks.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: f.clusters().Of(o)}
+	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: f.clusters().Of(o)}
 	return removed(f.Sides.Delivery.Outcome(o.Reference())) || removed(f.Sides.Delivery.Outcome(cluster))
 }
 
@@ -131,8 +131,8 @@ func removed(o *apply.Outcome) bool {
 	return len(o.Desired) == 0 || o.WithContainer
 }
 
-func deletedPools(pools []verdict.Pool) map[checks.Reference]bool {
-	out := map[checks.Reference]bool{}
+func deletedPools(pools []verdict.Pool) map[model.Reference]bool {
+	out := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.How == rollout.Deleted {
 			out[verdict.DefinitionOf(p.Rollout)] = true
@@ -141,23 +141,23 @@ func deletedPools(pools []verdict.Pool) map[checks.Reference]bool {
 	return out
 }
 
-func findClusters(sides scope.Sides) checks.Clusters {
+func findClusters(sides scope.Sides) model.Clusters {
 	if sides.Base == nil {
-		return checks.FindClusters(sides.Desired)
+		return model.FindClusters(sides.Desired)
 	}
-	return checks.FindClusters(sides.Base.With(sides.Delivery.Removed...), sides.Desired)
+	return model.FindClusters(sides.Base.With(sides.Delivery.Removed...), sides.Desired)
 }
 
 // baseUnread reports whether the cluster refused to show the objects of a kind.
-func (f *follower) baseUnread(gk checks.GroupKind) bool {
+func (f *follower) baseUnread(gk model.GroupKind) bool {
 	if f.Sides.Base == nil {
 		return false
 	}
-	return slices.ContainsFunc(f.Sides.Base.Problems(), func(p checks.Problem) bool { return p.Kind == gk })
+	return slices.ContainsFunc(f.Sides.Base.Problems(), func(p model.Problem) bool { return p.Kind == gk })
 }
 
 // clusterLacks reports whether an object that the base lacks is known not to be in the cluster.
-func (f *follower) clusterLacks(ref checks.Reference) bool {
+func (f *follower) clusterLacks(ref model.Reference) bool {
 	change := f.Sides.Change
 	if change.Live {
 		return true

@@ -1,11 +1,11 @@
 package references
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -16,13 +16,13 @@ import (
 
 // supply is a part that the change adds for a pool which names it already.
 type supply struct {
-	from *checks.Object
+	from *model.Object
 	part kinds.Part
 }
 
 // supplies reports whether the change adds a part of a pool or control plane. The verdicts of a
 // topology compare the templates of its class themselves.
-func (f *follower) supplies(from *checks.Object, part kinds.Part) bool {
+func (f *follower) supplies(from *model.Object, part kinds.Part) bool {
 	sides := f.Sides
 	ref := part.Reference
 	switch {
@@ -39,18 +39,18 @@ func (f *follower) supplies(from *checks.Object, part kinds.Part) bool {
 }
 
 // doubt makes the verdicts about those pools unknown, unless they say more already.
-func (f *follower) doubt(supplied []supply) ([]verdict.Pool, []checks.NotEvaluated) {
+func (f *follower) doubt(supplied []supply) ([]verdict.Pool, []model.NotEvaluated) {
 	pools := f.Pools
 	if len(supplied) == 0 {
 		return pools, nil
 	}
 
-	verdicts := map[checks.Reference]verdict.Pool{}
+	verdicts := map[model.Reference]verdict.Pool{}
 	for _, p := range pools {
 		verdicts[verdict.DefinitionOf(p.Rollout)] = p
 	}
 
-	var notes []checks.NotEvaluated
+	var notes []model.NotEvaluated
 	for _, s := range supplied {
 		p, judged := verdicts[s.from.Reference()]
 		if !judged {
@@ -81,20 +81,20 @@ func mayStart(p verdict.Pool) bool {
 }
 
 // onlyInBase is the verdict about a pool that the input lacks, to which the rules gave none.
-func (f *follower) onlyInBase(o *checks.Object) verdict.Pool {
+func (f *follower) onlyInBase(o *model.Object) verdict.Pool {
 	return verdict.Of(&rollout.Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: f.clusters().Of(o),
 		Rolls: rollout.No, Because: []rollout.Cause{}, Machines: poolspec.SizeOf(o).Replicas.Count(),
-		Inputs: lists.Map(kinds.Parts(o), func(p kinds.Part) checks.Reference { return p.Reference }),
+		Inputs: lists.Map(kinds.Parts(o), func(p kinds.Part) model.Reference { return p.Reference }),
 	})
 }
 
-func (f *follower) note(s supply) checks.NotEvaluated {
+func (f *follower) note(s supply) model.NotEvaluated {
 	how := delivered.ReviewIt
 	if !f.clusterLacks(s.part.Reference) {
 		how = "use --base live to see whether the cluster has it already, or " + how
 	}
-	return checks.NotEvaluated{
+	return model.NotEvaluated{
 		ID: "template-added", Object: s.from.Ref(), How: how,
 		Because: "the change adds " + s.part.Kind + " " + s.part.Name + ", which " + s.from.Kind + " " + s.from.Name + " already names: that may start its rollout",
 	}

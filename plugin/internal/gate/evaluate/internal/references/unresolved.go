@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -13,7 +13,7 @@ import (
 )
 
 // unresolved finds a reference that the change breaks, or that it adds broken.
-func (f *follower) unresolved(from *checks.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
+func (f *follower) unresolved(from *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
 	outcome := f.Sides.Delivery.Outcome(part.Reference)
 	switch {
 	case removed(outcome):
@@ -25,7 +25,7 @@ func (f *follower) unresolved(from *checks.Object, part kinds.Part, isNew bool) 
 }
 
 // pruned is for a reference to an object that leaves.
-func (f *follower) pruned(from *checks.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
+func (f *follower) pruned(from *model.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
 	switch {
 	case part.Role != kinds.Template && part.Role != kinds.BootstrapConfig:
 		return delivery.Unresolved{}, false // its machines go with it, which is a verdict
@@ -45,7 +45,7 @@ func (f *follower) pruned(from *checks.Object, part kinds.Part, outcome *apply.O
 }
 
 // dangling is for a new reference to an object that neither side has.
-func (f *follower) dangling(from *checks.Object, part kinds.Part) (delivery.Unresolved, bool) {
+func (f *follower) dangling(from *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
 	switch {
 	case f.hidesName(from, part), f.baseUnread(part.GroupKind), f.mayBeDropped(part.GroupKind):
 		return delivery.Unresolved{}, false
@@ -68,8 +68,8 @@ func (f *follower) dangling(from *checks.Object, part kinds.Part) (delivery.Unre
 }
 
 // hidesName reports whether the name in a reference stands in for an unknown value.
-func (f *follower) hidesName(from *checks.Object, part kinds.Part) bool {
-	if checks.HoldsPlaceholder(part.Name) {
+func (f *follower) hidesName(from *model.Object, part kinds.Part) bool {
+	if model.HoldsPlaceholder(part.Name) {
 		return true
 	}
 
@@ -91,7 +91,7 @@ func covers(path, field string) bool {
 }
 
 // mayBeDropped reports whether the input may have objects of a kind that were not read.
-func (f *follower) mayBeDropped(gk checks.GroupKind) bool {
+func (f *follower) mayBeDropped(gk model.GroupKind) bool {
 	if gk.Group == "" || kinds.InAPI(gk.Group) {
 		return false
 	}
@@ -100,7 +100,7 @@ func (f *follower) mayBeDropped(gk checks.GroupKind) bool {
 
 // holdsOtherParts reports whether the input is where the parts of an object are kept. Two revisions
 // also show that by the parts which the object had.
-func (f *follower) holdsOtherParts(from *checks.Object) bool {
+func (f *follower) holdsOtherParts(from *model.Object) bool {
 	sides := f.Sides
 	for _, part := range kinds.Parts(from) {
 		if scope.Find(part.Reference, sides.Desired) != nil {

@@ -1,8 +1,8 @@
 package rules
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -92,8 +92,8 @@ func rollingIn(answer Answer) map[verdict.Key]verdict.Pool {
 	return rolling
 }
 
-func withDefinition(side *checks.Snapshot, index, count int) *checks.Snapshot {
-	var chosen []*checks.Object
+func withDefinition(side *model.Snapshot, index, count int) *model.Snapshot {
+	var chosen []*model.Object
 	for _, copies := range side.Copies() {
 		if len(copies) == count {
 			chosen = append(chosen, copies[index])

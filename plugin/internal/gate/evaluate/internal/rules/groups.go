@@ -4,8 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
@@ -14,7 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -24,13 +24,13 @@ type groupAnswers struct {
 	clusters  []upgrade.Judged
 	rollouts  []rollout.Rollout
 	nodePools []predict.Change
-	checks.Result
+	model.Result
 }
 
 func askGroups(in Input) groupAnswers {
 	sides := in.Sides
 	var out groupAnswers
-	var found checks.Result
+	var found model.Result
 
 	if in.Groups.Has("topology") {
 		out.clusters, found = judgeTopologies(sides, in.Settings, in.Admission.CRDs)
@@ -52,7 +52,7 @@ func askGroups(in Input) groupAnswers {
 	return out
 }
 
-func judgeTopologies(sides scope.Sides, settings topology.Settings, crds []*checks.Object) ([]upgrade.Judged, checks.Result) {
+func judgeTopologies(sides scope.Sides, settings topology.Settings, crds []*model.Object) ([]upgrade.Judged, model.Result) {
 	in := topology.Input{Settings: settings, New: sides.Desired, Base: sides.Base, Live: sides.Change.Live}
 	if in.Base != nil {
 		in.Base = withCRDs(in.Base, crds)
@@ -79,17 +79,17 @@ func judgeTopologies(sides scope.Sides, settings topology.Settings, crds []*chec
 }
 
 // withCRDs adds those that a side lacks. The CRD of Clusters tells whether pins exist.
-func withCRDs(side *checks.Snapshot, crds []*checks.Object) *checks.Snapshot {
-	missing := lists.Filter(crds, func(o *checks.Object) bool { return scope.Find(o.Reference(), side) == nil })
+func withCRDs(side *model.Snapshot, crds []*model.Object) *model.Snapshot {
+	missing := lists.Filter(crds, func(o *model.Object) bool { return scope.Find(o.Reference(), side) == nil })
 	if len(missing) == 0 {
 		return side
 	}
 	return side.With(missing...)
 }
 
-func judgeRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, checks.Result) {
-	refused := map[*checks.Object]bool{}
-	steps := map[*checks.Object][]plan.Step{}
+func judgeRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, model.Result) {
+	refused := map[*model.Object]bool{}
+	steps := map[*model.Object][]plan.Step{}
 	for _, c := range clusters {
 		refused[c.New.Object] = c.Refused
 		steps[c.New.Object] = c.Steps()
@@ -108,9 +108,9 @@ func judgeRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, chec
 		Pins:     pinsHold(clusters, in.Settings),
 		Selects:  sides.Judges,
 		Resize:   in.Resize,
-		Renamed:  func(o *checks.Object) bool { return in.Renamed != nil && in.Renamed(sides.Base, o) },
-		Steps:    func(cluster *checks.Object) []plan.Step { return steps[cluster] },
-		Refused:  func(cluster *checks.Object) bool { return refused[cluster] },
+		Renamed:  func(o *model.Object) bool { return in.Renamed != nil && in.Renamed(sides.Base, o) },
+		Steps:    func(cluster *model.Object) []plan.Step { return steps[cluster] },
+		Refused:  func(cluster *model.Object) bool { return refused[cluster] },
 	})
 }
 
@@ -123,7 +123,7 @@ func pinsHold(clusters []upgrade.Judged, settings topology.Settings) bool {
 	return slices.ContainsFunc(clusters, func(c upgrade.Judged) bool { return c.Profile != topology.Released })
 }
 
-func judgeNodePools(sides scope.Sides, rejected []checks.Finding, now time.Time) ([]predict.Change, checks.Result) {
+func judgeNodePools(sides scope.Sides, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
 	all, found := predict.Evaluate(&predict.Input{
 		New: sides.Desired, Base: sides.Base, Whole: sides.Whole, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
 	})
@@ -139,7 +139,7 @@ func judgeNodePools(sides scope.Sides, rejected []checks.Finding, now time.Time)
 
 // judgeNodePoolManifests runs the rules of explain that need only manifests. They see the
 // input as it is written, without what the base or an API server adds.
-func judgeNodePoolManifests(sides scope.Sides, now time.Time) (found checks.Result) {
+func judgeNodePoolManifests(sides scope.Sides, now time.Time) (found model.Result) {
 	pools := lists.Filter(sides.Written.List(manifest.NodePool, ""), sides.Reports)
 	if len(pools) == 0 {
 		return found
@@ -147,7 +147,7 @@ func judgeNodePoolManifests(sides scope.Sides, now time.Time) (found checks.Resu
 
 	fleet := nodepool.NewFleet(sides.Written, nodepool.Parameters{Now: now})
 	for _, o := range pools {
-		found.Merge(checks.Run(hazards.ManifestRules(), fleet.Pool(o)))
+		found.Merge(model.Run(hazards.ManifestRules(), fleet.Pool(o)))
 	}
 	return found
 }

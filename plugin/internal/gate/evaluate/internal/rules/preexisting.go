@@ -3,7 +3,7 @@ package rules
 import (
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
@@ -12,7 +12,7 @@ import (
 // downgradePreexisting lowers errors to warnings where they are about faults that the base
 // revision already had: a duplicate, or an invalid object that the change does not reach.
 // The outcomes are for Answer.Ambiguous.
-func downgradePreexisting(sides scope.Sides, findings []checks.Finding) ([]checks.Finding, []*apply.Outcome) {
+func downgradePreexisting(sides scope.Sides, findings []model.Finding) ([]model.Finding, []*apply.Outcome) {
 	if !sides.Change.ComparesRevisions() {
 		return findings, nil
 	}
@@ -20,19 +20,19 @@ func downgradePreexisting(sides scope.Sides, findings []checks.Finding) ([]check
 	var ambiguous []*apply.Outcome
 	for i := range findings {
 		f := &findings[i]
-		if f.Severity != checks.Error || f.Object == nil {
+		if f.Severity != model.Error || f.Object == nil {
 			continue
 		}
 
 		switch o := sides.Delivery.Outcome(f.Object.Reference()); {
 		case o == nil:
 		case f.Rule == "rollout/defined-twice" && len(o.Old) >= len(o.Desired):
-			f.Severity = checks.Warning
+			f.Severity = model.Warning
 		case !reportsInvalidObject(f.Rule):
 		case sides.Untouched(o.Reference):
-			f.Severity = checks.Warning
+			f.Severity = model.Warning
 		case hasAmbiguousBase(o):
-			f.Severity = checks.Warning
+			f.Severity = model.Warning
 			ambiguous = append(ambiguous, o)
 		}
 	}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -35,12 +35,12 @@ type Config struct {
 // Admission is what the API server says about the change.
 type Admission struct {
 	// Rejected is what it refuses, and Warnings is all else that it says.
-	Rejected []checks.Finding
-	Warnings checks.Result
+	Rejected []model.Finding
+	Warnings model.Result
 	// CRDs are those of --crds.
-	CRDs []*checks.Object
+	CRDs []*model.Object
 	// Unfounded tells the refusals of objects that the input has only in part. It may be nil.
-	Unfounded func(checks.Finding) bool
+	Unfounded func(model.Finding) bool
 }
 
 // Input is what the rules are told. Only Sides and Config are required.
@@ -49,9 +49,9 @@ type Input struct {
 	Config
 	Admission Admission
 	// Gone are the classes, templates, Secrets, hosts and IP pools that the change deletes.
-	Gone []*checks.Object
+	Gone []*model.Object
 	// Renamed reports whether delivery creates an object of the base under a new name.
-	Renamed func(base *checks.Snapshot, o *checks.Object) bool
+	Renamed func(base *model.Snapshot, o *model.Object) bool
 	// Resize is that of rollout.Input.
 	Resize func(*rollout.Rollout)
 }
@@ -63,7 +63,7 @@ type Answer struct {
 	// Ambiguous are the objects whose errors became warnings, because they may be about the wrong
 	// one of the base's definitions. Their pools must not pass as unchanged.
 	Ambiguous []*apply.Outcome
-	checks.Result
+	model.Result
 }
 
 // Run gives each pool the verdict that follows from the two sides alone.
@@ -79,7 +79,7 @@ func Run(in Input) Answer {
 	found.Merge(readingFaults(sides))
 
 	// An error refuses its Cluster, so the severities must be final before the verdicts are.
-	findings := checks.WithoutPlaceholders(found.Findings, sides.Desired.All())
+	findings := model.WithoutPlaceholders(found.Findings, sides.Desired.All())
 	findings, ambiguous := downgradePreexisting(sides, findings)
 	found.Findings = downgradeUncertainSecrets(sides, findings)
 
@@ -102,7 +102,7 @@ func markUnknown(pools []verdict.Pool) {
 }
 
 // readingFaults reports repeated keys on both sides, and what could not be read of the base.
-func readingFaults(sides scope.Sides) checks.Result {
+func readingFaults(sides scope.Sides) model.Result {
 	found := duplicateKeys(sides.Desired, sides.Reports)
 	if sides.Base != nil {
 		found.Merge(duplicateKeys(sides.Base, sides.Reports))
@@ -112,8 +112,8 @@ func readingFaults(sides scope.Sides) checks.Result {
 }
 
 // duplicateKeys leaves out node managers, which are only named in the report.
-func duplicateKeys(side *checks.Snapshot, reports func(*checks.Object) bool) checks.Result {
-	var objects []*checks.Object
+func duplicateKeys(side *model.Snapshot, reports func(*model.Object) bool) model.Result {
+	var objects []*model.Object
 	for _, o := range side.All() {
 		if len(o.Duplicates) == 0 {
 			continue
@@ -122,16 +122,16 @@ func duplicateKeys(side *checks.Snapshot, reports func(*checks.Object) bool) che
 			objects = append(objects, o)
 		}
 	}
-	return checks.Result{Findings: checks.DuplicateKeys(objects)}
+	return model.Result{Findings: model.DuplicateKeys(objects)}
 }
 
 // NotEvaluated lists missing evidence in a report, whether or not a gate is set.
-func NotEvaluated(missing []checks.Problem) []checks.NotEvaluated {
-	var out []checks.NotEvaluated
+func NotEvaluated(missing []model.Problem) []model.NotEvaluated {
+	var out []model.NotEvaluated
 	for _, p := range missing {
 		// Hosts and IP pools matter only to a pool that rolls, which its rule knows.
 		if p.Evidence != "" && p.Evidence != capacity.Evidence {
-			out = append(out, checks.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How})
+			out = append(out, model.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How})
 		}
 	}
 	return out

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -17,7 +17,7 @@ import (
 const missingSecretRule = "rollout/missing-secret"
 
 // downgradeUncertainSecrets makes a warning of a missing Secret or key that may be there after all.
-func downgradeUncertainSecrets(sides scope.Sides, findings []checks.Finding) []checks.Finding {
+func downgradeUncertainSecrets(sides scope.Sides, findings []model.Finding) []model.Finding {
 	for i, f := range findings {
 		if f.Rule != missingSecretRule {
 			continue
@@ -29,7 +29,7 @@ func downgradeUncertainSecrets(sides scope.Sides, findings []checks.Finding) []c
 		}
 		mayBeUnharmed := mayStay(o, sides.Change.Live) || mayHideKeys(o)
 		if mayBeUnharmed || mayBeMadeAnew(o, sides.Change.Files) {
-			findings[i].Severity = checks.Warning
+			findings[i].Severity = model.Warning
 		}
 	}
 	return findings

@@ -6,19 +6,19 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Sides are the objects of one management cluster before and after a change.
 type Sides struct {
 	// Desired and Base are as the API server stores them. Base is nil if nothing exists yet.
-	Desired, Base *checks.Snapshot
+	Desired, Base *model.Snapshot
 	// Written is Desired without the API server's defaults.
-	Written *checks.Snapshot
+	Written *model.Snapshot
 	// Whole is true if what Base lacks does not exist.
 	Whole bool
 
@@ -28,16 +28,16 @@ type Sides struct {
 	Change *pipeline.Change
 
 	// Selects is the user's selection by namespace, label or field.
-	Selects func(*checks.Object) bool
+	Selects func(*model.Object) bool
 	// Affected adds the Clusters outside the input whose class or templates change.
 	Affected bool
 }
 
 // Reports says whether answers about an object are wanted from this management cluster.
-func (s Sides) Reports(o *checks.Object) bool { return s.Selects(o) && s.Delivery.Reports(o) }
+func (s Sides) Reports(o *model.Object) bool { return s.Selects(o) && s.Delivery.Reports(o) }
 
 // Judges says whether a pool or Cluster gets a verdict, if the change reaches it.
-func (s Sides) Judges(o *checks.Object) bool {
+func (s Sides) Judges(o *model.Object) bool {
 	if !s.Reports(o) {
 		return false
 	}
@@ -45,13 +45,13 @@ func (s Sides) Judges(o *checks.Object) bool {
 }
 
 // Reported leaves out what is about objects of the snapshots that are not reported.
-func (s Sides) Reported(r checks.Result, in ...*checks.Snapshot) checks.Result {
-	r.Findings = slices.DeleteFunc(r.Findings, func(f checks.Finding) bool { return s.omits(f.Object, in) })
-	r.NotEvaluated = slices.DeleteFunc(r.NotEvaluated, func(n checks.NotEvaluated) bool { return s.omits(n.Object, in) })
+func (s Sides) Reported(r model.Result, in ...*model.Snapshot) model.Result {
+	r.Findings = slices.DeleteFunc(r.Findings, func(f model.Finding) bool { return s.omits(f.Object, in) })
+	r.NotEvaluated = slices.DeleteFunc(r.NotEvaluated, func(n model.NotEvaluated) bool { return s.omits(n.Object, in) })
 	return r
 }
 
-func (s Sides) omits(ref *checks.ObjectRef, in []*checks.Snapshot) bool {
+func (s Sides) omits(ref *model.ObjectRef, in []*model.Snapshot) bool {
 	if ref == nil {
 		return false
 	}
@@ -60,10 +60,10 @@ func (s Sides) omits(ref *checks.ObjectRef, in []*checks.Snapshot) bool {
 }
 
 // Latest is an object as it will be, or else as it was. It is nil if neither side has it.
-func (s Sides) Latest(ref checks.Reference) *checks.Object { return Find(ref, s.Desired, s.Base) }
+func (s Sides) Latest(ref model.Reference) *model.Object { return Find(ref, s.Desired, s.Base) }
 
 // IsNew reports whether an object does not exist before the change.
-func (s Sides) IsNew(ref checks.Reference) bool {
+func (s Sides) IsNew(ref model.Reference) bool {
 	if o := s.Delivery.Outcome(ref); o != nil {
 		return len(o.Old) == 0
 	}
@@ -71,21 +71,21 @@ func (s Sides) IsNew(ref checks.Reference) bool {
 }
 
 // Untouched reports whether two revisions agree in an object and in all that it depends on.
-func (s Sides) Untouched(ref checks.Reference) bool {
+func (s Sides) Untouched(ref model.Reference) bool {
 	return s.Change.ComparesRevisions() && !s.Delivery.Reached(ref)
 }
 
 // Existing is the base. What a partial base lacks may exist as the input has it.
-func (s Sides) Existing() *checks.Snapshot {
+func (s Sides) Existing() *model.Snapshot {
 	if s.Whole {
 		return s.Base
 	}
-	lacking := lists.Filter(s.Desired.All(), func(o *checks.Object) bool { return Find(o.Reference(), s.Base) == nil })
+	lacking := lists.Filter(s.Desired.All(), func(o *model.Object) bool { return Find(o.Reference(), s.Base) == nil })
 	return s.Base.With(lacking...)
 }
 
 // Find takes an object from the first side that has it. A side may be nil.
-func Find(ref checks.Reference, sides ...*checks.Snapshot) *checks.Object {
+func Find(ref model.Reference, sides ...*model.Snapshot) *model.Object {
 	for _, s := range sides {
 		if s == nil {
 			continue
@@ -98,10 +98,10 @@ func Find(ref checks.Reference, sides ...*checks.Snapshot) *checks.Object {
 }
 
 // LastManifest is the object as it will be, or else as it was.
-func LastManifest(o *apply.Outcome) *checks.Object { return cmp.Or(First(o.Desired), First(o.Old)) }
+func LastManifest(o *apply.Outcome) *model.Object { return cmp.Or(First(o.Desired), First(o.Old)) }
 
 // First is the definition of an object that the rules read, nil if there is none.
-func First(objects []*checks.Object) *checks.Object {
+func First(objects []*model.Object) *model.Object {
 	if len(objects) == 0 {
 		return nil
 	}
@@ -109,6 +109,6 @@ func First(objects []*checks.Object) *checks.Object {
 }
 
 // DefinedDifferently reports whether the definitions of one object disagree.
-func DefinedDifferently(definitions []*checks.Object) bool {
+func DefinedDifferently(definitions []*model.Object) bool {
 	return len(definitions) > 1 && len(slices.CompactFunc(slices.Clone(definitions), manifest.Equal)) > 1
 }

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -18,7 +18,7 @@ import (
 // Such a pool is never empty, and counts as its maximum, unless a cluster shows its size.
 
 // OfMachineSet gives the size of a MachineSet, or else its autoscaling maximum.
-func OfMachineSet(set *checks.Object, outcome *apply.Outcome) (machines *int, most int) {
+func OfMachineSet(set *model.Object, outcome *apply.Outcome) (machines *int, most int) {
 	written := poolspec.SizeOf(set)
 	drifts := outcome.IgnoresSize() || written.Autoscaled()
 	if !set.Rendered() || !drifts {
@@ -74,7 +74,7 @@ func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
 	return r.Group != "" && omitsReplicas
 }
 
-func (s *Reader) sizeDrifts(r *rollout.Rollout, before, after size, base *checks.Snapshot) bool {
+func (s *Reader) sizeDrifts(r *rollout.Rollout, before, after size, base *model.Snapshot) bool {
 	ofTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind
 	if o := s.sides.Delivery.Outcome(verdict.DefinitionOf(r)); o != nil && o.IgnoresSize() {
 		return !ofTopology || r.Pool != ""
@@ -92,7 +92,7 @@ func (s *Reader) sizeDrifts(r *rollout.Rollout, before, after size, base *checks
 
 // scalesItself reports whether a cloud's own autoscaler sizes an infrastructure pool. On AWS the
 // limits only bound the replicas of the MachinePool.
-func scalesItself(o *checks.Object) bool {
+func scalesItself(o *model.Object) bool {
 	if kinds.RoleOf(o.GroupKind()) != kinds.InfrastructurePool || strings.HasPrefix(o.Kind, "AWS") {
 		return false
 	}

@@ -3,8 +3,8 @@ package size
 import (
 	"fmt"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -14,7 +14,7 @@ import (
 // and passes the gate. A size that is dropped is a deletion, which the rules report.
 
 // ScaleDown counts the machines that a pool loses, and warns if that may be a mistake.
-func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, warnings []checks.Finding) {
+func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, warnings []model.Finding) {
 	if r.How == rollout.Deleted || r.Rolls == rollout.Refused {
 		return 0, nil
 	}
@@ -49,7 +49,7 @@ type scaleDown struct {
 	machines int
 	// warning, if set, says why the change may be a mistake.
 	warning string
-	at      checks.Value
+	at      model.Value
 }
 
 // compareSizes finds the machines that go. A maximum cuts the size at once.

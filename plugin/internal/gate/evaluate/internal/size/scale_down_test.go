@@ -7,14 +7,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 func TestScaleDowns(t *testing.T) {
 	read := func(fields string) size {
 		var document yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte("spec: {"+fields+"}"), &document))
-		o := checks.NewObject(document.Content[0], checks.Origin{})
+		o := model.NewObject(document.Content[0], model.Origin{})
 		return size{replicas: o.Get("spec", "replicas"), maximum: o.Get("spec", "max"), running: o.Get("spec", "running").Count()}
 	}
 	for name, c := range map[string]struct {

@@ -19,8 +19,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -33,14 +33,14 @@ type Reader struct {
 	sides   scope.Sides
 	entries topologyEntries
 	// withRemoved is the base with the pools that leave. It is made when first needed.
-	withRemoved func() *checks.Snapshot
+	withRemoved func() *model.Snapshot
 }
 
 // NewReader reads nothing until it is asked.
 func NewReader(sides scope.Sides) *Reader {
 	return &Reader{
 		sides:       sides,
-		withRemoved: sync.OnceValue(func() *checks.Snapshot { return sides.Base.With(sides.Delivery.Removed...) }),
+		withRemoved: sync.OnceValue(func() *model.Snapshot { return sides.Base.With(sides.Delivery.Removed...) }),
 	}
 }
 
@@ -57,15 +57,15 @@ func (s *Reader) IsNew(r *rollout.Rollout) bool {
 // size is what one version of a pool says about its number of machines.
 type size struct {
 	// replicas is the written number, and maximum that of an autoscaler.
-	replicas, maximum checks.Value
+	replicas, maximum model.Value
 	// running is the number that a cluster shows.
 	running *int
-	in      *checks.Object
+	in      *model.Object
 	// pool is that object, or its entry in the topology.
-	pool checks.Value
+	pool model.Value
 }
 
-func writtenSize(in *checks.Object, pool checks.Value) size {
+func writtenSize(in *model.Object, pool model.Value) size {
 	written := poolspec.SizeIn(pool)
 	return size{in: in, pool: pool, replicas: written.Replicas, maximum: written.Max}
 }
@@ -76,7 +76,7 @@ func (s size) current() *int { return cmp.Or(s.replicas.Count(), s.running) }
 var poolMaximums = [][]string{{"maxSize"}, {"scaling", "maxSize"}, {"scaling", "maxCount"}, {"autoscaling", "maxReplicas"}}
 
 // sizeIn reads the size of a pool on one side, whose objects hide those of the next.
-func (s *Reader) sizeIn(r *rollout.Rollout, sides ...*checks.Snapshot) size {
+func (s *Reader) sizeIn(r *rollout.Rollout, sides ...*model.Snapshot) size {
 	o := scope.Find(verdict.DefinitionOf(r), sides...)
 	switch {
 	case o == nil:

@@ -3,8 +3,8 @@ package size
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // topologyEntries is Rollout.TopologyEntry for many pools, without a search of the list for each.
@@ -14,11 +14,11 @@ type topologyEntries struct {
 }
 
 type deploymentsOf struct {
-	cluster *checks.Object
-	byName  map[string]checks.Value
+	cluster *model.Object
+	byName  map[string]model.Value
 }
 
-func (t *topologyEntries) find(r *rollout.Rollout, cluster *checks.Object) checks.Value {
+func (t *topologyEntries) find(r *rollout.Rollout, cluster *model.Object) model.Value {
 	if r.Pool == "" || r.Kind != "MachineDeployment" {
 		return r.TopologyEntry(cluster)
 	}
@@ -28,7 +28,7 @@ func (t *topologyEntries) find(r *rollout.Rollout, cluster *checks.Object) check
 		}
 	}
 	entries := cluster.Get("spec", "topology", "workers", "machineDeployments").Items()
-	byName := make(map[string]checks.Value, len(entries))
+	byName := make(map[string]model.Value, len(entries))
 	for _, entry := range slices.Backward(entries) { // the first of a name counts
 		byName[entry.Find("name").Text()] = entry
 	}

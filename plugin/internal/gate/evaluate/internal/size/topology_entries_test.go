@@ -7,14 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 func TestTopologyEntriesAgreeWithASearch(t *testing.T) {
-	var clusters []*checks.Object
+	var clusters []*model.Object
 	for i := range 3 { // one more than it keeps
 		snapshot, err := manifests.Read(fmt.Sprintf(`apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster

@@ -1,0 +1,61 @@
+package model
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Canonical writes a value so that those that say the same are written alike: style and
+// the order of keys do not count, nor do the fields that are skipped. Some keys can be left
+// out of the outermost mapping alone.
+func (v Value) Canonical(skip func(key string, field Value) bool, except ...string) string {
+	return string(v.appendCanonical(make([]byte, 0, 256), skip, except))
+}
+
+func (v Value) appendCanonical(b []byte, skip func(string, Value) bool, except []string) []byte {
+	switch {
+	case v.IsMap():
+		return v.appendFields(b, skip, except)
+	case v.IsList():
+		b = append(b, '[')
+		for _, item := range v.Items() {
+			b = append(item.appendCanonical(b, skip, nil), ',')
+		}
+		return append(b, ']')
+	}
+	return appendQuoted(append(b, v.Tag()...), v.Text())
+}
+
+func (v Value) appendFields(b []byte, skip func(string, Value) bool, except []string) []byte {
+	type field struct {
+		key   string
+		value Value
+	}
+	fields := make([]field, 0, 8)
+	for key, value := range v.Fields() {
+		if !skip(key, value) && !slices.Contains(except, key) {
+			fields = append(fields, field{key, value})
+		}
+	}
+	slices.SortStableFunc(fields, func(a, b field) int { return strings.Compare(a.key, b.key) })
+	b = append(b, '{')
+	for i, f := range fields {
+		if i+1 < len(fields) && fields[i+1].key == f.key {
+			continue // the last of repeated keys counts
+		}
+		b = append(appendQuoted(b, f.key), ':')
+		b = append(f.value.appendCanonical(b, skip, nil), ',')
+	}
+	return append(b, '}')
+}
+
+// appendQuoted is strconv.AppendQuote, and faster for text that needs no escapes.
+func appendQuoted(b []byte, text string) []byte {
+	for _, c := range []byte(text) {
+		if c < ' ' || c > '~' || c == '"' || c == '\\' {
+			return strconv.AppendQuote(b, text)
+		}
+	}
+	return append(append(append(b, '"'), text...), '"')
+}
