@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -131,11 +131,8 @@ func requireCoherent(t *testing.T, s *model.Snapshot, params Parameters, what st
 
 // TestAnswersOfTheCasesAreCoherent takes the inputs of all conformance cases.
 func TestAnswersOfTheCasesAreCoherent(t *testing.T) {
-	files, err := filepath.Glob("../../testdata/cases/explain/*/*.yaml")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
 	now := time.Date(2026, 9, 20, 10, 30, 0, 0, time.UTC)
-	for _, file := range files {
+	for _, file := range casetest.NodePoolDumps(t) {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
 		s, err := manifests.Read(string(text))

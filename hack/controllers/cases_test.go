@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -14,9 +15,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 )
 
-const cases = "../../testdata/cases/rollouts"
+// servedKinds are those that the controllers of this proof reconcile.
+var servedKinds = regexp.MustCompile(`^(Cluster|ClusterClass|MachineDeployment|(Kubeadm|Docker)\w+)$`)
 
 // excluded are the cases that this proof cannot express, with the reason.
 var excluded = map[string]string{
@@ -38,18 +41,24 @@ func TestControllers(t *testing.T) {
 
 // testCases lets the controllers decide each case of `check`.
 func (p *plane) testCases(t *testing.T) {
-	dirs, err := filepath.Glob(filepath.Join(cases, "*"))
-	require.NoError(t, err)
-	require.NotEmpty(t, dirs)
-	for i, dir := range dirs {
+	expressible := func(c casetest.Case) bool {
+		comparesFolders := c.Has("base/*") && c.Has("new/*")
+		released := slices.Contains(c.Runs[0].Args, "released")
+		if !comparesFolders || !released {
+			return false
+		}
+		return !slices.ContainsFunc(c.Kinds(t), func(kind string) bool { return !servedKinds.MatchString(kind) })
+	}
+
+	for i, c := range casetest.Select(t, 37, expressible) {
 		if i%*share != 0 {
 			continue
 		}
-		t.Run(filepath.Base(dir), func(t *testing.T) {
-			if why := excluded[filepath.Base(dir)]; why != "" {
+		t.Run(c.Name, func(t *testing.T) {
+			if why := excluded[c.Name]; why != "" {
 				t.Skip(why)
 			}
-			p.testCase(t, dir)
+			p.testCase(t, c.Dir)
 		})
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-var caseGlobs = flag.String("cases", "rollouts/c0[16]-* rollouts/c10-* rollouts/p24-* providers/rke2-server-config nodepool-changes/np-cluster-field-rolls-a",
-	"globs below testdata/cases for TestHookAgreesWithGit")
+var caseGlobs = flag.String("cases", "c0[16]-* c10-* p24-* rke2-server-config np-cluster-field-rolls-a",
+	"globs of the names of cases for TestHookAgreesWithGit")
 
 // TestHookAgreesWithGit covers the kinds of pools. For a case's change, and for deleting
 // all of it, the hook decides as check does in git, before and after approve.
@@ -31,7 +31,7 @@ func TestHookAgreesWithGit(t *testing.T) {
 	for glob := range strings.FieldsSeq(*caseGlobs) {
 		root, err := filepath.Abs(repository)
 		require.NoError(t, err)
-		dirs, _ := filepath.Glob(filepath.Join(root, "testdata/cases", glob))
+		dirs, _ := filepath.Glob(filepath.Join(root, "testdata/cases/*", glob))
 		require.NotEmpty(t, dirs, glob)
 		for _, dir := range dirs {
 			t.Run(filepath.Base(dir), func(t *testing.T) {

@@ -2,7 +2,6 @@ package hazards
 
 import (
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -129,10 +129,7 @@ func TestEveryHazardIsListedOnce(t *testing.T) {
 // A rule that panics becomes an internal error; the inputs of the conformance
 // cases hold pools in all states, with all kinds of evidence missing.
 func TestHazardsNeverFailInside(t *testing.T) {
-	files, err := filepath.Glob("../../../testdata/cases/explain/*/*.yaml")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	for _, file := range files {
+	for _, file := range casetest.NodePoolDumps(t) {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
 		s, err := manifests.Read(string(text))

@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
@@ -43,28 +44,28 @@ func readFiles(t *testing.T, dir string) map[string]string {
 	return files
 }
 
-// drawCases picks cases of the given folders that have two trees and no settings.
-func drawCases(t *testing.T, r *rand.Rand, folders ...string) []revisionPair {
+// drawCases picks wanted cases that have two trees and no settings.
+func drawCases(t *testing.T, r *rand.Rand, wanted func(casetest.Case) bool) []revisionPair {
 	var all []revisionPair
-	for _, folder := range folders {
-		dirs, err := filepath.Glob(filepath.Join(root, folder, "*", "before"))
+	for _, found := range casetest.Select(t, 81, wanted) {
+		c, err := load(found.Dir)
 		require.NoError(t, err)
-		for _, before := range dirs {
-			dir := filepath.Dir(before)
-			c, err := load(dir)
-			require.NoError(t, err)
-			pair := revisionPair{folder + "/" + filepath.Base(dir), readFiles(t, before), readFiles(t, filepath.Join(dir, "after"))}
-			if len(c.Symlinks) == 0 && pair.before[".rollout-pin.yaml"]+pair.after[".rollout-pin.yaml"] == "" {
-				all = append(all, pair)
-			}
+
+		pair := revisionPair{found.Name, readFiles(t, filepath.Join(found.Dir, "before")), readFiles(t, filepath.Join(found.Dir, "after"))}
+		if len(c.Symlinks) == 0 && pair.before[".rollout-pin.yaml"]+pair.after[".rollout-pin.yaml"] == "" {
+			all = append(all, pair)
 		}
 	}
-	require.NotEmpty(t, all)
 	r.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	if *samples == 0 {
 		return all
 	}
 	return all[:min(*samples, len(all))]
+}
+
+// checksRevisions selects the cases that compare a work tree with its commit.
+func checksRevisions(c casetest.Case) bool {
+	return c.Command() == "check" && c.Has("before") && c.Has("after")
 }
 
 type accountedChange struct{ Type, Kind, Name, Disposition string }
@@ -87,7 +88,7 @@ var (
 // Each machine-related object of a case is edited and deleted in turn. Unless the gate fails,
 // the report must list the object, and not as being outside.
 func TestEveryObjectGetsADisposition(t *testing.T) {
-	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 1)), "accounting", "providers") {
+	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 1)), checksRevisions) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			dir := commitAndEdit(t, c.before, c.before)
@@ -138,7 +139,7 @@ var harmlessFiles = []string{
 
 func TestHarmlessEditsHideNoRollout(t *testing.T) {
 	r := rand.New(rand.NewPCG(*seed, 2))
-	for _, c := range drawCases(t, r, "accounting", "repositories") {
+	for _, c := range drawCases(t, r, checksRevisions) {
 		after := maps.Clone(c.after)
 		after["README.md"] = "An edit.\n"
 		after["elsewhere/added.yaml"] = harmlessFiles[r.IntN(len(harmlessFiles))] + "\n"
@@ -153,12 +154,12 @@ func TestHarmlessEditsHideNoRollout(t *testing.T) {
 
 // The way in which the two sides are given does not decide whether the gate passes.
 func TestEveryWayToCompareAgrees(t *testing.T) {
-	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 3)), "accounting", "providers") {
+	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 3)), checksRevisions) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			repository, copies := commitAndEdit(t, c.before, c.after), t.TempDir()
 			for _, side := range []string{"before", "after"} {
-				files := os.DirFS(filepath.Join(root, c.name, side))
+				files := os.DirFS(filepath.Join(casetest.Dir(t, c.name), side))
 				require.NoError(t, os.CopyFS(filepath.Join(copies, side), files))
 				var archive bytes.Buffer
 				w := tar.NewWriter(&archive)

@@ -15,9 +15,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// plainGroups are the folders of cases that compare plain manifests.
-var plainGroups = []string{"check", "rollouts", "providers", "nodepool-changes"}
-
 // invalidatedApprovals counts the pools that invalidatesApprovals has looked at.
 var invalidatedApprovals atomic.Int64
 

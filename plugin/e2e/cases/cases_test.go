@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 )
 
 const root = "../../../testdata/cases"
@@ -70,6 +72,13 @@ func TestCases(t *testing.T) {
 	assert.Empty(t, pending, "pending.txt names cases that do not exist")
 }
 
+// Tests find a case by its name alone.
+func TestCaseNamesAreUnique(t *testing.T) {
+	for _, c := range casetest.Select(t, 1, func(casetest.Case) bool { return true }) {
+		assert.Equal(t, c.Dir, casetest.Dir(t, c.Name))
+	}
+}
+
 func runCase(t *testing.T, dir string, c testCase) error {
 	require.NotEmpty(t, c.Runs)
 	for i, r := range c.Runs {
@@ -92,7 +101,7 @@ func runCase(t *testing.T, dir string, c testCase) error {
 		if err == nil && c.Git {
 			err = agreesWithChangedOnly(request{fresh, r.Args, stdin}, a)
 		}
-		if err == nil && slices.Contains(plainGroups, filepath.Base(filepath.Dir(dir))) {
+		if err == nil && !c.Git {
 			err = invalidatesApprovals(t.Context(), request{fresh, r.Args, stdin}, a)
 		}
 		if err != nil {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 )
 
 // What the gate learns from an unchanged published chart, it learns in both modes.
@@ -46,7 +48,7 @@ spec:
 	onlyChart := base.without("apps/argocd.yaml")
 	old := base.edited(web, "v1.33.4", "v1.30.4", "dataSecretName: join", "configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: web}")
 	scaled := func(files fileSet) fileSet { return files.edited(web, "replicas: 3", "replicas: 30") }
-	hosted := readFiles(t, filepath.Join(root, "upstream", "advisory-hypershift-proxy-pod-a", "before"))
+	hosted := readFiles(t, filepath.Join(casetest.Dir(t, "advisory-hypershift-proxy-pod-a"), "before"))
 	withOperator := base.with(operator, hosted["operator.yaml"])
 	for name, c := range map[string]struct {
 		holds         string

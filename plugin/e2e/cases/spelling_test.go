@@ -38,8 +38,8 @@ func TestSpellingChangesNoAnswer(t *testing.T) {
 // TestAPIVersionChangesNoAnswer converts the inputs of cases with Cluster API's own code.
 func TestAPIVersionChangesNoAnswer(t *testing.T) {
 	differOnPurpose := []string{
-		"check/v72-pin-in-v1beta1",             // the released conversion knows no pins
-		"new-machines/v1beta1-after-removal-a", // the API version is the finding
+		"v72-pin-in-v1beta1",      // the released conversion knows no pins
+		"v1beta1-after-removal-a", // the API version is the finding
 	}
 	for _, c := range casesOnPlainFiles(t, "apiVersion: cluster.x-k8s.io/v1beta1") {
 		if slices.Contains(differOnPurpose, c.name) {
@@ -60,7 +60,7 @@ func casesOnPlainFiles(t *testing.T, texts ...string) []sampleCase {
 	var drawn []sampleCase
 	for _, i := range rand.New(rand.NewPCG(*seed, 11)).Perm(len(files)) {
 		c := sampleCase{dir: filepath.Dir(files[i])}
-		c.name = filepath.Base(filepath.Dir(c.dir)) + "/" + filepath.Base(c.dir)
+		c.name = filepath.Base(c.dir)
 		c.testCase, err = load(c.dir)
 		require.NoError(t, err)
 
@@ -70,7 +70,7 @@ func casesOnPlainFiles(t *testing.T, texts ...string) []sampleCase {
 			continue
 		case last.Args[0] != "check" && last.Args[0] != "explain":
 			continue
-		case strings.HasPrefix(c.name, "compatibility/"): // stored digests are of the text
+		case storesDigests(t, c.dir): // they are of the text
 			continue
 		}
 
@@ -243,4 +243,8 @@ func convertToV1Beta2(t *testing.T, document *yaml.Node) {
 		t.Skipf("Cluster API does not convert it: %v", err)
 	}
 	require.NoError(t, document.Encode(converted))
+}
+
+func storesDigests(t *testing.T, dir string) bool {
+	return manifestsMention(t, dir, []string{"apiVersion: rollout-pin.dev/", "rollout-pin.dev/snapshot"})
 }

@@ -14,6 +14,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 )
 
 var (
@@ -25,9 +27,14 @@ var (
 // changes them at random. Each has to get the answer that it gets where a stamp tells it
 // from all others.
 func TestTwins(t *testing.T) {
-	cases, err := filepath.Glob(filepath.Join(root, "[cr][ho]*", "*", "base*"))
-	require.NoError(t, err)
-	require.NotEmpty(t, cases)
+	comparesClusters := func(c casetest.Case) bool {
+		return c.Command() == "check" && c.Has("base*") && c.HasKind(t, "Cluster")
+	}
+	var cases []string
+	for _, c := range casetest.Select(t, 200, comparesClusters) {
+		cases = append(cases, c.Files("base*")...)
+	}
+
 	for i := range uint64(*fleets) {
 		t.Run(fmt.Sprint(*seed+i), func(t *testing.T) {
 			t.Parallel()

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 )
 
 // gateTrial is a change, and whether it passes.
@@ -30,7 +32,7 @@ func (s fileSet) edited(name string, pairs ...string) fileSet {
 }
 
 func unreadCase(t *testing.T, name string) fileSet {
-	return readFiles(t, filepath.Join(root, "unread", name, "before"))
+	return readFiles(t, filepath.Join(casetest.Dir(t, name), "before"))
 }
 
 const webDeployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: first}}\n"

@@ -11,20 +11,19 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
-// The repository cases become one history, in which each is changed and changed back. What one
+// Some cases with a repository become one history, in which each is changed and changed back. What one
 // commit rendered is reused for the next, and must never alter its answer.
 func TestInitAgreesWithCheck(t *testing.T) {
-	cases, err := filepath.Glob("../../../testdata/cases/repositories/*/before")
-	require.NoError(t, err)
-	require.NotEmpty(t, cases)
-	step := 3
+	cases := casetest.Select(t, 270, func(c casetest.Case) bool { return c.Git && c.Command() == "check" })
+	step := len(cases) / 30
 	if testing.Short() {
-		step = 12
+		step *= 4
 	}
 	dir := t.TempDir()
 	run := func(args ...string) {
@@ -34,7 +33,7 @@ func TestInitAgreesWithCheck(t *testing.T) {
 	run("init", "-q", "-b", "main")
 	for group := range slices.Chunk(cases, step) {
 		for _, side := range []string{"before", "after", "before"} {
-			files := filepath.Join(filepath.Dir(group[0]), side)
+			files := filepath.Join(group[0].Dir, side)
 			run("rm", "-rq", "--ignore-unmatch", ".")
 			require.NoError(t, os.CopyFS(dir, os.DirFS(files)))
 			require.NoError(t, os.RemoveAll(filepath.Join(dir, ".rollout-pin.yaml"))) // init takes the settings of the work tree

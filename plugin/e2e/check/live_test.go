@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -56,7 +57,7 @@ func TestCheckLive(t *testing.T) {
 // TestCheckFollowsReferences: what machines are made from is read object by object, so
 // that no list of templates crosses the wire.
 func TestCheckFollowsReferences(t *testing.T) {
-	dir := filepath.Join("../../..", "testdata", "cases", "rollouts", "c13-patch-removed")
+	dir := casetest.Dir(t, "c13-patch-removed")
 	persisted, err := os.ReadFile(filepath.Join(dir, "base", "all.yaml"))
 	require.NoError(t, err)
 	serve := func(refused string) (program.Result, []string) {

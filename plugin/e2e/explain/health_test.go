@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -40,7 +41,7 @@ func overviewOf(t *testing.T, r program.Result) []poolOverview {
 
 func incident(t *testing.T, name string) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("../../..", "testdata", "cases", "health", name, "input.yaml"))
+	text, err := os.ReadFile(filepath.Join(casetest.Dir(t, name), "input.yaml"))
 	require.NoError(t, err)
 	return string(text)
 }

@@ -1,8 +1,6 @@
 package policytest
 
 import (
-	"encoding/json"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,6 +15,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -31,27 +30,19 @@ type vector struct {
 	base *model.Snapshot
 }
 
-// vectors reads the Clusters of every run of the cases about `check`.
+// vectors reads the Clusters of every run of the cases that check Clusters.
 func vectors(t *testing.T) []vector {
-	files, err := filepath.Glob("../../../testdata/cases/check/*/case.json")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
+	checksClusters := func(c casetest.Case) bool {
+		return !c.Git && c.Command() == "check" && c.HasKind(t, "Cluster")
+	}
+
 	var out []vector
-	for _, file := range files {
-		var c struct {
-			Runs []struct {
-				Args  []string
-				Stdin string
-			}
-		}
-		text, err := os.ReadFile(file)
-		require.NoError(t, err)
-		require.NoError(t, json.Unmarshal(text, &c))
+	for _, c := range casetest.Select(t, 128, checksClusters) {
 		seen := map[string]bool{}
 		for _, run := range c.Runs {
 			if key := strings.Join(values(run.Args, "-f", "--base"), " "); !seen[key] {
 				seen[key] = true
-				out = append(out, pair(filepath.Dir(file), key, load(t, filepath.Dir(file), values(run.Args, "-f"), run.Stdin), load(t, filepath.Dir(file), values(run.Args, "--base"), ""))...)
+				out = append(out, pair(c.Dir, key, load(t, c.Dir, values(run.Args, "-f"), run.Stdin), load(t, c.Dir, values(run.Args, "--base"), ""))...)
 			}
 		}
 	}
