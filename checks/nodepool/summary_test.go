@@ -87,7 +87,7 @@ func fatesHold(s secretstate.Summary, world nodepool.Explanation) bool {
 }
 
 func TestSummaryOfARollout(t *testing.T) {
-	data, err := os.ReadFile("../../testdata/cases/first-day/np-secrets-from-kubectl-get-a/input.yaml")
+	data, err := os.ReadFile("../../testdata/cases/explain-nodepool/np-secrets-from-kubectl-get-a/input.yaml")
 	require.NoError(t, err)
 
 	withSecret := func(name string) []string {
@@ -159,7 +159,7 @@ func TestSummaryOfARollout(t *testing.T) {
 }
 
 func TestRolloutShowsWithoutConditionsOrCounters(t *testing.T) {
-	data, err := os.ReadFile("../../testdata/cases/first-day/np-secrets-from-kubectl-get-a/input.yaml")
+	data, err := os.ReadFile("../../testdata/cases/explain-nodepool/np-secrets-from-kubectl-get-a/input.yaml")
 	require.NoError(t, err)
 
 	for deployed, want := range map[string]nodepool.Answer{"d19f3a58": nodepool.Yes, "6e02b7c4": nodepool.Unknown} {

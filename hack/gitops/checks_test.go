@@ -102,7 +102,7 @@ kubectl apply -k rollout-pin/clusters`)
 		g.requireApplied(t)
 
 		f.writeChart(t, "1.0.0", "v1.32.2")
-		module := os.DirFS(filepath.Join(repository, "testdata/cases/one-engine/module-added-a/after/modules"))
+		module := os.DirFS(filepath.Join(repository, "testdata/cases/check-pools/module-added-a/after/modules"))
 		require.NoError(t, os.CopyFS(filepath.Join(f.dir, "modules"), module))
 		g.requireBlocked(t, "render/missing-bump", "pool/bootstrap-rolls", "modules/pool/main.tf")
 	})

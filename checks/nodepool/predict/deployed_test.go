@@ -17,7 +17,7 @@ import (
 // refusedRelease reads a recorded pool whose release was refused, and the manifests that take it back.
 func refusedRelease(t *testing.T) (base, manifests string) {
 	t.Helper()
-	const dir = "../../../testdata/cases/observed-nodepools/refused-release-taken-back-a/"
+	const dir = "../../../testdata/cases/check-nodepool/refused-release-taken-back-a/"
 	dump, err := os.ReadFile(dir + "dump.yaml")
 	require.NoError(t, err)
 	fresh, err := os.ReadFile(dir + "new.yaml")

@@ -95,7 +95,7 @@ func newJob(t *testing.T, files fstest.MapFS) *job {
 		"GITHUB_STEP_SUMMARY=" + j.temp + "/summary",
 	}
 	j.must(`git init -q -b main; git config user.name test; git config user.email test@example.com
-		mkdir clusters; cp "$ROOT/testdata/cases/gate/empty-input/base.yaml" clusters/shop.yaml
+		mkdir clusters; cp "$ROOT/testdata/cases/check-pools/empty-input/base.yaml" clusters/shop.yaml
 		git add .; git commit -qm base`)
 	j.edit("failureDomain: a", "failureDomain: c")
 	j.must("git commit -qam later; git update-ref refs/remotes/origin/main HEAD; git checkout -qb change HEAD^")

@@ -20,7 +20,7 @@ var repositories = flag.Int("repositories", 60, "how many random repositories Te
 // The gate fails if a random edit rolls or removes a pool, and only then. --changed-only
 // gives the same answers, with a cold cache and with a warm one.
 func TestGateOnRandomRepositories(t *testing.T) {
-	sample, err := os.ReadFile(filepath.Join(root, "rollouts/c01-variable-in-worker-patch/base/all.yaml"))
+	sample, err := os.ReadFile(filepath.Join(root, "check-topology/c01-variable-in-worker-patch/base/all.yaml"))
 	require.NoError(t, err)
 	_, class, _ := strings.Cut(string(sample), "---\n")
 	for i := range uint64(*repositories) {

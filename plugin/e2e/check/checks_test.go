@@ -206,7 +206,7 @@ func TestChecksDoNotCallALintedFileUnread(t *testing.T) {
 }
 
 func TestChecksExplainThePoolsOfADump(t *testing.T) {
-	const dump = "../../../testdata/cases/explain/user-data-missing"
+	const dump = "../../../testdata/cases/explain-nodepool/user-data-missing"
 	const args = "-f " + dump + " --base " + dump + " --now 2026-09-20T10:30:00Z"
 	const rule = "nodepool/user-data-missing"
 	assert.NotContains(t, failingRules(t, "", args), rule)
@@ -214,7 +214,7 @@ func TestChecksExplainThePoolsOfADump(t *testing.T) {
 }
 
 func TestChecksExplainThePoolsOfACluster(t *testing.T) {
-	const dump = "../../../testdata/cases/explain/user-data-missing/input.yaml"
+	const dump = "../../../testdata/cases/explain-nodepool/user-data-missing/input.yaml"
 	const rule = "nodepool/user-data-missing"
 	server := fakekube.New(t)
 	// The server does not convert the status, so the pool seems to roll. Then only a Machine without a Node needs its Secret.

@@ -26,9 +26,9 @@ func TestCheckHTML(t *testing.T) {
 		input, base string
 		want        []string
 	}{
-		{"../../../testdata/cases/check/x-on-delete-holds-others/new.yaml", "../../../testdata/cases/check/x-on-delete-holds-others/base", []string{"rolls: 5 machines", "unknown", "then it stops", "rollout/stalls-behind", "spec.topology.version v1.31.4 -> v1.32.1"}},
-		{"../../../testdata/cases/rollouts/c01-variable-in-worker-patch/new", "../../../testdata/cases/rollouts/c01-variable-in-worker-patch/base", []string{"rolls: 2 machines", `patch "worker image"`, "stays"}},
-		{"../../../testdata/cases/check/v43-skew-pinned/new.yaml", "../../../testdata/cases/check/v43-skew-pinned/base", []string{"refused: nothing rolls", "What to do instead"}},
+		{"../../../testdata/cases/check-topology/x-on-delete-holds-others/new.yaml", "../../../testdata/cases/check-topology/x-on-delete-holds-others/base", []string{"rolls: 5 machines", "unknown", "then it stops", "rollout/stalls-behind", "spec.topology.version v1.31.4 -> v1.32.1"}},
+		{"../../../testdata/cases/check-topology/c01-variable-in-worker-patch/new", "../../../testdata/cases/check-topology/c01-variable-in-worker-patch/base", []string{"rolls: 2 machines", `patch "worker image"`, "stays"}},
+		{"../../../testdata/cases/check-topology/v43-skew-pinned/new.yaml", "../../../testdata/cases/check-topology/v43-skew-pinned/base", []string{"refused: nothing rolls", "What to do instead"}},
 		{file, "none", []string{"<script>alert(1)</script>"}},
 	} {
 		var out, errOut bytes.Buffer

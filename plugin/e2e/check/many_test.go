@@ -21,7 +21,7 @@ import (
 // variables, after pairs of replacements.
 func differingFleet(t *testing.T, n int, edits ...string) string {
 	t.Helper()
-	sample, err := os.ReadFile("../../../testdata/cases/rollouts/c01-variable-in-worker-patch/base/all.yaml")
+	sample, err := os.ReadFile("../../../testdata/cases/check-topology/c01-variable-in-worker-patch/base/all.yaml")
 	require.NoError(t, err)
 	_, text, _ := strings.Cut(string(sample), "---\n")
 	for i := range n {

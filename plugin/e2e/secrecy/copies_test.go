@@ -56,7 +56,7 @@ func machineWith(kind, spec string) string {
 
 // clusterWith passes the credential as a variable to a command.
 func clusterWith(t *testing.T, variable string) string {
-	text, err := os.ReadFile("../../../testdata/cases/secrets/secret-registry-auth-variable/new.yaml")
+	text, err := os.ReadFile("../../../testdata/cases/check-topology/secret-registry-auth-variable/new.yaml")
 	require.NoError(t, err)
 	return strings.NewReplacer("registryAuth", variable, "Zebra2Quilt", `"VALUE"`, "name: md-0", "name: md-0\n        failureDomain: zone-SIDE").Replace(string(text))
 }

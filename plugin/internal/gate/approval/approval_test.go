@@ -31,7 +31,7 @@ func parse(t *testing.T, text string) []*model.Object {
 // manifests are a Cluster, then its class and templates, after pairs of replacements.
 func manifests(t *testing.T, edits ...string) []*model.Object {
 	t.Helper()
-	data, err := os.ReadFile("../../../../testdata/cases/rollouts/c01-variable-in-worker-patch/base/all.yaml")
+	data, err := os.ReadFile("../../../../testdata/cases/check-topology/c01-variable-in-worker-patch/base/all.yaml")
 	require.NoError(t, err)
 	for i := 0; i < len(edits); i += 2 {
 		require.Contains(t, string(data), edits[i])
